@@ -135,6 +135,8 @@ mod secrecy;
 
 mod deployers;
 
+mod models;
+
 pub mod rules;
 #[doc(inline)]
 pub use rules::framework::{diagnostic, edit, found, rule, suppression};

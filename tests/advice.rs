@@ -42,7 +42,8 @@ fn plain_help_is_never_destructive() {
         ["volume rm"]
     );
     let mut wrong = Vec::new();
-    for path in files("src/rules").iter().filter(|it| it.extension().is_some_and(|it| it == "rs")) {
+    let sources = [files("src/models"), files("src/rules")].concat();
+    for path in sources.iter().filter(|it| it.extension().is_some_and(|it| it == "rs")) {
         if !path.parent().unwrap().ends_with("rules/advice") {
             wrong.extend(
                 unchecked_advice(&read(path)).iter().map(|it| format!("{}: {it}", path.display())),

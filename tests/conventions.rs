@@ -26,7 +26,7 @@ fn the_source_has_a_few_folders_that_say_what_belongs_in_them() {
     let (folders, mut others): (Vec<_>, Vec<_>) = entries.partition(|it| it.is_dir());
     others.sort();
     assert_eq!(others, ["src/lib.rs", "src/main.rs"].map(|it| root().join(it)));
-    assert!(folders.len() <= 12, "{folders:?}");
+    assert!(folders.len() <= 13, "{folders:?}");
     let architecture = read(&root().join("docs/architecture.md"));
     for name in folders.iter().map(|it| it.file_name().unwrap().display()) {
         assert!(
@@ -46,14 +46,13 @@ fn modules_use_only_modules_above_them() {
         let (path, order) = path.strip_prefix("core").map_or((path, &main), |it| (it, &core));
         let own = path.iter().next().unwrap().to_str().unwrap().trim_end_matches(".rs");
         let Some(rank) = order.get(own) else { continue };
-        let is_below_rules = path.starts_with("rules/framework") || path.starts_with("rules/calls");
+        let is_below_rules = path.starts_with("rules/framework");
         for (at, line) in read(&file).lines().enumerate() {
             let place = format!("{}:{}", path.display(), at + 1);
             let hidden = line.contains("crate::{") || line.contains("super::super");
             assert!(!hidden, "{place}: name modules as `crate::module`");
             for used in line.split("crate::").skip(1) {
-                let is_shared =
-                    used.starts_with("rules::framework") || used.starts_with("rules::calls");
+                let is_shared = used.starts_with("rules::framework");
                 let used = used.split(|c: char| !c.is_alphanumeric() && c != '_').next().unwrap();
                 assert!(
                     !is_below_rules || used != "rules" || is_shared,

@@ -5,10 +5,10 @@ use std::cmp::Reverse;
 use indexmap::IndexMap;
 use swarm_plan_core::plural::count;
 
+use crate::models::subject::Subject;
+use crate::models::traefik::route_change::{RouteChange, RouteEvent};
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::finding::{Finding, Origin};
-use crate::rules::framework::subject::Subject;
-use crate::rules::traefik::route_change::{RouteChange, RouteEvent};
 use crate::rules::{COVERED, id};
 
 /// The most other effects that a finding lists.

@@ -8,14 +8,14 @@ use swarm_plan_core::stack::unknown::Partial;
 use swarm_plan_core::stack::{Fact, Object, Problem, Stack, Step, VariableUse};
 use swarm_plan_core::yaml::Node;
 
+use crate::models::subject::Subject;
+use crate::models::words::is_spelling;
 use crate::rules;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::{Diagnostic, Safety, Severity};
 use crate::rules::framework::finding::{Finding, Origin};
 use crate::rules::framework::rule::{Group, Rule, Stops};
-use crate::rules::framework::subject::Subject;
 use crate::rules::framework::suppression::Directive;
-use crate::rules::words::is_spelling;
 
 /// The parts of one stack that are unknown or assumed.
 #[derive(Debug)]

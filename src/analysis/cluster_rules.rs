@@ -16,6 +16,7 @@ use crate::analysis::simulation::Simulation;
 use crate::analysis::swarm::{Member, StackInSwarm};
 use crate::analysis::unparsed::UnparsedLines;
 use crate::analysis::{Prepared, Scope};
+use crate::models::traefik::route_change;
 use crate::rules;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::change::ChangeFacts;
@@ -23,7 +24,6 @@ use crate::rules::framework::collected::Collected;
 use crate::rules::framework::finding::Finding;
 use crate::rules::framework::found::Found;
 use crate::rules::framework::rule::{self, Deployment, Rule, Simulated, Subjects};
-use crate::rules::traefik::route_change;
 
 /// Runs the placement rules on the simulation of the swarm, then the rules about changes if the running
 /// state is known. `diff` is `None` if Docker refuses the files.

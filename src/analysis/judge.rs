@@ -20,6 +20,7 @@ use crate::analysis::settings::Levels;
 use crate::analysis::suppressions::{self, Suppressed, classify_unused, directives, take_refused};
 use crate::analysis::unparsed::UnparsedLines;
 use crate::analysis::{Prepared, Request, causes, cluster_rules};
+use crate::models::subject::{Subject, step};
 use crate::rules;
 use crate::rules::framework::assumption::{self, Assumption, Decision, Standing};
 use crate::rules::framework::change::ChangeFacts;
@@ -29,7 +30,6 @@ use crate::rules::framework::found::place;
 use crate::rules::framework::identity::Identity;
 use crate::rules::framework::paths::Paths;
 use crate::rules::framework::rule::{Group, Rule, Stops, Subjects};
-use crate::rules::framework::subject::{Subject, step};
 use swarm_plan_core::stack::environment::Environment;
 
 /// Above this product of nodes and services, an editor does not place tasks while someone types.

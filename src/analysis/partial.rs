@@ -10,6 +10,7 @@ use swarm_plan_core::stack::Stack;
 use crate::analysis::judge::decide_all;
 use crate::analysis::settings::Levels;
 use crate::analysis::suppressions::directives;
+use crate::models::subject::Subject;
 use crate::rules;
 use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::collected::Collected;
@@ -17,7 +18,6 @@ use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::finding::{Finding, Origin};
 use crate::rules::framework::identity::{Identity, Marked};
 use crate::rules::framework::rule::{Deployment, Options, Stops, Subjects};
-use crate::rules::framework::subject::Subject;
 use crate::rules::framework::suppression;
 
 /// Gives the finding of a change to a script or a template its level. Returns `None` if the settings or a comment in

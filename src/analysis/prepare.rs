@@ -27,8 +27,8 @@ use crate::analysis::swarm::{Member, StackInSwarm};
 use crate::analysis::{Request, adapt, clearance};
 use crate::deployers::command::SwarmSelection;
 use crate::deployers::{Flags, Method};
+use crate::models::calls::{self, Calls};
 use crate::rules;
-use crate::rules::calls::{self, Calls};
 
 /// The inputs of a deploy.
 #[derive(Clone, Copy)]
@@ -197,8 +197,9 @@ fn convert(
 fn read_surroundings(stack: &mut Stack, context: &Context) {
     let request = &context.request;
     stack.beside = beside::read(stack, request.disk);
-    stack.surroundings.routing = rules::traefik::read(stack, &context.method.builds, request.disk);
-    stack.surroundings.config_targets = rules::traefik::files(stack);
+    stack.surroundings.routing =
+        crate::models::traefik::read(stack, &context.method.builds, request.disk);
+    stack.surroundings.config_targets = crate::models::traefik::files(stack);
     let (config_contents, unread_configs, marked_configs) =
         calls::config::contents(stack, request.disk);
     let lacks_variable = stack.variables.iter().any(|it| !it.is_set);

@@ -18,13 +18,13 @@ use crate::deploy::footprint::Loaded;
 use crate::deploy::old_state::OldStack;
 use crate::deploy::old_state::OldState;
 use crate::deploy::{Inputs, lookups, repair, revert, review};
+use crate::models::traefik::route_change;
 use crate::remote::engine::may_hide_objects;
 use crate::rules;
 use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::Stops;
-use crate::rules::traefik::route_change;
 
 /// Stack files that Docker refuses before it changes anything.
 #[derive(Debug)]

@@ -14,8 +14,8 @@ use crate::analysis::Depth;
 use crate::analysis::swarm::Member;
 use crate::analysis::{Context, prepare};
 use crate::deploy::{Inputs, StackDeploy, Workspace, is_stdin};
+use crate::models::traefik;
 use crate::repository::disk::is_handed_over;
-use crate::rules::traefik;
 
 /// The size of the largest stack that is kept in memory after it was loaded for its neighbors.
 pub(super) const MAX_KEPT_BYTES: usize = 32 << 10;

@@ -8,10 +8,10 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::analysis::not_checked::{Gap, GivenUp, Kind, NotChecked};
 use crate::deploy::lookups;
 use crate::deploy::{Inputs, relative};
+use crate::models::calls;
+use crate::models::traefik;
 use crate::repository::discovery::SkippedInventory;
-use crate::rules::calls;
 use crate::rules::shared::engines;
-use crate::rules::traefik;
 use std::path::PathBuf;
 
 /// The networks that every node has.

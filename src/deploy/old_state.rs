@@ -28,7 +28,7 @@ use crate::deploy::Inputs;
 use crate::deploy::change::Effect;
 use crate::deploy::compare::Refused;
 use crate::deploy::footprint::Loaded;
-use crate::rules::traefik::route_change::OtherStacks;
+use crate::models::traefik::route_change::OtherStacks;
 
 /// What runs before a deploy. It belongs to one inventory.
 #[derive(Debug)]

@@ -15,11 +15,11 @@ use crate::deploy::Inputs;
 use crate::deploy::change::Effect;
 use crate::deploy::export::Exporter;
 use crate::deploy::old_state::OldState;
+use crate::models::subject::Subject;
 use crate::rules;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::finding::{Finding, Origin};
 use crate::rules::framework::rule::{Check, Group, Stops};
-use crate::rules::framework::subject::Subject;
 use crate::rules::framework::suppression::Silenced;
 
 fn is_about_image(finding: &Diagnostic) -> bool {

@@ -18,10 +18,10 @@ use crate::deploy::{Error, StackDeploy, Texts};
 use crate::lsp::check::Snapshot;
 use crate::lsp::lock;
 use crate::lsp::project::{Key, Projects};
+use crate::models::traefik::route_change::OtherStacks;
 use crate::repository::discovery::{Project, is_repository, root_of};
 use crate::repository::disk::{Disk, Head, Question, Record, Recorded};
 use crate::rules::framework::finding::{Finding, Origin};
-use crate::rules::traefik::route_change::OtherStacks;
 
 /// How a stack relates to the last commit.
 #[derive(Debug)]

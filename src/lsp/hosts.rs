@@ -12,7 +12,7 @@ use crate::deploy::{StackDeploy, Workspace};
 use crate::lsp::convert::clean;
 use crate::lsp::neighbors::Related;
 use crate::lsp::server::Server;
-use crate::rules::calls::{Call, NameKind, ServiceId};
+use crate::models::calls::{Call, NameKind, ServiceId};
 
 /// A host in a file, as one service uses it. Several services can share one through an anchor or a file.
 #[derive(Clone, Debug)]

@@ -17,7 +17,7 @@ use crate::lsp::server::Server;
 use crate::lsp::symbols::{self, Kind, Symbol};
 use crate::lsp::traefik;
 use crate::lsp::trees::Tree;
-use crate::rules::calls::ServiceId;
+use crate::models::calls::ServiceId;
 
 /// A position in a stack file, and what is written there.
 pub(super) struct Cursor {

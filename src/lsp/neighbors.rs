@@ -11,10 +11,10 @@ use crate::deploy::{StackDeploy, Workspace, neighbors};
 use crate::lsp::files::Overlay;
 use crate::lsp::lock;
 use crate::lsp::project::{Job, Key, Projects};
+use crate::models::subject::Subject;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::{Finding, Origin};
 use crate::rules::framework::rule::Stops;
-use crate::rules::framework::subject::Subject;
 
 /// The stacks of a project, each with its neighbors and its place in a swarm.
 #[derive(Debug, Default)]

@@ -11,7 +11,7 @@ use swarm_plan_core::stack::Stack;
 use crate::lsp::cursor;
 use crate::lsp::hosts::Stacks;
 use crate::lsp::server::Server;
-use crate::rules::traefik::{self, Location, Protocol, Section, View, matchers};
+use crate::models::traefik::{self, Location, Protocol, Section, View, matchers};
 
 /// A key of Traefik in a stack file. It is found in the text of its line, which need not be valid YAML yet.
 pub(super) struct Setting<'t> {

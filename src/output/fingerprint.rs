@@ -3,11 +3,11 @@
 
 use rustc_hash::FxHashMap;
 
+use crate::models::subject::Subject;
 use crate::output::outline::Outlines;
 use crate::output::{CheckView, Checked};
 use crate::rules;
 use crate::rules::framework::diagnostic::Diagnostic;
-use crate::rules::framework::subject::Subject;
 
 /// The fingerprints of one stack's findings.
 #[derive(Debug, Default)]

@@ -28,7 +28,6 @@
 //! - `sh`, `text` and `toml` blocks without a name are not run.
 
 pub(crate) mod advice;
-pub(crate) mod calls;
 pub(crate) mod framework;
 pub(crate) mod shared;
 
@@ -50,21 +49,13 @@ mod variables;
 mod yaml;
 
 mod causes;
-mod constraints;
 mod covered;
 mod entry;
-mod execution;
-mod files;
 mod former;
 mod levels;
 mod list;
-mod mounts;
 mod part;
-pub(crate) mod reach;
 mod refusals;
-mod services;
-pub(crate) mod traefik;
-pub(crate) mod words;
 
 use std::sync::LazyLock;
 
@@ -152,11 +143,11 @@ pub fn find(id: &str) -> Option<&'static Entry> {
 }
 
 /// The candidate that is closest to a misspelled word.
-pub use words::nearest as near;
+pub use crate::models::words::nearest as near;
 
 /// The id of the rule that is closest to a misspelled name.
 pub fn nearest(name: &str) -> Option<&'static str> {
-    words::nearest(name, ALL.iter().map(|it| it.rule.id))
+    near(name, ALL.iter().map(|it| it.rule.id))
 }
 
 /// Returns the traits of the rule that has `id`. Policies stop nothing.

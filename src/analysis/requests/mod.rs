@@ -17,8 +17,8 @@ use swarm_plan_core::swarm::lifetime::has_health_check;
 use swarm_plan_core::swarm::spec::{PortConfig, ServiceSpec};
 
 use crate::analysis::Prepared;
-use crate::rules::calls::{Answer, ServiceId};
-use crate::rules::traefik::{self, Labels, Proxy, View};
+use crate::models::calls::{Answer, ServiceId};
+use crate::models::traefik::{self, Labels, Proxy, View};
 
 /// Traefik's default time between two readings of the tasks, in milliseconds.
 const REFRESH: u64 = 15_000;

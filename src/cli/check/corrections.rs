@@ -2,9 +2,9 @@
 
 use crate::cli::check::arguments::Arguments;
 use crate::cli::check::checked_stack::CheckedStack;
+use crate::models::words::is_spelling;
 use crate::output::Corrections;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
-use crate::rules::words::is_spelling;
 use crate::rules::{self, id};
 
 /// Returns the corrections that could change the listed findings, or the stacks themselves.

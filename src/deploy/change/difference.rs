@@ -14,13 +14,13 @@ use crate::deploy::change::{Change, Relation, destination, lost};
 use crate::deploy::departed::Departed;
 use crate::deploy::report::{Options, Report, StackReport, Stacks};
 use crate::deploy::revert::History;
+use crate::models::subject::Subject;
 use crate::repository::disk::ReadAhead;
 use crate::rules;
 use crate::rules::framework::change::{ChangeFacts, LostInput};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::Group;
-use crate::rules::framework::subject::Subject;
 
 /// What a change does besides adding findings. The keys are the indexes of today's chosen stacks.
 #[derive(Default)]

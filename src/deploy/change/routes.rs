@@ -10,12 +10,12 @@ use crate::deploy::change::base::{Base, Past};
 use crate::deploy::footprint::Loaded;
 use crate::deploy::report::{Report, StackReport, Stacks};
 use crate::deploy::{StackDeploy, Workspace};
+use crate::models::reach::Proxy;
+use crate::models::traefik;
+use crate::models::traefik::route_change::{self, RouteChange};
+use crate::models::traefik::side::Side;
 use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::Stops;
-use crate::rules::reach::Proxy;
-use crate::rules::traefik;
-use crate::rules::traefik::route_change::{self, RouteChange};
-use crate::rules::traefik::side::Side;
 
 /// The changed routes, by the indexes of today's stacks that cause them.
 type Changes = BTreeMap<usize, Vec<RouteChange>>;

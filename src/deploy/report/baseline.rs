@@ -9,12 +9,12 @@ use swarm_plan_core::source::{Files, read_json};
 use crate::analysis::tally::{Entry, Tally};
 use crate::deploy::report::StackReport;
 use crate::deploy::{Error, StackDeploy, directory_of, full_path, relative};
+use crate::models::subject::step;
 use crate::repository::disk::decode::decode;
 use crate::repository::disk::shown;
 use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::identity::SavedSubject;
-use crate::rules::framework::subject::step;
 
 /// The fields of a saved report that a baseline needs.
 #[derive(Deserialize)]

@@ -10,13 +10,13 @@ use swarm_plan_core::source::{Sources, Span};
 use crate::analysis::Analyzed;
 use crate::analysis::not_checked::{Gap, Kind, NotChecked};
 use crate::deploy::{Inputs, make_names_relative};
+use crate::models::traefik;
+use crate::models::traefik::side;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Diagnostic;
 use crate::rules::framework::finding::{Finding, Listing, Origin};
 use crate::rules::framework::found::place;
 use crate::rules::framework::suppression::Silenced;
-use crate::rules::traefik;
-use crate::rules::traefik::side;
 
 /// The findings of a stack, and the files that they refer to.
 #[derive(Clone, Debug, Default)]

@@ -5,9 +5,10 @@ use swarm_plan_core::source::{Sources, Span};
 
 use crate::analysis::fix;
 use crate::lsp::actions::{Action, ActionContext};
+use crate::models::words;
 use crate::rules::framework::diagnostic::{Edit, Fix, Safety};
 use crate::rules::framework::edit::lines::{lines, steps};
-use crate::rules::{id, words};
+use crate::rules::id;
 
 /// The kind of the code action that applies all safe fixes.
 pub(super) const ALL: &str = "source.fixAll.swarm-plan";

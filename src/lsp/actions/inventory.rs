@@ -3,8 +3,9 @@
 use swarm_plan_core::cluster::{Kind, Problem};
 
 use crate::lsp::actions::{Action, ActionContext};
+use crate::models::words;
 use crate::rules::framework::diagnostic::Edit;
-use crate::rules::{id, words};
+use crate::rules::id;
 
 /// Returns a quick fix for each misspelled word in the requested range.
 pub(super) fn of(context: &ActionContext) -> Vec<Action> {

@@ -8,6 +8,7 @@ use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
 
 use crate::analysis::requests::Entrances;
 use crate::deployers::command::SwarmSelection;
+use crate::models::traefik::route_change::RouteChange;
 use crate::output::changes::advice::Advice;
 use crate::output::changes::document::{self, Document};
 use crate::output::changes::edit::{Edit, sizes};
@@ -21,7 +22,6 @@ use crate::output::signs::Sign;
 use crate::output::views::order::Listing;
 use crate::rules::advice::dependents::Dependents;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::traefik::route_change::RouteChange;
 use crate::secrecy::mask::Mask;
 
 pub(super) struct Answer {

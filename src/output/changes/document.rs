@@ -9,6 +9,7 @@ use serde_json::{Value, json};
 use termcolor::WriteColor;
 
 use crate::analysis::not_checked::NotChecked;
+use crate::models::traefik::route_change::RouteChange;
 use crate::output::changes::routes;
 use crate::output::changes::value::{SAVED_AS_HASH, is_saved_as_hash};
 use crate::output::changes::{Reviewed, advice, left, words};
@@ -16,7 +17,6 @@ use crate::output::concern::{ShownConcern, verdict_word};
 use crate::output::plan::PlanJson;
 #[cfg(test)]
 use crate::output::schema;
-use crate::rules::traefik::route_change::RouteChange;
 use crate::secrecy::mask::Mask;
 use swarm_plan_core::plan::diff::{self, Object};
 use swarm_plan_core::plan::effect::Unit;

@@ -9,6 +9,7 @@ use crate::analysis::outcome::{self, DeploySign};
 use crate::analysis::partial::findings_of_diff;
 use crate::deploy::ChangedVariable;
 use crate::deployers::command::SwarmSelection;
+use crate::models::traefik::route_change::RouteChange;
 use crate::output::changes::answer::Content;
 use crate::output::changes::headline::Headline;
 use crate::output::changes::{Comparison, DraftEdits, problem};
@@ -17,7 +18,6 @@ use crate::output::views::order::UpdateOrder;
 use crate::output::{Connections, ShownConcern};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::Stops;
-use crate::rules::traefik::route_change::RouteChange;
 use crate::secrecy::mask::Mask;
 
 /// The parts of an outcome for which [`Comparison`] has no fields.

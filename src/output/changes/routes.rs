@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use crate::models::traefik::route_change::{RouteChange, RouteEvent};
 use crate::output::text::few;
-use crate::rules::traefik::route_change::{RouteChange, RouteEvent};
 use crate::secrecy::mask::Mask;
 
 /// Returns the changes with their secrets masked. A mask needs the whole secret, so a rule that has one is shown in

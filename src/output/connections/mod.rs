@@ -10,13 +10,13 @@ use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::analysis::requests::Entrances;
+use crate::models::calls::incoming;
+use crate::models::calls::{Balancing, Call, Calls, Resolution, ServiceId};
+use crate::models::reach::Proxy;
+use crate::models::traefik::route;
 use crate::output::{Checked, place};
 use crate::rules::advice::dependents::{Address, Caller, Dependents};
-use crate::rules::calls::incoming;
-use crate::rules::calls::{Balancing, Call, Calls, Resolution, ServiceId};
-use crate::rules::reach::Proxy;
 use crate::rules::shared::order::Dependencies;
-use crate::rules::traefik::route;
 use crate::secrecy::mask::Mask;
 
 /// Who calls whom, with the services by their names in the swarm.

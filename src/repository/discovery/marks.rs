@@ -7,10 +7,10 @@ use std::sync::LazyLock;
 use memchr::memmem;
 use regex::Regex;
 
+use crate::models::words::typos;
 use crate::repository::discovery::locate::TEMPLATES;
 use crate::repository::discovery::programs::Action;
 use crate::repository::discovery::shell::{Substitution, substitutions, used};
-use crate::rules::words::typos;
 
 /// The usual spellings of a mark.
 static MARK: LazyLock<Option<Regex>> = LazyLock::new(|| {

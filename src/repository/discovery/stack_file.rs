@@ -8,13 +8,13 @@ use swarm_plan_core::stack::assumed_nodes::text_shows_second_node as shows_secon
 use swarm_plan_core::stack::keys::SERVICE;
 use swarm_plan_core::yaml::{self, Entry, Map, Node, Value};
 
+use crate::models::words::nearest;
 use crate::repository::discovery::marks::{marks, template_marks};
 use crate::repository::discovery::resolve::is_stack_name;
 use crate::repository::discovery::role::is_named_for_swarm;
 use crate::repository::discovery::scan::scan;
 use crate::repository::discovery::script;
 use crate::repository::discovery::shell::{options, positionals, used};
-use crate::rules::words::nearest;
 
 /// A summary of a file with services, or of one that only adds networks, volumes, secrets or
 /// configs.

@@ -8,6 +8,7 @@ use std::sync::Arc;
 use rustc_hash::{FxHashMap, FxHashSet};
 use swarm_plan_core::stack::unknown::{Candidates, Elsewhere, Partial};
 
+use crate::models::words::is_misspelling;
 use crate::repository::discovery::Evidence;
 use crate::repository::discovery::deployment::{Deployment, LeftOut, Origin, Reason};
 use crate::repository::discovery::facts::Discovered;
@@ -23,7 +24,6 @@ use crate::repository::discovery::script_facts::ScriptFacts;
 use crate::repository::discovery::world::World;
 use crate::repository::discovery::writes;
 use crate::repository::discovery::writes::Rewrites;
-use crate::rules::words::is_misspelling;
 
 /// The maximum number of commands whose marks are searched in one stack file.
 const MAX_COMMANDS: usize = 64;

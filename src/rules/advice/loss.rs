@@ -5,8 +5,8 @@ use std::fmt;
 use swarm_plan_core::plural::{count, plural};
 use swarm_plan_core::stack::Object;
 
+use crate::models::words::{code, path, together};
 use crate::rules::advice::dependents;
-use crate::rules::words::{code, path, together};
 
 /// One cost of an action. It is displayed as a clause that follows the advice.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -33,11 +33,11 @@ use swarm_plan_core::unused::{Unused, Users};
 use swarm_plan_core::watch::{Details, Earlier, Progress};
 
 use crate::deployers::command::{Command, SwarmSelection};
-use crate::rules::calls::broken::lost_names;
-use crate::rules::calls::published::PublishedPort;
-use crate::rules::calls::{Call, incoming};
+use crate::models::calls::broken::lost_names;
+use crate::models::calls::published::PublishedPort;
+use crate::models::calls::{Call, incoming};
+use crate::models::services::{may_be_global, replicas};
 use crate::rules::framework::rule::Findings;
-use crate::rules::services::{may_be_global, replicas};
 
 /// Something that a report tells people to do, and that can cost them data, tasks, callers, routes or the quorum.
 #[derive(Debug)]

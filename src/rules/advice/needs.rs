@@ -5,9 +5,9 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::nodes::Holds;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::mounts::has_one_writer;
+use crate::models::services::{known, replicas, start_first};
 use crate::rules::advice::Loss;
-use crate::rules::mounts::has_one_writer;
-use crate::rules::services::{known, replicas, start_first};
 
 const STOP_FIRST: &str = "`order: stop-first`";
 

@@ -6,10 +6,10 @@ use swarm_plan_core::swarm::spec::ServiceSpec;
 use swarm_plan_core::value::constraint::Role;
 
 use crate::deployers::command::{Command, SwarmSelection};
+use crate::models::constraints::constraints;
+use crate::models::words::{nearest, path};
 use crate::rules::advice::dependents::{Affected, Dependents};
 use crate::rules::advice::{Loss, Workload};
-use crate::rules::constraints::constraints;
-use crate::rules::words::{nearest, path};
 
 /// A change of a node, after which Swarm stops the tasks whose constraints it no longer meets.
 #[derive(Clone, Copy, Debug)]

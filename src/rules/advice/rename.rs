@@ -3,9 +3,9 @@
 use swarm_plan_core::plan::diff::{Change, Diff};
 use swarm_plan_core::stack::{Object, Stack};
 
+use crate::models::mounts::{bind_source, holds};
+use crate::models::words::advice;
 use crate::rules::advice::Loss;
-use crate::rules::mounts::{bind_source, holds};
-use crate::rules::words::advice;
 
 /// Suggests a name that the swarm does not have yet. If the stack `shares_files`, a `name` there would give its object
 /// to all stacks, so the key has to change.

@@ -6,9 +6,9 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::model::Port;
 use swarm_plan_core::swarm::spec::{ServiceSpec, Specs};
 
+use crate::models::traefik::route::{self, Route};
+use crate::models::traefik::route_change::public_name;
 use crate::rules::advice::Loss;
-use crate::rules::traefik::route::{self, Route};
-use crate::rules::traefik::route_change::public_name;
 
 /// Returns the routes in the labels of a service.
 pub(super) fn of_service(spec: &ServiceSpec) -> Option<Loss> {

@@ -10,10 +10,12 @@ use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::spec::{self, Mode, ServiceSpec};
 use swarm_plan_core::value::shared_paths::SharedPaths;
 
+use crate::models::constraints::{constraints, pins};
+use crate::models::mounts::{
+    ending, host_path, is_read_only, volume, volume_option, volume_source,
+};
+use crate::models::services::{host_port, known};
 use crate::rules::advice::Loss;
-use crate::rules::constraints::{constraints, pins};
-use crate::rules::mounts::{ending, host_path, is_read_only, volume, volume_option, volume_source};
-use crate::rules::services::{host_port, known};
 use crate::rules::shared::data::{DataDirectory, storage};
 
 /// A service, as far as it decides the cost of an action.

@@ -49,10 +49,10 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::beside::DIGITS;
 use swarm_plan_core::stack::model::{Text, is_true, text};
 
+use crate::models::words::{advice, code};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{New, Patch};
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::words::{advice, code};
 
 pub(crate) const RULE: Rule = Rule {
     id: "config-not-versioned",

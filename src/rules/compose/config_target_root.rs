@@ -37,10 +37,10 @@ use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::rules::files::config_path;
+use crate::models::files::config_path;
+use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "config-target-root",

@@ -34,9 +34,9 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::known_items;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::words::code;
 use std::net::IpAddr;
 
 pub(crate) const RULE: Rule = Rule {

@@ -44,14 +44,14 @@ use swarm_plan_core::stack::model::{Text, text};
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::release::Version;
 
-use crate::rules::constraints::has_unknown_constraint;
+use crate::models::constraints::has_unknown_constraint;
+use crate::models::words::{change_to, code, guess, listed, nearest};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::placement::placing::eligible;
 use crate::rules::shared::engines::{closed_list, described, running};
-use crate::rules::words::{change_to, code, guess, listed, nearest};
 
 pub(crate) const RULE: Rule = Rule {
     id: "log-option-refused",

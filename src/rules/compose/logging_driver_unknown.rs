@@ -37,13 +37,13 @@ use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::release::Version;
 
+use crate::models::words::{change_to, code, guess, nearest};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::placement::placing::eligible;
 use crate::rules::shared::engines::{closed_list, described, running};
-use crate::rules::words::{change_to, code, guess, nearest};
 
 pub(crate) const RULE: Rule = Rule {
     id: "logging-driver-unknown",

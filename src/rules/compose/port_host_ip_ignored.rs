@@ -35,10 +35,10 @@
 use swarm_plan_core::stack::fact::Fact;
 use swarm_plan_core::stack::problem::Problem;
 
+use crate::models::words::code;
 use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Mark, Preset, Rule, Traits};
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "port-host-ip-ignored",

@@ -40,12 +40,12 @@ use swarm_plan_core::secret::is_secret_name;
 use swarm_plan_core::source::Place;
 use swarm_plan_core::stack::Stack;
 
+use crate::models::words::code;
 use crate::rules::compose::command_in_one_word::shell;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::shared::texts::{self, Item};
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "quotes-in-value",

@@ -36,10 +36,10 @@
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::swarm::convert::{IMAGE_LABEL, NAMESPACE_LABEL};
 
+use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "reserved-label",

@@ -34,11 +34,11 @@ use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::signal::{KNOWN, is_known};
 
+use crate::models::services::named;
+use crate::models::words::{change_to, code, guess, nearest};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::named;
-use crate::rules::words::{change_to, code, guess, nearest};
 
 pub(crate) const RULE: Rule = Rule {
     id: "unknown-stop-signal",

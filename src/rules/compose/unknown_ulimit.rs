@@ -34,11 +34,11 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::services::named;
+use crate::models::words::{change_to, code, guess, listed, nearest};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::named;
-use crate::rules::words::{change_to, code, guess, listed, nearest};
 
 pub(crate) const RULE: Rule = Rule {
     id: "unknown-ulimit",

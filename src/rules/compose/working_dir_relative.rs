@@ -35,11 +35,11 @@ use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::path::is_windows_absolute;
 
+use crate::models::services::named;
+use crate::models::words::advice;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::named;
-use crate::rules::words::advice;
 
 pub(crate) const RULE: Rule = Rule {
     id: "working-dir-relative",

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use swarm_plan_core::stack::VariableUse;
 
-use crate::rules::calls::route::RouteChange;
+use crate::models::calls::route::RouteChange;
 
 /// The facts about the change of one stack that its [`Diff`](swarm_plan_core::plan::diff::Diff) cannot show.
 #[derive(Clone, Debug, Default)]

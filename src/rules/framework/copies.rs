@@ -4,8 +4,8 @@ use std::ops::Range;
 
 use rustc_hash::FxHashMap;
 
+use crate::models::subject::Subject;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::subject::Subject;
 
 /// The keys that a finding shares with its copies in other stacks.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

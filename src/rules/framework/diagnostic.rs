@@ -8,6 +8,8 @@ use swarm_plan_core::sentence::Sentence;
 use swarm_plan_core::source::{Place, Span, Spanned};
 use swarm_plan_core::stack::problem::Problem;
 
+use crate::models::calls::{Call, Source};
+
 #[expect(deprecated, reason = "part of the released API")]
 pub use crate::compat::shortened;
 
@@ -262,6 +264,15 @@ impl From<Place> for Spot {
 impl<T> From<&Spanned<T>> for Spot {
     fn from(value: &Spanned<T>) -> Self {
         value.place.into()
+    }
+}
+
+impl From<&Call> for Spot {
+    /// Points at the value, or only at the host if the value is a script or has unknown parts.
+    fn from(call: &Call) -> Self {
+        let is_narrow = call.place.is_unset() || call.source == Source::Script;
+        let span = call.span.filter(|_| is_narrow).unwrap_or(call.place.span);
+        Self { span, via: call.place.via }
     }
 }
 

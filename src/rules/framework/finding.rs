@@ -4,13 +4,13 @@ use std::ops::{Deref, DerefMut};
 
 use swarm_plan_core::source::Sources;
 
-use crate::rules::calls::route::RouteFault;
+use crate::models::calls::route::RouteFault;
+use crate::models::subject::Subject;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::copies::Copies;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::identity::Identity;
 use crate::rules::framework::rule::{Harm, Stops};
-use crate::rules::framework::subject::Subject;
 
 /// A finding of a rule. Its rule and its identities tell it from others, and no code depends on its wording.
 #[derive(Clone, Debug)]

@@ -5,10 +5,10 @@ use std::hash::Hasher;
 use rustc_hash::FxHasher;
 use swarm_plan_core::source::Span;
 
+use crate::models::subject::Subject;
 use crate::rules::framework::collected;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::finding::Finding;
-use crate::rules::framework::subject::Subject;
 
 #[expect(deprecated, reason = "part of the released API")]
 pub use crate::compat::Untold;

@@ -13,5 +13,4 @@ pub(crate) mod identity;
 pub(crate) mod invisible;
 pub(crate) mod paths;
 pub mod rule;
-pub(crate) mod subject;
 pub mod suppression;

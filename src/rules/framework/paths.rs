@@ -7,8 +7,8 @@ use swarm_plan_core::source::{SourceId, Sources, Span};
 use swarm_plan_core::stack::{File, Stack};
 use swarm_plan_core::yaml::{Node, Value};
 
+use crate::models::subject::step;
 use crate::rules::framework::identity::{Marked, Privacy};
-use crate::rules::framework::subject::step;
 
 /// Finds the paths of spans in the files of one stack.
 pub(crate) struct Paths<'a> {

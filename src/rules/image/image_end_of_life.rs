@@ -31,11 +31,11 @@ use swarm_plan_core::image::ended_by;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::services::image;
+use crate::models::words::code;
 use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::image;
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "image-end-of-life",

@@ -52,11 +52,11 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::known_items;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::services::{image, is_official, known, reference};
+use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::{image, is_official, known, reference};
 use crate::rules::shared::built::is_built;
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "image-latest-tag",

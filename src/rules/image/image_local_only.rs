@@ -39,10 +39,10 @@ use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::nodes::Holds;
 use swarm_plan_core::stack::{Service, Stack, VariableUse};
 
+use crate::models::services::{may_be_job, named, reference};
+use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::{may_be_job, named, reference};
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "image-local-only",

@@ -57,12 +57,12 @@ use swarm_plan_core::stack::field::has_unknown;
 use swarm_plan_core::stack::model::text;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
+use crate::models::mounts::data_mount;
+use crate::models::services;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::image::image_data_path_moved::refuses_target;
-use crate::rules::mounts::data_mount;
-use crate::rules::services;
 use crate::rules::shared::data::{chosen_directory, gets_same_data};
 
 pub(crate) const RULE: Rule = Rule {

@@ -34,11 +34,11 @@ use swarm_plan_core::image::{program, repository};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::services::reference;
+use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Findings, Group, Mark, Preset, Rule, Traits};
-use crate::rules::services::reference;
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "image-moved",

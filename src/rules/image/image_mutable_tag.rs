@@ -31,10 +31,10 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::services::reference;
+use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::reference;
-use crate::rules::words::code;
 
 /// Base distributions. In a tag, `alpine3.20` is the version of the distribution, not of the
 /// program.

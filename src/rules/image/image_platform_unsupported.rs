@@ -49,14 +49,14 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::swarm::images;
 
+use crate::models::constraints::has_unknown_constraint;
+use crate::models::services::{head, named, replicas};
+use crate::models::words::together;
 use crate::rules::advice::{Action, Workload};
-use crate::rules::constraints::has_unknown_constraint;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::placement::placing::eligible;
-use crate::rules::services::{head, named, replicas};
-use crate::rules::words::together;
 
 pub(crate) const RULE: Rule = Rule {
     id: "image-platform-unsupported",

@@ -31,10 +31,10 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::deployers::command::Command;
+use crate::models::services::reference;
+use crate::models::words::{advice, code};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::reference;
-use crate::rules::words::{advice, code};
 
 pub(crate) const RULE: Rule = Rule {
     id: "image-without-digest",

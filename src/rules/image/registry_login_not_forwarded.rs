@@ -38,12 +38,12 @@ use swarm_plan_core::stack::nodes::Holds;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::image::Image;
 
+use crate::models::services::reference;
+use crate::models::words::code;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::image::registry_login_needed::PUBLIC;
-use crate::rules::services::reference;
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "registry-login-not-forwarded",

@@ -36,11 +36,11 @@
 
 use swarm_plan_core::cluster::subnet::{Subnet, overlaps};
 
+use crate::models::words::code;
 use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::shared::inventory_facts::node_in;
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "address-pools-overlap",

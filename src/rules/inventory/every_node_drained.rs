@@ -28,9 +28,9 @@
 use swarm_plan_core::cluster::Availability;
 
 use crate::deployers::command::Command;
+use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "every-node-drained",

@@ -28,9 +28,9 @@
 use swarm_plan_core::cluster::{Kind, Problem};
 use swarm_plan_core::sentence::Sentence;
 
+use crate::models::words::{code, did_you_mean, listed};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::words::{code, did_you_mean, listed};
 
 pub(crate) const RULE: Rule = Rule {
     id: "invalid-inventory",

@@ -32,10 +32,10 @@
 use swarm_plan_core::cluster::NodeStatus;
 use swarm_plan_core::plan::Quorum;
 
+use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::shared::inventory_facts::managers;
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "manager-down",

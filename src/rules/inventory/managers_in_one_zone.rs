@@ -41,9 +41,9 @@ use std::collections::BTreeSet;
 use swarm_plan_core::cluster::quorum::{Domain, WeakSpot, tolerated};
 use swarm_plan_core::plan::Quorum;
 
+use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "managers-in-one-zone",

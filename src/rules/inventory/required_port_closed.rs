@@ -50,11 +50,11 @@ use swarm_plan_core::source::{Named, Span};
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::swarm::spec::PortConfig;
 
+use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::shared::amounts::nodes_named;
 use crate::rules::shared::inventory_facts::published_places;
-use crate::rules::words::code;
 use rustc_hash::FxHashSet;
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -56,14 +56,14 @@ use swarm_plan_core::stack::neighbors::names;
 use swarm_plan_core::stack::neighbors::{NeighborService, NeighborStack};
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::calls::{Call, ServiceId, TASKS, Target, incoming};
+use crate::models::reach::known_name;
+use crate::models::services::networks;
+use crate::models::subject::Subject;
+use crate::models::words::{code, together};
 use crate::rules::advice::for_call;
-use crate::rules::calls::{Call, ServiceId, TASKS, Target, incoming};
 use crate::rules::framework::diagnostic::{ALSO_HERE, Severity, Spot};
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::framework::subject::Subject;
-use crate::rules::reach::known_name;
-use crate::rules::services::networks;
-use crate::rules::words::{code, together};
 
 pub(crate) const RULE: Rule = Rule {
     id: "alias-conflict",

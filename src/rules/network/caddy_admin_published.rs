@@ -36,12 +36,12 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::calls::Program;
+use crate::models::calls::config::config_files;
+use crate::models::services::{published_at, variable};
 use crate::rules::advice::Action;
-use crate::rules::calls::Program;
-use crate::rules::calls::config::config_files;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::{published_at, variable};
 
 pub(crate) const RULE: Rule = Rule {
     id: "caddy-admin-published",

@@ -50,14 +50,14 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::execution;
+use crate::models::reach::{Peer, is_called};
+use crate::models::services::{named, networks, variable};
+use crate::models::words::listed;
 use crate::rules::advice::Action;
-use crate::rules::execution;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::reach::{Peer, is_called};
-use crate::rules::services::{named, networks, variable};
 use crate::rules::shared::caddy::{is_label, proxies};
-use crate::rules::words::listed;
 
 pub(crate) const RULE: Rule = Rule {
     id: "caddy-network-unshared",

@@ -35,11 +35,11 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::services::known;
+use crate::models::words::code;
 use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::known;
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "client-address-hidden",

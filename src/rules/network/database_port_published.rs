@@ -44,10 +44,10 @@ use swarm_plan_core::source::Place;
 use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::services::{command_line, host_port, known, published_at};
 use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::{command_line, host_port, known, published_at};
 
 pub(crate) const RULE: Rule = Rule {
     id: "database-port-published",

@@ -43,12 +43,12 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::rules::calls::{Call, Resolution, Role};
+use crate::models::calls::{Call, Resolution, Role};
+use crate::models::services::{command_line, named, program};
+use crate::models::traefik::{Proxy, proxy_of};
+use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::{command_line, named, program};
-use crate::rules::traefik::{Proxy, proxy_of};
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "docker-api-unreachable",

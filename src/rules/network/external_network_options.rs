@@ -37,10 +37,10 @@ use swarm_plan_core::source::Place;
 use swarm_plan_core::stack::model::is_true;
 use swarm_plan_core::stack::{Network, Stack};
 
+use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{Patch, Site};
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "external-network-options",

@@ -37,10 +37,10 @@ use swarm_plan_core::cluster::subnet::Subnet;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::field::Field;
 
+use crate::models::words::code;
 use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "home-subnet",

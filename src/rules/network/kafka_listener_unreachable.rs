@@ -41,11 +41,11 @@ use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::model::Port;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::rules::calls::{Call, Resolution};
+use crate::models::calls::{Call, Resolution};
+use crate::models::services::published_at;
+use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::published_at;
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "kafka-listener-unreachable",

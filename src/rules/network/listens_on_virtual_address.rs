@@ -37,11 +37,11 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::{Text, text};
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::rules::calls::{Answer, Role};
+use crate::models::calls::{Answer, Role};
+use crate::models::services::{named, variable};
+use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::{named, variable};
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "listens-on-virtual-address",

@@ -37,12 +37,12 @@
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::model::is_true;
 
+use crate::models::services::users;
+use crate::models::words::code;
 use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::users;
-use crate::rules::words::code;
 
 /// The Engine's built-in drivers that work only within one node.
 const LOCAL: &[&str] = &["bridge", "host", "ipvlan", "macvlan", "none", "null"];

@@ -39,11 +39,11 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::model::{is_true, text};
 use swarm_plan_core::stack::nodes::Holds;
 
+use crate::models::services::users;
+use crate::models::words::code;
 use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::users;
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "network-not-encrypted",

@@ -46,13 +46,13 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::calls::NameKind;
+use crate::models::words::code;
 use crate::rules::advice::Action;
-use crate::rules::calls::NameKind;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::references::{called_service_removed, nginx_upstream_unresolved};
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "no-common-network",

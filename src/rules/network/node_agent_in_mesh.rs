@@ -39,11 +39,11 @@ use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::nodes::Holds;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::services::{named, published_at};
 use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::network::mesh::mesh_ports;
-use crate::rules::services::{named, published_at};
 use crate::rules::shared::fixes::version_for;
 use crate::rules::shared::node_agent::speaks_for_node;
 

@@ -43,12 +43,12 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::rules::calls::networks::{is_internal, networks};
-use crate::rules::calls::{Call, Resolution, Source};
+use crate::models::calls::networks::{is_internal, networks};
+use crate::models::calls::{Call, Resolution, Source};
+use crate::models::services::{command_line, has_unknown_network, host_port, named, published_at};
+use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::{command_line, has_unknown_network, host_port, named, published_at};
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "only-internal-networks",

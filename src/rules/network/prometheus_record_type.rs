@@ -40,12 +40,12 @@ use std::collections::BTreeMap;
 
 use swarm_plan_core::stack::Stack;
 
+use crate::models::calls::config::record_types;
+use crate::models::calls::{Program, Resolution, Source, TASKS};
+use crate::models::words::code;
 use crate::rules::advice::for_call;
-use crate::rules::calls::config::record_types;
-use crate::rules::calls::{Program, Resolution, Source, TASKS};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "prometheus-record-type",

@@ -44,10 +44,10 @@ use swarm_plan_core::stack::field::known_items;
 use swarm_plan_core::stack::model::{Labels, Text};
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::rules::calls::first_host;
+use crate::models::calls::first_host;
+use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "service-name-unresolvable",

@@ -50,9 +50,10 @@
 //!
 //! [EntryPoints](https://doc.traefik.io/traefik/routing/entrypoints/)
 
+use crate::models::traefik::Topic;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, Traits};
-use crate::rules::traefik::{Topic, report, report_further_routers};
+use crate::rules::shared::traefik::{report, report_further_routers};
 
 pub(crate) const RULE: Rule = Rule {
     id: "traefik-entrypoint-unknown",

@@ -43,9 +43,10 @@
 //!
 //! Traefik 3.7.9, `pkg/provider/docker/shared_labels.go`. Traefik 2 does not know `traefik.swarm`.
 
+use crate::models::traefik::Topic;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, Traits};
-use crate::rules::traefik::{Topic, report};
+use crate::rules::shared::traefik::report;
 
 pub(crate) const RULE: Rule = Rule {
     id: "traefik-labels-mixed",

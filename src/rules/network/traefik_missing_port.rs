@@ -35,9 +35,10 @@
 //!
 //! Traefik's manual, "Docker Swarm" provider, "Port Detection"; traefik/traefik#5732.
 
+use crate::models::traefik::Topic;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, Traits};
-use crate::rules::traefik::{Topic, report};
+use crate::rules::shared::traefik::report;
 
 pub(crate) const RULE: Rule = Rule {
     id: "traefik-missing-port",

@@ -51,7 +51,7 @@
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, Traits};
-use crate::rules::traefik::unconfirmed::report;
+use crate::rules::shared::traefik::unconfirmed::report;
 
 pub(crate) const RULE: Rule = Rule {
     id: "traefik-name-unconfirmed",

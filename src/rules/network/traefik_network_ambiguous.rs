@@ -54,13 +54,13 @@
 
 use swarm_plan_core::stack::Stack;
 
+use crate::models::reach::add_network_label;
+use crate::models::services::networks;
+use crate::models::traefik::{Proxy, labels_of, table};
+use crate::models::words::code;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::reach::add_network_label;
-use crate::rules::services::networks;
-use crate::rules::traefik::{Proxy, labels_of, table};
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "traefik-network-ambiguous",

@@ -48,13 +48,13 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::{is_true, text};
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::rules::calls::networks::has_key;
+use crate::models::calls::networks::has_key;
+use crate::models::reach::{Peer, Proxy, full_name, is_called};
+use crate::models::services::{network, networks};
+use crate::models::traefik::{is_traefik, labels_of, proxy_of};
+use crate::models::words::{code, listed};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::reach::{Peer, Proxy, full_name, is_called};
-use crate::rules::services::{network, networks};
-use crate::rules::traefik::{is_traefik, labels_of, proxy_of};
-use crate::rules::words::{code, listed};
 
 pub(crate) const RULE: Rule = Rule {
     id: "traefik-network-unknown",

@@ -63,14 +63,14 @@ use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::neighbors::is_certain;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::reach::{Peer, Proxy, add_network_label, is_called};
+use crate::models::services::{named, networks, replicas};
+use crate::models::traefik::{Labels, Node, View, labels_of, table};
+use crate::models::words::{code, listed};
 use crate::rules::advice::Action;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::reach::{Peer, Proxy, add_network_label, is_called};
-use crate::rules::services::{named, networks, replicas};
-use crate::rules::traefik::{Labels, Node, View, labels_of, table};
-use crate::rules::words::{code, listed};
 
 pub(crate) const RULE: Rule = Rule {
     id: "traefik-network-unshared",

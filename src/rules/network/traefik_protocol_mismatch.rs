@@ -42,12 +42,12 @@ use swarm_plan_core::image::{program, serving};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::services::named;
+use crate::models::traefik::{self, Section, labels_of};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::named;
 use crate::rules::shared::built::known_or_base;
 use crate::rules::shared::listening::{may_name_port, may_use_tls};
-use crate::rules::traefik::{self, Section, labels_of};
 
 pub(crate) const RULE: Rule = Rule {
     id: "traefik-protocol-mismatch",

@@ -34,9 +34,10 @@
 //!
 //! Traefik's "v2 to v3 migration" guide, and its reference of install configuration.
 
+use crate::models::traefik::Topic;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, Traits};
-use crate::rules::traefik::{Topic, report};
+use crate::rules::shared::traefik::report;
 
 pub(crate) const RULE: Rule = Rule {
     id: "traefik-provider-mismatch",

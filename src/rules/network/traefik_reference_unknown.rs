@@ -41,9 +41,10 @@
 //! "the service … does not exist", "middleware … does not exist" or "cannot be linked automatically with
 //! multiple Services".
 
+use crate::models::traefik::Topic;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, Traits};
-use crate::rules::traefik::{Topic, report};
+use crate::rules::shared::traefik::report;
 
 pub(crate) const RULE: Rule = Rule {
     id: "traefik-reference-unknown",

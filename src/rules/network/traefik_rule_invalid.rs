@@ -67,9 +67,10 @@
 //!
 //! Traefik's manual, "v2 to v3 migration", router rule matchers, and TCP routers, `HostSNI`.
 
+use crate::models::traefik::Topic;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, Traits};
-use crate::rules::traefik::{Topic, report};
+use crate::rules::shared::traefik::report;
 
 pub(crate) const RULE: Rule = Rule {
     id: "traefik-rule-invalid",

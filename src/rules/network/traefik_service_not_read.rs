@@ -47,9 +47,10 @@
 //!
 //! [Traefik and Docker Swarm](https://doc.traefik.io/traefik/reference/install-configuration/providers/swarm/).
 
+use crate::models::traefik::Topic;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, Traits};
-use crate::rules::traefik::{Topic, report};
+use crate::rules::shared::traefik::report;
 
 pub(crate) const RULE: Rule = Rule {
     id: "traefik-service-not-read",

@@ -51,13 +51,13 @@ use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::neighbors::is_certain;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::mounts::{could_mount, holds};
+use crate::models::services::{command_line, has_unknown_variable, image, known, named};
+use crate::models::traefik::{Node, Proxy, labels_of, proxy_of};
+use crate::models::words::listed;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Stops, Traits};
-use crate::rules::mounts::{could_mount, holds};
-use crate::rules::services::{command_line, has_unknown_variable, image, known, named};
-use crate::rules::traefik::{Node, Proxy, labels_of, proxy_of};
-use crate::rules::words::listed;
 
 pub(crate) const RULE: Rule = Rule {
     id: "traefik-without-docker",

@@ -34,12 +34,12 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::services::has_unknown_variable;
+use crate::models::traefik::{Form, proxy_of};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::has_unknown_variable;
 use crate::rules::shared::health::{HealthCommand, health_calls};
-use crate::rules::traefik::{Form, proxy_of};
 
 pub(crate) const RULE: Rule = Rule {
     id: "traefik-without-ping",

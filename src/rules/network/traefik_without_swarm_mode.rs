@@ -48,11 +48,11 @@
 use swarm_plan_core::stack::neighbors::Tie;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::rules::calls::route::RouteFault;
+use crate::models::calls::route::RouteFault;
+use crate::models::traefik::{Labels, Proxy, is_label, is_traefik, labels_of, proxy_of, table};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::traefik::{Labels, Proxy, is_label, is_traefik, labels_of, proxy_of, table};
 
 pub(crate) const RULE: Rule = Rule {
     id: "traefik-without-swarm-mode",

@@ -56,14 +56,14 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::nodes::Holds;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::calls::{Answer, Balancing, Call, Program, Source, TASKS};
+use crate::models::services::{may_skip_virtual_ip, mode, named, replicas};
+use crate::models::traefik::{Node, labels_of};
+use crate::models::words::code;
 use crate::rules::advice::for_call;
-use crate::rules::calls::{Answer, Balancing, Call, Program, Source, TASKS};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::{may_skip_virtual_ip, mode, named, replicas};
 use crate::rules::shared::node_agent::speaks_for_node;
-use crate::rules::traefik::{Node, labels_of};
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "virtual-address-hides-tasks",

@@ -43,14 +43,14 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::field::Field;
 
+use crate::models::constraints::has_unknown_constraint;
+use crate::models::words::code;
 use crate::rules::advice::{Action, Workload};
-use crate::rules::constraints::has_unknown_constraint;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::placement::placing::{eligible, first_obstacle};
 use crate::rules::shared::amounts::nodes_named;
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "cpu-limit-exceeds-node",

@@ -47,15 +47,15 @@ use swarm_plan_core::stack::nodes::Nodes;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::release::Version;
 
-use crate::rules::execution;
+use crate::models::execution;
+use crate::models::services::{has_unknown_variable, head, known, named};
+use crate::models::traefik::options;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::placement::placing::eligible;
-use crate::rules::services::{has_unknown_variable, head, known, named};
 use crate::rules::shared::engines::{self, described};
 use crate::rules::shared::inventory_facts::managers;
-use crate::rules::traefik::options;
 
 pub(crate) const RULE: Rule = Rule {
     id: "docker-api-too-old",

@@ -49,13 +49,13 @@ use swarm_plan_core::swarm::newer;
 use swarm_plan_core::value::constraint::Role;
 use swarm_plan_core::value::release::Version;
 
+use crate::models::constraints::has_unknown_constraint;
+use crate::models::services::head;
+use crate::models::words::{code, listed};
 use crate::rules::advice::Action;
-use crate::rules::constraints::has_unknown_constraint;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::placement::placing::eligible;
-use crate::rules::services::head;
-use crate::rules::words::{code, listed};
 
 pub(crate) const RULE: Rule = Rule {
     id: "engine-too-old",

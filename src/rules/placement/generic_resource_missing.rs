@@ -46,12 +46,12 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
 
+use crate::models::words::{code, guess, nearest};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::placement::placing::{
     Obstacle, eligible, is_blocked_by, missing_generic_resources,
 };
-use crate::rules::words::{code, guess, nearest};
 
 pub(crate) const RULE: Rule = Rule {
     id: "generic-resource-missing",

@@ -46,16 +46,16 @@ use swarm_plan_core::image::Kind;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
 
+use crate::models::constraints::has_unknown_constraint;
+use crate::models::mounts::{data_mount, is_writable, local_volume};
+use crate::models::services::{known, replicas};
+use crate::models::words::code;
 use crate::rules::advice::{Action, Workload};
-use crate::rules::constraints::has_unknown_constraint;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
-use crate::rules::mounts::{data_mount, is_writable, local_volume};
 use crate::rules::placement::placing::eligible;
-use crate::rules::services::{known, replicas};
 use crate::rules::shared::amounts::nodes_named;
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "local-volume-on-several-nodes",

@@ -46,12 +46,12 @@ use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::field::Field;
 
+use crate::models::services::{named, replicas, start_first};
 use crate::rules::advice::Action;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::placement::updating::report_blocked;
-use crate::rules::services::{named, replicas, start_first};
 
 pub(crate) const RULE: Rule = Rule {
     id: "max-replicas-start-first",

@@ -45,15 +45,15 @@
 use swarm_plan_core::plan::{Breach, Cause, Plan};
 use swarm_plan_core::stack::Service;
 
+use crate::models::services::{
+    host_port, known, may_be_global, may_have_one_per_node, may_start_first,
+};
+use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule};
 use crate::rules::framework::rule::{Simulated, Traits};
 use crate::rules::placement::unknown::has_unknown_count;
-use crate::rules::services::{
-    host_port, known, may_be_global, may_have_one_per_node, may_start_first,
-};
 use crate::rules::shared::amounts::count;
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "min-available-policy",

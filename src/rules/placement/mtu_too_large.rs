@@ -46,11 +46,11 @@
 
 use swarm_plan_core::source::Spanned;
 
+use crate::models::words::code;
 use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::shared::inventory_facts::real_name;
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "mtu-too-large",

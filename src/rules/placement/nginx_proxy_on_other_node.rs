@@ -46,15 +46,15 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
 
+use crate::models::constraints::parsed_constraints;
+use crate::models::reach::{Peer, Proxy};
+use crate::models::services::named;
+use crate::models::words::code;
 use crate::rules::advice::{Action, Workload};
-use crate::rules::constraints::parsed_constraints;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::Deployment;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::placement::placing::eligible;
-use crate::rules::reach::{Peer, Proxy};
-use crate::rules::services::named;
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "nginx-proxy-on-other-node",

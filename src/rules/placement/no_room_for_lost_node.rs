@@ -45,12 +45,12 @@
 
 use swarm_plan_core::plan::{Lost, Plan};
 
+use crate::models::services::{has_one_node, head};
+use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::Simulated;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::placement::unknown::has_unknown_placement;
-use crate::rules::services::{has_one_node, head};
-use crate::rules::words::code;
 use rustc_hash::FxHashSet;
 
 pub(crate) const RULE: Rule = Rule {

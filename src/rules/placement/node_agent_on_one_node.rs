@@ -33,13 +33,13 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::nodes::Holds;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::mounts::{bind_source, holds};
+use crate::models::services::{host_port, image, may_be_global};
+use crate::models::words::code;
 use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::mounts::{bind_source, holds};
-use crate::rules::services::{host_port, image, may_be_global};
 use crate::rules::shared::node_agent::node_mounts;
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "node-agent-on-one-node",

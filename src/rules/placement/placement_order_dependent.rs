@@ -61,12 +61,12 @@
 
 use swarm_plan_core::plan::Cause;
 
+use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::Simulated;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::placement::unknown::disturbs_others;
 use crate::rules::shared::amounts::count;
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "placement-order-dependent",

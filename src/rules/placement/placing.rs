@@ -14,12 +14,12 @@ use swarm_plan_core::stack::model::{GenericResource, Resource};
 use swarm_plan_core::swarm::spec::Mode;
 use swarm_plan_core::value::constraint::{Key, Operator};
 
-use crate::rules::constraints::{ParsedConstraint, parsed_constraints};
+use crate::models::constraints::{ParsedConstraint, parsed_constraints};
+use crate::models::words::code;
 use crate::rules::framework::rule::Deployment;
 use crate::rules::image::image_platform_unsupported::excludes_all_nodes;
 use crate::rules::placement::constraint_unsatisfiable::has_static_error;
 use crate::rules::placement::unknown::has_unknown_count;
-use crate::rules::words::code;
 
 /// A reason why tasks of a service cannot be placed, or why their placement cannot be checked.
 ///

@@ -46,10 +46,10 @@ use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::field::known_items;
 
 use crate::deployers::command::Command;
+use crate::models::words::{code, did_you_mean};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::placement::placing::label_in_other_case;
-use crate::rules::words::{code, did_you_mean};
 
 pub(crate) const RULE: Rule = Rule {
     id: "preference-label-missing",

@@ -41,10 +41,10 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
 
+use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::placement::placing::{Obstacle, eligible, is_blocked_by, oversized_reservation};
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "reservation-exceeds-node",

@@ -53,11 +53,11 @@ use swarm_plan_core::stack::neighborhood::Key;
 use swarm_plan_core::stack::neighbors::NeighborStack;
 use swarm_plan_core::stack::neighbors::Tie;
 
+use crate::models::words::code;
 use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::shared::inventory_facts::{node_in, real_name};
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "subnet-overlap",

@@ -51,13 +51,13 @@
 use swarm_plan_core::plan::Cause;
 use swarm_plan_core::source::Place;
 
+use crate::models::words::code;
 use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::Simulated;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::shared::amounts::count;
 use crate::rules::shared::inventory_facts::real_name;
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "subnet-too-small",

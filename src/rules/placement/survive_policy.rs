@@ -51,11 +51,11 @@
 use swarm_plan_core::plan::reserves;
 use swarm_plan_core::plan::{Breach, Cause, Failure, Lost, Outcome, Plan};
 
+use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule};
 use crate::rules::framework::rule::{Simulated, Traits};
 use crate::rules::placement::unknown::has_unknown_count;
-use crate::rules::words::code;
 use rustc_hash::FxHashSet;
 
 pub(crate) const RULE: Rule = Rule {

@@ -38,14 +38,14 @@ use swarm_plan_core::stack::nodes::Holds;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::constraint::{Constraint, Key, Operator};
 
+use crate::models::constraints::parsed_constraints;
+use crate::models::execution;
+use crate::models::services::{has_unknown_option, head, image};
+use crate::models::words::code;
 use crate::rules::advice::{Action, Workload};
-use crate::rules::constraints::parsed_constraints;
-use crate::rules::execution;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{New, Patch};
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::{has_unknown_option, head, image};
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "swarm-api-not-on-manager",

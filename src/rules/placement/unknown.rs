@@ -7,7 +7,7 @@ use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::model::Port;
 
-use crate::rules::constraints::has_unknown_constraint;
+use crate::models::constraints::has_unknown_constraint;
 
 /// Whether the number of a service's tasks is unknown.
 pub(super) fn has_unknown_count(service: &Service) -> bool {

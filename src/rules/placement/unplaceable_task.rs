@@ -48,6 +48,7 @@ use swarm_plan_core::source::{Named, Place};
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::field::known_items;
 
+use crate::models::words::{code, listed};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::Simulated;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
@@ -56,7 +57,6 @@ use crate::rules::placement::unknown::{
     disturbs_others, has_unknown_count, has_unknown_generic_resource,
 };
 use crate::rules::shared::amounts::{count, nodes_named};
-use crate::rules::words::{code, listed};
 use std::collections::{BTreeMap, BTreeSet};
 
 pub(crate) const RULE: Rule = Rule {

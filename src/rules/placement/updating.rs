@@ -9,12 +9,12 @@ use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::swarm::spec::Mode;
 
+use crate::models::words::code;
 use crate::rules::advice::Action;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Deployment, Findings};
 use crate::rules::placement::placing::first_obstacle;
 use crate::rules::placement::unknown::{disturbs_others, has_unknown_placement};
-use crate::rules::words::code;
 
 /// The maximum total number of tasks for which updates are simulated, to bound the running time.
 const MOST_TASKS: usize = 20_000;

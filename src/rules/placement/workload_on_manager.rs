@@ -35,11 +35,11 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::constraint::{Key, Operator};
 
+use crate::models::constraints::parsed_constraints;
+use crate::models::words::code;
 use crate::rules::advice::{Action, Workload};
-use crate::rules::constraints::parsed_constraints;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "workload-on-manager",

@@ -55,12 +55,12 @@ use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::swarm::spec::PortConfig;
 
-use crate::rules::calls::published::{PublishedPort, Purpose};
+use crate::models::calls::published::{PublishedPort, Purpose};
+use crate::models::services::{networks, services_key};
+use crate::models::subject::Subject;
+use crate::models::words::{code, together};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
-use crate::rules::framework::subject::Subject;
-use crate::rules::services::{networks, services_key};
-use crate::rules::words::{code, together};
 
 pub(crate) const RULE: Rule = Rule {
     id: "called-port-closed",

@@ -61,12 +61,12 @@ use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
 
-use crate::rules::calls::broken::{LostName, lost_names};
-use crate::rules::calls::{Call, Role, incoming};
+use crate::models::calls::broken::{LostName, lost_names};
+use crate::models::calls::{Call, Role, incoming};
+use crate::models::services::services_key;
+use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::services_key;
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "called-service-removed",

@@ -40,13 +40,13 @@ use swarm_plan_core::shell::Invocation;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::rules::execution::commands;
-use crate::rules::files::{config_path, secret_path};
+use crate::models::execution::commands;
+use crate::models::files::{config_path, secret_path};
+use crate::models::services::image;
+use crate::models::words::path;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::image;
 use crate::rules::shared::built::unchanged_copy;
-use crate::rules::words::path;
 
 pub(crate) const RULE: Rule = Rule {
     id: "config-must-be-writable",

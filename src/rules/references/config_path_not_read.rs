@@ -39,13 +39,13 @@ use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::model::{FileReference, Text, text};
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::rules::files::{config_path, secret_path};
+use crate::models::files::{config_path, secret_path};
+use crate::models::mounts::{data_mount, ending, has_unknown_target, holds};
+use crate::models::services::{command_line, image, known};
+use crate::models::words::path;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::edit::{New, Patch, quoted};
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::mounts::{data_mount, ending, has_unknown_target, holds};
-use crate::rules::services::{command_line, image, known};
-use crate::rules::words::path;
 
 pub(crate) const RULE: Rule = Rule {
     id: "config-path-not-read",

@@ -46,15 +46,15 @@
 use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::source::Span;
 
-use crate::rules::files::mention;
+use crate::models::files::mention;
+use crate::models::services::services_key;
+use crate::models::subject::Subject;
+use crate::models::words::{code, path, together};
 use crate::rules::framework::change::LostInput;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::rule::{
     Check, Deployment, Findings, Group, Preset, Rule, Stops, Traits,
 };
-use crate::rules::framework::subject::Subject;
-use crate::rules::services::services_key;
-use crate::rules::words::{code, path, together};
 
 pub(crate) const RULE: Rule = Rule {
     id: "deploy-input-missing",

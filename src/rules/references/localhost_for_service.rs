@@ -40,12 +40,12 @@ use swarm_plan_core::image::{Kind, Known};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::calls::{Call, Resolution, Role, Source};
+use crate::models::services::{known, named, networks, program};
+use crate::models::words::code;
 use crate::rules::advice::for_call;
-use crate::rules::calls::{Call, Resolution, Role, Source};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::{known, named, networks, program};
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "localhost-for-service",

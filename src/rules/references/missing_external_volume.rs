@@ -47,9 +47,9 @@
 use swarm_plan_core::stack::fact::Fact;
 use swarm_plan_core::stack::problem::{Object, Problem};
 
+use crate::models::words::{code, did_you_mean};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::words::{code, did_you_mean};
 
 pub(crate) const RULE: Rule = Rule {
     id: "missing-external-volume",

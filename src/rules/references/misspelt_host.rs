@@ -39,13 +39,13 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::calls::{Call, Resolution, Role};
+use crate::models::services::{known, program};
+use crate::models::words::{code, guess, typos};
 use crate::rules::advice::for_call;
-use crate::rules::calls::{Call, Resolution, Role};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::{known, program};
-use crate::rules::words::{code, guess, typos};
 
 pub(crate) const RULE: Rule = Rule {
     id: "misspelt-host",

@@ -56,12 +56,12 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::calls::Answer;
+use crate::models::services::{command_line, may_skip_virtual_ip, named};
+use crate::models::words::code;
 use crate::rules::advice::for_call;
-use crate::rules::calls::Answer;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::{command_line, may_skip_virtual_ip, named};
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "nginx-upstream-stale",

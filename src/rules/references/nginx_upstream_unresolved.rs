@@ -63,13 +63,13 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::{Text, text};
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::calls::{Call, Program, Resolution, Source};
+use crate::models::files::config_path;
+use crate::models::services::{command_line, image, named, replicas};
+use crate::models::words::code;
 use crate::rules::advice::{Action, for_call};
-use crate::rules::calls::{Call, Program, Resolution, Source};
-use crate::rules::files::config_path;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::{command_line, image, named, replicas};
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "nginx-upstream-unresolved",

@@ -39,12 +39,12 @@ use swarm_plan_core::stack::field::{has_unknown, known_items};
 use swarm_plan_core::stack::model::{Text, text};
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::rules::files::{config_path, may_exist};
+use crate::models::files::{config_path, may_exist};
+use crate::models::mounts::{bind_source, ending, holds};
+use crate::models::services::{command_line, named};
+use crate::models::words::path;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::mounts::{bind_source, ending, holds};
-use crate::rules::services::{command_line, named};
-use crate::rules::words::path;
 
 pub(crate) const RULE: Rule = Rule {
     id: "path-misses-mount",

@@ -39,14 +39,14 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::rules::execution::{Program, programs};
-use crate::rules::files::{config_path, secret_path};
+use crate::models::execution::{Program, programs};
+use crate::models::files::{config_path, secret_path};
+use crate::models::services::image;
+use crate::models::words::path;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{New, Patch};
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::image;
-use crate::rules::words::path;
 
 pub(crate) const RULE: Rule = Rule {
     id: "script-not-executable",

@@ -44,16 +44,16 @@ use swarm_plan_core::image::{has_role, wants_executable};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::calls::config::marked_for_nginx;
+use crate::models::execution::runs_file;
+use crate::models::files::config_path;
+use crate::models::mounts::ending;
+use crate::models::services::image;
+use crate::models::words::path;
 use crate::rules::advice::Action;
-use crate::rules::calls::config::marked_for_nginx;
-use crate::rules::execution::runs_file;
-use crate::rules::files::config_path;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::mounts::ending;
-use crate::rules::services::image;
-use crate::rules::words::path;
 
 pub(crate) const RULE: Rule = Rule {
     id: "script-with-windows-lines",

@@ -44,14 +44,14 @@ use swarm_plan_core::stack::field::{Field, has_unknown, known_items};
 use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::rules::files::{is_same_secret, may_exist, secret_path};
+use crate::models::files::{is_same_secret, may_exist, secret_path};
+use crate::models::mounts::holds;
+use crate::models::services::{command_line, image, is_official, named};
+use crate::models::words::code;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::mounts::holds;
-use crate::rules::services::{command_line, image, is_official, named};
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "secret-file-path-mismatch",

@@ -35,11 +35,11 @@
 
 use swarm_plan_core::stack::Stack;
 
+use crate::models::calls::{Resolution, Role, TASKS};
+use crate::models::words::{code, guess, nearest};
 use crate::rules::advice::for_call;
-use crate::rules::calls::{Resolution, Role, TASKS};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::words::{code, guess, nearest};
 
 pub(crate) const RULE: Rule = Rule {
     id: "tasks-of-no-service",

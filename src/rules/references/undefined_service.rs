@@ -36,9 +36,9 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::known_items;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::words::{code, did_you_mean};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::words::{code, did_you_mean};
 
 pub(crate) const RULE: Rule = Rule {
     id: "undefined-service",

@@ -39,13 +39,13 @@ use std::collections::BTreeSet;
 
 use swarm_plan_core::stack::Stack;
 
+use crate::models::calls::{Call, Resolution};
+use crate::models::subject::Subject;
+use crate::models::words::code;
 use crate::rules::advice::for_call;
-use crate::rules::calls::{Call, Resolution};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::framework::subject::Subject;
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "unknown-host",

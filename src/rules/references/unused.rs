@@ -8,10 +8,10 @@ use swarm_plan_core::stack::problem::Object;
 use swarm_plan_core::value::name::is_in;
 use swarm_plan_core::yaml::Node;
 
+use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::Findings;
-use crate::rules::words::code;
 
 /// The name of a declared object, and whether it is external.
 pub(super) type Declared<'a> = (&'a Text, bool);

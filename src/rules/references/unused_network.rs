@@ -38,10 +38,10 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::model::{Text, is_true};
 use swarm_plan_core::stack::problem::Object;
 
+use crate::models::services::DEFAULT_NETWORK;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Mark, Preset, Rule, Traits};
 use crate::rules::references::unused;
-use crate::rules::services::DEFAULT_NETWORK;
 
 pub(crate) const RULE: Rule = Rule {
     id: "unused-network",

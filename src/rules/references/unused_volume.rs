@@ -39,9 +39,9 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::model::{Text, is_true};
 use swarm_plan_core::stack::problem::Object;
 
+use crate::models::mounts::drive;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Mark, Preset, Rule, Traits};
-use crate::rules::mounts::drive;
 use crate::rules::references::unused;
 
 pub(crate) const RULE: Rule = Rule {

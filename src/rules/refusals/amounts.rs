@@ -2,10 +2,10 @@
 
 use swarm_plan_core::source::Span;
 
+use crate::models::words::change_to;
 use crate::rules::framework::diagnostic::Fix;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::Findings;
-use crate::rules::words::change_to;
 
 /// Returns the fix that replaces the value `written` with `meant`.
 pub(super) fn fix(

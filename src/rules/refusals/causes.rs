@@ -5,8 +5,8 @@ use swarm_plan_core::stack::keys::SERVICE;
 use swarm_plan_core::stack::model::{is_true, text};
 use swarm_plan_core::stack::{Fact, Problem, Stack};
 
+use crate::models::words::{nearest, nearest_object};
 use crate::rules::refusals::{is_compose_only, keys, specification};
-use crate::rules::words::{nearest, nearest_object};
 
 /// Whether a problem is the misspelling of a known key or of a declared name.
 pub(crate) fn is_typo(problem: &Problem) -> bool {

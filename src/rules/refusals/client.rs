@@ -8,11 +8,12 @@ use swarm_plan_core::value::{cpus, env_file, mount, shlex};
 use swarm_plan_core::yaml::Correction;
 
 use crate::deployers::command::Command;
+use crate::models::subject::Subject;
+use crate::models::words::{advice, change_to, code, did_you_mean, nearest};
 use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::{Edit, Fix};
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::Findings;
-use crate::rules::framework::subject::Subject;
 use crate::rules::refusals::schema::choice;
 use crate::rules::refusals::table;
 use crate::rules::refusals::{
@@ -20,7 +21,6 @@ use crate::rules::refusals::{
     merge_keys, schema, types, words,
 };
 use crate::rules::shared::fixes::drop_version;
-use crate::rules::words::{advice, change_to, code, did_you_mean, nearest};
 
 /// Reports a problem under the rule for its kind. Problems that Docker tolerates have their own
 /// rules.

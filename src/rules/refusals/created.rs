@@ -6,10 +6,10 @@ use swarm_plan_core::stack::model::{FileObject, Text, is_true};
 use swarm_plan_core::stack::nodes::Nodes;
 use swarm_plan_core::stack::{Object, Stack};
 
+use crate::models::words::code;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::rule::{Deployment, Findings};
 use crate::rules::refusals::table;
-use crate::rules::words::code;
 
 pub(super) fn check_without_swarm(stack: &Stack, found: &mut Findings) {
     if !matches!(stack.surroundings.nodes, Nodes::Known { .. }) {

@@ -2,10 +2,10 @@
 
 use swarm_plan_core::source::Span;
 
+use crate::models::words::code;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::Findings;
 use crate::rules::refusals::{Words, words};
-use crate::rules::words::code;
 
 pub(super) fn duration(span: Span, found: &Findings) -> Words {
     let text = found.text(span).trim_matches(['"', '\'']);

@@ -5,16 +5,16 @@ use swarm_plan_core::stack::problem::Object;
 use swarm_plan_core::yaml::{Node, Value};
 
 use crate::deployers::command::{Command, SwarmSelection};
+use crate::models::files::is_same_secret;
+use crate::models::words::{
+    self as word, change_to, code, correct, did_you_mean_of_swarm, guess, nearest_object,
+    unreadable,
+};
 use crate::rules::advice::Action;
-use crate::rules::files::is_same_secret;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::Findings;
 use crate::rules::refusals::{Words, words};
 use crate::rules::shared::fixes::declare;
-use crate::rules::words::{
-    self as word, change_to, code, correct, did_you_mean_of_swarm, guess, nearest_object,
-    unreadable,
-};
 
 /// Describes an unreadable env file. If Git ignores it, the finding is milder, because the
 /// deploying machine can have it.

@@ -3,10 +3,10 @@
 use swarm_plan_core::stack::problem::Problem;
 use swarm_plan_core::value::image::Reason;
 
+use crate::models::words::code;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::Findings;
 use crate::rules::refusals::{Words, words};
-use crate::rules::words::code;
 
 pub(super) fn reference(problem: &Problem, reason: &Reason, found: &Findings) -> Words {
     let span = problem.span;

@@ -7,10 +7,10 @@ use swarm_plan_core::stack::keys::{NEWEST, Record, Shape, shapes};
 use swarm_plan_core::stack::{Fact, Problem};
 use swarm_plan_core::yaml::Entry;
 
+use crate::models::words::{code, listed};
 use crate::rules::framework::edit::{Patch, Site};
 use crate::rules::framework::rule::Findings;
 use crate::rules::refusals::{is_compose_key, keys};
-use crate::rules::words::{code, listed};
 
 /// The most keys in one finding. It limits the work for each problem.
 const MOST_KEYS: usize = 50;

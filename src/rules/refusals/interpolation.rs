@@ -2,11 +2,11 @@
 
 use swarm_plan_core::source::Span;
 
+use crate::models::words::{advice, code};
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::Findings;
 use crate::rules::refusals::{Words, words};
 use crate::rules::shared::dollars::{Hash, doubled};
-use crate::rules::words::{advice, code};
 
 pub(super) fn expression(span: Span, expression: &str, found: &Findings) -> Words {
     if let Some(hash) = Hash::around(span, found) {

@@ -7,15 +7,15 @@ use swarm_plan_core::stack::keys::{self, Record, SERVICE};
 use swarm_plan_core::stack::problem::Problem;
 
 use crate::deployers::convert::{CPU_PERIOD, MOVED_KEYS};
+use crate::models::subject::Subject;
+use crate::models::words::{change_to, code, guess, listed};
 use crate::rules::framework::diagnostic::Fix;
 use crate::rules::framework::edit::{New, Patch, Site};
 use crate::rules::framework::rule::Findings;
-use crate::rules::framework::subject::Subject;
 use crate::rules::near;
 use crate::rules::part::is_part;
 use crate::rules::refusals::specification::Instead;
 use crate::rules::refusals::{Words, specification, words};
-use crate::rules::words::{change_to, code, guess, listed};
 
 /// Describes a key of the Compose Specification that `docker stack deploy` does not support.
 pub(super) fn of_compose(span: Span, key: &str, instead: Instead, found: &Findings) -> Words {

@@ -9,13 +9,13 @@ use swarm_plan_core::stack::{Object, Stack};
 use swarm_plan_core::value::constraint::{self, Reason};
 use swarm_plan_core::value::image;
 
-use crate::rules::constraints::{RESERVE, is_resource};
+use crate::models::constraints::{RESERVE, is_resource};
+use crate::models::words::code;
 use crate::rules::framework::edit::Patch;
 use crate::rules::refusals::client::credentials;
 use crate::rules::refusals::schema::choice;
 use crate::rules::refusals::table;
 use crate::rules::refusals::{ProblemReporter, Words, images, words};
-use crate::rules::words::code;
 
 #[expect(clippy::too_many_lines, reason = "a table")]
 pub(super) fn word(reporter: &mut ProblemReporter, reason: &Refused, other: Option<&Other>) {

@@ -30,14 +30,14 @@ use swarm_plan_core::stack::check::ViolationKind;
 use swarm_plan_core::stack::fact::{Fact, Other};
 use swarm_plan_core::stack::problem::Problem;
 
+use crate::models::subject::Subject;
+use crate::models::words::code;
 use crate::rules::entry::Page;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::{Fix, Severity};
 use crate::rules::framework::rule::Group::{Compose, References, Swarm, Variables, Yaml};
 use crate::rules::framework::rule::{Findings, Group};
-use crate::rules::framework::subject::Subject;
 use crate::rules::refusals::indentation::Unindented;
-use crate::rules::words::code;
 use crate::rules::{self, Entry};
 
 /// Returns whether a finding means that Docker refuses the deploy. No comment, setting or baseline

@@ -2,8 +2,8 @@
 
 use swarm_plan_core::plural;
 
+use crate::models::words::code;
 use crate::rules::refusals::{Words, words};
-use crate::rules::words::code;
 
 pub(super) fn port(text: &str) -> Words {
     let Some((published, targets)) = uneven(text) else {

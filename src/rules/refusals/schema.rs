@@ -4,6 +4,7 @@ use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::check::{Segment, Violation, ViolationKind};
 use swarm_plan_core::stack::keys::{Names, Type};
 
+use crate::models::words::{change_to, code, did_you_mean, listed};
 use crate::rules::framework::edit::{Patch, Site};
 use crate::rules::framework::rule::Findings;
 use crate::rules::near;
@@ -12,7 +13,6 @@ use crate::rules::refusals::{
     ProblemReporter, Words, durations, keys, ports, specification, types, words,
 };
 use crate::rules::shared::fixes::drop_version;
-use crate::rules::words::{change_to, code, did_you_mean, listed};
 
 pub(super) fn word(reporter: &mut ProblemReporter, violation: &Violation) {
     let span = reporter.problem.span;

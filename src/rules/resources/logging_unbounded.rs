@@ -34,10 +34,10 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::services::head;
+use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::head;
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "logging-unbounded",

@@ -32,9 +32,9 @@ use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::node::LEAST_MEMORY;
 
+use crate::models::services::may_be_on_windows;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::may_be_on_windows;
 
 pub(crate) const RULE: Rule = Rule {
     id: "memory-limit-too-small",

@@ -40,10 +40,10 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::rules::execution;
+use crate::models::execution;
+use crate::models::services::{named, variable};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::{named, variable};
 
 pub(crate) const RULE: Rule = Rule {
     id: "memory-lock-without-ulimit",

@@ -54,10 +54,10 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::services::{head, may_be_job};
+use crate::models::words::code;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::{head, may_be_job};
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "no-memory-limit",

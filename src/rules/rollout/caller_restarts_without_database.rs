@@ -72,15 +72,15 @@ use swarm_plan_core::image::Kind;
 use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::stack::Stack;
 
+use crate::models::services::{
+    command_line, is_checked, may_be_job, named, rolls_back, start_first, update,
+};
+use crate::models::words::listed;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::rollout::restarts::{Restart, SEE_STEPS};
-use crate::rules::services::{
-    command_line, is_checked, may_be_job, named, rolls_back, start_first, update,
-};
 use crate::rules::shared::clusters::store;
 use crate::rules::shared::order::Dependencies;
-use crate::rules::words::listed;
 
 pub(crate) const RULE: Rule = Rule {
     id: "caller-restarts-without-database",

@@ -55,12 +55,12 @@ use swarm_plan_core::plan::diff::{Change, Diff, Field, Outcome, Remark};
 use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::Stack;
 
-use crate::rules::files::mention;
+use crate::models::files::mention;
+use crate::models::services::services_key;
+use crate::models::subject::Subject;
+use crate::models::words::{code, path, together};
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
-use crate::rules::framework::subject::Subject;
-use crate::rules::services::services_key;
-use crate::rules::words::{code, path, together};
 
 pub(crate) const RULE: Rule = Rule {
     id: "change-effect-unknown",

@@ -40,11 +40,11 @@
 use rustc_hash::FxHashSet;
 use swarm_plan_core::plan::diff::Diff;
 
+use crate::models::words::listed;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::rollout::restarts::{Restart, SEE_STEPS};
 use crate::rules::shared::clusters::clusters;
-use crate::rules::words::listed;
 
 pub(crate) const RULE: Rule = Rule {
     id: "cluster-restarts-together",

@@ -37,10 +37,10 @@
 
 use swarm_plan_core::plan::diff::Diff;
 
+use crate::models::services::services_key;
+use crate::models::words::{code, path};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::services_key;
-use crate::rules::words::{code, path};
 
 pub(crate) const RULE: Rule = Rule {
     id: "deploy-destination-changed",

@@ -55,10 +55,10 @@ use swarm_plan_core::cluster::running::RunningTask;
 use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome};
 
 use crate::deployers::command::Command;
+use crate::models::services::{may_be_job, named, replicas};
 use crate::rules::advice::{Action, Workload};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::{may_be_job, named, replicas};
 
 pub(crate) const RULE: Rule = Rule {
     id: "deploy-over-pending-task",

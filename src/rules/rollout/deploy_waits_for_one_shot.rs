@@ -41,9 +41,9 @@
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::swarm::lifetime::Lifetime;
 
+use crate::models::services::{may_be_job, named, replicas};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::{may_be_job, named, replicas};
 use crate::rules::shared::lifetime::{self, JobRecipe, awaited, restarts_on_failure};
 
 pub(crate) const RULE: Rule = Rule {

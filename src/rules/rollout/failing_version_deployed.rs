@@ -60,10 +60,10 @@
 
 use swarm_plan_core::plan::diff::{Diff, RetryKind};
 
+use crate::models::words::{advice, code};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
-use crate::rules::words::{advice, code};
 
 pub(crate) const RULE: Rule = Rule {
     id: "failing-version-deployed",

@@ -41,9 +41,9 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::services::{head, may_be_job, named};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::{head, may_be_job, named};
 
 pub(crate) const RULE: Rule = Rule {
     id: "first-health-check-late",

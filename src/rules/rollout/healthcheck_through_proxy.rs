@@ -44,12 +44,12 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::known_items;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::rules::calls::Resolution;
+use crate::models::calls::Resolution;
+use crate::models::traefik::{Object, Section, labels_of};
+use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::shared::health::{HealthCommand, health_calls};
-use crate::rules::traefik::{Object, Section, labels_of};
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "healthcheck-through-proxy",

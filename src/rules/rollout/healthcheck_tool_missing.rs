@@ -39,11 +39,11 @@ use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::model::{Healthcheck, Text};
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::services::{command_line, head, image};
+use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::{command_line, head, image};
 use crate::rules::shared::health::HealthCommand;
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "healthcheck-tool-missing",

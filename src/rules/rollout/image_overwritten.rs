@@ -49,9 +49,9 @@ use swarm_plan_core::image::repository;
 use swarm_plan_core::plan::diff::{Diff, ServiceNote};
 use swarm_plan_core::swarm::convert::IMAGE_LABEL;
 
+use crate::models::words::{advice, code};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
-use crate::rules::words::{advice, code};
 
 pub(crate) const RULE: Rule = Rule {
     id: "image-overwritten",

@@ -40,10 +40,10 @@ use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::lifetime::one_shot_word;
 
+use crate::models::services::{command_line, may_be_job, named};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{New, Patch};
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::{command_line, may_be_job, named};
 use crate::rules::shared::lifetime::{JobRecipe, awaited, policy};
 
 pub(crate) const RULE: Rule = Rule {

@@ -41,11 +41,11 @@ use swarm_plan_core::plan::diff::{Diff, Object, Remark};
 use swarm_plan_core::source::Span;
 
 use crate::deployers::command::{Command, SwarmSelection};
+use crate::models::services::{guessed_stack, services_key};
+use crate::models::words::code;
 use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::{guessed_stack, services_key};
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "orphaned-service",

@@ -68,11 +68,11 @@ use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::swarm::convert::IMAGE_LABEL;
 use swarm_plan_core::value::constraint;
 
+use crate::models::constraints::has_unknown_constraint;
+use crate::models::words::{code, together};
 use crate::rules::advice::{Action, Workload};
-use crate::rules::constraints::has_unknown_constraint;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
-use crate::rules::words::{code, together};
 
 pub(crate) const RULE: Rule = Rule {
     id: "platform-filter-removed",

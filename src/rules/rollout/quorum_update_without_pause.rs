@@ -41,10 +41,10 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::services::{head, is_checked, known, mode, replicas, update};
+use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::{head, is_checked, known, mode, replicas, update};
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "quorum-update-without-pause",

@@ -41,12 +41,12 @@ use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::lifetime::Lifetime;
 
+use crate::models::services::{may_be_job, mode};
+use crate::models::words::code;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::edit::{New, Patch};
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::{may_be_job, mode};
 use crate::rules::shared::lifetime;
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "restart-max-attempts",

@@ -4,7 +4,7 @@ use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome, ServiceNote};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::rules::services::{may_be_job, may_start_first};
+use crate::models::services::{may_be_job, may_start_first};
 
 /// The end of the advice of these rules.
 pub(super) const SEE_STEPS: &str = "`swarm-plan diff` with `--show steps` shows how";

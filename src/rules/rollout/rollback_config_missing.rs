@@ -37,11 +37,11 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::services::{rolls_back, start_first};
+use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{New, Patch};
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::{rolls_back, start_first};
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "rollback-config-missing",

@@ -51,9 +51,9 @@
 
 use swarm_plan_core::plan::diff::{Diff, FieldNote};
 
+use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "scale-overwritten",

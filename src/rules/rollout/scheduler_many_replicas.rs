@@ -35,10 +35,10 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::rules::execution;
+use crate::models::execution;
+use crate::models::services::{named, replicas};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::{named, replicas};
 
 pub(crate) const RULE: Rule = Rule {
     id: "scheduler-many-replicas",

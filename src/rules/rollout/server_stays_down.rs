@@ -46,11 +46,11 @@ use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::lifetime::{Lifetime, has_health_check, stops_cleanly};
 
 use crate::deployers::command::Command;
+use crate::models::services::{may_be_job, named};
 use crate::rules::advice::{Action, Workload};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::{may_be_job, named};
 use crate::rules::shared::lifetime::{self, ended_server, policy, restarts_on_failure};
 
 pub(crate) const RULE: Rule = Rule {

@@ -52,10 +52,10 @@
 use swarm_plan_core::plan::diff::{Change, Diff, Outcome, Remark, RetryKind, ServiceNote};
 use swarm_plan_core::plural::count;
 
+use crate::models::words::code;
 use crate::rules::advice::try_again;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "service-not-running",

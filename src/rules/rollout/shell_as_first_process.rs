@@ -34,10 +34,10 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::is_true;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::rules::execution::{ShellScript, commands, shell_script};
+use crate::models::execution::{ShellScript, commands, shell_script};
+use crate::models::services::may_be_job;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::may_be_job;
 
 pub(crate) const RULE: Rule = Rule {
     id: "shell-as-first-process",

@@ -51,17 +51,17 @@ use swarm_plan_core::swarm::spec::{Mode, Mount, ServiceSpec};
 use swarm_plan_core::value::constraint::{Key, Operator};
 
 use crate::deployers::command::Command;
+use crate::models::constraints::parsed_constraints;
+use crate::models::mounts::{data_mount, has_one_writer};
+use crate::models::services::{self, guessed_stack, replicas, start_first};
+use crate::models::words::code;
 use crate::rules::advice::Action;
-use crate::rules::constraints::parsed_constraints;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
-use crate::rules::mounts::{data_mount, has_one_writer};
 use crate::rules::placement::placing::eligible;
-use crate::rules::services::{self, guessed_stack, replicas, start_first};
 use crate::rules::shared::built::known_or_base;
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "single-writer-start-first",

@@ -45,11 +45,11 @@ use swarm_plan_core::plan::diff::{Diff, ServiceNote};
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::model::is_true;
 
+use crate::models::services::{network, networks};
+use crate::models::words::{code, together};
 use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::{network, networks};
-use crate::rules::words::{code, together};
 
 pub(crate) const RULE: Rule = Rule {
     id: "stack-removed-before-deploy",

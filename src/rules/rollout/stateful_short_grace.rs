@@ -41,11 +41,11 @@ use swarm_plan_core::image::Known;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::mounts::data_mount;
+use crate::models::services::{head, known};
+use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::mounts::data_mount;
-use crate::rules::services::{head, known};
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "stateful-short-grace",

@@ -35,10 +35,10 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::is_true;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::services::{head, host_port, known, may_start_first, replicas};
+use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::{head, host_port, known, may_start_first, replicas};
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "stop-first-gap",

@@ -40,11 +40,11 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::mounts::is_writable;
+use crate::models::services::may_start_first;
+use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::mounts::is_writable;
-use crate::rules::services::may_start_first;
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "stop-grace-over-minute",

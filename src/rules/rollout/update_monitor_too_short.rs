@@ -35,10 +35,12 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::services::{
+    image, is_checked, is_official, may_start_first, rolls_back, update,
+};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{New, Patch};
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::{image, is_checked, is_official, may_start_first, rolls_back, update};
 
 pub(crate) const RULE: Rule = Rule {
     id: "update-monitor-too-short",

@@ -36,11 +36,11 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::services::{may_be_job, replicas, update};
+use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{New, Patch};
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::{may_be_job, replicas, update};
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "update-no-failure-action",

@@ -39,11 +39,11 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::services::{may_start_first, replicas};
+use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::{may_start_first, replicas};
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "update-parallelism-all",

@@ -37,13 +37,13 @@ use swarm_plan_core::image::{Both, file_variable};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::services::image;
+use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::image;
 use crate::rules::shared::built::unchanged_copy;
 use crate::rules::shared::fixes;
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "env-and-file-both-set",

@@ -38,13 +38,13 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::placeholder;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::services::image;
+use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::image;
 use crate::rules::shared::built::unchanged_copy;
 use crate::rules::shared::fixes::rename_variable;
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "file-variable-unsupported",

@@ -7,11 +7,11 @@ use swarm_plan_core::stack::exposure::{Exposure, Section};
 use swarm_plan_core::stack::model::{Text, text};
 use swarm_plan_core::stack::{Service, Stack, VariableUse};
 
+use crate::models::services::command_line;
+use crate::models::words::{advice, code};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::rule::Findings;
-use crate::rules::services::command_line;
-use crate::rules::words::{advice, code};
 
 /// The help message for images whose support for secrets is unknown.
 pub(super) const GENERAL: &str = "create a Docker secret, and read it from `/run/secrets/NAME` as `swarm-plan rules secret-in-environment` shows";

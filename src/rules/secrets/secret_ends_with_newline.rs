@@ -50,12 +50,12 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::{Object, Service, Stack};
 
+use crate::models::files::secret_path;
+use crate::models::services::{image, named};
+use crate::models::words::code;
 use crate::rules::advice::Action;
-use crate::rules::files::secret_path;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::{image, named};
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "secret-ends-with-newline",

@@ -48,11 +48,11 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::model::is_true;
 use swarm_plan_core::value::shell::argument;
 
-use crate::rules::files::as_typed;
+use crate::models::files::as_typed;
+use crate::models::words::{advice, code};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::secrets::leak::NEW_VALUE;
-use crate::rules::words::{advice, code};
 
 pub(crate) const RULE: Rule = Rule {
     id: "secret-file-tracked",
@@ -70,7 +70,7 @@ fn check(stack: &Stack, found: &mut Findings) {
     for secret in stack.secrets.iter().filter(|it| !is_true(&it.external)) {
         let Some(file) = &secret.file else { continue };
         if stack.beside.tracked.contains(&file.value) {
-            let path = as_typed(&file.value, stack, found);
+            let path = as_typed(&file.value, stack, found.sources());
             found
                 .report(
                     file,

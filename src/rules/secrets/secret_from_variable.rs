@@ -44,10 +44,10 @@ use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::interpolation::substitute;
 
 use crate::deployers::command::Command;
+use crate::models::words::{advice, code};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::secrets::leak::{GENERAL, other_reader};
-use crate::rules::words::{advice, code};
 
 pub(crate) const RULE: Rule = Rule {
     id: "secret-from-variable",

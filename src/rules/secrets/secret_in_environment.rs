@@ -61,11 +61,11 @@ use swarm_plan_core::image::{file_variable, secret_reference};
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::exposure::{Exposure, Section};
 
+use crate::models::services::image;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{New, Patch};
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::secrets::leak::{other_reader, report, variable_help};
-use crate::rules::services::image;
 use crate::rules::shared::fixes::declare;
 
 pub(crate) const RULE: Rule = Rule {

@@ -51,15 +51,15 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::rules::files::secret_path;
+use crate::models::files::secret_path;
+use crate::models::services::{image, known};
+use crate::models::words::code;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::{image, known};
 use crate::rules::shared::built::{is_built, unchanged_copy};
 use crate::rules::shared::fixes::rename_variable;
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "secret-path-as-value",

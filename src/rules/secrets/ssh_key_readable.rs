@@ -39,11 +39,11 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::{FileReference, text};
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::rules::files::{config_path, secret_path};
+use crate::models::files::{config_path, secret_path};
+use crate::models::services::command_line;
+use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::command_line;
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "ssh-key-readable",

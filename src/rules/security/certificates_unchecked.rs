@@ -41,11 +41,11 @@ use swarm_plan_core::source::{Named, Place};
 use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::traefik::options;
+use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::shared::texts;
-use crate::rules::traefik::options;
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "certificates-unchecked",

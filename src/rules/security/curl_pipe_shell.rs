@@ -34,10 +34,10 @@ use swarm_plan_core::shell::{Invocation, Target};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::rules::execution::commands;
+use crate::models::execution::commands;
+use crate::models::services::{command_line, named};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::{command_line, named};
 
 pub(crate) const RULE: Rule = Rule {
     id: "curl-pipe-shell",

@@ -33,10 +33,10 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::services::named;
+use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::named;
-use crate::rules::words::code;
 
 /// Dangerous capabilities, each with a description of what it allows.
 const CAPABILITIES: &[(&str, &str)] = &[

@@ -40,14 +40,14 @@ use swarm_plan_core::image::is_open;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::rules::advice::Action;
-use crate::rules::execution::commands;
-use crate::rules::files::may_exist;
-use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::{
+use crate::models::execution::commands;
+use crate::models::files::may_exist;
+use crate::models::services::{
     has_unknown_option, has_unknown_variable, image, known, published_at,
 };
+use crate::rules::advice::Action;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::shared::built::unchanged_copy;
 
 pub(crate) const RULE: Rule = Rule {

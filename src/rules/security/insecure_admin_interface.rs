@@ -44,14 +44,14 @@ use swarm_plan_core::source::{Named, Place};
 use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::services::{has_unknown_option, image, named, published_at};
+use crate::models::traefik::{Section, arguments, labels_of, options, proxy_of};
+use crate::models::words::code;
 use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::security::routed_without_login::has_no_login;
-use crate::rules::services::{has_unknown_option, image, named, published_at};
 use crate::rules::shared::texts;
-use crate::rules::traefik::{Section, arguments, labels_of, options, proxy_of};
-use crate::rules::words::code;
 
 const ON: &[&str] = &["1", "on", "true", "yes"];
 

@@ -35,9 +35,9 @@ use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::capability::normalize;
 
+use crate::models::services::{head, named};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::{head, named};
 
 pub(crate) const RULE: Rule = Rule {
     id: "no-cap-drop",

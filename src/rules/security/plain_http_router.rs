@@ -41,10 +41,10 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::traefik::{Protocol, Section, labels_of, table};
+use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::traefik::{Protocol, Section, labels_of, table};
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "plain-http-router",

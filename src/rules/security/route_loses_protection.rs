@@ -58,12 +58,12 @@ use indexmap::IndexSet;
 use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::plural::joined;
 
+use crate::models::subject::Subject;
+use crate::models::traefik::route_change::RouteEvent;
+use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
-use crate::rules::framework::subject::Subject;
-use crate::rules::traefik::outage::{subject, unexplained};
-use crate::rules::traefik::route_change::RouteEvent;
-use crate::rules::words::code;
+use crate::rules::shared::traefik::outage::{subject, unexplained};
 
 pub(crate) const RULE: Rule = Rule {
     id: "route-loses-protection",

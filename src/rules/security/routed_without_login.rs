@@ -53,12 +53,12 @@
 use swarm_plan_core::image::is_open_page;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::mounts::has_unknown_target;
+use crate::models::services::{has_unknown_option, has_unknown_variable, image};
+use crate::models::traefik::{Definition, Protocol, Section, View, table};
+use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::mounts::has_unknown_target;
-use crate::rules::services::{has_unknown_option, has_unknown_variable, image};
-use crate::rules::traefik::{Definition, Protocol, Section, View, table};
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "routed-without-login",

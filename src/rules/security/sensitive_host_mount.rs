@@ -34,11 +34,11 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::mounts::{holds, host_path, is_read_only, is_writable};
+use crate::models::services::named;
+use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::mounts::{holds, host_path, is_read_only, is_writable};
-use crate::rules::services::named;
-use crate::rules::words::code;
 
 /// The directories of a node's system.
 const PATHS: &[&str] = &[

@@ -33,12 +33,12 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::mounts::{host_path, is_read_only};
+use crate::models::services::named;
+use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::mounts::{host_path, is_read_only};
 use crate::rules::security::sensitive_host_mount::is_system;
-use crate::rules::services::named;
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "sensitive-host-mount-read",

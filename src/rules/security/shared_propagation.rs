@@ -34,13 +34,13 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::mounts::bind_source;
+use crate::models::services::named;
+use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::mounts::bind_source;
 use crate::rules::security::sensitive_host_mount::is_system;
-use crate::rules::services::named;
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "shared-propagation",

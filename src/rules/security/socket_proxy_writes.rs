@@ -35,9 +35,9 @@ use swarm_plan_core::image::is_socket_proxy;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::services::image;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::image;
 
 pub(crate) const RULE: Rule = Rule {
     id: "socket-proxy-writes",

@@ -31,9 +31,9 @@ use swarm_plan_core::image::facts::ImageConfig;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::services::{head, named};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::{head, named};
 
 pub(crate) const RULE: Rule = Rule {
     id: "user-not-set",

@@ -3,7 +3,7 @@
 pub(crate) use swarm_plan_core::plural::count;
 use swarm_plan_core::plural::{NAMED, in_column, plural};
 
-use crate::rules::words::code;
+use crate::models::words::code;
 
 /// Returns `node` or `nodes` with the first three names, and counts the rest.
 pub(crate) fn nodes_named<'a>(names: impl IntoIterator<Item = &'a str>) -> String {

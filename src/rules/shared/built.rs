@@ -4,9 +4,9 @@ use swarm_plan_core::image::{self, Known};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack, placeholder};
 
+use crate::models::mounts::is_writable;
+use crate::models::services::known;
 use crate::rules::framework::assumption::Assumption;
-use crate::rules::mounts::is_writable;
-use crate::rules::services::known;
 
 /// Whether the stack, a script or a workflow builds the image of a service.
 pub(crate) fn is_built(service: &Service, stack: &Stack) -> bool {

@@ -2,7 +2,7 @@
 
 use swarm_plan_core::stack::Stack;
 
-use crate::rules::reach::{Peer, Proxy};
+use crate::models::reach::{Peer, Proxy};
 
 /// Whether the name of a label is `caddy` or `caddy_NUMBER`, or is below one of them. The text can
 /// continue with `=` and the value.

@@ -10,7 +10,7 @@ use swarm_plan_core::image::{self, Kind, Product};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::rules::services::{command_line, may_be_job, replicas};
+use crate::models::services::{command_line, may_be_job, replicas};
 use crate::rules::storage::replicas_unconnected::has_links;
 
 /// The members of a cluster, in the order of the stack.

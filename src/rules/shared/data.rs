@@ -4,7 +4,7 @@ use swarm_plan_core::image::{self, Known};
 use swarm_plan_core::plan::host_directory;
 use swarm_plan_core::swarm::spec::{Mount, ServiceSpec};
 
-use crate::rules::mounts::{ending, holds};
+use crate::models::mounts::{ending, holds};
 
 /// The names of directories in which programs keep what their users have made.
 const DATA_DIRECTORIES: [&str; 8] =

@@ -6,9 +6,9 @@ use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::model::{Text, Variable};
 use swarm_plan_core::stack::{Stack, VariableUse};
 
+use crate::models::words::code;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::Findings;
-use crate::rules::words::code;
 
 /// The minimum length in bytes of a hash whose prefix starts with a digit.
 const SHORTEST: usize = 20;

@@ -5,8 +5,8 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::value::release::Version;
 
+use crate::models::words::code;
 use crate::rules::framework::assumption::Assumption;
-use crate::rules::words::code;
 
 /// The newest release that the tables about Docker cover, with all its patch releases. They have its faults,
 /// the options of its logging drivers, the keys of constraints, and the versions of its API.

@@ -6,9 +6,9 @@ use swarm_plan_core::shell::{CommandLine, Invocation, program_name};
 use swarm_plan_core::source::{Named, Place};
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::rules::calls::Call;
+use crate::models::calls::Call;
+use crate::models::services::head;
 use crate::rules::framework::rule::Findings;
-use crate::rules::services::head;
 
 /// The command of a health check.
 pub(crate) struct HealthCommand<'a> {

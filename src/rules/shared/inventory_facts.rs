@@ -8,9 +8,9 @@ use swarm_plan_core::stack::model::Port;
 use swarm_plan_core::stack::{Network, Service};
 use swarm_plan_core::value::constraint::Role;
 
+use crate::models::words::together;
 use crate::rules::advice::{Action, NodeChange};
 use crate::rules::framework::rule::Deployment;
-use crate::rules::words::together;
 use std::collections::BTreeMap;
 use std::net::IpAddr;
 

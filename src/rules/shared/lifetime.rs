@@ -12,12 +12,12 @@ use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::lifetime::Lifetime;
 use swarm_plan_core::yaml::{Entry, Node};
 
+use crate::models::calls::{Call, ServiceId, Target, incoming};
+use crate::models::services::{mode, update};
 use crate::rules::advice::Action;
-use crate::rules::calls::{Call, ServiceId, Target, incoming};
 use crate::rules::framework::diagnostic::{Diagnostic, Fix};
 use crate::rules::framework::edit::{New, Patch};
 use crate::rules::framework::rule::Findings;
-use crate::rules::services::{mode, update};
 
 /// Returns how long a service is meant to run. The table of calls tells whether it has callers.
 pub(crate) fn of(service: &Named<Service>, stack: &Stack, found: &Findings) -> Lifetime {

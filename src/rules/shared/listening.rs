@@ -5,8 +5,8 @@ use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::field::{Field, has_unknown};
 use swarm_plan_core::stack::model::text;
 
-use crate::rules::mounts::holds;
-use crate::rules::services::{command_line, has_unknown_variable};
+use crate::models::mounts::holds;
+use crate::models::services::{command_line, has_unknown_variable};
 
 /// Parts of the names of variables that can set the port of a server.
 const OF_PORTS: &[&str] = &["ADDR", "ARGS", "BIND", "FLAGS", "LISTEN", "OPT", "PORT"];

@@ -3,6 +3,7 @@
 pub(crate) mod amounts;
 pub(crate) mod built;
 pub(crate) mod caddy;
+pub(crate) mod claims;
 pub(crate) mod clusters;
 pub(crate) mod data;
 pub(crate) mod dollars;
@@ -15,3 +16,4 @@ pub(crate) mod listening;
 pub(crate) mod node_agent;
 pub(crate) mod order;
 pub(crate) mod texts;
+pub(crate) mod traefik;

@@ -5,8 +5,8 @@ use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::model::Text;
 
-use crate::rules::mounts::bind_source;
-use crate::rules::services::{known, mode};
+use crate::models::mounts::bind_source;
+use crate::models::services::{known, mode};
 
 /// The paths that show the state of a node.
 const OF_NODE: &[&str] =

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::swarm::lifetime::is_migration;
 
-use crate::rules::calls::{Balancing, Call, Role, ServiceId, Source, Target};
+use crate::models::calls::{Balancing, Call, Role, ServiceId, Source, Target};
 use crate::rules::shared::clusters::{clusters, store};
 
 /// Which services need which, by their names in the swarm.

@@ -41,15 +41,15 @@ use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::model::{is_true, text};
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::mounts::{could_mount, holds, volume};
+use crate::models::services::{head, known, variable};
+use crate::models::words::{advice, code};
 use crate::rules::advice::Action;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::mounts::{could_mount, holds, volume};
-use crate::rules::services::{head, known, variable};
 use crate::rules::shared::data::{is_data_directory, is_scratch};
 use crate::rules::storage::windows_path::may_be_for_windows;
-use crate::rules::words::{advice, code};
 
 pub(crate) const RULE: Rule = Rule {
     id: "anonymous-volume",

@@ -40,11 +40,11 @@ use swarm_plan_core::stack::model::{Mount, Text, text};
 use swarm_plan_core::stack::nodes::Holds;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::mounts::{holds, host_path};
+use crate::models::services::{may_be_global, named};
+use crate::models::words::path;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::mounts::{holds, host_path};
-use crate::rules::services::{may_be_global, named};
-use crate::rules::words::path;
 
 /// Paths that every node has.
 const SYSTEM: &[&str] = &[

@@ -40,10 +40,10 @@ use swarm_plan_core::stack::model::{Mount, is_true, text};
 use swarm_plan_core::stack::{Object, Service, Stack, Volume};
 
 use crate::deployers::command::Command;
+use crate::models::mounts::volume;
+use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
-use crate::rules::mounts::volume;
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "cluster-volume-not-created",

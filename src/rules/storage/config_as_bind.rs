@@ -37,11 +37,11 @@ use swarm_plan_core::stack::model::is_true;
 use swarm_plan_core::stack::nodes::Holds;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::mounts::{bind_source, ending};
+use crate::models::services::named;
+use crate::models::words::path;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::mounts::{bind_source, ending};
-use crate::rules::services::named;
-use crate::rules::words::path;
 
 /// The extensions of configuration files.
 const FILES: &[&str] = &["cfg", "conf", "ini", "json", "properties", "toml", "xml", "yaml", "yml"];

@@ -44,13 +44,13 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::mounts::{could_mount, has_one_writer, holds};
+use crate::models::services::{has_unknown_option, has_unknown_variable, head, known, named};
+use crate::models::words::code;
 use crate::rules::advice::Action;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::mounts::{could_mount, has_one_writer, holds};
-use crate::rules::services::{has_unknown_option, has_unknown_variable, head, known, named};
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "data-outside-volume",

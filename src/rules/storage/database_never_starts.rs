@@ -39,10 +39,10 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::services::{has_unknown_variable, head, image, known};
+use crate::models::words::advice;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::{has_unknown_variable, head, image, known};
-use crate::rules::words::advice;
 
 pub(crate) const RULE: Rule = Rule {
     id: "database-never-starts",

@@ -36,12 +36,12 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::mounts::{bind_source, holds};
+use crate::models::services::named;
+use crate::models::words::code;
 use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::mounts::{bind_source, holds};
-use crate::rules::services::named;
-use crate::rules::words::code;
 
 /// Entries of `/dev` that every container may use, or that are not devices.
 const ALLOWED: &[&str] = &[

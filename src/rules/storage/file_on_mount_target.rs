@@ -48,12 +48,12 @@ use swarm_plan_core::stack::beside::mounts_in_read_only;
 use swarm_plan_core::stack::model::{Text, text};
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::rules::files::{config_path, secret_path};
+use crate::models::files::{config_path, secret_path};
+use crate::models::services::may_be_on_windows;
+use crate::models::words::path;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::may_be_on_windows;
-use crate::rules::words::path;
 
 pub(crate) const RULE: Rule = Rule {
     id: "file-on-mount-target",

@@ -63,12 +63,12 @@ use swarm_plan_core::plan::diff::{Change, Diff, Outcome};
 use swarm_plan_core::stack::model::text;
 use swarm_plan_core::swarm::spec::ContainerSpec;
 
+use crate::models::mounts::data_mount;
+use crate::models::services::named;
+use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
-use crate::rules::mounts::data_mount;
-use crate::rules::services::named;
 use crate::rules::shared::built::known_or_base;
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "first-start-variable-changed",

@@ -42,14 +42,14 @@ use swarm_plan_core::stack::model::{Mount, text};
 use swarm_plan_core::stack::nodes::Holds;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::mounts::{is_writable, local_volume};
+use crate::models::services::{may_have_one_per_node, named, replicas};
+use crate::models::words::code;
 use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::mounts::{is_writable, local_volume};
-use crate::rules::services::{may_have_one_per_node, named, replicas};
 use crate::rules::storage::local_volume_unpinned::single_node_choice;
 use crate::rules::storage::single_writer_many_replicas::second_writer;
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "local-volume-many-replicas",

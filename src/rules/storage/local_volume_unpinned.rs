@@ -43,13 +43,13 @@ use swarm_plan_core::stack::nodes::Holds;
 use swarm_plan_core::stack::nodes::Nodes;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::mounts::{data_mount, is_writable, local_volume};
+use crate::models::mounts::{may_be_per_task, volume, volume_source};
+use crate::models::services::{known, named, replicas};
+use crate::models::words::code;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::mounts::{data_mount, is_writable, local_volume};
-use crate::rules::mounts::{may_be_per_task, volume, volume_source};
-use crate::rules::services::{known, named, replicas};
-use crate::rules::words::code;
 use swarm_plan_core::stack::model::{Mount, Text, is_true, text};
 
 pub(crate) const RULE: Rule = Rule {

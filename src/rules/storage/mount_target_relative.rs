@@ -41,11 +41,11 @@ use swarm_plan_core::stack::model::{Mount, text};
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::path::is_windows_absolute;
 
+use crate::models::services::named;
+use crate::models::words::{advice, code};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::named;
-use crate::rules::words::{advice, code};
 
 pub(crate) const RULE: Rule = Rule {
     id: "mount-target-relative",

@@ -52,13 +52,13 @@ use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::mounts::ending;
+use crate::models::services::{command_line, named, replicas};
+use crate::models::traefik::proxy_of;
+use crate::models::words::{path, together};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
-use crate::rules::mounts::ending;
-use crate::rules::services::{command_line, named, replicas};
 use crate::rules::shared::built::known_or_base;
-use crate::rules::traefik::proxy_of;
-use crate::rules::words::{path, together};
 
 pub(crate) const RULE: Rule = Rule {
     id: "mounted-config-changed",

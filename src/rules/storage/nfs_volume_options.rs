@@ -46,11 +46,11 @@ use swarm_plan_core::stack::Volume;
 use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::model::{Text, is_true, text};
 
+use crate::models::words::code;
 use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "nfs-volume-options",

@@ -41,12 +41,12 @@ use swarm_plan_core::image::program::Role;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::mounts::data_mount;
+use crate::models::services::{known, named};
+use crate::models::words::advice;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{New, Patch};
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::mounts::data_mount;
-use crate::rules::services::{known, named};
-use crate::rules::words::advice;
 
 /// Variables that set the name of RabbitMQ's data directory.
 const NAMES: &[&str] = &["RABBITMQ_MNESIA_DIR", "RABBITMQ_NODENAME"];

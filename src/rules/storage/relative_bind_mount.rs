@@ -46,13 +46,13 @@ use swarm_plan_core::stack::model::{Mount, Text, is_true, text};
 use swarm_plan_core::stack::nodes::{Holds, Nodes};
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::mounts::{bound_directory, ending, holds};
+use crate::models::services::may_be_global;
+use crate::models::words::path;
 use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::mounts::{bound_directory, ending, holds};
-use crate::rules::services::may_be_global;
 use crate::rules::shared::fixes::version_for;
-use crate::rules::words::path;
 
 /// The extensions of files that services rarely write.
 const READ: &[&str] = &["cfg", "conf", "ini", "properties", "sh", "sql", "toml", "yaml", "yml"];

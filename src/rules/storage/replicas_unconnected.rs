@@ -37,14 +37,14 @@ use swarm_plan_core::stack::field::{Field, could_be_anything};
 use swarm_plan_core::stack::model::Port;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::rules::advice::Action;
-use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::mounts::has_unknown_target;
-use crate::rules::services::{
+use crate::models::mounts::has_unknown_target;
+use crate::models::services::{
     has_unknown_option, has_unknown_variable, head, known, may_skip_virtual_ip, mode, named,
     replicas,
 };
+use crate::rules::advice::Action;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::storage::single_writer_many_replicas::second_writer;
 
 pub(crate) const RULE: Rule = Rule {

@@ -46,15 +46,15 @@ use swarm_plan_core::stack::field::could_be_anything;
 use swarm_plan_core::stack::model::Mount;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::mounts::{
+    data_mount, has_one_writer, is_writable, local_volume, may_be_per_task, volume,
+};
+use crate::models::services::{known, may_have_one_per_node, named, replicas};
 use crate::rules::advice::Action;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{New, Patch};
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::mounts::{
-    data_mount, has_one_writer, is_writable, local_volume, may_be_per_task, volume,
-};
-use crate::rules::services::{known, may_have_one_per_node, named, replicas};
 use crate::rules::shared::fixes::version_for;
 use crate::rules::storage::replicas_unconnected::has_links;
 

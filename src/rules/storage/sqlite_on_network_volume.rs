@@ -43,12 +43,12 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::{Mount, text};
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::mounts::host_path;
+use crate::models::mounts::{holds, is_writable, volume_option};
+use crate::models::services::{image, named};
 use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::mounts::host_path;
-use crate::rules::mounts::{holds, is_writable, volume_option};
-use crate::rules::services::{image, named};
 
 pub(crate) const RULE: Rule = Rule {
     id: "sqlite-on-network-volume",

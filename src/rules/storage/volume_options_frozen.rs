@@ -48,11 +48,11 @@
 use rustc_hash::FxHashSet;
 use swarm_plan_core::plan::diff::{Diff, FieldNote};
 
+use crate::models::mounts::{volume, volume_source};
+use crate::models::words::code;
 use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
-use crate::rules::mounts::{volume, volume_source};
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "volume-options-frozen",

@@ -40,10 +40,10 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::{Text, is_true, text};
 use swarm_plan_core::stack::{Stack, Volume};
 
+use crate::models::words::{code, did_you_mean};
 use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::words::{code, did_you_mean};
 
 pub(crate) const RULE: Rule = Rule {
     id: "volume-options-refused",

@@ -48,12 +48,12 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::model::{Mount, is_true};
 use swarm_plan_core::stack::nodes::Holds;
 
+use crate::models::mounts::{is_writable, local_volume};
+use crate::models::services::may_be_global;
+use crate::models::words::{code, together};
 use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::mounts::{is_writable, local_volume};
-use crate::rules::services::may_be_global;
-use crate::rules::words::{code, together};
 use std::collections::BTreeMap;
 
 pub(crate) const RULE: Rule = Rule {

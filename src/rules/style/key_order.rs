@@ -34,9 +34,9 @@
 
 use swarm_plan_core::stack::Stack;
 
+use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::words::code;
 
 /// The conventional order of the top-level keys.
 const ORDER: &[&str] = &["version", "services", "networks", "volumes", "configs", "secrets"];

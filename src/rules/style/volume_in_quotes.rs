@@ -31,11 +31,11 @@
 
 use swarm_plan_core::stack::Stack;
 
+use crate::models::words::code;
 use crate::rules::framework::diagnostic::{Fix, Severity};
 use crate::rules::framework::edit::{Patch, quoted};
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::shared::texts::{self, Item};
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "volume-in-quotes",

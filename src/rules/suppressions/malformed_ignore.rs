@@ -26,11 +26,11 @@
 //!
 //! The comments that swarm-plan reads; see README.
 
+use crate::models::words::nearest;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::framework::suppression::{Directive, Malformed};
-use crate::rules::words::nearest;
 
 pub(crate) const RULE: Rule = Rule {
     id: "malformed-ignore",

@@ -26,12 +26,12 @@
 //!
 //! The comments that swarm-plan reads; see README.
 
+use crate::models::words::{change_to, code, guess};
 use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::framework::suppression::{Directive, Standing};
-use crate::rules::words::{change_to, code, guess};
 
 pub(crate) const RULE: Rule = Rule {
     id: "unknown-rule-in-ignore",

@@ -29,11 +29,11 @@
 
 use swarm_plan_core::source::Span;
 
+use crate::models::words::code;
 use crate::rules::framework::diagnostic::{Fix, Severity};
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Findings, Group, Mark, Preset, Rule, Traits};
 use crate::rules::framework::suppression::{Directive, Name, Standing};
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "unused-ignore",

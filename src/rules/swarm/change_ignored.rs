@@ -53,9 +53,9 @@
 
 use swarm_plan_core::plan::diff::{Diff, Object, Outcome};
 
+use crate::models::words::{code, together};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
-use crate::rules::words::{code, together};
 
 pub(crate) const RULE: Rule = Rule {
     id: "change-ignored",

@@ -2,9 +2,9 @@
 
 use swarm_plan_core::plan::diff::{Diff, Field, Object, Outcome};
 
+use crate::models::words::code;
 use crate::rules::advice::new_name;
 use crate::rules::framework::rule::{Deployment, Findings};
-use crate::rules::words::code;
 
 /// Reports each config or secret whose content differs from that of the existing object with the
 /// same name.

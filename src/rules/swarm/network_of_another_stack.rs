@@ -47,11 +47,12 @@ use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::neighborhood::Key;
 use swarm_plan_core::stack::neighbors::{NeighborStack, Tie, created};
 
+use crate::models::subject::Subject;
+use crate::models::words::code;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Stops, Traits};
-use crate::rules::framework::subject::Subject;
-use crate::rules::words::{code, second_is_refused};
+use crate::rules::shared::claims::second_is_refused;
 use std::collections::BTreeSet;
 
 pub(crate) const RULE: Rule = Rule {

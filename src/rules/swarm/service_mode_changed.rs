@@ -41,11 +41,11 @@ use swarm_plan_core::plan::{self, Cause};
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
 use crate::deployers::command::{Command, SwarmSelection};
+use crate::models::services::guessed_stack;
+use crate::models::words::code;
 use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
-use crate::rules::services::guessed_stack;
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "service-mode-changed",

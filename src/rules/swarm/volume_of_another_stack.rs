@@ -51,10 +51,10 @@ use swarm_plan_core::stack::model::{is_true, text};
 use swarm_plan_core::stack::neighborhood::Key;
 use swarm_plan_core::stack::neighbors::NeighborStack;
 
+use crate::models::words::code;
 use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "volume-of-another-stack",

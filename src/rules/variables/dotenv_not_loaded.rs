@@ -36,9 +36,9 @@
 use swarm_plan_core::source::Place;
 use swarm_plan_core::stack::{Stack, VariableUse};
 
+use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "dotenv-not-loaded",

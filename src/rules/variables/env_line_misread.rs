@@ -42,11 +42,11 @@ use std::collections::BTreeSet;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::loader::{MisreadLine, Misreading};
 
+use crate::models::subject::Subject;
+use crate::models::words::code;
 use crate::rules::framework::diagnostic::{Edit, Severity};
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::framework::subject::Subject;
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "env-line-misread",

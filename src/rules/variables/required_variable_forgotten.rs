@@ -40,11 +40,11 @@
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::value::interpolation::{ErrorKind, substitute};
 
+use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::shared::fixes::version_for;
 use crate::rules::shared::texts::{self, Item};
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "required-variable-forgotten",

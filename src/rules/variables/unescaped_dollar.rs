@@ -38,11 +38,11 @@ use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::{Fact, Stack};
 use swarm_plan_core::value::interpolation::substitute;
 
+use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::shared::dollars::{Hash, doubled, is_meant_for_container};
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "unescaped-dollar",

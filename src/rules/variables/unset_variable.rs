@@ -44,12 +44,12 @@ use swarm_plan_core::sentence::Sentence;
 use swarm_plan_core::source::{Place, Span};
 use swarm_plan_core::stack::{Fact, Stack, VariableUse};
 
+use crate::models::subject::Subject;
+use crate::models::words::{change_to, code, guess, is_misspelling};
 use crate::rules::framework::diagnostic::{ALSO_HERE, Severity};
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::framework::subject::Subject;
 use crate::rules::shared::dollars::is_meant_for_container;
-use crate::rules::words::{change_to, code, guess, is_misspelling};
 
 pub(crate) const RULE: Rule = Rule {
     id: "unset-variable",

@@ -35,10 +35,10 @@ use swarm_plan_core::source::Place;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::value::interpolation::{Operator, VariableUse};
 
+use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::shared::texts;
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "variable-in-default",

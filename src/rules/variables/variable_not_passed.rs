@@ -43,10 +43,10 @@ use swarm_plan_core::source::Place;
 use swarm_plan_core::stack::loader::Loss;
 use swarm_plan_core::stack::{Stack, VariableUse};
 
+use crate::models::words::{code, listed};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::variables::unset_variable::may_be_secret;
-use crate::rules::words::{code, listed};
 
 pub(crate) const RULE: Rule = Rule {
     id: "variable-not-passed",

@@ -30,10 +30,10 @@
 use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::Stack;
 
+use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Findings, Group, Mark, Preset, Rule, Traits};
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "anchor-unused",

@@ -44,9 +44,9 @@ use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::yaml::{Map, Node, Value};
 
+use crate::models::words::{code, together};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::words::{code, together};
 
 pub(crate) const RULE: Rule = Rule {
     id: "merged-mapping-replaced",

@@ -37,10 +37,10 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::{Labels, Text, Variable};
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "yaml-value-changed",

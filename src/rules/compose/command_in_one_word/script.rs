@@ -4,11 +4,11 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::rules::execution::{ShellScript, shell_script};
+use crate::models::execution::{ShellScript, shell_script};
+use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::Findings;
 use crate::rules::shared::texts;
-use crate::rules::words::code;
 
 pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let Some(ShellScript { text: script, has_arguments: true, .. }) = shell_script(service) else {

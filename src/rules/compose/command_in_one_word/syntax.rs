@@ -5,8 +5,8 @@ use swarm_plan_core::stack::field::known_start;
 use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::words::code;
 use crate::rules::framework::rule::{Findings, Stops};
-use crate::rules::words::code;
 
 const OPERATORS: &[&str] = &["&&", "||", "|", ">", ">>", "2>&1"];
 

@@ -5,6 +5,7 @@ use swarm_plan_core::stack::problem::Problem;
 use swarm_plan_core::value::size;
 use swarm_plan_core::yaml::Node;
 
+use crate::models::words::code;
 use crate::rules::advice::Action;
 use crate::rules::compose::key_ignored::{is_default, is_replaced};
 use crate::rules::framework::diagnostic::{Fix, Severity};
@@ -12,7 +13,6 @@ use crate::rules::framework::edit::{New, Patch, Site};
 use crate::rules::framework::rule::Findings;
 use crate::rules::shared::fixes::version_for;
 use crate::rules::storage::device_as_bind;
-use crate::rules::words::code;
 
 pub(super) fn check(problem: &Problem, found: &mut Findings) {
     let key = match &problem.fact {

@@ -4,12 +4,12 @@ use swarm_plan_core::stack::fact::Fact;
 use swarm_plan_core::stack::problem::Problem;
 use swarm_plan_core::yaml::{Node, Value};
 
+use crate::models::words::code;
 use crate::rules::compose::key_ignored::{is_default, is_replaced};
 use crate::rules::framework::diagnostic::{Fix, Severity};
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::Findings;
 use crate::rules::shared::fixes::version_for;
-use crate::rules::words::code;
 
 pub(super) fn check(problem: &Problem, found: &mut Findings) {
     let Fact::IgnoredKey { key } = &problem.fact else { return };

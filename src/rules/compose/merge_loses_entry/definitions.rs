@@ -2,9 +2,9 @@
 
 use swarm_plan_core::stack::Stack;
 
+use crate::models::words::{code, together};
 use crate::rules::compose::merge_loses_entry::files::{entries, pairs};
 use crate::rules::framework::rule::Findings;
-use crate::rules::words::{code, together};
 
 pub(super) fn check(stack: &Stack, found: &mut Findings) {
     for (base, over) in pairs(stack) {

@@ -6,9 +6,9 @@ use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::yaml::Node;
 
+use crate::models::words::code;
 use crate::rules::compose::merge_loses_entry::files::{both, entries, items, pairs};
 use crate::rules::framework::rule::Findings;
-use crate::rules::words::code;
 
 pub(super) fn check(stack: &Stack, found: &mut Findings) {
     for (base, over) in pairs(stack) {

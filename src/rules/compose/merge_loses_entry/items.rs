@@ -4,8 +4,8 @@ use rustc_hash::FxHashMap;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::yaml::Node;
 
+use crate::models::words::{advice, code};
 use crate::rules::framework::rule::Findings;
-use crate::rules::words::{advice, code};
 
 pub(super) fn check(stack: &Stack, found: &mut Findings) {
     for file in &stack.files {

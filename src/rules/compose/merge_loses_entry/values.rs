@@ -4,9 +4,9 @@ use swarm_plan_core::source::SourceId;
 use swarm_plan_core::stack::{Stack, show};
 use swarm_plan_core::yaml::{Map, Node, parse};
 
+use crate::models::words::code;
 use crate::rules::compose::merge_loses_entry::files::{entries, is_zero};
 use crate::rules::framework::rule::Findings;
-use crate::rules::words::code;
 
 /// The maximum depth of nested mappings that are compared.
 const DEPTH: usize = 16;

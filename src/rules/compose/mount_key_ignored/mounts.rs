@@ -2,11 +2,11 @@
 
 use swarm_plan_core::stack::Stack;
 
+use crate::models::words::code;
 use crate::rules::framework::diagnostic::Fix;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::Findings;
 use crate::rules::shared::texts::{self, Item};
-use crate::rules::words::code;
 
 /// The keys that have an effect, by the mapping that contains them.
 const KNOWN: &[(&str, &[&str])] =

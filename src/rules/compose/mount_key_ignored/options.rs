@@ -3,10 +3,10 @@
 use swarm_plan_core::stack::fact::Fact;
 use swarm_plan_core::stack::problem::Problem;
 
+use crate::models::words::{change_to, code, did_you_mean, nearest};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::Findings;
-use crate::rules::words::{change_to, code, did_you_mean, nearest};
 
 pub(super) fn check(problem: &Problem, found: &mut Findings) {
     let Fact::IgnoredOption { option } = &problem.fact else { return };

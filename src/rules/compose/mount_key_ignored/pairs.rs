@@ -2,10 +2,10 @@
 
 use swarm_plan_core::stack::Stack;
 
+use crate::models::words::code;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::Findings;
 use crate::rules::shared::texts::{self, Item};
-use crate::rules::words::code;
 
 const LISTS: &[&str] = &["args", "driver_opts", "environment", "labels", "sysctls"];
 

@@ -4,11 +4,11 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::words::{change_to, code, listed};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::Findings;
 use crate::rules::near;
-use crate::rules::words::{change_to, code, listed};
 
 const PROTOCOLS: &[&str] = &["tcp", "udp", "sctp"];
 

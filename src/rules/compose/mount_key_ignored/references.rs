@@ -2,9 +2,9 @@
 
 use swarm_plan_core::stack::Stack;
 
+use crate::models::words::{code, did_you_mean};
 use crate::rules::framework::rule::Findings;
 use crate::rules::shared::texts::{self, Item};
-use crate::rules::words::{code, did_you_mean};
 
 const KEYS: &[&str] = &["source", "target", "uid", "gid", "mode"];
 

@@ -3,13 +3,13 @@
 use swarm_plan_core::sentence::Sentence;
 use swarm_plan_core::stack::nodes::Holds;
 
-use crate::rules::calls::Call;
-use crate::rules::calls::route::RouteFault;
+use crate::models::calls::Call;
+use crate::models::calls::route::RouteFault;
+use crate::models::subject::Subject;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity, Spot};
 use crate::rules::framework::finding::Origin;
 use crate::rules::framework::rule::{Findings, Stops};
-use crate::rules::framework::subject::Subject;
 
 /// The facts of a finding that differ from those of its rule.
 #[derive(Debug, Default)]

@@ -28,7 +28,8 @@ use swarm_plan_core::stack::unknown::UnknownValues;
 use swarm_plan_core::stack::{File, Search, Service, Stack};
 
 use crate::deployers::command::SwarmSelection;
-use crate::rules::calls::{Call, Calls};
+use crate::models::calls::{Call, Calls};
+use crate::models::subject::step;
 use crate::rules::framework::assumption::decide;
 use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::collected::Collected;
@@ -38,7 +39,6 @@ use crate::rules::framework::finding::{Finding, Origin};
 use crate::rules::framework::found::{Found, MOST};
 use crate::rules::framework::rule::draft::Facts;
 use crate::rules::framework::rule::refusal::docker_note;
-use crate::rules::framework::subject::step;
 use crate::rules::framework::suppression::Directive;
 use swarm_plan_core::stack::fact::Fact;
 

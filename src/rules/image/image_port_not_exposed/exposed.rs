@@ -3,11 +3,11 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::services::{command_line, known};
+use crate::models::words::together;
 use crate::rules::framework::rule::Findings;
 use crate::rules::image::image_port_not_exposed::routed_ports;
-use crate::rules::services::{command_line, known};
 use crate::rules::shared::listening::has_number;
-use crate::rules::words::together;
 
 pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(config) = stack.images.config(service) else { return };

@@ -53,9 +53,9 @@ mod served;
 use swarm_plan_core::source::{Named, Place};
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::traefik::{Labels, Protocol, is_traefik, labels_of};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, Traits};
-use crate::rules::traefik::{Labels, Protocol, is_traefik, labels_of};
 
 pub(crate) const RULE: Rule = Rule {
     id: "image-port-not-exposed",

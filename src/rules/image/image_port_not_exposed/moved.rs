@@ -6,10 +6,10 @@ use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::stack::field::known_items;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
+use crate::models::services::named;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Deployment, Findings};
 use crate::rules::image::image_port_not_exposed::routed_ports;
-use crate::rules::services::named;
 use crate::rules::shared::listening::may_name_port;
 
 /// The texts, in lowercase, that precede the port on which a program itself listens.

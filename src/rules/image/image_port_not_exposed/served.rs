@@ -7,14 +7,14 @@ use swarm_plan_core::stack::field::known_items;
 use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::services::{known, named};
+use crate::models::traefik::{Section, proxy_of, table};
 use crate::rules::advice::for_call;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::Findings;
 use crate::rules::image::image_port_not_exposed::routed_ports;
-use crate::rules::services::{known, named};
 use crate::rules::shared::built::is_built;
 use crate::rules::shared::listening::{lacks_port, may_name_port, may_use_tls};
-use crate::rules::traefik::{Section, proxy_of, table};
 
 /// The port on which Traefik serves its dashboard with `api.insecure`.
 const DASHBOARD: u32 = 8080;

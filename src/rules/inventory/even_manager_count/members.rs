@@ -5,8 +5,8 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::services::{known, replicas};
 use crate::rules::framework::rule::Findings;
-use crate::rules::services::{known, replicas};
 
 pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let votes = known(service).is_some_and(|it| it.product.kind == Kind::Quorum);

@@ -7,10 +7,10 @@ use swarm_plan_core::stack::field::{Field, known_items};
 
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::rules::calls::Program;
-use crate::rules::calls::config::{ConfigFile, config_files};
+use crate::models::calls::Program;
+use crate::models::calls::config::{ConfigFile, config_files};
+use crate::models::traefik::{Definition, View, table};
 use crate::rules::shared::caddy;
-use crate::rules::traefik::{Definition, View, table};
 
 /// An address in Docker's default ingress network.
 const MESH: Ipv4Addr = Ipv4Addr::new(10, 0, 0, 2);

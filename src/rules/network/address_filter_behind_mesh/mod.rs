@@ -52,15 +52,15 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::Port;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::reach::{Peer, Proxy};
+use crate::models::services::named;
+use crate::models::traefik::table;
 use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::network::address_filter_behind_mesh::filters::{Filter, Matches};
 use crate::rules::network::mesh::mesh_ports;
-use crate::rules::reach::{Peer, Proxy};
-use crate::rules::services::named;
 use crate::rules::shared::caddy;
-use crate::rules::traefik::table;
 
 pub(crate) const RULE: Rule = Rule {
     id: "address-filter-behind-mesh",

@@ -5,11 +5,11 @@ use swarm_plan_core::stack::field::could_start_with;
 use swarm_plan_core::stack::nodes::Holds;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::rules::constraints::has_unknown_constraint;
+use crate::models::constraints::has_unknown_constraint;
+use crate::models::services::has_one_node;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::Findings;
-use crate::rules::services::has_one_node;
 use crate::rules::shared::caddy::{is_label, proxies};
 use crate::rules::shared::fixes::labels_to_deploy;
 

@@ -3,14 +3,16 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::rules::calls::route::RouteFault;
+use crate::models::calls::route::RouteFault;
+use crate::models::services::replicas;
+use crate::models::traefik::{
+    Labels, Node, Proxy, Version, arguments, is_label, is_traefik, table,
+};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::Findings;
-use crate::rules::services::replicas;
 use crate::rules::shared::fixes::labels_to_deploy;
-use crate::rules::traefik::{Labels, Node, Proxy, Version, arguments, is_label, is_traefik, table};
 
 pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(first) = service.labels.iter().find(|it| is_label(&it.name)) else { return };

@@ -4,12 +4,12 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::nodes::Holds;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::services::{mode, replicas};
+use crate::models::traefik::{is_traefik, options};
+use crate::models::words::code;
 use crate::rules::advice::Action;
 use crate::rules::framework::rule::Findings;
-use crate::rules::services::{mode, replicas};
 use crate::rules::shared::texts;
-use crate::rules::traefik::{is_traefik, options};
-use crate::rules::words::code;
 
 const STORES: &[&str] = &["boltdb", "consul", "etcd", "zookeeper"];
 

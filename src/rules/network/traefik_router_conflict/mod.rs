@@ -86,9 +86,10 @@
 
 mod certificates;
 
+use crate::models::traefik::Topic;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, Traits};
-use crate::rules::traefik::{Topic, report};
+use crate::rules::shared::traefik::report;
 
 pub(crate) const RULE: Rule = Rule {
     id: "traefik-router-conflict",

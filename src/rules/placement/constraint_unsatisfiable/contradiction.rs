@@ -3,9 +3,9 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::rules::constraints::{ParsedConstraint, parsed_constraints};
+use crate::models::constraints::{ParsedConstraint, parsed_constraints};
+use crate::models::words::code;
 use crate::rules::framework::rule::Findings;
-use crate::rules::words::code;
 
 /// The maximum number of earlier constraints that each one is compared with, to bound the time on
 /// huge inputs.

@@ -5,12 +5,12 @@ use swarm_plan_core::stack::nodes::Nodes;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::constraint::Key;
 
-use crate::rules::constraints::{ParsedConstraint, parsed_constraints};
+use crate::models::constraints::{ParsedConstraint, parsed_constraints};
+use crate::models::words::code;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Deployment, Findings};
 use crate::rules::placement::constraint_unsatisfiable::pattern::has_wildcard;
-use crate::rules::words::code;
 
 /// Swarm generates IDs of 25 letters and digits. Docker's manual has one of this length.
 const SHORTEST_ID: usize = 13;

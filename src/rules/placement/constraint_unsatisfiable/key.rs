@@ -4,11 +4,11 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::constraint::{KEYS, Key};
 
-use crate::rules::constraints::{RESERVE, is_resource, parsed_constraints};
+use crate::models::constraints::{RESERVE, is_resource, parsed_constraints};
+use crate::models::words::{change_to, code, guess};
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::Findings;
 use crate::rules::shared::engines::closed_list;
-use crate::rules::words::{change_to, code, guess};
 
 pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     for it in parsed_constraints(service) {

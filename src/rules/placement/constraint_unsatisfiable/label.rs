@@ -4,12 +4,12 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::value::constraint::Operator;
 
-use crate::rules::constraints::parsed_constraints;
+use crate::models::constraints::parsed_constraints;
+use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Deployment, Findings};
 use crate::rules::placement::placing::key_label_in_other_case;
-use crate::rules::words::code;
 
 pub(super) fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
     for it in parsed_constraints(service) {

@@ -88,7 +88,7 @@ mod role;
 use swarm_plan_core::cluster::inventory::reported_architecture;
 use swarm_plan_core::value::constraint::Key;
 
-use crate::rules::constraints::ParsedConstraint;
+use crate::models::constraints::ParsedConstraint;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, Traits};
 

@@ -6,15 +6,15 @@ use swarm_plan_core::stack::Service;
 use swarm_plan_core::value::constraint::{Key, Operator, Role};
 
 use crate::deployers::command::SwarmSelection;
+use crate::models::constraints::{ParsedConstraint, parsed_constraints};
+use crate::models::services::may_be_global;
+use crate::models::words::{change_to, code, guess, listed, nearest};
 use crate::rules::advice::{Workload, label_command, misspelled_label};
-use crate::rules::constraints::{ParsedConstraint, parsed_constraints};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Deployment, Findings};
 use crate::rules::placement::placing::{Obstacle, is_blocked_by, ready_nodes};
-use crate::rules::services::may_be_global;
 use crate::rules::shared::amounts::nodes_named;
-use crate::rules::words::{change_to, code, guess, listed, nearest};
 use std::collections::BTreeSet;
 
 pub(super) fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {

@@ -66,18 +66,20 @@ use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::model::{Text, is_true, text};
 use swarm_plan_core::value::release::Version;
 
+use crate::models::calls::{Call, Role};
+use crate::models::services::{
+    head, image, network, networks, published_at, replicas, start_first,
+};
+use crate::models::words::together;
 use crate::rules::advice::Action;
-use crate::rules::calls::{Call, Role};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{
     Check, Deployment, Findings, Group, Preset, Rule, Stops, Traits,
 };
 use crate::rules::placement::engine_fault::table::{FAULTS, Fault, Feature};
 use crate::rules::placement::placing::{eligible, ready_nodes};
-use crate::rules::services::{head, image, network, networks, published_at, replicas, start_first};
 use crate::rules::shared::engines::{described, running};
 use crate::rules::shared::inventory_facts::managers;
-use crate::rules::words::together;
 
 pub(crate) const RULE: Rule = Rule {
     id: "engine-fault",

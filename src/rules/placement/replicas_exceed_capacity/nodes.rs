@@ -3,13 +3,13 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
 
+use crate::models::services::has_one_node;
+use crate::models::words::code;
 use crate::rules::framework::rule::{Deployment, Findings};
 use crate::rules::placement::placing::{
     Obstacle, ReplicaLimit, eligible, is_blocked_by, replica_limit,
 };
-use crate::rules::services::has_one_node;
 use crate::rules::shared::amounts::count;
-use crate::rules::words::code;
 
 pub(super) fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
     // The `one_node` check reports services that are pinned to a single node.

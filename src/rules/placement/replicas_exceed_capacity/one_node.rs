@@ -4,9 +4,9 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::services::{has_one_node, replicas};
+use crate::models::words::code;
 use crate::rules::framework::rule::Findings;
-use crate::rules::services::{has_one_node, replicas};
-use crate::rules::words::code;
 
 pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let Field::Known(most) = service.max_replicas_per_node() else { return };

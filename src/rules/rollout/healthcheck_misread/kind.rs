@@ -4,10 +4,10 @@ use swarm_plan_core::source::{Named, Span};
 use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::Findings;
-use crate::rules::words::code;
 
 const KINDS: &[&str] = &["CMD", "CMD-SHELL", "NONE"];
 

@@ -8,12 +8,12 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::rules::calls::{Answer, Call, Source};
+use crate::models::calls::{Answer, Call, Source};
+use crate::models::services::{known, replicas};
+use crate::models::words::{code, together};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::rule::Findings;
-use crate::rules::services::{known, replicas};
 use crate::rules::shared::health::HealthCommand;
-use crate::rules::words::{code, together};
 
 /// Endpoints and commands that succeed only after a majority of a cluster's members have found each
 /// other.

@@ -4,9 +4,9 @@ use swarm_plan_core::stack::fact::Fact;
 use swarm_plan_core::stack::problem::Problem;
 use swarm_plan_core::stack::refused::Refused;
 
+use crate::models::words::code;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::Findings;
-use crate::rules::words::code;
 
 pub(super) fn check(problem: &Problem, found: &mut Findings) {
     match &problem.fact {

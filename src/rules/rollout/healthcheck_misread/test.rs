@@ -5,11 +5,11 @@ use swarm_plan_core::stack::field::has_unknown;
 use swarm_plan_core::stack::model::{Healthcheck, Text};
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::words::code;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::Findings;
 use crate::rules::rollout::healthcheck_misread::shell;
-use crate::rules::words::code;
 
 /// The command that a node runs for a health check.
 enum TestCommand<'a> {

@@ -4,13 +4,13 @@ use swarm_plan_core::image;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::Findings;
-use crate::rules::services::{
+use crate::models::services::{
     image, is_official, known, may_be_job, replicas, rolls_back, start_first, update,
 };
+use crate::models::words::code;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::Findings;
 use crate::rules::shared::lifetime::restarts_on_failure;
-use crate::rules::words::code;
 
 pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     if service.healthcheck.is_some()

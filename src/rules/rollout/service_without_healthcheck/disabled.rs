@@ -3,9 +3,9 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::services::{rolls_back, start_first};
+use crate::models::words::code;
 use crate::rules::framework::rule::Findings;
-use crate::rules::services::{rolls_back, start_first};
-use crate::rules::words::code;
 
 pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let Some(healthcheck) = &service.healthcheck else { return };

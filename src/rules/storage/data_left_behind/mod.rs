@@ -65,14 +65,14 @@ use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
 use swarm_plan_core::swarm::spec::{Mode, Mount, ServiceSpec};
 use swarm_plan_core::value::constraint::{Constraint, Operator};
 
-use crate::rules::constraints::{constraints, pins};
+use crate::models::constraints::{constraints, pins};
+use crate::models::mounts::{data_mount, host_path, local_volume};
+use crate::models::services;
+use crate::models::words::code;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
-use crate::rules::mounts::{data_mount, host_path, local_volume};
-use crate::rules::services;
 use crate::rules::shared::data::is_scratch;
-use crate::rules::words::code;
 
 pub(crate) const RULE: Rule = Rule {
     id: "data-left-behind",

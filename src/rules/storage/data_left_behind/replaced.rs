@@ -9,12 +9,12 @@ use swarm_plan_core::stack::model::text;
 use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
 use swarm_plan_core::swarm::spec::{Mount, ServiceSpec};
 
+use crate::models::mounts::holds;
+use crate::models::words::{code, path};
 use crate::rules::framework::rule::Findings;
-use crate::rules::mounts::holds;
 use crate::rules::shared::data::{
     DataDirectory, chosen_directory, data_mounts, gets_same_data, storage,
 };
-use crate::rules::words::{code, path};
 
 /// Data that stays behind.
 struct Loss<'a> {

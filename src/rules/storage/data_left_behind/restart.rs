@@ -11,10 +11,10 @@ use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::nodes::Holds;
 use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
 
+use crate::models::services::named;
+use crate::models::words::code;
 use crate::rules::framework::rule::{Deployment, Findings};
-use crate::rules::services::named;
 use crate::rules::shared::data::is_scratch;
-use crate::rules::words::code;
 
 /// Checks a service whose change is known. `old` is the spec that runs.
 pub(super) fn of_change(

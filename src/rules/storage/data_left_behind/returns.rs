@@ -7,9 +7,9 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
+use crate::models::services::named;
+use crate::models::words::code;
 use crate::rules::framework::rule::{Deployment, Findings};
-use crate::rules::services::named;
-use crate::rules::words::code;
 
 /// Reports that both nodes have a volume if the only node that a service may use is one that it has left.
 /// Returns whether it did. Copying the volume would overwrite the older data there.

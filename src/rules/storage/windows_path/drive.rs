@@ -3,11 +3,11 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::mounts::{drive, volume};
+use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Findings, Stops};
-use crate::rules::mounts::{drive, volume};
 use crate::rules::storage::windows_path::path::may_be_for_windows;
-use crate::rules::words::code;
 
 pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     for mount in &service.volumes {

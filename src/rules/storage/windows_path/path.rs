@@ -4,10 +4,10 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::mounts::bind_source;
+use crate::models::services::may_be_on_windows;
+use crate::models::words::code;
 use crate::rules::framework::rule::Findings;
-use crate::rules::mounts::bind_source;
-use crate::rules::services::may_be_on_windows;
-use crate::rules::words::code;
 
 pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     if may_be_for_windows(service) {

@@ -3,10 +3,10 @@
 use swarm_plan_core::source::Named;
 
 use crate::deployers::command::Command;
+use crate::models::words::code;
 use crate::rules::advice::Action;
 use crate::rules::framework::rule::{Deployment, Findings};
 use crate::rules::shared::inventory_facts::published_places;
-use crate::rules::words::code;
 use rustc_hash::{FxHashMap, FxHashSet};
 
 /// The running services that publish one port, by publish mode.

@@ -8,11 +8,12 @@ use swarm_plan_core::stack::neighbors::NeighborService;
 use swarm_plan_core::stack::neighbors::{NeighborStack, Tie};
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::services::{mode, replicas};
+use crate::models::subject::Subject;
+use crate::models::words::code;
 use crate::rules::framework::rule::{Deployment, Findings};
-use crate::rules::framework::subject::Subject;
 use crate::rules::placement::placing::eligible;
-use crate::rules::services::{mode, replicas};
-use crate::rules::words::{code, second_is_refused};
+use crate::rules::shared::claims::second_is_refused;
 
 /// A service of another stack that publishes a port.
 struct PortOwner<'a> {

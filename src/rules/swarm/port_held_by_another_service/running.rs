@@ -2,9 +2,9 @@
 
 use swarm_plan_core::plan::diff::{Diff, Remark};
 
+use crate::models::words::code;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::rule::{Deployment, Findings, Stops};
-use crate::rules::words::code;
 
 pub(super) fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     for it in diff.changes() {

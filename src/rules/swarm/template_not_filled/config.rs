@@ -24,7 +24,7 @@ pub(super) fn check(stack: &Stack, found: &mut Findings) {
                 file,
                 format!(
                     "Swarm does not replace the template placeholders in {}",
-                    crate::rules::words::path(written)
+                    crate::models::words::path(written)
                 ),
             )
             .help("add `template_driver: golang`")

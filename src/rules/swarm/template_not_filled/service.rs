@@ -5,8 +5,8 @@ use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::template::{FIELDS, placeholders};
 
+use crate::models::words::code;
 use crate::rules::framework::rule::Findings;
-use crate::rules::words::code;
 
 pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let words = [&service.command, &service.entrypoint].into_iter().flatten().flatten();

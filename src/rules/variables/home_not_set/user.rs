@@ -2,9 +2,9 @@
 
 use swarm_plan_core::stack::Stack;
 
+use crate::models::words::code;
 use crate::rules::framework::rule::Findings;
 use crate::rules::shared::texts::{self, Item};
-use crate::rules::words::code;
 
 pub(super) fn check(stack: &Stack, found: &mut Findings) {
     texts::of_services(stack, &["volumes"], &mut |path, item| {

@@ -2,9 +2,9 @@
 
 use swarm_plan_core::stack::Stack;
 
+use crate::models::words::code;
 use crate::rules::framework::rule::Findings;
 use crate::rules::shared::texts::{self, Item};
-use crate::rules::words::code;
 
 /// Mappings with keys of any name.
 const FREE: &[&str] =

@@ -4,11 +4,11 @@ use swarm_plan_core::source::Place;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::value::interpolation::VariableUse;
 
+use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::Findings;
 use crate::rules::shared::texts;
-use crate::rules::words::code;
 
 pub(super) fn check(stack: &Stack, found: &mut Findings) {
     texts::each_variable(stack, found, check_variable);

@@ -5,10 +5,10 @@ use swarm_plan_core::source::Place;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::value::interpolation::VariableUse;
 
+use crate::models::words::code;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::Findings;
 use crate::rules::shared::texts;
-use crate::rules::words::code;
 
 pub(super) fn check(stack: &Stack, found: &mut Findings) {
     // `unescaped-dollar` reports the dollar signs in a password.

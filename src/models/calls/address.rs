@@ -1,0 +1,247 @@
+//! Finds network addresses in a string: URLs, `host:port`, connection strings, and lists of them.
+
+use std::net::Ipv4Addr;
+use std::ops::Range;
+use std::sync::LazyLock;
+
+use rustc_hash::FxHashSet;
+
+use crate::models::calls::call::TASKS;
+
+/// An address, as byte ranges of the text that has it.
+#[derive(Clone, Debug)]
+pub(super) struct Address {
+    /// Empty unless the address is a URL.
+    pub scheme: Range<usize>,
+    pub host: Range<usize>,
+    pub port: Option<u16>,
+    /// Whether the text may just as well be something else.
+    pub is_guess: bool,
+}
+
+/// The kind of value that a string is expected to hold, given where it is written.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Expect {
+    /// A single word is a host.
+    Host,
+    /// `word:number` is an address, and a single word may be a host.
+    Address,
+    /// Only a URL is certainly an address.
+    Anything,
+}
+
+/// The most addresses that are taken from one value.
+pub(super) const MAX_ADDRESSES: usize = 256;
+
+/// The characters that separate the items of a list.
+const SEPARATORS: &[char] = &[',', ';', '"', '\'', '[', ']', '(', ')', '|', '`'];
+
+/// The keys of the host in connection strings, such as `Server=db;Database=shop`.
+const HOST_KEYS: &[&str] = &["addr", "address", "host", "hostname", "server", "source"];
+
+/// The values of switches, whose names often end like those of hosts.
+const SWITCHES: &[&str] = &["auto", "false", "no", "none", "null", "off", "on", "true", "yes"];
+
+/// The schemes of URLs whose authority is not a host.
+const HOSTLESS: &[&str] = &["azblob", "file", "gs", "npipe", "s3", "s3a", "sqlite", "unix"];
+
+/// The protocols whose URLs start with a host. Other schemes can have a token there, as `prowl://KEY` does.
+const PROTOCOLS: &str = "amqp amqps bolt cassandra clickhouse cockroachdb couchbase couchdb dns elasticsearch \
+    etcd fastcgi fcgi ftp ftps git grpc grpcs h2c http https imap imaps influxdb kafka ldap ldaps mariadb \
+    memcache memcached mongo mongodb mqtt mqtts mssql mysql mysql2 mysqli nats neo4j nfs oracle pgsql plaintext \
+    pop3 pop3s postgis postgres postgresql psql pulsar pyamqp redis rediss rsync rtmp rtmps rtsp sasl sentinel \
+    sftp smb smtp smtps socks4 socks5 socks5h spark sqlserver ssh ssl stomp syslog tcp tcp4 tcp6 thrift tls udp \
+    uwsgi valkey valkeys ws wss";
+
+/// Whether a scheme names a known protocol, also with a driver or a transport, as in `postgresql+asyncpg`.
+fn is_protocol(scheme: &str) -> bool {
+    static KNOWN: LazyLock<FxHashSet<&str>> = LazyLock::new(|| PROTOCOLS.split(' ').collect());
+    let is_known = |part: &str| KNOWN.contains(part.to_ascii_lowercase().as_str());
+    // The scheme of `${SCHEME}://host` is unknown, and empty here.
+    scheme.is_empty() || scheme.split(['+', '-', '_', '.']).any(is_known)
+}
+
+/// Returns the host of the first URL or `host:port` in `text`.
+pub(crate) fn first_host(text: &str) -> Option<&str> {
+    let mut all = addresses(text, Expect::Address).into_iter();
+    all.find(|it| !it.is_guess || !it.scheme.is_empty()).map(|it| &text[it.host])
+}
+
+/// Returns the addresses in `text`. Skips hosts that contain an unknown value such as `${NAME}`.
+pub(super) fn addresses(text: &str, expect: Expect) -> Vec<Address> {
+    let mut scanner = Scanner { text, found: Vec::new() };
+    if expect == Expect::Anything && !text.contains([':', '=']) && !text.contains(TASKS) {
+        return scanner.found;
+    }
+    // The words of a sentence are not hosts.
+    let is_sentence = text.trim().contains(' ') && !text.contains(", ");
+    let expect = if is_sentence && expect == Expect::Host { Expect::Address } else { expect };
+    for mut word in text.split_whitespace() {
+        while let Some((before, rest)) = word.split_once("://") {
+            let (list, scheme) = split_scheme(before);
+            scanner.list(list, expect);
+            let end = url_end(rest);
+            scanner.url(scheme, &rest[..end]);
+            word = &rest[end..];
+        }
+        scanner.list(word, expect);
+    }
+    scanner.found
+}
+
+/// Returns the byte range of `part`, which must be a slice of `text`.
+pub(super) fn range_in(text: &str, part: &str) -> Range<usize> {
+    let start = part.as_ptr().addr() - text.as_ptr().addr();
+    start..start + part.len()
+}
+
+/// Splits the text before `://` into the earlier items of a list and the scheme.
+fn split_scheme(before: &str) -> (&str, &str) {
+    let rest =
+        before.trim_end_matches(|it: char| it.is_ascii_alphanumeric() || "+-_.".contains(it));
+    (&before[..rest.rfind(SEPARATORS).unwrap_or(0)], &before[rest.len()..])
+}
+
+/// Returns the length of a URL after its `://`. It ends where the next URL of a list starts.
+fn url_end(rest: &str) -> usize {
+    let next = rest.split_once("://").and_then(|(before, _)| before.rfind(SEPARATORS));
+    next.unwrap_or(rest.len())
+}
+
+/// Splits `host:port`. The port is `Some` if there is a colon.
+fn split_port(authority: &str) -> (&str, Option<&str>) {
+    authority.split_once(':').map_or((authority, None), |(host, port)| (host, Some(port)))
+}
+
+fn is_host(name: &str) -> bool {
+    // MinIO writes a range of hosts as `store{1...4}`.
+    name.starts_with(|it: char| it.is_ascii_alphanumeric())
+        && name.len() <= 253
+        && name.bytes().all(|it| it.is_ascii_alphanumeric() || b"._-{}".contains(&it))
+        && (name.contains(|it: char| it.is_ascii_alphabetic()) || name.parse::<Ipv4Addr>().is_ok())
+}
+
+struct Scanner<'a> {
+    text: &'a str,
+    found: Vec<Address>,
+}
+
+impl Scanner<'_> {
+    fn add(&mut self, scheme: &str, host: &str, port: Option<u16>, is_guess: bool) {
+        if is_host(host) && self.found.len() < MAX_ADDRESSES {
+            let (scheme, host) = (range_in(self.text, scheme), range_in(self.text, host));
+            self.found.push(Address { scheme, host, port, is_guess });
+        }
+    }
+
+    /// Adds the hosts of a URL. `rest` follows `://`.
+    fn url(&mut self, scheme: &str, rest: &str) {
+        let head = rest.split(['/', '?', '#']).next().unwrap_or(rest);
+        let has_number =
+            !head.contains('@') && split_port(head).1.is_some_and(|it| it.parse::<u16>().is_ok());
+        let rest = match rest.rsplit_once('@') {
+            // The `@` is in the path.
+            Some(_) if !head.contains([':', '@']) => rest,
+            // `word:number` is a host before such a path, or the start of a password with a slash.
+            Some(_) if has_number => return,
+            Some((_, rest)) => rest,
+            None => rest,
+        };
+        if HOSTLESS.contains(&scheme) {
+            return;
+        }
+        let is_end = |it: char| "/?#\\".contains(it) || it != ',' && SEPARATORS.contains(&it);
+        for (at, authority) in rest.split(is_end).next().unwrap_or(rest).split(',').enumerate() {
+            let (host, port) = split_port(authority);
+            let number = port.and_then(|it| it.parse().ok());
+            if number.is_some() || port.is_none_or(|it| it.is_empty() || it.starts_with(['$', '{']))
+            {
+                self.add(scheme, host, number, at > 0 && port.is_none() || !is_protocol(scheme));
+            }
+        }
+    }
+
+    /// Adds the addresses of a list without URLs.
+    fn list(&mut self, list: &str, expect: Expect) {
+        // The password before `@` can contain any character, including another `@`.
+        let has_user = list.split_once('@').is_some_and(|(user, _)| user.contains(':'));
+        let hosts = if has_user { list.rsplit('@').next().unwrap_or(list) } else { list };
+        let is_settings = list.contains('=');
+        for item in hosts.split(SEPARATORS).filter(|it| !it.is_empty()) {
+            let (key, value) = item.rsplit_once('=').unwrap_or(("", item));
+            let address = value.rsplit('@').next().unwrap_or(value);
+            let authority = address.split('/').next().unwrap_or(address);
+            let mut parts = authority.split(':');
+            let (host, port) = (parts.next().unwrap_or(authority), parts.next());
+            let number = port.and_then(|it| it.parse().ok());
+            let is_plain = !has_user && authority.len() == item.len() && parts.next().is_none();
+            let may_be_host = HOST_KEYS.iter().any(|it| it.eq_ignore_ascii_case(key))
+                || host.starts_with(TASKS)
+                || expect != Expect::Anything && !is_settings && !has_user && address == value;
+            let is_guess = match port {
+                Some(_) if number.is_some() => expect == Expect::Anything,
+                Some(port) if !port.starts_with(['$', '{']) => continue,
+                _ if !may_be_host || SWITCHES.iter().any(|it| it.eq_ignore_ascii_case(host)) => {
+                    continue;
+                }
+                _ => expect != Expect::Host,
+            };
+            self.add(&host[..0], host, number, is_guess || !is_plain);
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Expect, addresses};
+
+    fn found(text: &str, expect: Expect) -> String {
+        let all = addresses(text, expect).into_iter().map(|it| {
+            let port = it.port.map(|it| format!(":{it}")).unwrap_or_default();
+            format!("{}{port}{}", &text[it.host], if it.is_guess { "?" } else { "" })
+        });
+        all.collect::<Vec<_>>().join(" ")
+    }
+
+    #[test]
+    fn urls_lists_and_connection_strings_have_hosts() {
+        for (text, expected) in [
+            ("jdbc:postgresql://db:5432/shop?ssl=true", "db:5432"),
+            ("mongodb://one:27017,two:27017/shop", "one:27017 two:27017"),
+            ("INSIDE://:9094,OUT_SIDE://broker:19092", "broker:19092?"),
+            ("postgresql+asyncpg://db/shop SASL_SSL://broker:9093", "db broker:9093"),
+            ("prowl://5c1e9a7f3b20 pover://user@a1b2c3", "5c1e9a7f3b20? a1b2c3?"),
+            (r#"["http://one:9200","http://two:9200"]"#, "one:9200 two:9200"),
+            ("https://cdn.example.org/chart@4/index.js", "cdn.example.org"),
+            ("postgres://app:${PASSWORD}@db:${PORT}/shop", "db"),
+            ("postgres://app@db:5432/shop", "db:5432"),
+            ("Server=db;Database=shop", "db?"),
+            ("host=db port=5432", "db?"),
+            ("app:word@tcp(db:3306)/shop", "db:3306?"),
+            ("1@one:9093,2@two:9093", "one:9093? two:9093?"),
+            ("server.1=one:2888:3888;2181", "one:2888?"),
+            ("http://${PREFIX}db http://db${SUFFIX} unix:///run/x.sock s3://bucket", ""),
+            ("1000:1000 12:30 é://é", ""),
+        ] {
+            assert_eq!(found(text, Expect::Anything), expected, "{text}");
+        }
+    }
+
+    #[test]
+    fn a_single_word_needs_a_setting_for_hosts() {
+        assert_eq!(found("one, two:80", Expect::Host), "one two:80");
+        assert_eq!(found("one,two:80", Expect::Address), "one? two:80");
+        assert_eq!(found("one,two:80", Expect::Anything), "two:80?");
+        assert_eq!(found("true", Expect::Host), "");
+    }
+
+    #[test]
+    fn no_part_of_a_password_is_an_address() {
+        for password in ["12;ab", "12,ab:34", "a@b/c", "a/b", "a#b", "a@b", "a(b:1)", "12/ab"] {
+            for text in [format!("redis://app:{password}@db"), format!("app:{password}@db")] {
+                let found = found(&text, Expect::Host);
+                assert!(matches!(found.as_str(), "db" | ""), "{text}: {found}");
+            }
+        }
+    }
+}

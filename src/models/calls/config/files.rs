@@ -1,0 +1,123 @@
+//! Finds the configuration files that a service gets, as its program would.
+
+use std::collections::BTreeMap;
+use std::path::Path;
+
+use swarm_plan_core::source::{self, Files, Place};
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::models::calls::config::Program;
+use crate::models::calls::config::mounts::Mounts;
+
+/// The size of the largest file that is read, in bytes.
+const LARGEST: u64 = 1_024_000;
+
+/// The usual paths of the files, which are looked up in mounted directories.
+const USUAL_PATHS: &[&str] = &[
+    "/etc/caddy/Caddyfile",
+    "/etc/nginx/nginx.conf",
+    "/etc/prometheus/prometheus.yml",
+    "/etc/traefik/traefik.toml",
+    "/etc/traefik/traefik.yaml",
+    "/etc/traefik/traefik.yml",
+    "/usr/local/etc/haproxy/haproxy.cfg",
+];
+
+/// The directories of which nginx loads all files, with the ending that they need.
+const OF_NGINX: [(&str, &str); 2] =
+    [("/etc/nginx/conf.d", ".conf"), ("/etc/nginx/templates", ".template")];
+
+/// The contents of files by their absolute paths.
+type Contents = BTreeMap<String, String>;
+
+/// A configuration file of a service.
+pub(super) struct Mounted {
+    pub program: Program,
+    /// The absolute path in the repository.
+    pub path: String,
+    /// Whether its name in the container says that it is TOML.
+    pub is_toml: bool,
+    /// The location of the config or the mount in the service.
+    pub place: Place,
+}
+
+/// Returns the configuration files that a service gets as configs, or mounts from the repository.
+/// `list` returns the names of the files in a directory.
+fn find(service: &Service, stack: &Stack, list: &dyn Fn(&str) -> Vec<String>) -> Vec<Mounted> {
+    let (mounts, mut found) = (Mounts::of(service, stack), Vec::<Mounted>::new());
+    if mounts.all.iter().all(|it| it.source.is_none()) {
+        return found;
+    }
+    let mut add = |target: &str| {
+        let Some(program) = Program::of(target, service) else { return };
+        let Some(mount) = mounts.holder(target) else { return };
+        if let Some(path) = mount.source_of(target)
+            && found.iter().all(|it| it.path != path)
+        {
+            let is_toml = target.rsplit('.').next() == Some("toml");
+            found.push(Mounted { program, path, is_toml, place: mount.place });
+        }
+    };
+    let mounted = mounts.all.iter().map(|it| it.target.as_str());
+    let named = stack.surroundings.config_targets.iter().map(String::as_str);
+    mounted.chain(USUAL_PATHS.iter().copied()).chain(named).for_each(&mut add);
+    for (directory, ending) in OF_NGINX {
+        let source = mounts.holder(directory).and_then(|it| it.source_of(directory));
+        let files = source.map(|it| list(&it)).unwrap_or_default();
+        for name in files.iter().filter(|it| it.ends_with(ending) && !it.starts_with('.')) {
+            add(&format!("{directory}/{name}"));
+        }
+    }
+    found
+}
+
+/// Returns the configuration files of a service that were read, each with its content.
+pub(super) fn mounted<'s>(service: &Service, stack: &'s Stack) -> Vec<(Mounted, &'s str)> {
+    let contents = &stack.surroundings.config_contents;
+    if contents.is_empty() {
+        return Vec::new();
+    }
+    let list = |directory: &str| {
+        let names = contents.keys().filter_map(|it| it.strip_prefix(directory)?.strip_prefix('/'));
+        names.filter(|it| !it.contains('/')).map(str::to_owned).collect()
+    };
+    let files = find(service, stack, &list).into_iter();
+    files.filter_map(|it| contents.get(&it.path).map(|content| (it, content.as_str()))).collect()
+}
+
+/// Returns the contents of the configuration files of a stack, the paths of those that exist but cannot
+/// be read, and the paths of those that start with a byte order mark.
+pub(crate) fn contents(stack: &Stack, disk: &dyn Files) -> (Contents, Vec<String>, Vec<String>) {
+    let (mut found, mut unread, mut marked) = (Contents::new(), Vec::new(), Vec::new());
+    for service in &stack.services {
+        for Mounted { path, .. } in find(service, stack, &|it| disk.file_names(Path::new(it))) {
+            if found.contains_key(&path)
+                || unread.contains(&path)
+                || disk.size(Path::new(&path)).is_err()
+            {
+                continue;
+            }
+            match read_bytes(&path, disk) {
+                Some(bytes) => {
+                    let is_marked = bytes.starts_with("\u{feff}".as_bytes());
+                    marked.extend(is_marked.then(|| path.clone()));
+                    found.insert(path, decode(&bytes));
+                }
+                None => unread.push(path),
+            }
+        }
+    }
+    (found, unread, marked)
+}
+
+/// Returns the content of a configuration file. `None` if it is too large or cannot be read.
+pub(crate) fn read_bytes(path: &str, disk: &dyn Files) -> Option<Vec<u8>> {
+    disk.size(Path::new(path)).ok().filter(|it| *it <= LARGEST)?;
+    disk.read(Path::new(path)).ok()
+}
+
+/// Decodes a file. If it is not UTF-8 or UTF-16, each byte outside ASCII becomes `?`.
+fn decode(bytes: &[u8]) -> String {
+    let ascii = |it: &u8| if it.is_ascii() { char::from(*it) } else { '?' };
+    source::decode(bytes.to_vec()).unwrap_or_else(|_| bytes.iter().map(ascii).collect())
+}

@@ -1,0 +1,29 @@
+//! The servers in `haproxy.cfg`.
+
+use crate::models::calls::config::Reading;
+use crate::models::calls::config::tokens::{Syntax, directives};
+
+pub(super) fn read(content: &str) -> Reading<'_> {
+    let mut reading = Reading::default();
+    // The first server of the current section, and whether that is sticky.
+    let (mut start, mut is_sticky) = (0, false);
+    let lines = directives(content, Syntax::HaProxy, &mut reading).into_iter().map(|it| it.words);
+    for words in lines.chain([vec!["backend"]]) {
+        match words[..] {
+            ["backend" | "defaults" | "frontend" | "listen" | "peers", ..] => {
+                if is_sticky {
+                    reading.make_sticky(start);
+                }
+                (start, is_sticky) = (reading.upstreams.len(), false);
+            }
+            ["cookie", ..] | ["balance", "source", ..] | ["stick", "on" | "match", ..] => {
+                is_sticky = true;
+            }
+            [name @ "server", _, address, ..] | [name @ "server-template", _, _, address, ..] => {
+                reading.add(name, address);
+            }
+            _ => {}
+        }
+    }
+    reading
+}

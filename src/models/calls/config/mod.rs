@@ -1,0 +1,171 @@
+//! Finds the addresses in the configuration files of proxies and of Prometheus.
+
+mod caddy;
+mod files;
+mod haproxy;
+pub(crate) mod mounts;
+mod nginx;
+mod prometheus;
+mod tokens;
+pub(crate) mod traefik;
+mod words;
+
+pub(crate) use files::{contents, read_bytes};
+pub(crate) use prometheus::record_types;
+pub(crate) use words::{ConfigFile, config_files};
+
+use swarm_plan_core::image::repository;
+use swarm_plan_core::source::Place;
+use swarm_plan_core::stack::model::text;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::models::calls::address::{Expect, addresses, range_in};
+use crate::models::calls::call::{Balancing, Call, FilePart, Source};
+use crate::models::calls::config::files::{Mounted, mounted};
+use crate::models::calls::dns::Member;
+
+/// A program whose configuration is understood.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Program {
+    Caddy,
+    HaProxy,
+    Nginx,
+    Prometheus,
+    Traefik,
+}
+
+impl Program {
+    /// Returns the program that reads the file at `target` in the containers of a service.
+    fn of(target: &str, service: &Service) -> Option<Self> {
+        let name = target.rsplit('/').next().unwrap_or(target);
+        let image = repository(text(service.image.as_ref()));
+        let runs = |program| image.rsplit('/').next() == Some(program);
+        match name.rsplit('.').next()? {
+            "conf" | "template" if target.starts_with("/etc/nginx/") => Some(Self::Nginx),
+            "Caddyfile" => Some(Self::Caddy),
+            "cfg" if name == "haproxy.cfg" || runs("haproxy") => Some(Self::HaProxy),
+            "toml" | "yaml" | "yml" if runs("traefik") => Some(Self::Traefik),
+            "yaml" | "yml" if runs("prometheus") || runs("vmagent") || name == "prometheus.yml" => {
+                Some(Self::Prometheus)
+            }
+            _ => None,
+        }
+    }
+}
+
+/// An address that a configuration file names.
+#[derive(Debug)]
+struct Upstream<'a> {
+    /// The directive or key that has the address.
+    setting: &'a str,
+    /// The address, as a slice of the file.
+    address: &'a str,
+    balancing: Balancing,
+}
+
+/// What a reader has understood of a file, and what it has not.
+#[derive(Debug, Default)]
+struct Reading<'a> {
+    upstreams: Vec<Upstream<'a>>,
+    /// The slices of the file in which a call can be lost.
+    given_up: Vec<&'a str>,
+}
+
+impl<'a> Reading<'a> {
+    /// Adds the known start of an address, or gives the address up if a variable is part of its host.
+    fn add(&mut self, setting: &'a str, address: &'a str) {
+        let host = address.find("://").map_or(0, |it| it + "://".len());
+        let known = match address.find(['$', '{']) {
+            None => address,
+            Some(at) if at < host || !address[host..at].contains([':', '/']) => {
+                return self.given_up.push(address);
+            }
+            // The sign of the variable shows that the port is unknown.
+            Some(at) if address[..at].ends_with(':') => &address[..=at],
+            Some(at) => &address[..at],
+        };
+        self.upstreams.push(Upstream { setting, address: known, balancing: Balancing::Any });
+    }
+
+    /// Marks the upstreams from the index `start` on as sticky.
+    fn make_sticky(&mut self, start: usize) {
+        self.upstreams[start..].iter_mut().for_each(|it| it.balancing = Balancing::Sticky);
+    }
+}
+
+/// Reads the configuration files of a service.
+fn readings<'s>(service: &Service, stack: &'s Stack) -> Vec<(Mounted, &'s str, Reading<'s>)> {
+    let files = mounted(service, stack);
+    let of_nginx = files.iter().filter(|it| it.0.program == Program::Nginx);
+    let groups = of_nginx.flat_map(|it| nginx::groups(it.1)).collect();
+    let read = |(file, content): (Mounted, &'s str)| {
+        let reading = match file.program {
+            Program::Caddy => caddy::read(content),
+            Program::HaProxy => haproxy::read(content),
+            Program::Nginx => nginx::read(content, &groups),
+            Program::Prometheus => prometheus::read(content),
+            Program::Traefik => traefik::read(content, file.is_toml),
+        };
+        (file, content, reading)
+    };
+    files.into_iter().map(read).collect()
+}
+
+/// Returns a function that gives the one-based line of a slice of `content`.
+fn lines(content: &str) -> impl Fn(&str) -> usize {
+    let sign = if content.contains('\n') { b'\n' } else { b'\r' };
+    let breaks: Vec<_> = memchr::memchr_iter(sign, content.as_bytes()).collect();
+    move |part| breaks.partition_point(|it| *it < range_in(content, part).start) + 1
+}
+
+/// Returns the absolute path of each configuration file in which a call can be lost, with the first such line.
+pub(crate) fn given_up(stack: &Stack) -> Vec<(String, usize)> {
+    let readings = stack.services.iter().flat_map(|it| readings(it, stack));
+    let first = readings.filter_map(|(file, content, reading)| {
+        Some((file.path, reading.given_up.into_iter().map(lines(content)).min()?))
+    });
+    first.chain(stack.surroundings.unread_configs.iter().map(|it| (it.clone(), 1))).collect()
+}
+
+/// Returns the configs and mounts that give nginx a file with a byte order mark.
+pub(crate) fn marked_for_nginx(service: &Service, stack: &Stack) -> Vec<Place> {
+    let marked = &stack.surroundings.marked_configs;
+    if marked.is_empty() {
+        return Vec::new();
+    }
+    let files = mounted(service, stack).into_iter().map(|it| it.0);
+    files
+        .filter(|it| it.program == Program::Nginx && marked.contains(&it.path))
+        .map(|it| it.place)
+        .collect()
+}
+
+/// Adds the unresolved calls in the configuration files of a service.
+pub(super) fn read(caller: Member, stack: &Stack, calls: &mut Vec<Call>) {
+    for (file, content, reading) in readings(caller.service, stack) {
+        let line_of = lines(content);
+        for Upstream { setting, address: written, balancing } in reading.upstreams {
+            // A variable of nginx can hold anything.
+            let expect = if setting == "set" { Expect::Address } else { Expect::Host };
+            let Some(address) = addresses(written, expect).into_iter().next() else { continue };
+            let host = &written[address.host.clone()];
+            let part = FilePart {
+                path: file.path.clone(),
+                line: line_of(host),
+                range: range_in(content, host),
+            };
+            calls.push(Call {
+                setting: setting.to_owned(),
+                balancing,
+                file: Some(part),
+                ..Call::new(
+                    caller.id(),
+                    Source::Config(file.program),
+                    file.place,
+                    written,
+                    &address,
+                )
+            });
+        }
+    }
+}

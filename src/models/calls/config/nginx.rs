@@ -1,0 +1,72 @@
+//! The upstreams of nginx.
+
+use rustc_hash::FxHashSet;
+
+use crate::models::calls::config::Reading;
+use crate::models::calls::config::tokens::{Directive, End, Syntax, directives};
+
+/// The blocks whose lines are data, not directives.
+const TABLES: [&str; 5] = ["charset_map", "geo", "map", "split_clients", "types"];
+
+/// Returns the names of the `upstream` blocks in lowercase, since nginx ignores their case.
+pub(super) fn groups(content: &str) -> Vec<String> {
+    let all = directives(content, Syntax::Nginx, &mut Reading::default()).into_iter();
+    let name = |it: Directive| match it.words[..] {
+        ["upstream", name] => Some(name.to_ascii_lowercase()),
+        _ => None,
+    };
+    all.filter_map(name).collect()
+}
+
+/// Reads the addresses that nginx passes requests to. The names in `groups` are not hosts.
+///
+/// The setting is `resolve` or `set` for an address that nginx does not resolve when it starts.
+pub(super) fn read<'a>(content: &'a str, groups: &FxHashSet<String>) -> Reading<'a> {
+    let mut reading = Reading::default();
+    let directives = directives(content, Syntax::Nginx, &mut reading);
+    let is_pass = |name: &str| name.ends_with("_pass");
+    let variables = |test: &dyn Fn(&str) -> bool| -> FxHashSet<&str> {
+        let all = directives.iter().filter(|it| it.words.first().is_some_and(|it| test(it)));
+        all.filter_map(|it| host(it.words.get(1)?).strip_prefix('$')).collect()
+    };
+    let (passed, set) = (variables(&is_pass), variables(&|it| it == "set"));
+    let is_host = |address: &str| {
+        !address.contains("unix:") && !groups.contains(&host(address).to_ascii_lowercase())
+    };
+    let is_set = |address: &str| host(address).strip_prefix('$').is_some_and(|it| set.contains(it));
+    let (mut block_start, mut is_sticky, mut is_table) = (0, false, false);
+    for Directive { words, end } in &directives {
+        match (&words[..], end) {
+            (_, End::Open | End::Close) => {
+                if std::mem::take(&mut is_sticky) {
+                    reading.make_sticky(block_start);
+                }
+                block_start = reading.upstreams.len();
+                is_table = *end == End::Open && words.first().is_some_and(|it| TABLES.contains(it));
+            }
+            _ if is_table => {}
+            (["hash" | "ip_hash" | "sticky", ..], _) => is_sticky = true,
+            (["server", address, options @ ..], _) if !address.starts_with("unix:") => {
+                reading
+                    .add(if options.contains(&"resolve") { "resolve" } else { "server" }, address);
+            }
+            (["set", name, value], _)
+                if passed.contains(name.trim_start_matches('$')) && is_host(value) =>
+            {
+                reading.add("set", value);
+            }
+            ([name, address], _) if is_pass(name) && is_host(address) && !is_set(address) => {
+                reading.add(if address.contains('$') { "resolve" } else { name }, address);
+            }
+            _ => {}
+        }
+    }
+    reading
+}
+
+/// Returns the host of an address, or the variable that it starts with.
+fn host(address: &str) -> &str {
+    let rest = address.split_once("://").map_or(address, |it| it.1);
+    let ends = |(at, it): &(usize, char)| matches!(it, ':' | '/') || *it == '$' && *at > 0;
+    &rest[..rest.char_indices().find(ends).map_or(rest.len(), |it| it.0)]
+}

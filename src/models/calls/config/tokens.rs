@@ -1,0 +1,132 @@
+//! Splits the configuration of a proxy into directives.
+
+use crate::models::calls::config::Reading;
+
+/// The language of a file.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Syntax {
+    Caddy,
+    HaProxy,
+    Nginx,
+}
+
+/// A directive. All its words are slices of the file, without their quotes.
+#[derive(Debug, PartialEq, Eq)]
+pub(super) struct Directive<'a> {
+    pub words: Vec<&'a str>,
+    pub end: End,
+}
+
+/// What ends a directive.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum End {
+    /// A semicolon in nginx, and else the end of the line.
+    Plain,
+    /// The start of its block.
+    Open,
+    /// The end of the block around it. It may have no words.
+    Close,
+}
+
+/// Returns the directives of a file. A quote that is never closed is given up, with the rest of the file.
+pub(super) fn directives<'a>(
+    content: &'a str,
+    syntax: Syntax,
+    reading: &mut Reading<'a>,
+) -> Vec<Directive<'a>> {
+    let (mut found, mut words) = (Vec::new(), Vec::new());
+    let mut rest = content.trim_start_matches('\u{feff}');
+    while let Some(first) = rest.bytes().next() {
+        let stands_alone = rest.as_bytes().get(1).is_none_or(u8::is_ascii_whitespace);
+        let has_blocks = syntax == Syntax::Nginx || syntax == Syntax::Caddy && stands_alone;
+        let (length, end) = match first {
+            b'\n' | b'\r' if syntax != Syntax::Nginx => (1, Some(End::Plain)),
+            b';' if syntax == Syntax::Nginx => (1, Some(End::Plain)),
+            b'{' if has_blocks => (1, Some(End::Open)),
+            b'}' if has_blocks => (1, Some(End::Close)),
+            b'\\' if rest[1..].starts_with(['\n', '\r']) => {
+                (if rest[1..].starts_with("\r\n") { 3 } else { 2 }, None)
+            }
+            b'#' => (rest.find(['\n', '\r']).unwrap_or(rest.len()), None),
+            _ if first.is_ascii_whitespace() => (1, None),
+            _ => {
+                let Some((word, length)) = word(rest, syntax) else {
+                    reading.given_up.push(rest);
+                    break;
+                };
+                words.push(word);
+                (length, None)
+            }
+        };
+        if let Some(end) = end.filter(|it| *it != End::Plain || !words.is_empty()) {
+            found.push(Directive { words: std::mem::take(&mut words), end });
+        }
+        rest = &rest[length..];
+    }
+    found.extend((!words.is_empty()).then_some(Directive { words, end: End::Plain }));
+    found
+}
+
+/// Returns the word at the start of `text` and its length with quotes, or `None` if it has no end.
+fn word(text: &str, syntax: Syntax) -> Option<(&str, usize)> {
+    let bytes = text.as_bytes();
+    let quotes: &[u8] = if syntax == Syntax::Caddy { b"\"`" } else { b"\"'" };
+    if let Some(quote) = bytes.first().filter(|it| quotes.contains(it)) {
+        let mut at = 1;
+        while bytes.get(at)? != quote {
+            at += if bytes[at] == b'\\' && *quote != b'`' { 2 } else { 1 };
+        }
+        return Some((&text[1..at], at + 1));
+    }
+    let mut at = 0;
+    while let Some(&byte) = bytes.get(at).filter(|it| !it.is_ascii_whitespace()) {
+        match (syntax, byte) {
+            (Syntax::Nginx, b'{') if at > 0 && bytes[at - 1] == b'$' => {}
+            (Syntax::Nginx, b';' | b'{') | (Syntax::HaProxy, b'#') => break,
+            (Syntax::Nginx | Syntax::HaProxy, b'\\') => {
+                at += usize::from(bytes.get(at + 1).is_some_and(u8::is_ascii_punctuation));
+            }
+            _ => {}
+        }
+        at += 1;
+    }
+    // A heredoc of Caddy ends where its marker is repeated.
+    if let Some(marker) =
+        text[..at].strip_prefix("<<").filter(|it| syntax == Syntax::Caddy && !it.is_empty())
+    {
+        let length = text[at..].find(marker)?;
+        return Some((&text[at..at + length], at + length + marker.len()));
+    }
+    Some((&text[..at], at))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn words(content: &str, syntax: Syntax) -> Vec<String> {
+        let all = directives(content, syntax, &mut Reading::default());
+        all.iter().map(|it| it.words.join("|")).collect()
+    }
+
+    #[test]
+    fn quotes_comments_and_line_ends_are_understood() {
+        assert_eq!(
+            words("a \"#b;\" c#d; # it's\re ${F}{ }", Syntax::Nginx),
+            ["a|#b;|c#d", "e|${F}", ""]
+        );
+        assert_eq!(
+            words("\u{feff}a {b} {\r\nc `d\ne` \\\r\n f\n}", Syntax::Caddy),
+            ["a|{b}", "c|d\ne|f", ""]
+        );
+        assert_eq!(words("a <<END\nb {\nEND 200\n", Syntax::Caddy), ["a|\nb {\n|200"]);
+        assert_eq!(words("a b#c\rd 'é'", Syntax::HaProxy), ["a|b", "d|é"]);
+    }
+
+    #[test]
+    fn an_open_quote_is_given_up() {
+        let mut reading = Reading::default();
+        assert_eq!(directives("a;\nb \"c\\é;", Syntax::Nginx, &mut reading).len(), 2);
+        assert_eq!(reading.given_up, ["\"c\\é;"]);
+    }
+}

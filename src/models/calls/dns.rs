@@ -1,0 +1,490 @@
+//! Resolves hosts as Docker does in a task: first `/etc/hosts`, then the first of the task's networks
+//! that has the name.
+
+use std::borrow::Cow;
+use std::cell::OnceCell;
+use std::net::Ipv4Addr;
+
+use rustc_hash::FxHashMap;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::field::{Field, could_start_with};
+use swarm_plan_core::stack::model::Text;
+use swarm_plan_core::stack::neighborhood::{Key, Resident, StackName};
+use swarm_plan_core::stack::neighbors::{NeighborService, NeighborStack};
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::models::calls::call::{Answer, Call, NameKind, Resolution, ServiceId, TASKS, Target};
+use crate::models::calls::networks::{
+    SwarmName, has_key, is_internal, is_isolated, networks, swarm_name,
+};
+
+/// The ends of domains that can follow `tasks.`, and are unlikely as the name of a service.
+const TOP_LEVEL_DOMAINS: &[&str] =
+    &["com", "home", "internal", "io", "lan", "local", "localhost", "net", "org", "test"];
+
+/// A service of the checked stack or of another stack in its swarm.
+#[derive(Clone, Copy)]
+pub(super) struct Member<'a> {
+    pub service: &'a Named<Service>,
+    home: Home<'a>,
+}
+
+#[derive(Clone, Copy)]
+enum Home<'a> {
+    Own(&'a Stack),
+    Neighbor(&'a NeighborStack, &'a NeighborService),
+}
+
+/// A network that a service is on.
+pub(super) struct Joined<'a> {
+    /// Its key in the checked stack.
+    key: Option<&'a str>,
+    /// Its name in the swarm, if that is known.
+    pub name: Option<Cow<'a, str>>,
+    /// Whether it is known to have `internal: true`.
+    is_internal: bool,
+}
+
+impl<'a> Joined<'a> {
+    /// Returns the network that has this name in the swarm.
+    pub(super) fn named(name: &'a str) -> Self {
+        Self { key: None, name: Some(name.into()), is_internal: false }
+    }
+
+    fn is(&self, other: &Self) -> bool {
+        self.key.is_some() && self.key == other.key
+            || self.name.is_some() && self.name == other.name
+    }
+
+    /// Returns a key that sorts networks as Docker asks them (`Endpoint.Less` in libnetwork): internal ones
+    /// last, and otherwise by name. A network with an unknown name may be the first.
+    fn rank(&self) -> (bool, Option<&str>) {
+        (self.is_internal, self.name.as_deref())
+    }
+}
+
+impl<'a> Member<'a> {
+    pub(super) fn own(service: &'a Named<Service>, stack: &'a Stack) -> Self {
+        Self { service, home: Home::Own(stack) }
+    }
+
+    pub(super) fn neighbor(stack: &'a NeighborStack, service: &'a NeighborService) -> Self {
+        Self { service: &service.service, home: Home::Neighbor(stack, service) }
+    }
+
+    fn stack_name(self) -> &'a str {
+        match self.home {
+            Home::Own(stack) => &stack.surroundings.stack_name,
+            Home::Neighbor(stack, _) => &stack.name,
+        }
+    }
+
+    pub(super) fn id(self) -> ServiceId {
+        ServiceId { stack: self.stack_name().to_owned(), service: self.service.name.value.clone() }
+    }
+
+    fn is_in_stack_of(self, other: Self) -> bool {
+        match (self.home, other.home) {
+            (Home::Own(_), Home::Own(_)) => true,
+            (Home::Neighbor(one, _), Home::Neighbor(other, _)) => std::ptr::eq(one, other),
+            _ => false,
+        }
+    }
+
+    /// Returns the networks of the service, or only those on which it has an alias.
+    pub(super) fn networks(self, alias: Option<&str>) -> Vec<Joined<'a>> {
+        let is_wanted = |name: &str| alias.is_none_or(|it| it.eq_ignore_ascii_case(name));
+        let prefixed = |key: &str| Cow::Owned(format!("{}_{key}", self.stack_name()));
+        match self.home {
+            Home::Own(stack) => {
+                let has_alias = |key: &&str| {
+                    let attached = self.service.networks.iter().filter(|it| it.name.value == *key);
+                    attached
+                        .flat_map(|it| &it.value)
+                        .flat_map(|it| &it.aliases)
+                        .any(|it| is_wanted(it))
+                };
+                let keys = networks(self.service).into_iter();
+                let joined = keys.filter(|it| alias.is_none() || has_alias(it)).map(|key| {
+                    let name = match swarm_name(key, stack) {
+                        SwarmName::Exact(name) => Some(name.into()),
+                        SwarmName::Prefixed(key) => Some(prefixed(key)),
+                        SwarmName::Unknown => None,
+                    };
+                    Joined { key: Some(key), name, is_internal: is_internal(key, stack) }
+                });
+                joined.collect()
+            }
+            Home::Neighbor(_, neighbor) => {
+                let names = neighbor.names.iter().filter(|it| is_wanted(&it.1));
+                let names = names.map(|it| (!it.0.is_empty()).then(|| it.0.as_str().into()));
+                // A stack need not declare its default network.
+                let is_on_default = alias.is_none() && networks(self.service).contains(&"default");
+                let names = names.chain(is_on_default.then(|| Some(prefixed("default"))));
+                names.map(|name| Joined { key: None, name, is_internal: false }).collect()
+            }
+        }
+    }
+
+    /// Returns the names that the service has in the swarm, as keys.
+    pub(super) fn dns_names(self) -> Vec<DnsName> {
+        let mut keys = vec![DnsName::Full(self.id().full_name().to_ascii_lowercase())];
+        let mut add = |name: &str, networks: &[Joined]| {
+            let name = name.to_ascii_lowercase();
+            let networks = networks.iter().map(|it| it.name.as_deref().unwrap_or_default());
+            keys.extend(networks.map(|it| DnsName::On(it.to_owned(), name.clone())));
+            keys.push(DnsName::Anywhere(name));
+        };
+        let networks = self.networks(None);
+        for name in std::iter::once(&self.service.name).chain(&self.service.hostname) {
+            add(name, &networks);
+        }
+        for alias in self.aliases() {
+            add(alias, &self.networks(Some(alias)));
+        }
+        keys
+    }
+
+    /// Returns the networks on which Docker looks for an answer, unless another stack has one: those up to
+    /// the first on which a service of `stack`, the caller's own, answers.
+    pub(super) fn asked_networks(self, stack: &NeighborStack, host: &str) -> Vec<Joined<'a>> {
+        let mut networks = self.networks(None);
+        networks.sort_by(|a, b| a.rank().cmp(&b.rank()));
+        let query = Query::parse(host, &networks);
+        let own = stack.services.iter().map(|it| Member::neighbor(stack, it));
+        let first = own.filter_map(|it| target(self, &networks, it, &query)?.0).min();
+        networks.truncate(first.map_or(networks.len(), |it| it + 1));
+        networks
+    }
+
+    fn aliases(self) -> impl Iterator<Item = &'a Text> {
+        self.service.value.networks.iter().flat_map(|it| &it.value).flat_map(|it| &it.aliases)
+    }
+
+    /// Returns which of the service's names `name` is.
+    fn name_kind(self, name: &str) -> Option<NameKind> {
+        let is_name = |it: &str| it.eq_ignore_ascii_case(name);
+        let key = self.service.name.as_str();
+        let has_alias = || match self.home {
+            Home::Own(_) => self.aliases().any(|it| Field::of(it).is(|it| is_name(it))),
+            Home::Neighbor(_, neighbor) => neighbor.names.iter().any(|it| is_name(&it.1)),
+        };
+        match () {
+            () if is_name(key) => Some(NameKind::Short),
+            () if without_stack(name, self.stack_name())
+                .is_some_and(|it| it.eq_ignore_ascii_case(key)) =>
+            {
+                Some(NameKind::Full)
+            }
+            () if has_alias() => Some(NameKind::Alias),
+            () => {
+                Field::of(&self.service.hostname).is(|it| is_name(it)).then_some(NameKind::Hostname)
+            }
+        }
+    }
+
+    /// Whether a name with a template or an unknown part can become `host`.
+    fn could_be_called(self, name: &Text, host: &str) -> bool {
+        if !is_open(name) {
+            return false;
+        }
+        let name = name.replace("{{.Service.Name}}", &self.id().full_name());
+        let Some((start, end)) = name.find(['{', '$']).zip(name.rfind('}')) else {
+            // An unset variable leaves no trace in the name.
+            return !name.starts_with(&self.id().full_name()) || name == host;
+        };
+        host.starts_with(&name[..start]) && host.ends_with(&name[end + 1..])
+    }
+}
+
+impl<'a> From<Resident<'a>> for Member<'a> {
+    fn from(it: Resident<'a>) -> Self {
+        Self::neighbor(it.stack, it.service)
+    }
+}
+
+/// A name of a service, in lower case.
+#[derive(Clone, PartialEq, Eq, Hash)]
+pub(super) enum DnsName {
+    /// A network, which is empty if it is unknown, and a key, an alias or a host name on it.
+    On(String, String),
+    /// Such a name on any network.
+    Anywhere(String),
+    /// The name of the stack, `_`, and the key.
+    Full(String),
+}
+
+impl Key for DnsName {
+    fn of_service(stack: &NeighborStack, service: &NeighborService) -> Vec<Self> {
+        Member::neighbor(stack, service).dns_names()
+    }
+}
+
+/// Whether a name has a template or an unknown part.
+fn is_open(name: &Text) -> bool {
+    Field::of(name).is_unknown() || name.contains("{{")
+}
+
+/// Returns what follows the name of a stack and `_`.
+fn without_stack<'n>(name: &'n str, stack: &str) -> Option<&'n str> {
+    let (start, rest) = name.split_at_checked(stack.len())?;
+    rest.strip_prefix('_').filter(|_| start.eq_ignore_ascii_case(stack))
+}
+
+/// A host without the parts that only select among the answers.
+pub(super) struct Query<'h> {
+    /// The name of a service, in lower case.
+    pub name: &'h str,
+    /// Whether `tasks.` precedes it.
+    pub wants_tasks: bool,
+    /// The network whose name follows it.
+    network: Option<&'h str>,
+}
+
+impl<'h> Query<'h> {
+    /// Parses a host in lower case. It can end with the name of one of the caller's networks.
+    pub(super) fn parse(host: &'h str, networks: &[Joined]) -> Self {
+        let host = host.strip_suffix('.').unwrap_or(host);
+        let mut names = networks.iter().filter_map(|it| it.name.as_deref());
+        let name = names.find_map(|it| host.strip_suffix(it)?.strip_suffix('.'));
+        let name = name.filter(|it| *it != "tasks");
+        let network = name.map(|it| &host[it.len() + 1..]);
+        let name = name.unwrap_or(host);
+        let of_tasks = name.strip_prefix(TASKS);
+        Self { name: of_tasks.unwrap_or(name), wants_tasks: of_tasks.is_some(), network }
+    }
+
+    fn is_domain(&self) -> bool {
+        self.name.contains('.') || self.wants_tasks && TOP_LEVEL_DOMAINS.contains(&self.name)
+    }
+}
+
+/// The names in the swarm of a stack.
+pub(super) struct Dns<'a> {
+    stack: &'a Stack,
+    index: OnceCell<Index<'a>>,
+}
+
+/// The services of the checked stack by their names.
+#[derive(Default)]
+struct Index<'a> {
+    /// By key, alias and host name, in lower case.
+    by_name: FxHashMap<String, Vec<Member<'a>>>,
+    /// Those with a name that has a template or an unknown part.
+    open: Vec<Member<'a>>,
+}
+
+impl<'a> Dns<'a> {
+    pub(super) fn new(stack: &'a Stack) -> Self {
+        Self { stack, index: OnceCell::new() }
+    }
+
+    /// Returns the services of the other stacks that have this name.
+    pub(super) fn in_stack(&self, name: &str) -> impl Iterator<Item = Member<'a>> + use<'a> {
+        let stacks = self.stack.neighborhood().stacks(StackName(name.to_owned()));
+        stacks.flat_map(|(stack, _)| stack.services.iter().map(|it| Member::neighbor(stack, it)))
+    }
+
+    /// Returns the services of other stacks that can decide how a query from these networks resolves.
+    fn neighbors(&self, caller: Member<'a>, networks: &[Joined], name: &str) -> Vec<Member<'a>> {
+        let others = self.stack.neighborhood();
+        if others.is_alone() {
+            return Vec::new();
+        }
+        let names = networks.iter().filter_map(|it| it.name.as_deref()).chain([""]);
+        let keys = names.map(|it| DnsName::On(it.to_owned(), name.to_owned()));
+        let mut all =
+            others.services_with_any(keys.chain([DnsName::Full(name.to_owned())]).collect());
+        // One is enough to show that a network with an unknown name may have an answer.
+        if networks.iter().any(|it| it.name.is_none()) {
+            let mut anywhere = others.services(DnsName::Anywhere(name.to_owned()));
+            all.extend(anywhere.find(|it| !Member::from(*it).is_in_stack_of(caller)));
+        }
+        let mut all: Vec<_> = all.into_iter().map(Member::from).collect();
+        if let Home::Neighbor(stack, _) = caller.home {
+            all.retain(|it| !it.is_in_stack_of(caller));
+            all.extend(stack.services.iter().map(|it| Member::neighbor(stack, it)));
+        }
+        all
+    }
+
+    fn index(&self) -> &Index<'a> {
+        self.index.get_or_init(|| {
+            let mut index = Index::default();
+            for service in &self.stack.services {
+                let member = Member::own(service, self.stack);
+                let names = std::iter::once(&service.name).chain(&service.hostname);
+                for name in names.chain(member.aliases()) {
+                    let all = if is_open(name) {
+                        &mut index.open
+                    } else {
+                        index.by_name.entry(name.to_ascii_lowercase()).or_default()
+                    };
+                    if all.last().is_none_or(|it| !std::ptr::eq(it.service, service)) {
+                        all.push(member);
+                    }
+                }
+            }
+            index
+        })
+    }
+
+    /// Sets the resolution of the calls of one service.
+    pub(super) fn resolve_all(&self, caller: Member<'a>, calls: &mut [Call]) {
+        let mut networks = caller.networks(None);
+        networks.sort_by(|a, b| a.rank().cmp(&b.rank()));
+        let is_on_host =
+            networks.iter().any(|it| [it.key, it.name.as_deref()].contains(&Some("host")));
+        for call in calls {
+            let host = call.host.to_ascii_lowercase();
+            let is_local = call.is_loopback() || host == "0.0.0.0";
+            call.resolution = match from_hosts_file(caller.service, &host) {
+                _ if is_local && is_on_host => Resolution::Outside,
+                _ if is_local && networks.iter().any(|it| it.name.is_none()) => Resolution::Unknown,
+                _ if is_local => Resolution::Itself,
+                _ if host.parse::<Ipv4Addr>().is_ok() => Resolution::Outside,
+                Some(resolution) => resolution,
+                None if host.contains('{') => Resolution::Unknown,
+                // Such a task asks the name servers of its node.
+                None if is_on_host && host.contains('.') => Resolution::Outside,
+                None if is_on_host => Resolution::Unknown,
+                None => self.look_up(caller, &networks, &Query::parse(&host, &networks)),
+            };
+            call.is_guess &= !is_local && !matches!(call.resolution, Resolution::Service(_));
+        }
+    }
+
+    fn look_up(&self, caller: Member<'a>, networks: &[Joined], query: &Query) -> Resolution {
+        let target = |member| target(caller, networks, member, query);
+        let key = without_stack(query.name, &self.stack.surroundings.stack_name);
+        let named = |name: &str| self.index().by_name.get(name).into_iter().flatten().copied();
+        let own = named(query.name).chain(key.into_iter().flat_map(named));
+        let mut targets: Vec<_> = own.filter_map(target).collect();
+        // Docker asks no network after the first that answers.
+        let last = targets.iter().filter_map(|it| it.0).min().map_or(networks.len(), |it| it + 1);
+        let others = self.neighbors(caller, &networks[..last], query.name);
+        targets.extend(others.into_iter().filter_map(target));
+        targets.sort_by_key(|(turn, it)| {
+            (turn.is_none(), *turn, it.is_in_other_stack, it.name != NameKind::Short)
+        });
+        targets.dedup();
+        if let Some(((turn @ Some(_), first), rest)) = targets.split_first() {
+            let others = rest.iter().filter(|it| it.0 == *turn).map(|it| it.1.service.clone());
+            let own = rest.iter().find(|it| first.is_in_other_stack && !it.1.is_in_other_stack);
+            return Resolution::Service(Target {
+                others: others.collect(),
+                passed_over: own.map(|it| it.1.service.clone()),
+                ..first.clone()
+            });
+        }
+        let targets: Vec<Target> = targets.into_iter().map(|it| it.1).collect();
+        // Many stacks have a service with the same short name.
+        let is_meant = |it: &Target| !it.is_in_other_stack || it.name == NameKind::Full;
+        let has_open_alias =
+            |it: &Member| it.aliases().any(|name| it.could_be_called(name, query.name));
+        if targets.iter().any(|it| !is_meant(it) && it.shares_network.is_none())
+            || self.index().open.iter().any(has_open_alias) && !query.is_domain()
+        {
+            return Resolution::Unknown;
+        }
+        match targets.into_iter().find(is_meant) {
+            Some(target) => Resolution::Service(target),
+            None if query.is_domain() => Resolution::Outside,
+            None => self.without_service(caller, query),
+        }
+    }
+
+    /// Resolves a name that is neither a domain nor the name of a known service.
+    fn without_service(&self, caller: Member<'a>, query: &Query) -> Resolution {
+        let stack = self.stack;
+        let open = self.index().open.iter().filter(|_| !query.wants_tasks);
+        let hostnames = open.filter_map(|it| {
+            it.service.hostname.as_ref().filter(|name| it.could_be_called(name, query.name))
+        });
+        let (of_nodes, others): (Vec<_>, Vec<_>) =
+            hostnames.partition(|it| it.replace(' ', "") == "{{.Node.Hostname}}");
+        let has_full_name = |it: &Named<Service>| has_key(query.name, &it.name);
+        if !others.is_empty()
+            || caller.service.dns_search.is_some()
+            || stack.unknown.name && stack.services.iter().any(has_full_name)
+            || self.in_stack("").any(|it| has_full_name(it.service))
+        {
+            return Resolution::Unknown;
+        }
+        let is_in_other_stack = || {
+            let keys = [DnsName::Anywhere, DnsName::Full].map(|it| it(query.name.to_owned()));
+            keys.into_iter().any(|it| stack.neighborhood().services(it).next().is_some())
+        };
+        let is_closed = matches!(caller.home, Home::Own(_))
+            && is_isolated(caller.service, stack)
+            && !stack.tool.adds_networks
+            && stack.unknown.partial.is_none()
+            && caller.service.dns.is_none()
+            && of_nodes.is_empty()
+            // Under the real name of the stack, another may have joined one of its networks.
+            && !(stack.unknown.name && is_in_other_stack());
+        if is_closed { Resolution::Missing } else { Resolution::Unseen }
+    }
+}
+
+/// Resolves a host that the `/etc/hosts` of a service's containers may have.
+fn from_hosts_file(service: &Service, host: &str) -> Option<Resolution> {
+    let has_host = |entry: &str, separators: &[char]| {
+        entry.split(separators).next().is_some_and(|it| it.eq_ignore_ascii_case(host))
+    };
+    let hostname = Field::of(&service.hostname);
+    if service.extra_hosts.iter().any(|it| has_host(it, &[':', '='])) {
+        Some(Resolution::Outside)
+    } else if service.extra_hosts.iter().any(|it| could_start_with(it, host)) {
+        Some(Resolution::Unknown)
+    } else {
+        hostname.is(|it| has_host(it, &[]) || has_host(it, &['.'])).then_some(Resolution::Itself)
+    }
+}
+
+/// Returns `member` as the target of a query, if it has that name on any network, and the index of the first
+/// of the caller's `networks` on which it answers.
+fn target(
+    caller: Member,
+    networks: &[Joined],
+    member: Member,
+    query: &Query,
+) -> Option<(Option<usize>, Target)> {
+    let name = member.name_kind(query.name)?;
+    if name == NameKind::Hostname && query.wants_tasks {
+        return None;
+    }
+    let service = member.service;
+    let may_be_own_hostname =
+        std::ptr::eq(caller.service, service) && service.hostname.as_ref().is_some_and(is_open);
+    let answer = match service.endpoint_mode() {
+        _ if query.wants_tasks || name == NameKind::Hostname => Answer::Tasks,
+        Field::Known(mode) if mode.value == "dnsrr" => Answer::Tasks,
+        Field::Unknown(_) => Answer::Unknown,
+        _ if may_be_own_hostname => Answer::Unknown,
+        _ => Answer::VirtualAddress,
+    };
+    let theirs = member.networks((name == NameKind::Alias).then_some(query.name));
+    // The default network of another stack can be any network.
+    let is_vague =
+        |it: Member| matches!(it.home, Home::Neighbor(..)) && it.service.networks.is_empty();
+    let turn = networks.iter().position(|own| {
+        query.network.is_none_or(|it| own.name.as_deref() == Some(it))
+            && theirs.iter().any(|it| own.is(it))
+    });
+    let are_known = networks.iter().chain(&theirs).all(|it| it.name.is_some());
+    let shares_network = (turn.is_some() || are_known)
+        .then_some(turn.is_some())
+        .filter(|it| *it || name != NameKind::Full || !is_vague(caller) && !is_vague(member));
+    let target = Target {
+        service: member.id(),
+        is_in_other_stack: !member.is_in_stack_of(caller),
+        name,
+        answer,
+        shares_network,
+        others: Vec::new(),
+        network: turn.and_then(|it| networks[it].name.as_deref()).map(str::to_owned),
+        passed_over: None,
+    };
+    Some((turn, target))
+}

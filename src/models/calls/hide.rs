@@ -1,0 +1,71 @@
+//! Keeps the pieces of hidden values out of the table. Output masks such a value only as a whole, so a host
+//! or a port that was cut from it would be printed.
+
+use rustc_hash::FxHashSet;
+use swarm_plan_core::secret::is_secret_name;
+use swarm_plan_core::source::{SourceId, Sources, Span};
+use swarm_plan_core::stack::Stack;
+
+use crate::models::calls::call::{Call, Source};
+use crate::secrecy::confidential::{is_outside, is_outside_variable};
+
+/// The places of a stack that have hidden values.
+pub(crate) struct HiddenPlaces<'a> {
+    sources: &'a Sources,
+    /// The stack files and env files outside the repository.
+    files: FxHashSet<SourceId>,
+    /// The paths of the configs outside the repository.
+    configs: FxHashSet<&'a str>,
+    /// The strings that use a secret variable, or one from such a file.
+    strings: FxHashSet<Span>,
+}
+
+impl<'a> HiddenPlaces<'a> {
+    pub(crate) fn new(stack: &'a Stack, sources: &'a Sources) -> Self {
+        let files = sources.all().filter(|it| is_outside(&it.1.text));
+        let configs = stack.surroundings.config_contents.iter().filter(|it| is_outside(it.1));
+        let uses = stack.variables.iter().filter(|it| it.is_set);
+        let uses = uses.filter(|it| is_secret_name(&it.name) || is_outside_variable(&it.name));
+        Self {
+            sources,
+            files: files.map(|it| it.0).collect(),
+            configs: configs.map(|it| it.0.as_str()).collect(),
+            strings: uses.map(|it| it.place.span).collect(),
+        }
+    }
+
+    /// Whether a value is hidden as a whole or in part.
+    fn contains(&self, span: Span) -> bool {
+        self.files.contains(&span.source) || self.strings.contains(&span)
+    }
+
+    /// Like [`Self::contains`], for any part of a value.
+    pub(crate) fn overlaps(&self, span: Span) -> bool {
+        self.contains(span) || self.strings.iter().any(|it| it.contains(span))
+    }
+
+    /// Removes the parts of an unresolved call that may come from a hidden value.
+    pub(super) fn apply(&self, call: &mut Call) {
+        let span = call.place.span;
+        match &call.file {
+            Some(file) if self.configs.contains(file.path.as_str()) => reduce(call),
+            None if call.source == Source::ImageHealthCheck || !self.contains(span) => {}
+            None if self.files.contains(&span.source) || call.span.is_none() => reduce(call),
+            None => {
+                let written =
+                    self.sources.get(span.source).text.get(span.range()).unwrap_or_default();
+                call.port.take_if(|it| !written.contains(&format!(":{it}")));
+                if !written.contains(&call.scheme) {
+                    call.scheme.clear();
+                }
+            }
+            Some(_) => {}
+        }
+    }
+}
+
+/// Makes a call a guess, which is shown only if its host is the name of a service.
+pub(super) fn reduce(call: &mut Call) {
+    (call.port, call.is_guess) = (None, true);
+    call.scheme.clear();
+}

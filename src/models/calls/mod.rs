@@ -1,0 +1,86 @@
+//! The table of calls: which service names which host, where that is written, and what Swarm's DNS
+//! server answers.
+//!
+//! [`settings`] and [`config`] find the addresses, and [`dns`] resolves them.
+
+mod address;
+pub(crate) mod broken;
+mod call;
+pub(crate) mod config;
+mod dns;
+pub(crate) mod hide;
+pub(crate) mod incoming;
+mod locate;
+pub(crate) mod networks;
+pub(crate) mod published;
+pub(crate) mod route;
+mod script;
+mod settings;
+
+pub(crate) use address::first_host;
+pub(crate) use call::{
+    Answer, Balancing, Call, NameKind, Resolution, Role, ServiceId, Source, TASKS, Target,
+};
+pub(crate) use config::Program;
+pub(crate) use settings::command_line;
+
+use std::ops::Range;
+
+use rustc_hash::FxHashMap;
+use swarm_plan_core::source::Sources;
+use swarm_plan_core::stack::Stack;
+
+use crate::models::calls::dns::{Dns, Member};
+use crate::models::calls::hide::HiddenPlaces;
+
+/// The number of calls after which the remaining services of a stack are not read. YAML aliases can repeat
+/// a long list of hosts for each service.
+const MAX_CALLS: usize = 200_000;
+
+/// The addresses that the services of one stack name.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Calls {
+    calls: Vec<Call>,
+    /// The part of `calls` that belongs to each service that has any.
+    by_service: FxHashMap<String, Range<usize>>,
+}
+
+impl Calls {
+    /// Finds and resolves the calls of a stack whose surroundings and neighbors are set.
+    pub(crate) fn new(stack: &Stack, sources: &Sources) -> Self {
+        let (mut table, dns) = (Self::default(), Dns::new(stack));
+        let hidden = HiddenPlaces::new(stack, sources);
+        let shared = settings::shared_env_files(stack);
+        for service in &stack.services {
+            let (caller, start) = (Member::own(service, stack), table.calls.len());
+            if start > MAX_CALLS {
+                break;
+            }
+            settings::read(caller, Some(sources), &mut table.calls);
+            settings::read_image(caller, stack, &mut table.calls);
+            config::read(caller, stack, &mut table.calls);
+            if start < table.calls.len() {
+                table.calls[start..].iter_mut().for_each(|it| hidden.apply(it));
+                dns.resolve_all(caller, &mut table.calls[start..]);
+                settings::doubt_shared(service, &shared, &mut table.calls[start..]);
+                table.by_service.insert(service.name.value.clone(), start..table.calls.len());
+            }
+        }
+        table
+    }
+
+    /// Returns all calls in the order of the services, with listeners, public names and guesses.
+    pub(crate) fn all(&self) -> &[Call] {
+        &self.calls
+    }
+
+    /// Like [`Self::all`], for the service with this key.
+    pub(crate) fn of(&self, service: &str) -> &[Call] {
+        self.by_service.get(service).map_or(&[], |it| &self.calls[it.clone()])
+    }
+
+    /// Returns the addresses that services connect to.
+    pub(crate) fn connections(&self) -> impl Iterator<Item = &Call> {
+        self.calls.iter().filter(|it| it.is_connection())
+    }
+}

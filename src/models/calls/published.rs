@@ -1,0 +1,154 @@
+//! Finds what calls a port on the nodes, and so needs it to be published.
+
+use std::collections::BTreeSet;
+use std::net::Ipv4Addr;
+
+use swarm_plan_core::cluster::Node;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::model::text;
+use swarm_plan_core::stack::neighborhood::Key;
+use swarm_plan_core::stack::neighbors::{NeighborService, NeighborStack};
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::models::calls::address::{Expect, addresses};
+use crate::models::calls::dns::Member;
+use crate::models::calls::networks::networks;
+use crate::models::calls::{Call, Role, ServiceId, settings};
+
+/// The names and addresses under which a container reaches its own node.
+const GATEWAYS: [&str; 3] = ["172.17.0.1", "172.18.0.1", "host.docker.internal"];
+
+/// Where the `fluentd` driver sends logs by default.
+const FLUENTD: &str = "localhost:24224";
+
+/// A service that needs a published port.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct PortUser {
+    pub purpose: Purpose,
+    pub service: ServiceId,
+}
+
+/// Why a service needs a port.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Purpose {
+    /// The Engine sends its logs there.
+    Logs,
+    /// The Engine pulls its image from there.
+    Image,
+    /// Its program connects to it.
+    Call,
+}
+
+/// A port that a service publishes.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct PublishedPort<'a> {
+    pub published: u32,
+    /// The port in the container.
+    pub target: u32,
+    /// The nodes, as far as they are known.
+    pub nodes: &'a [Named<Node>],
+}
+
+/// A port that a service names, or that the Engine calls for it.
+#[derive(PartialEq, Eq, Hash)]
+struct CalledPort {
+    number: u32,
+    /// Whether the host is an IP address, `localhost`, or has a domain.
+    has_domain: bool,
+}
+
+impl Key for CalledPort {
+    fn of_service(stack: &NeighborStack, service: &NeighborService) -> Vec<Self> {
+        let key = |host: &str, port: Option<u16>| {
+            Some(Self {
+                number: port?.into(),
+                has_domain: host.contains('.') || host == "localhost",
+            })
+        };
+        let mut calls = Vec::new();
+        settings::read(Member::neighbor(stack, service), None, &mut calls);
+        calls.retain(|it| !it.is_loopback() || networks(&service.service).contains(&"host"));
+        let of_engine =
+            engine_calls(&service.service).filter_map(|(_, host, port)| key(host, port));
+        calls.iter().filter_map(|it| key(&it.host, it.port)).chain(of_engine).collect()
+    }
+}
+
+/// Returns the hosts and ports that the Engine calls for a service.
+fn engine_calls(service: &Service) -> impl Iterator<Item = (Purpose, &str, Option<u16>)> {
+    let options = service.logging.iter().flat_map(|it| it.options.iter().flatten());
+    let targets = options.filter(|it| it.name.ends_with("-address") || it.name.ends_with("-url"));
+    let mut values: Vec<_> = targets.map(|it| (Purpose::Logs, it.value.as_str())).collect();
+    if values.is_empty()
+        && service.logging.as_ref().is_some_and(|it| text(it.driver.as_ref()) == "fluentd")
+    {
+        values.push((Purpose::Logs, FLUENTD));
+    }
+    values.extend(
+        text(service.image.as_ref())
+            .split_once('/')
+            .map(|(registry, _)| (Purpose::Image, registry)),
+    );
+    values.into_iter().flat_map(|(purpose, value)| {
+        addresses(value, Expect::Address)
+            .into_iter()
+            .map(move |it| (purpose, &value[it.host], it.port))
+    })
+}
+
+impl PublishedPort<'_> {
+    /// Returns its users in a stack with these `calls`, and in the other stacks of the swarm.
+    pub(crate) fn users(self, stack: &Stack, calls: &[Call]) -> BTreeSet<PortUser> {
+        let key = |has_domain| CalledPort { number: self.published, has_domain };
+        // A host without a domain can only be a node that is known.
+        let keys =
+            if self.nodes.is_empty() { vec![key(true)] } else { vec![key(true), key(false)] };
+        let others = stack.neighborhood().services_with_any(keys).into_iter().map(Member::from);
+        let (mut users, mut outside) = (BTreeSet::new(), Vec::new());
+        others.clone().for_each(|it| settings::read(it, None, &mut outside));
+        for member in stack.services.iter().map(|it| Member::own(it, stack)).chain(others) {
+            let purpose = self.use_by_engine(member.service);
+            users.extend(purpose.map(|purpose| PortUser { purpose, service: member.id() }));
+        }
+        for call in calls.iter().chain(&outside).filter(|it| it.role == Role::Connect) {
+            let is_on_node =
+                || call.caller.find(stack).is_some_and(|it| networks(it).contains(&"host"));
+            if call.target().is_none() && self.is_at(&call.host, call.port, is_on_node) {
+                users.insert(PortUser { purpose: Purpose::Call, service: call.caller.clone() });
+            }
+        }
+        users
+    }
+
+    /// Returns why the Engine calls the port for a service.
+    fn use_by_engine(self, service: &Service) -> Option<Purpose> {
+        engine_calls(service)
+            .find(|(_, host, port)| self.is_at(host, *port, || true))
+            .map(|(purpose, ..)| purpose)
+    }
+
+    /// Whether an address probably means this port. A caller that `is_on_node` shares its loopback address.
+    fn is_at(self, host: &str, port: Option<u16>, is_on_node: impl FnOnce() -> bool) -> bool {
+        if port.map(u32::from) != Some(self.published) {
+            return false;
+        }
+        let address = host.parse::<Ipv4Addr>().ok();
+        if host == "localhost" || address.is_some_and(|it| it.is_loopback() || it.is_unspecified())
+        {
+            return is_on_node();
+        }
+        let is_node = |it: &Named<Node>| {
+            it.address.value == host
+                || [host.split('.').next(), Some(host)].contains(&Some(&it.hostname.value))
+        };
+        let knows_addresses = self.nodes.iter().any(|it| !it.address.is_empty());
+        // Any server can have the usual port of its program, but hardly the number that this stack has chosen.
+        let is_chosen = self.published != self.target && ![80, 443].contains(&self.published);
+        GATEWAYS.contains(&host)
+            || self.nodes.iter().any(is_node)
+            || match address {
+                Some(address) => !knows_addresses && (address.is_private() || is_chosen),
+                None => is_chosen && host.contains('.'),
+            }
+    }
+}

@@ -1,0 +1,144 @@
+//! What a container executes. The words of `command` are arguments of the entrypoint, which the image may have.
+
+use std::sync::Arc;
+
+use swarm_plan_core::image::repository;
+use swarm_plan_core::shell::{
+    CommandLine, Invocation, Target, Word, program_name, without_wrappers,
+};
+use swarm_plan_core::source::{Place, Written};
+use swarm_plan_core::stack::Service;
+use swarm_plan_core::stack::field::known_start;
+use swarm_plan_core::stack::model::Text;
+use swarm_plan_core::value::shell::is_shell;
+
+use crate::models::files::may_exist;
+use crate::models::services::{command_line, image};
+
+/// A file that a container executes.
+pub(crate) struct Program<'a> {
+    pub word: &'a Text,
+    /// False if it is an argument of an entrypoint that is not known, and that probably executes it.
+    pub is_certain: bool,
+}
+
+/// The script of `sh -c`.
+pub(crate) struct ShellScript<'a> {
+    pub text: &'a Text,
+    /// Whether words follow it, which the script gets as `$0`, `$1` and so on.
+    pub has_arguments: bool,
+    /// Whether the shell is the first word of the command line.
+    pub is_first: bool,
+}
+
+/// Returns the files that the container of a service executes when it starts.
+pub(crate) fn programs(service: &Service) -> Vec<Program<'_>> {
+    let is_script = |it: &Text| match it.value.rsplit_once('.') {
+        Some((_, ending)) => matches!(ending, "sh" | "bash" | "py"),
+        None => {
+            !is_shell(&it.value)
+                && it.starts_with('/')
+                && !it.starts_with("/etc/")
+                && !it.starts_with("/run/")
+        }
+    };
+    let command = service.command.iter().flatten().next();
+    if service.entrypoint.is_none() {
+        // Docker's official images execute a script that they get. Any other file may be their configuration.
+        let is_official = image(service)
+            .is_some_and(|it| !repository(&it.value).trim_start_matches("library/").contains('/'));
+        let word = command.filter(|it| is_script(it));
+        return word.map(|word| Program { word, is_certain: is_official }).into_iter().collect();
+    }
+    let first = executed(service);
+    // A start script usually ends with `exec "$@"`.
+    let passed = command
+        .filter(|it| is_script(it) && first.is_some_and(|it| is_script(it) && it.contains('.')));
+    let first = first.map(|word| Program { word, is_certain: true });
+    first.into_iter().chain(passed.map(|word| Program { word, is_certain: false })).collect()
+}
+
+/// Returns the word of the command line that is executed behind its wrappers. That can be a shell.
+fn executed(service: &Service) -> Option<&Text> {
+    let items: Vec<&Text> = command_line(service).filter(|it| !it.is_empty()).collect();
+    let command = without_wrappers(&items.iter().map(|it| it.as_str()).collect::<Vec<_>>());
+    let at = match command.target {
+        Target::Program => command.start,
+        _ => command.wrappers.last()?.words.start,
+    };
+    items.get(at).copied()
+}
+
+/// Returns the commands that the entrypoint and the command of a service run.
+pub(crate) fn commands(service: &Service) -> Arc<CommandLine> {
+    CommandLine::of(&command_line(service).map(|it| it.as_str()).collect::<Vec<_>>())
+}
+
+/// Returns the programs of a service with their arguments, also those behind `sh -c`. A word of a script has the
+/// place of the whole script.
+pub(crate) fn words(service: &Service) -> Vec<Text> {
+    let items: Vec<&Text> = command_line(service).collect();
+    commands(service).words().map(|word| located(word, items[word.item])).collect()
+}
+
+fn located(word: &Word, item: &Text) -> Text {
+    let written = match item.place.written {
+        Written::Verbatim(_) if word.text != item.value => Written::Encoded,
+        other => other,
+    };
+    Text::new(word.text.clone(), Place { written, ..item.place })
+}
+
+/// Returns the script that the command line of a service gives to a shell.
+pub(crate) fn shell_script(service: &Service) -> Option<ShellScript<'_>> {
+    let mut rest = command_line(service).skip(commands(service).script?);
+    Some(ShellScript {
+        text: rest.next()?,
+        has_arguments: rest.next().is_some(),
+        is_first: is_shell(command_line(service).next()?),
+    })
+}
+
+/// Whether the container executes a file, or has a shell read it.
+pub(crate) fn runs_file(service: &Service, path: &str) -> bool {
+    // A script can repair a file before it runs it.
+    let line = commands(service);
+    let first = line.commands.iter().find(|command| command.words.iter().any(|it| it.text == path));
+    let is_started = |it: &Invocation| {
+        it.words[0].text == path && (it.target == Target::ScriptFile || line.script.is_some())
+    };
+    first.is_some_and(is_started) || programs(service).iter().any(|it| it.word.value == path)
+}
+
+/// Whether the program may get an option that is not in sight: from a variable, or from a script that was not
+/// read. In `--port=${PORT}`, only the value is unknown.
+pub(crate) fn has_unknown_option(service: &Service) -> bool {
+    let may_be_option =
+        |start: &str| start.is_empty() || start.starts_with('-') && !start.contains('=');
+    let line = commands(service);
+    let mut before_expansions = line.words().filter_map(|it| Some(&it.text[..it.expansion?]));
+
+    line.is_incomplete
+        || command_line(service).filter_map(known_start).any(may_be_option)
+        || before_expansions.any(may_be_option)
+        || line.commands.iter().any(|it| is_unread_script(it, service))
+}
+
+fn is_unread_script(command: &Invocation, service: &Service) -> bool {
+    let Some(Word { text: file, .. }) = command.words.first() else { return false };
+    if command.takes_text() || file.starts_with('-') {
+        return false;
+    }
+
+    let name = program_name(file);
+    let ending = name.rsplit_once('.').map(|(_, ending)| ending);
+    let is_script = command.target == Target::ScriptFile
+        || matches!(ending, Some("sh" | "bash" | "py"))
+        || matches!(name, "." | "source" | "eval");
+    if file.starts_with('/') && may_exist(service, file) {
+        return is_script || ending.is_none();
+    }
+
+    // The start script of the image only passes its arguments on.
+    is_script && !matches!(name, "docker-entrypoint.sh" | "entrypoint.sh")
+}

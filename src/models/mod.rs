@@ -1,0 +1,14 @@
+//! What the services of a stack do: what they run and mount, whom they call, and how Traefik routes to them.
+//!
+//! Rules and reports read these models. The models know nothing of rules or findings.
+
+pub(crate) mod calls;
+pub(crate) mod constraints;
+pub(crate) mod execution;
+pub(crate) mod files;
+pub(crate) mod mounts;
+pub(crate) mod reach;
+pub(crate) mod services;
+pub(crate) mod subject;
+pub(crate) mod traefik;
+pub(crate) mod words;

@@ -1,0 +1,140 @@
+//! Queries about mounts and their volumes that several rules share.
+
+use swarm_plan_core::image::Known;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::field::{
+    Field, could_be_anything, could_start_with, has_unknown, known_items, known_start,
+};
+use swarm_plan_core::stack::model::{Mount, Text, is_true, text};
+use swarm_plan_core::stack::{Service, Stack, Volume};
+
+pub(crate) use crate::models::calls::config::mounts::holds;
+use crate::models::services::{has_unknown_variable, variable};
+
+/// Returns the top-level declaration of a volume.
+pub(crate) fn volume<'a>(stack: &'a Stack, name: &str) -> Option<&'a Named<Volume>> {
+    stack.volumes.iter().find(|it| it.name.value == name)
+}
+
+/// Returns the volume's name if the mount uses a volume that is local to each node. Returns `None`
+/// for external volumes, those that may be shared between nodes, and those that mount a directory.
+pub(crate) fn local_volume<'a>(mount: &'a Mount, stack: &Stack) -> Option<&'a Text> {
+    let source = volume_source(mount)?;
+    let volume = volume(stack, &source.value).filter(|it| !may_be_per_task(it))?;
+    let plain = volume.driver_opts.as_ref().is_none_or(Vec::is_empty);
+    let driver = text(volume.driver.as_ref());
+    let is_local = plain && matches!(driver, "" | "local") && !is_true(&volume.external);
+    (is_local && volume.cluster_spec.is_none()).then_some(source)
+}
+
+/// Returns whether a volume's name may be a template, which gives each task or node its own volume.
+pub(crate) fn may_be_per_task(volume: &Volume) -> bool {
+    volume.name.as_ref().is_some_and(|it| it.contains("{{") || could_be_anything(it))
+}
+
+/// Returns the name of the volume that a mount uses, unless it is anonymous, unknown or a template.
+pub(crate) fn volume_source(mount: &Mount) -> Option<&Text> {
+    known_source(mount, "volume")
+}
+
+/// Returns the source of a mount of one type, unless it is empty, unknown or a template.
+fn known_source<'a>(mount: &'a Mount, kind: &str) -> Option<&'a Text> {
+    let Field::Known(source) = Field::of(&mount.source) else { return None };
+    let is_one = !source.is_empty() && !source.contains("{{");
+    (is_one && text(mount.kind.as_ref()) == kind).then_some(source)
+}
+
+/// Returns the letter before a colon that Docker reads as a Windows drive in a short-syntax mount.
+pub(crate) fn drive(mount: &Mount) -> Option<&str> {
+    // An unset variable may have emptied a longer name. An unknown one keeps its `${NAME}`.
+    let is_complete =
+        !mount.place.is_unset() || mount.target.as_ref().and_then(known_start).is_some();
+    let is_short = mount.short && is_complete;
+    let written = mount.source.as_ref().or(mount.target.as_ref()).filter(|_| is_short)?;
+    written.value.split_once(":/").map(|it| it.0).filter(|it| it.len() == 1)
+}
+
+/// Returns the host path of a bind mount, unless it is unknown or a template.
+pub(crate) fn bind_source(mount: &Mount) -> Option<&Text> {
+    known_source(mount, "bind")
+}
+
+/// Returns the writable mount that holds the data of a known image.
+pub(crate) fn data_mount<'a>(service: &'a Service, known: &Known) -> Option<&'a Mount> {
+    let moved = known.program().moved_by.iter().filter_map(|it| variable(service, it));
+    let moved = moved.map(|it| it.value.as_str()).filter(|it| it.starts_with('/'));
+    let paths: Vec<&str> = known.product.data.iter().map(|it| it.1).chain(moved).collect();
+    service.volumes.iter().filter(|it| is_writable(it)).find(|mount| {
+        let target = mount.target.as_ref().map_or("", |it| it.value.trim_end_matches('/'));
+        let lasts = matches!(text(mount.kind.as_ref()), "volume" | "bind");
+        lasts
+            && mount.source.is_some()
+            && paths.iter().any(|path| holds(target, path) || holds(path, target))
+    })
+}
+
+/// Returns whether two concurrent tasks can corrupt the data of a known image. Applications with an
+/// embedded database are exempt if they may be configured to use a database server.
+pub(crate) fn has_one_writer(service: &Service, known: &Known) -> bool {
+    let names_database = |it: &str| it.contains("DATABASE") || it.contains("DB_");
+    let is_settings = |it: &Text| ending(&it.value) == Some("ini");
+    let targets = service.volumes.iter().filter_map(|it| it.target.as_ref());
+    let may_have_server = service.environment.iter().any(|it| names_database(&it.name.value))
+        || !service.env_file.is_empty()
+        || has_unknown_variable(service)
+        || targets
+            .chain(service.configs.iter().filter_map(|it| it.target.as_ref()))
+            .any(is_settings);
+    known.product.single_writer && (known.program().sqlite.is_none() || !may_have_server)
+}
+
+/// Returns the extension of a file name.
+pub(crate) fn ending(path: &str) -> Option<&str> {
+    let name = path.rsplit('/').next()?;
+    name.rsplit_once('.').map(|it| it.1)
+}
+
+/// The value of a driver option of the `local` volume behind a mount.
+pub(crate) fn volume_option<'a>(mount: &Mount, stack: &'a Stack, name: &str) -> Option<&'a Text> {
+    let volume = volume(stack, &volume_source(mount)?.value)?;
+    let is_local = matches!(text(volume.driver.as_ref()), "" | "local");
+    let options = volume.driver_opts.as_ref().filter(|_| is_local)?;
+    options.iter().find(|it| it.name.value == name).map(|it| &it.value)
+}
+
+/// Whether the option `o` of the volume behind a mount contains a flag.
+fn has_volume_flag(mount: &Mount, stack: &Stack, flag: &str) -> bool {
+    text(volume_option(mount, stack, "o")).split(',').any(|it| it.trim() == flag)
+}
+
+/// The directory of the node that a volume with `o: bind` mounts.
+pub(crate) fn bound_directory<'a>(mount: &Mount, stack: &'a Stack) -> Option<&'a Text> {
+    let is_bind = has_volume_flag(mount, stack, "bind") || has_volume_flag(mount, stack, "rbind");
+    volume_option(mount, stack, "device").filter(|_| is_bind)
+}
+
+/// Returns the host path that a mount exposes, directly or through a volume with `o: bind`.
+pub(crate) fn host_path<'a>(mount: &'a Mount, stack: &'a Stack) -> Option<&'a Text> {
+    bind_source(mount).or_else(|| known_items(bound_directory(mount, stack)).next())
+}
+
+/// Whether the mount, or the volume behind it, is read-only.
+pub(crate) fn is_read_only(mount: &Mount, stack: &Stack) -> bool {
+    is_true(&mount.read_only) || has_volume_flag(mount, stack, "ro")
+}
+
+/// Whether a mount is certain to lack the flag `read_only`.
+pub(crate) fn is_writable(mount: &Mount) -> bool {
+    !Field::of(&mount.read_only).may_be(|it| *it)
+}
+
+/// Whether a mount whose target is unknown could be at a path, above it or under it.
+pub(crate) fn could_mount(service: &Service, path: &str) -> bool {
+    service.volumes.iter().flat_map(|it| &it.target).any(|it| could_start_with(it, path))
+}
+
+/// Whether the target of a mount or config is unknown, so that the service may have any file.
+pub(crate) fn has_unknown_target(service: &Service) -> bool {
+    let configs = service.configs.iter().filter_map(|it| it.target.as_ref().or(it.source.as_ref()));
+    has_unknown(service.volumes.iter().flat_map(|it| &it.target).chain(configs))
+}

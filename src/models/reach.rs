@@ -1,0 +1,152 @@
+//! Which networks a reverse proxy shares with a service, also if the proxy is in another stack.
+
+use swarm_plan_core::image::has_role;
+use swarm_plan_core::image::program::Role;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::neighborhood::Key;
+use swarm_plan_core::stack::neighbors::{NeighborService, NeighborStack};
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::models::calls::networks::{SwarmName, has_key, swarm_name};
+use crate::models::services::{has_unknown_network, image, networks, program};
+use crate::models::traefik::{Labels, is_traefik, table};
+use crate::models::words::advice;
+
+/// Returns the name of the stack, unless it is a guess.
+pub(crate) fn known_name(stack: &Stack) -> Option<&str> {
+    let name = stack.surroundings.stack_name.as_str();
+    (stack.unknown.is_named && !name.is_empty()).then_some(name)
+}
+
+/// Whether the network with this key can have `name` in the swarm. A stack without a known name can have any prefix.
+pub(crate) fn is_called(key: &str, name: &str, stack: &Stack) -> bool {
+    match swarm_name(key, stack) {
+        SwarmName::Exact(own) => own == name,
+        SwarmName::Prefixed(key) => match known_name(stack) {
+            Some(prefix) if !name.contains("${") => name == format!("{prefix}_{key}"),
+            _ => has_key(name, key),
+        },
+        SwarmName::Unknown => true,
+    }
+}
+
+/// Returns the name in the swarm of the network with this key, for a help.
+pub(crate) fn full_name(key: &str, stack: &Stack) -> String {
+    match swarm_name(key, stack) {
+        SwarmName::Exact(name) => name.to_owned(),
+        SwarmName::Prefixed(key) => format!("{}_{key}", known_name(stack).unwrap_or("STACK")),
+        SwarmName::Unknown => "NETWORK".to_owned(),
+    }
+}
+
+/// Returns the help that tells Traefik which network of a service to use.
+pub(crate) fn add_network_label(service: &Service, labels: &Labels, stack: &Stack) -> String {
+    let proxies = Peer::find(stack, Proxy::Traefik);
+    let is_shared =
+        |key: &&str| !proxies.is_empty() && proxies.iter().all(|it| it.may_be_on(key, stack));
+    let (name, which) = match networks(service).into_iter().find(is_shared) {
+        Some(key) => (full_name(key, stack), ""),
+        None => ("NETWORK".to_owned(), " with the full name of Traefik's network"),
+    };
+    let label = |provider: &str| advice(&format!("traefik.{provider}.network={name}"));
+    let versions: Vec<_> = table(stack).proxies().map(|it| it.version).collect();
+    // Traefik drops a service that has labels of both providers.
+    let label = if labels.tree.has("swarm") {
+        label("swarm")
+    } else if labels.tree.has("docker") || versions.iter().any(|it| it.is_before([3, 2, 2])) {
+        label("docker")
+    } else if versions.iter().any(|it| it.is_since([3, 2, 2])) {
+        label("swarm")
+    } else {
+        format!("{} (before Traefik 3.2.2: {})", label("swarm"), label("docker"))
+    };
+    format!("add the label {label}{which}")
+}
+
+/// A proxy that reads its routes from other services.
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+pub(crate) enum Proxy {
+    Traefik,
+    /// `caddy-docker-proxy`.
+    Caddy,
+    /// `nginx-proxy`.
+    Nginx,
+}
+
+impl Proxy {
+    pub(crate) fn runs_in(self, service: &Service) -> bool {
+        match self {
+            Self::Traefik => is_traefik(service),
+            Self::Caddy => program(service) == Some("caddy-docker-proxy"),
+            Self::Nginx => image(service).is_some_and(|it| has_role(it, Role::NginxProxy)),
+        }
+    }
+}
+
+impl Key for Proxy {
+    fn of_service(_: &NeighborStack, it: &NeighborService) -> Vec<Self> {
+        let all = [Self::Traefik, Self::Caddy, Self::Nginx].into_iter();
+        all.filter(|proxy| proxy.runs_in(&it.service)).collect()
+    }
+}
+
+/// A service of this stack or of another stack in the swarm.
+#[derive(Clone, Copy)]
+pub(crate) enum Peer<'a> {
+    Own(&'a Named<Service>),
+    Neighbor(&'a NeighborService),
+}
+
+impl<'a> Peer<'a> {
+    /// Returns the proxies of a kind in this stack or, if it has none, those in the other stacks.
+    pub(crate) fn find(stack: &'a Stack, proxy: Proxy) -> Vec<Self> {
+        let own = stack.services.iter().filter(|it| proxy.runs_in(it));
+        let own: Vec<_> = own.map(Self::Own).collect();
+        if !own.is_empty() {
+            return own;
+        }
+        stack.neighborhood().services(proxy).map(|it| Self::Neighbor(it.service)).collect()
+    }
+
+    pub(crate) fn service(self) -> &'a Named<Service> {
+        match self {
+            Self::Own(service) => service,
+            Self::Neighbor(neighbor) => &neighbor.service,
+        }
+    }
+
+    /// Whether the peer can be on the network that has this key in `stack`.
+    pub(crate) fn may_be_on(self, key: &str, stack: &Stack) -> bool {
+        let keys = networks(self.service());
+        if keys.contains(&"host") || has_unknown_network(self.service()) {
+            return true;
+        }
+        match (self, swarm_name(key, stack)) {
+            (_, SwarmName::Unknown) => true,
+            (Self::Own(_), SwarmName::Exact(name)) => {
+                keys.iter().any(|it| is_called(it, name, stack))
+            }
+            (Self::Own(_), SwarmName::Prefixed(_)) => keys.contains(&key),
+            (Self::Neighbor(peer), SwarmName::Exact(name)) => {
+                peer.names.iter().any(|(network, _)| network == name || network.is_empty())
+                    || keys.iter().any(|it| has_key(name, it))
+            }
+            (Self::Neighbor(peer), SwarmName::Prefixed(key)) => {
+                peer.names.iter().any(|(network, _)| is_called(key, network, stack))
+            }
+        }
+    }
+
+    /// The peer's networks: their keys in this stack, or their names in the swarm.
+    pub(crate) fn network_names(self) -> Vec<&'a str> {
+        match self {
+            Self::Own(service) => networks(service),
+            Self::Neighbor(peer) => peer
+                .names
+                .iter()
+                .map(|(name, _)| name.as_str())
+                .filter(|it| !it.is_empty())
+                .collect(),
+        }
+    }
+}

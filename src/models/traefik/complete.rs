@@ -1,0 +1,189 @@
+//! What Traefik adds to the labels of a service, and what it cannot add: ports, services of routers, and rules.
+
+use swarm_plan_core::image::facts::ImageConfig;
+use swarm_plan_core::stack::Stack;
+
+use crate::models::calls::config::traefik::tree::{Node, has_unknown_part};
+use crate::models::services::{may_have_one_per_node, replicas};
+use crate::models::traefik::fault::{Certainty, Effect, Fault, Topic};
+use crate::models::traefik::labels::{Labels, Object, Protocol, Section};
+use crate::models::traefik::select::Selection;
+use crate::models::traefik::version::Version;
+use crate::models::traefik::view::{Definition, Entry, View};
+use crate::models::words::{code, listed};
+
+/// Returns the fault of a service that Traefik drops for lack of a port.
+pub(super) fn check_ports(entry: &Entry, version: Version, stack: &Stack) -> Option<Fault> {
+    let labels = &entry.labels;
+    if labels.is_open || labels.has_wrong_key {
+        return None;
+    }
+    let fault = |node: &Node, message: String, protocol: Protocol, name: &str| {
+        let config = stack.service(&entry.service).and_then(|it| stack.images.config(it));
+        let exposed: Vec<u32> = config.into_iter().flat_map(ImageConfig::tcp_ports).collect();
+        let port = if let [only] = exposed[..] { only.to_string() } else { "PORT".to_owned() };
+        let label =
+            format!("traefik.{}.services.{name}.loadbalancer.server.port={port}", protocol.key());
+        let fault = Fault::new(Topic::NoPort, Effect::DropsService, &node.name_at, message);
+        let unique = if name == "NAME" { ", with a name that no other service uses" } else { "" };
+        let is_unused = name == "NAME" && !labels.leads_to_tasks();
+        let any = if is_unused { "; any port works here" } else { "" };
+        fault
+            .help(format!("add the label `{label}`{unique}{any}"))
+            .only_if(labels.router().is_none(), Certainty::Likely)
+    };
+    let ignores = |what: &str, port: &str| {
+        format!("Traefik ignores {what}{}, because no label sets {port}", code(&entry.service))
+    };
+    for service in labels.objects(Section::Services).filter(|it| !it.is_open) {
+        let key = |name| service.node.get("loadbalancer.server")?.filled(name);
+        match (key("port"), key("url").filter(|_| !version.is_before([3, 0, 1]))) {
+            (None, None) => {
+                let message =
+                    ignores("", &format!("the port of its service {}", code(service.name())));
+                let fault = fault(service.node, message, service.protocol, service.name());
+                return Some(fault.only_if(key("url").is_some(), Certainty::ForThisProxy));
+            }
+            (port, Some(url))
+                if version.is_since([3, 4, 0])
+                    && port.or(key("scheme")).is_some_and(|it| !it.is_unknown()) =>
+            {
+                let message = "Traefik does not accept `url` together with `port` or `scheme`";
+                let fault = Fault::new(Topic::Value, Effect::DropsService, &url.value_at, message);
+                return Some(
+                    fault.help("keep only `url`, or remove it").only(Certainty::ForThisProxy),
+                );
+            }
+            _ => {}
+        }
+    }
+    for protocol in Protocol::ALL {
+        let first = |section: Section| section.nodes(protocol, &labels.tree).first();
+        let is_read = protocol == Protocol::Http && entry.selection == Selection::Read;
+        let user =
+            first(Section::Routers).or_else(|| first(Section::Middlewares).filter(|_| is_read));
+        if let Some(user) = user.filter(|_| first(Section::Services).is_none()) {
+            let what = if labels.router().is_some() { "" } else { "the middlewares of " };
+            let port = match labels.objects(Section::Services).next() {
+                Some(_) => format!("its port for {}", protocol.key().to_ascii_uppercase()),
+                None => "its port".to_owned(),
+            };
+            let name = user.text_at("service").filter(|it| !it.is_empty() && !it.contains('@'));
+            return Some(fault(user, ignores(what, &port), protocol, name.unwrap_or("NAME")));
+        }
+    }
+    let has_port =
+        || labels.ignored.all().into_iter().chain(labels.tree.all()).any(|it| it.is("port"));
+    let frontend = labels.ignored.child("frontend").filter(|_| !has_port())?;
+    Some(
+        fault(frontend, ignores("", "its port"), Protocol::Http, "NAME")
+            .help("add the label `traefik.port=PORT`"),
+    )
+}
+
+/// Returns the fault of containers that define one router, each with a Traefik service of its own name.
+pub(super) fn check_replicas(entry: &Entry, stack: &Stack) -> Option<Fault> {
+    let (labels, service) = (&entry.labels, stack.service(&entry.service)?);
+    if replicas(service)? < 2 || may_have_one_per_node(service) || !entry.is_active() {
+        return None;
+    }
+    let router = labels.objects(Section::Routers).find(|it| {
+        !it.may_have("service") && Section::Services.nodes(it.protocol, &labels.tree).is_empty()
+    })?;
+    let message = format!(
+        "the replicas of {} define the router {} differently if they share Traefik's node",
+        code(&entry.service),
+        code(router.name())
+    );
+    let help = format!(
+        "give them one Traefik service, with the label `traefik.{}.services.NAME.loadbalancer.server.port=PORT`",
+        router.protocol.key()
+    );
+    let fault = Fault::new(Topic::Conflict, Effect::DisablesRouter, router.at(), message);
+    Some(fault.help(help).only(Certainty::Likely))
+}
+
+/// Returns the name of a router's service: the one that it names, or else the only one of the same labels.
+pub(super) fn service_of<'a>(router: Object<'a>, labels: Option<&'a Labels>) -> Option<&'a str> {
+    router.node.filled("service").map(Node::written).or_else(|| {
+        let [only] = Section::Services.nodes(router.protocol, &labels?.tree) else { return None };
+        Some(only.name.as_str())
+    })
+}
+
+/// Returns the fault of a router for which Traefik cannot choose a service.
+pub(super) fn check_service(
+    Definition { object: router, entry }: Definition,
+    view: &View,
+) -> Option<Fault> {
+    if router.is_open || router.node.filled("service").is_some() {
+        return None;
+    }
+    let help = if let Some(entry) = entry {
+        let services = Section::Services.nodes(router.protocol, &entry.labels.tree);
+        let names = services.iter().map(|it| it.name.as_str());
+        names.clone().filter(|it| !has_unknown_part(it)).nth(1)?;
+        format!("add the option `service` with one of {}", listed(names))
+    } else if view.has_child_routers {
+        return None;
+    } else {
+        "add the option `service`".to_owned()
+    };
+    let message = format!("router {} does not say which service it uses", code(router.name()));
+    Some(
+        Fault::new(Topic::Reference, Effect::DisablesRouter, &router.node.name_at, message)
+            .help(help),
+    )
+}
+
+/// Returns the fault of a router without a rule.
+pub(super) fn check_rule(
+    Definition { object: router, entry }: Definition,
+    view: &View,
+) -> Option<Fault> {
+    let node = router.node;
+    if router.protocol == Protocol::Udp
+        || router.is_open
+        || node.children.is_empty()
+        || node.filled("rule").is_some()
+    {
+        return None;
+    }
+    let other = entry.and_then(|it| {
+        it.labels
+            .of_protocol(router.protocol, Section::Routers)
+            .find(|it| it.node.filled("rule").is_some())
+    });
+    let mut effect = Effect::DisablesRouter;
+    if router.protocol == Protocol::Http && entry.is_some() {
+        let has_default = view.provider().map(|it| it.has("defaultrule"));
+        let is_known = view.proxy().is_some_and(|it| !it.is_open);
+        // A service with another router that has a rule probably does not rely on a default rule.
+        if has_default == Some(true) || !is_known && other.is_none() {
+            return None;
+        }
+        effect = Effect::Other(
+            "Traefik's default rule matches only the name of the service in the swarm.",
+        );
+    }
+    let message = format!("router {} has no rule", code(router.name()));
+    let mut fault = Fault::new(Topic::NoRule, effect, &node.name_at, message);
+    let Some(other) = other else { return Some(fault.help("add a `rule`")) };
+    fault.related = Some((other.at().place.span, "this router has a rule".to_owned()));
+
+    let name = code(other.name());
+    Some(fault.help(if is_separate_router(router, other) {
+        format!("add a `rule`, such as that of {name}")
+    } else {
+        format!("use the name {name} here also, or add a `rule`")
+    }))
+}
+
+/// Whether a router without a rule is more than stray labels of `other`, as a router for HTTP next to one for HTTPS.
+/// Under one name, it would change the requests that `other` takes.
+pub(super) fn is_separate_router(router: Object, other: Object) -> bool {
+    let repeats_key =
+        router.node.children.iter().any(|it| !it.is("tls") && other.node.has(&it.name));
+    let differs_in_tls = router.node.has("tls") != other.node.has("tls");
+    repeats_key || router.node.has("entrypoints") && differs_in_tls
+}

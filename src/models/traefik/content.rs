@@ -1,0 +1,249 @@
+//! Reads the files of Traefik's container from the repository. Each is read, refused or unknown.
+
+use std::collections::BTreeSet;
+use std::path::Path;
+
+use swarm_plan_core::image::build::Builds;
+use swarm_plan_core::image::traefik::Key;
+use swarm_plan_core::source::{self, Files};
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::models::calls::config::mounts::Mounts;
+use crate::models::calls::config::read_bytes;
+use crate::models::calls::config::traefik::file::{self, Parsed, Source, is_action};
+use crate::models::calls::config::traefik::tree::{FilePart, Location, Node, Origin, Value};
+use crate::models::mounts::{has_unknown_target, holds};
+use crate::models::traefik::decode::Input;
+use crate::models::traefik::fault::{Certainty, Fault, Topic};
+use crate::models::traefik::template::{self, Mistake, Reach};
+use crate::models::words::code;
+use crate::secrecy::confidential::is_outside;
+
+/// The endings of the files that Traefik reads, in the order in which it looks for them.
+pub(super) const ENDINGS: [&str; 3] = [".toml", ".yaml", ".yml"];
+
+/// The number of directories of routes that are listed for one proxy.
+const MAX_DIRECTORIES: usize = 256;
+
+/// Texts that show that a file only stands for the real one: it is encrypted, stored elsewhere, or a template of
+/// another program.
+const SIGNS_OF_TOOLS: [&str; 5] =
+    ["$ANSIBLE_VAULT;", "ENC[AES256_GCM,", "oid sha256:", "{% ", "<%="];
+
+/// The first bytes of the file `._NAME`, in which macOS keeps the attributes of `NAME`.
+const APPLE_DOUBLE: [u8; 4] = [0x00, 0x05, 0x16, 0x07];
+
+/// What is at a path of the container.
+pub(super) enum Content {
+    /// Nothing is mounted there.
+    Absent,
+    /// A directory above it is mounted, which may have such a file.
+    Possible,
+    /// A file is there, but what Traefik gets is not known.
+    Unknown,
+    /// Traefik cannot parse the file.
+    Refused(Box<Fault>),
+    Read(Box<Node>),
+}
+
+/// The files of routes in a directory of the container, and below it.
+pub(super) struct Listing {
+    pub paths: BTreeSet<String>,
+    /// Whether a part of it is not in the repository.
+    pub is_open: bool,
+}
+
+/// The files that a service gives to Traefik.
+pub(super) struct Container<'a> {
+    mounts: Mounts<'a>,
+    has_unknown_target: bool,
+    /// Whether a program in the container, or one that renders the stack file, may render any file.
+    may_render: bool,
+    builds: &'a Builds,
+    disk: &'a dyn Files,
+}
+
+impl<'a> Container<'a> {
+    /// `is_stock` is whether Traefik starts directly, from its public image.
+    pub(super) fn of(
+        service: &'a Service,
+        is_stock: bool,
+        stack: &'a Stack,
+        builds: &'a Builds,
+        disk: &'a dyn Files,
+    ) -> Self {
+        let mounts = Mounts::of(service, stack);
+        let has_unknown_target =
+            has_unknown_target(service) || mounts.all.iter().any(|it| it.target.contains("${"));
+        let may_render = !is_stock || stack.unknown.is_template;
+        Self { mounts, has_unknown_target, may_render, builds, disk }
+    }
+
+    /// Reads the file at an absolute path of the container.
+    pub(super) fn read(&self, path: &str, input: Input) -> Content {
+        let Some(mount) = self.mounts.holder(path) else {
+            return if self.has_unknown_target { Content::Possible } else { Content::Absent };
+        };
+        let exists = |it: &String| self.disk.size(Path::new(it)).is_ok();
+        let Some(found) = mount.source_of(path).filter(exists) else {
+            return if mount.target == path { Content::Unknown } else { Content::Possible };
+        };
+        let Some(bytes) = read_bytes(&found, self.disk) else { return Content::Unknown };
+        let is_rewritten = self.may_render || self.builds.rewrites(&found);
+        let is_rendered = is_rewritten || mount.is_template;
+        let source = Source {
+            path: &found,
+            place: mount.place,
+            is_toml: path.to_ascii_lowercase().ends_with(ENDINGS[0]),
+            is_template: is_rendered || input == Input::Routes,
+            is_final: !is_rewritten,
+        };
+        let reader = Reader { source, input, is_rendered };
+        if bytes.starts_with(&APPLE_DOUBLE) {
+            return reader.refuse(&bytes, 0, "is a binary file of macOS", "remove the file");
+        }
+        if source.is_toml && matches!(bytes[..], [0xff, 0xfe, ..] | [0xfe, 0xff, ..]) {
+            return reader.refuse(&bytes, 0, "is in UTF-16", "save the file as UTF-8");
+        }
+
+        match source::decode(bytes.clone()) {
+            Ok(text) => reader.read(&text),
+            // It may be encrypted.
+            Err(_) if bytes.contains(&0) => Content::Unknown,
+            Err(at) => reader.refuse(&bytes, at, "is not in UTF-8", "save the file as UTF-8"),
+        }
+    }
+
+    /// Lists the files of routes at any depth below a directory of the container.
+    pub(super) fn list(&self, directory: &str) -> Listing {
+        let mut listing = Listing { paths: BTreeSet::new(), is_open: self.has_unknown_target };
+        let is_wanted =
+            |path: &str| ENDINGS.iter().any(|it| path.to_ascii_lowercase().ends_with(it));
+        let mut tops = BTreeSet::from([directory.to_owned()]);
+        for mount in self.mounts.all.iter().filter(|it| holds(directory, &it.target)) {
+            if is_wanted(&mount.target) {
+                listing.paths.insert(mount.target.clone());
+            } else if !mount.is_file {
+                tops.insert(mount.target.clone());
+            }
+        }
+        let mut pending = tops.clone();
+        for _ in 0..MAX_DIRECTORIES {
+            let Some(directory) = pending.pop_first() else { break };
+            let Some(mount) = self.mounts.holder(&directory) else { continue };
+            let source = mount.source_of(&directory);
+            let names = source.map(|it| self.disk.file_names(Path::new(&it))).unwrap_or_default();
+            // Something else must fill a mount that has no routes.
+            listing.is_open |= tops.contains(&directory)
+                && !names.iter().any(|it| is_wanted(it) || it.ends_with('/'));
+            for name in names {
+                if let Some(name) = name.strip_suffix('/') {
+                    pending.insert(format!("{directory}/{name}"));
+                } else if is_wanted(&name) {
+                    listing.paths.insert(format!("{directory}/{name}"));
+                }
+            }
+        }
+        listing.is_open |= !pending.is_empty();
+        listing
+    }
+}
+
+/// Decides what Traefik makes of one file.
+struct Reader<'a> {
+    source: Source<'a>,
+    input: Input,
+    /// Whether something may fill in placeholders before Traefik gets the file.
+    is_rendered: bool,
+}
+
+impl Reader<'_> {
+    fn read(&self, text: &str) -> Content {
+        // Findings quote pieces of a file, which the masks for a file outside the repository would miss.
+        if is_outside(text) || SIGNS_OF_TOOLS.iter().any(|it| text.contains(it)) {
+            return Content::Unknown;
+        }
+        if self.source.is_template {
+            match template::check(text) {
+                Err(Mistake { offset, problem }) if !self.is_rendered => {
+                    let help = "write a variable as `{{ env \"NAME\" }}`; the file is a Go template, also in its comments";
+                    return self.refuse(text.as_bytes(), offset, &format!("has {problem}"), help);
+                }
+                // Another program has other functions, so the check may have ended before a block.
+                Err(_) if text.contains("end }}") || text.contains("end}}") => {
+                    return Content::Unknown;
+                }
+                Ok(Reach::Structure) => return Content::Unknown,
+                _ if text.lines().any(is_action) => return Content::Unknown,
+                _ => {}
+            }
+        }
+        let parsed = file::parse(text, self.source);
+        let Some((offset, problem, help)) = self.problem(&parsed) else {
+            return Content::Read(Box::new(parsed.tree));
+        };
+        let line = text.lines().nth(line_of(text.as_bytes(), offset) - 1).unwrap_or_default();
+        let may_be_repaired = self.source.is_template && line.contains("{{")
+            || !self.source.is_final
+                && (text.contains(['$', '%', '@']) || parsed.tree.children.is_empty());
+        if may_be_repaired || parsed.is_beyond_limits {
+            return Content::Unknown;
+        }
+        let help = if line.contains("{{") {
+            "write the value itself; only files of routes are templates"
+        } else {
+            help
+        };
+        self.refuse(text.as_bytes(), offset, &problem, help)
+    }
+
+    /// Returns why Traefik refuses a file before it looks at its keys: a byte offset, a clause and the help.
+    fn problem(&self, parsed: &Parsed) -> Option<(usize, String, &'static str)> {
+        let Node { value, children, .. } = &parsed.tree;
+        let is_option =
+            |it: &Node| it.value != Value::Null && Key::options().child(&it.name).is_some();
+        let (offset, problem, help) = if let Some(offset) = parsed.error {
+            let help = if self.source.is_toml {
+                "check the quotes and brackets there, and that no key is repeated"
+            } else {
+                "check the indentation, quotes and brackets there"
+            };
+            (offset, "has a syntax error", help)
+        } else if let Some((key, offset)) = &parsed.duplicate {
+            return Some((
+                *offset,
+                format!("has the key {} twice", code(key)),
+                "remove one of the two, or merge them",
+            ));
+        } else if let Some(offset) = parsed.empty_item {
+            (offset, "has an empty item in a list", "remove the item")
+        } else if let Some(offset) = parsed.date {
+            (offset, "has a date without quotes", "put the value in quotes")
+        } else if !matches!(value, Value::None | Value::Null)
+            || children.iter().any(|it| it.is("[0]"))
+        {
+            (0, "has no sections", "start each section with `NAME:`")
+        } else if self.input == Input::Options && !children.iter().any(is_option) {
+            (0, "has no options", "write Traefik's options there, or do not mount the file")
+        } else {
+            return None;
+        };
+        Some((offset, problem.to_owned(), help))
+    }
+
+    fn refuse(&self, content: &[u8], offset: usize, problem: &str, help: &str) -> Content {
+        let Source { path, place, is_final, .. } = self.source;
+        let line = line_of(content, offset);
+        let part = FilePart { path: path.into(), line, range: offset..offset, is_final };
+        let message = format!("Traefik cannot read {}, which {problem}", code(part.name()));
+        let at = Location { place, origin: Origin::File(part) };
+        let fault = Fault::new(Topic::File, self.input.effect(), &at, message);
+        Content::Refused(Box::new(fault.help(help).only_if(!is_final, Certainty::Likely)))
+    }
+}
+
+/// Returns the one-based line of a byte offset.
+fn line_of(content: &[u8], offset: usize) -> usize {
+    let end = offset.min(content.len().saturating_sub(1));
+    memchr::memchr_iter(b'\n', &content[..end]).count() + 1
+}

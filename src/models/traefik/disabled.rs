@@ -1,0 +1,79 @@
+//! The part of a routing table that says which fault disables which route.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::models::calls::ServiceId;
+use crate::models::calls::route::{Route, RouteFault};
+use crate::models::traefik::fault::{Effect, Topic};
+use crate::models::traefik::proxy::Proxy;
+
+/// The routes that a fault can disable.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Extent {
+    /// Those for one address.
+    Address(String),
+    /// Those of the router with this name, in the labels of a service or else in a file.
+    Router(Option<ServiceId>, String),
+    /// Those of a service whose routers the table no longer has under their names.
+    FormerRouters(ServiceId),
+    /// Those in the labels of any service.
+    Labels,
+    /// Those in the files of a proxy.
+    Files(ServiceId),
+    /// All of a proxy.
+    Proxy(ServiceId),
+    /// Those that need an option or a file which a proxy passes over.
+    Settings(ServiceId),
+}
+
+/// The faults of a routing table, by what they disable.
+#[derive(Debug, Default)]
+pub(super) struct Disabled(BTreeMap<Extent, BTreeSet<RouteFault>>);
+
+impl Disabled {
+    /// Records the faults of some routes. A router is recorded even if it has none.
+    pub(super) fn add(&mut self, extent: Extent, faults: impl IntoIterator<Item = RouteFault>) {
+        self.0.entry(extent).or_default().extend(faults);
+    }
+
+    /// Records the faults in the options and files of the proxy that the service `id` runs.
+    pub(super) fn add_proxy(&mut self, id: &ServiceId, proxy: &Proxy) {
+        for fault in &proxy.faults {
+            let extent = match (fault.effect, fault.topic) {
+                (Effect::DoesNotStart, _) => Extent::Proxy,
+                (Effect::DropsFile, _) => Extent::Files,
+                (_, Topic::EntryPoint | Topic::IgnoredOptions | Topic::Reference) => {
+                    Extent::Settings
+                }
+                _ => continue,
+            };
+            self.add(extent(id.clone()), [fault.id()]);
+        }
+    }
+
+    /// Returns the faults that disable a route of this table, or of an earlier one. If its labels `are_edited`, that
+    /// explains a loss better than a setting of the proxy does.
+    pub(super) fn faults_of(&self, route: &Route, are_edited: bool) -> BTreeSet<RouteFault> {
+        let router = Extent::Router(route.owner.clone(), route.router.clone());
+        let mut extents = vec![Extent::Address(route.address.clone())];
+        if self.0.contains_key(&router) {
+            extents.push(router);
+        } else {
+            extents.extend(route.owner.clone().map(Extent::FormerRouters));
+        }
+
+        if let Some(proxy) = &route.proxy {
+            extents.push(Extent::Proxy(proxy.clone()));
+            extents.push(if route.owner.is_some() {
+                Extent::Labels
+            } else {
+                Extent::Files(proxy.clone())
+            });
+            if !are_edited {
+                extents.push(Extent::Settings(proxy.clone()));
+            }
+        }
+
+        extents.iter().filter_map(|it| self.0.get(it)).flatten().cloned().collect()
+    }
+}

@@ -1,0 +1,163 @@
+//! What goes wrong in one of Traefik's steps, and how sure that is.
+
+use swarm_plan_core::image::traefik::Release;
+use swarm_plan_core::source::Span;
+
+use crate::models::calls::config::traefik::tree::Location;
+use crate::models::calls::route::RouteFault;
+use crate::models::subject::{Subject, step};
+use crate::models::traefik::version::Version;
+use crate::models::words::guess;
+
+/// Says which rule reports a fault.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(crate) enum Topic {
+    Conflict,
+    EntryPoint,
+    File,
+    IgnoredOptions,
+    Label,
+    MixedLabels,
+    NoPort,
+    NoRule,
+    NotRead,
+    Option,
+    Reference,
+    Rule,
+    Unconfirmed,
+    Value,
+}
+
+/// How sure a fault is, from least to most.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Certainty {
+    Possible,
+    /// Something that we cannot see could repair it.
+    Likely,
+    /// It follows from the version, the options or the files of the proxy.
+    ForThisProxy,
+    /// It holds for every Traefik that reads the text.
+    Always,
+}
+
+/// What Traefik does about a fault.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Effect {
+    DoesNotStart,
+    DropsAll,
+    DropsService,
+    DropsFile,
+    DisablesRouter,
+    /// The routers stay. Holds a sentence about what happens instead, which can be empty.
+    Other(&'static str),
+}
+
+#[derive(Clone, Debug)]
+pub(crate) struct Fault {
+    pub topic: Topic,
+    pub at: Location,
+    pub message: String,
+    pub effect: Effect,
+    pub certainty: Certainty,
+    /// The key of the service that has the text.
+    pub service: String,
+    pub subject: Option<Subject>,
+    pub related: Option<(Span, String)>,
+    /// Whether it holds for all values of the unknown parts of the text.
+    pub is_in_known_part: bool,
+    /// A more exact sentence about the effect than its usual one.
+    pub note: Option<String>,
+    /// What it is about, if several services have it: the missing entry point, or the claim of a conflict.
+    pub shared_name: Option<String>,
+    /// Whether the finding of an earlier fault stands for it.
+    pub is_repeat: bool,
+    /// The last release whose keys are known, if the fault is uncertain because the proxy can be newer.
+    pub known_up_to: Option<Release>,
+    pub help: String,
+    /// A word as it is written, and as it was probably meant.
+    pub spelling: Option<(String, String)>,
+}
+
+impl Fault {
+    pub(crate) fn new(
+        topic: Topic,
+        effect: Effect,
+        at: &Location,
+        message: impl Into<String>,
+    ) -> Self {
+        Self {
+            topic,
+            at: at.clone(),
+            message: message.into(),
+            effect,
+            certainty: Certainty::Always,
+            service: String::new(),
+            subject: None,
+            related: None,
+            is_in_known_part: false,
+            note: None,
+            shared_name: None,
+            is_repeat: false,
+            known_up_to: None,
+            help: String::new(),
+            spelling: None,
+        }
+    }
+
+    pub(crate) fn help(self, help: impl Into<String>) -> Self {
+        Self { help: help.into(), ..self }
+    }
+
+    /// Makes it at most this certain.
+    pub(crate) fn only(self, certainty: Certainty) -> Self {
+        Self { certainty: self.certainty.min(certainty), ..self }
+    }
+
+    pub(crate) fn only_if(self, condition: bool, certainty: Certainty) -> Self {
+        if condition { self.only(certainty) } else { self }
+    }
+
+    /// Makes it at most this certain, because `version` can have keys that the table lacks.
+    pub(crate) fn unless_added_in(self, version: Version, certainty: Certainty) -> Self {
+        let known_up_to = (version != Version::default()).then(|| version.last_checked());
+        Self { known_up_to, ..self.only(certainty) }
+    }
+
+    /// Suggests another word, if there is one, in place of the help so far.
+    pub(crate) fn meant(self, written: &str, meant: Option<&str>) -> Self {
+        let Some(meant) = meant else { return self };
+        Self { spelling: Some((written.to_owned(), meant.to_owned())), ..self.help(guess(meant)) }
+    }
+
+    pub(crate) fn in_known_part(self) -> Self {
+        Self { is_in_known_part: true, ..self }
+    }
+
+    pub(crate) fn of(self, service: &str) -> Self {
+        Self { service: service.to_owned(), ..self }
+    }
+
+    /// Whether the proxy certainly loses routers through it.
+    pub(crate) fn is_outage(&self) -> bool {
+        self.certainty >= Certainty::ForThisProxy && !matches!(self.effect, Effect::Other(_))
+    }
+
+    /// Returns its identity in the routing table.
+    pub(crate) fn id(&self) -> RouteFault {
+        let hash = step(self.topic as u64, self.shared_name.as_ref().unwrap_or(&self.message));
+        match self.topic {
+            Topic::Reference => RouteFault::Reference(hash),
+            Topic::Unconfirmed => RouteFault::UnconfirmedName(self.service.clone()),
+            _ => RouteFault::Step(hash),
+        }
+    }
+
+    /// Whether a router that has it may stop answering at its address.
+    pub(crate) fn may_disable(&self) -> bool {
+        !matches!(self.effect, Effect::Other(_))
+            || matches!(
+                self.topic,
+                Topic::Label | Topic::MixedLabels | Topic::NoRule | Topic::NotRead | Topic::Rule
+            )
+    }
+}

@@ -1,0 +1,171 @@
+//! Reads Traefik's options from its command and from its variables.
+
+use std::sync::Arc;
+
+use swarm_plan_core::image::traefik::{Key, Type};
+use swarm_plan_core::stack::Service;
+use swarm_plan_core::stack::field::could_start_with;
+use swarm_plan_core::stack::model::Text;
+
+use crate::models::calls::config::traefik::tree::{
+    Location, MAX_SETTINGS, Node, Origin, Value, has_unknown_part,
+};
+use crate::models::execution;
+use crate::models::services::{command_line, has_unknown_variable};
+use crate::models::traefik::fault::{Effect, Fault, Topic};
+use crate::models::words::code;
+
+/// The options of one source, before they are decoded.
+#[derive(Default)]
+pub(super) struct Written {
+    pub tree: Node,
+    pub faults: Vec<Fault>,
+    /// Whether there may be more options.
+    pub is_open: bool,
+    /// Whether another program starts Traefik, so that the options may not be Traefik's.
+    pub is_wrapped: bool,
+}
+
+/// Returns the words of any command that start with `--`, in lowercase and without the dashes.
+pub(crate) fn arguments(service: &Service) -> impl Iterator<Item = (String, Text)> {
+    let words = execution::words(service).into_iter().filter(|it| it.starts_with("--"));
+    words.map(|it| (it.trim_start_matches('-').to_ascii_lowercase(), it))
+}
+
+impl Written {
+    pub(super) fn of_command(service: &Service) -> Self {
+        let is_program = |it: &&Text| {
+            !it.starts_with('-') && (it.ends_with("traefik") || it.value == "/entrypoint.sh")
+        };
+        let words = command_line(service).skip_while(is_program);
+        let mut words: Vec<_> = words.map(|it| (it.value.as_str(), it)).collect();
+        let is_wrapped = words.first().is_some_and(|(word, _)| {
+            let is_option =
+                word.split_once('=').is_some_and(|(name, _)| Key::options().find(name).is_some());
+            !word.starts_with('-') && !is_option
+        });
+        let mut own = Self {
+            is_wrapped,
+            is_open: is_wrapped || words.len() > MAX_SETTINGS,
+            ..Self::default()
+        };
+        let parsed = if is_wrapped { execution::words(service) } else { Vec::new() };
+        if is_wrapped {
+            let options = parsed.iter().filter(|it| it.starts_with("--") && it.len() > 2);
+            words = options.map(|it| (it.as_str(), it)).collect();
+        }
+        let located = |(text, word): (_, &Text)| {
+            (text, Location { place: word.place, origin: Origin::Flag(Arc::from(text)) })
+        };
+        let words: Vec<(&str, Location)> =
+            words.into_iter().take(MAX_SETTINGS).map(located).collect();
+        if let Some((_, at)) = words.first().filter(|(word, _)| !word.starts_with('-')) {
+            let message = "Traefik takes this option for a command, because it has no dashes";
+            let fault = Fault::new(Topic::Option, Effect::DoesNotStart, at, message);
+            own.faults.push(fault.help("start it with `--`").in_known_part());
+            own.is_open = true;
+            return own;
+        }
+        let mut rest = &words[..];
+        while let [(word, at), after @ ..] = rest {
+            rest = &after[own.read_flag(word, at, after)..];
+        }
+        own
+    }
+
+    /// Reads one word, and returns how many of the words after it are used up.
+    fn read_flag(&mut self, word: &str, at: &Location, after: &[(&str, Location)]) -> usize {
+        let flag = word.strip_prefix("--").or_else(|| word.strip_prefix('-'));
+        let Some(flag) = flag.filter(|it| !it.is_empty()) else {
+            let name = word.split('=').next().unwrap_or(word);
+            if Key::options().child(name.split('.').next().unwrap_or(name)).is_some() {
+                let others = if after.is_empty() { "" } else { " and all after it" };
+                let message =
+                    format!("Traefik ignores this option{others}, because it has no dashes");
+                let fault = Fault::new(Topic::IgnoredOptions, Effect::Other(""), at, message);
+                self.faults.push(fault.help("start it with `--`").in_known_part());
+            } else if at.place.is_interpolated() || has_unknown_part(word) {
+                self.is_open = true;
+                return 0;
+            } else if after.iter().any(|it| it.0.starts_with("--")) {
+                let message = "Traefik ignores the options after this word, which is no option";
+                let fault = Fault::new(Topic::IgnoredOptions, Effect::Other(""), at, message);
+                self.faults.push(fault.help("write each option as `--NAME=VALUE`"));
+            }
+            return after.len();
+        };
+        if let Some((name, value)) = flag.split_once('=') {
+            self.set(name, at, value, at);
+            return 0;
+        }
+        let needs_value =
+            Key::options().find(flag).map(|it| it.is_value() && it.kind != Type::Boolean);
+        let next = after.first().filter(|it| !it.0.starts_with("--"));
+        match (needs_value, next) {
+            (Some(true) | None, Some((value, value_at))) => {
+                self.set(flag, at, value, value_at);
+                return 1;
+            }
+            (Some(true), None) => {
+                let effect = match after {
+                    [] => Effect::DoesNotStart,
+                    _ => Effect::Other("Traefik takes the next option for the value."),
+                };
+                let message = format!("Traefik needs a value for {}", code(flag));
+                self.faults
+                    .push(Fault::new(Topic::Value, effect, at, message).help("add `=VALUE`"));
+                return after.len().min(1);
+            }
+            _ => self.set(flag, at, "true", at),
+        }
+        0
+    }
+
+    fn set(&mut self, name: &str, name_at: &Location, value: &str, value_at: &Location) {
+        // An option that is given again keeps its first spelling.
+        let path = if self.tree.has(name) { name.to_ascii_lowercase() } else { name.to_owned() };
+        let node = self.tree.insert(&path, name_at);
+        node.value = match node.written() {
+            // A shell replaces variables and commands.
+            _ if self.is_wrapped && value.contains(['$', '`']) => Value::of("${…}"),
+            earlier
+                if !earlier.is_empty()
+                    && Key::options().find(name).is_some_and(|it| it.kind == Type::List) =>
+            {
+                Value::of(&format!("{earlier},{value}"))
+            }
+            _ => Value::of(value),
+        };
+        node.value_at = value_at.clone();
+    }
+
+    /// Reads the variables whose names start with that of a section, such as `TRAEFIK_API_INSECURE`.
+    pub(super) fn of_variables(service: &Service) -> Self {
+        let is_open = has_unknown_variable(service)
+            || service.environment.len() > MAX_SETTINGS
+            || service.environment.iter().any(|it| could_start_with(&it.name, "TRAEFIK_"));
+        let mut own = Self { is_open, ..Self::default() };
+        for variable in service.environment.iter().take(MAX_SETTINGS) {
+            let Some(name) = variable.name.strip_prefix("TRAEFIK_") else { continue };
+            let is_section =
+                |it: &&str| *it != "configfile" && name.starts_with(&it.to_ascii_uppercase());
+            let first = name.split('_').next().unwrap_or(name);
+            let is_option = Key::options().names.iter().any(is_section);
+            // Whether Traefik reads a name in mixed case, or one that the shell may set, is not known.
+            let Some(value) = variable.value.as_ref().filter(|_| is_option) else {
+                own.is_open |= Key::options().child(first).is_some();
+                continue;
+            };
+            let name = name.to_ascii_lowercase().replace('_', ".");
+            let name = match name
+                .split_once(".domains.")
+                .and_then(|it| Some((it.0, it.1.split_once('.')?)))
+            {
+                Some((start, (index, end))) => format!("{start}.domains[{index}].{end}"),
+                None => name,
+            };
+            own.set(&name, &Location::at(variable.name.place), value, &Location::at(value.place));
+        }
+        own
+    }
+}

@@ -1,0 +1,68 @@
+//! Writes an option for advice, in the one form that a proxy reads.
+
+use crate::models::calls::config::traefik::tree::{Location, Origin};
+
+/// Where a proxy takes its options from.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum Form {
+    #[default]
+    Flag,
+    Variable,
+    Yaml,
+    Toml,
+}
+
+impl Form {
+    /// Returns the form of the option that is written at a location.
+    pub(super) fn of(at: &Location) -> Self {
+        match &at.origin {
+            Origin::Flag(_) => Self::Flag,
+            Origin::File(part) => Self::of_file(&part.path),
+            Origin::Whole | Origin::Label(_) => Self::Variable,
+        }
+    }
+
+    pub(super) fn of_file(path: &str) -> Self {
+        if path.rsplit('.').next() == Some("toml") { Self::Toml } else { Self::Yaml }
+    }
+
+    fn spell(self, path: &str) -> String {
+        match self {
+            Self::Flag => format!("--{path}"),
+            Self::Variable => format!("TRAEFIK_{}", path.to_ascii_uppercase().replace('.', "_")),
+            Self::Yaml | Self::Toml => path.to_owned(),
+        }
+    }
+
+    /// Returns the name of the option at a path with dots, in backticks.
+    pub(crate) fn name(self, path: &str) -> String {
+        format!("`{}`", self.spell(path))
+    }
+
+    /// Returns a noun phrase for an option with its value. An empty value turns a section on.
+    pub(crate) fn option(self, path: &str, value: &str) -> String {
+        let (name, plain) = (self.spell(path), if value.is_empty() { "true" } else { value });
+        match self {
+            Self::Flag => format!("the flag `{name}={plain}`"),
+            Self::Variable => format!("the variable `{name}={plain}`"),
+            Self::Yaml => {
+                // Traefik does not split a key of YAML at its dots.
+                let value = if value.is_empty() { "{}" } else { value };
+                let ends = "}".repeat(path.matches('.').count());
+                let quote = if value.starts_with(':') { "\"" } else { "" };
+                format!(
+                    "the key `{}: {quote}{value}{quote}{ends}` in its file",
+                    path.replace('.', ": {")
+                )
+            }
+            Self::Toml => match path.rsplit_once('.') {
+                Some((table, key)) if !value.is_empty() => {
+                    let is_bare = value == "true" || value.parse::<u64>().is_ok();
+                    let quote = if is_bare { "" } else { "\"" };
+                    format!("the key `{key} = {quote}{value}{quote}` under `[{table}]` in its file")
+                }
+                _ => format!("the table `[{path}]` in its file"),
+            },
+        }
+    }
+}

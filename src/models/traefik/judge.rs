@@ -1,0 +1,149 @@
+//! Collects the faults of all steps for one stack, and decides how sure each is.
+
+use rustc_hash::{FxHashMap, FxHashSet};
+use swarm_plan_core::stack::Stack;
+
+use crate::models::subject::Subject;
+use crate::models::traefik::fault::{Certainty, Effect, Fault, Topic};
+use crate::models::traefik::labels::{Protocol, Section};
+use crate::models::traefik::resolve::Resolver;
+use crate::models::traefik::select::Selection;
+use crate::models::traefik::view::{Definition, Level, View};
+use crate::models::traefik::{complete, matchers, merge, select, shadow, values};
+use crate::models::words::code;
+
+/// Returns the faults of a definition itself, without those of the definitions that it uses.
+pub(super) fn check(definition: Definition, view: &View, stack: &Stack) -> Vec<Fault> {
+    let object = definition.object;
+    let mut faults = Resolver { view, stack, user: Some(definition) }.check(object.node);
+    match object.section {
+        Section::Routers => {
+            faults.extend(complete::check_service(definition, view));
+            faults.extend(complete::check_rule(definition, view));
+            faults.extend(matchers::check(object, view.proxy()));
+        }
+        Section::Middlewares => {
+            faults.extend(values::check(object.node, Effect::DisablesRouter));
+            faults.extend(values::check_middleware(object, view.proxy()));
+            if let Some(list) =
+                object.node.get("chain.middlewares").filter(|_| view.parts(definition).is_cycle)
+            {
+                let message = format!("Traefik's chain {} contains itself", code(object.name()));
+                let fault =
+                    Fault::new(Topic::Reference, Effect::DisablesRouter, &list.value_at, message);
+                faults.push(fault.help("remove the middleware that leads back to the chain"));
+            }
+        }
+        _ if object.protocol == Protocol::Http => {
+            faults.extend(values::check(object.node, Effect::DisablesRouter));
+        }
+        _ => faults.extend(values::check(object.node, Effect::Other("Connections fail."))),
+    }
+    faults
+}
+
+/// Returns the faults in the labels of the stack, and then those in the options and files of its own proxy.
+fn of_view(view: &View, stack: &Stack) -> (Vec<Fault>, Vec<Fault>) {
+    let (mut of_labels, mut of_proxy, mut used) = (Vec::new(), Vec::new(), None);
+    // Each proxy of the stack has a view of services, which reports on its files.
+    let own_proxy =
+        if view.has_own_proxy() && view.level == Level::Service { view.proxy() } else { None };
+    for entry in view.own_entries().filter(|it| it.selection != Selection::Off) {
+        let is_read = entry.selection.may_be_read();
+        let faults = entry
+            .labels
+            .faults
+            .iter()
+            .filter(|it| is_read || it.certainty != Certainty::ForThisProxy);
+        let skipped = (!is_read).then(|| select::check(entry, view)).flatten();
+        of_labels.extend(faults.cloned().chain(skipped).map(|it| it.of(&entry.service)));
+    }
+    for definition in view.definitions() {
+        let (faults, service) = match (definition.entry, own_proxy) {
+            (Some(entry), _) if entry.stack.is_none() => (&mut of_labels, &entry.service),
+            (None, Some(proxy)) => (&mut of_proxy, &proxy.service.name.value),
+            _ => continue,
+        };
+        for mut fault in check(definition, view, stack)
+            .into_iter()
+            .chain(merge::check(definition, view, stack, true))
+        {
+            // Traefik builds only what a router uses.
+            let name = |it: Definition| {
+                (it.object.section, it.entry.is_some(), it.object.name().to_owned())
+            };
+            let used: &FxHashSet<_> = used.get_or_insert_with(|| {
+                view.routers().flat_map(|it| view.parts(it).known).map(name).collect()
+            });
+            if !used.contains(&name(definition)) && fault.effect == Effect::DisablesRouter {
+                fault.effect = Effect::Other("Traefik disables each router that uses it.");
+                fault = fault
+                    .only_if(definition.object.section == Section::Services, Certainty::Possible);
+            }
+            faults.push(fault.of(service));
+        }
+    }
+    of_labels.extend(shadow::check(view, stack));
+    if let Some(proxy) = own_proxy {
+        let faults = Resolver { view, stack, user: None }.check(&proxy.options);
+        of_proxy.extend(faults.into_iter().map(|it| it.of(&proxy.service.name)));
+    }
+    let is_sure = view.seen.as_ref().is_some_and(|it| it.is_tied && !it.proxy.is_doubtful);
+    let settle = |fault: Fault| {
+        let is_read = view
+            .entry(&fault.service)
+            .is_some_and(|it| it.selection == Selection::Read && it.has_tasks);
+        let holds = is_sure || view.seen.is_some() && fault.certainty == Certainty::Always;
+        let may_be_off = view.entry(&fault.service).is_some_and(|it| it.labels.may_be_off());
+        fault
+            .only_if(!is_read || !holds, Certainty::Likely)
+            .only_if(may_be_off, Certainty::Possible)
+    };
+    let of_proxy = of_proxy.into_iter().map(|it| it.only_if(!is_sure, Certainty::Likely));
+    (of_labels.into_iter().map(settle).collect(), of_proxy.collect())
+}
+
+/// Returns the faults of a stack. One in labels counts only if each proxy that reads them has it, because labels
+/// can be meant for just one of several proxies.
+pub(super) fn faults(views: &[View], stack: &Stack) -> Vec<Fault> {
+    let (of_labels, of_proxies): (Vec<_>, Vec<_>) =
+        views.iter().map(|it| of_view(it, stack)).unzip();
+    let id = |it: &Fault| (it.topic, it.at.place.span, it.service.clone());
+    let index = |faults: &Vec<Fault>| faults.iter().map(|it| (id(it), it.is_outage())).collect();
+    let indexes: Vec<FxHashMap<_, _>> = of_labels.iter().map(index).collect();
+    let mut all: Vec<Fault> = of_proxies.into_iter().flatten().collect();
+    for (at, faults) in of_labels.into_iter().enumerate() {
+        for fault in faults {
+            let reads = |it: &usize| {
+                views[*it].entry(&fault.service).is_some_and(|it| it.selection.may_be_read())
+            };
+            let mut readers = (0..views.len()).filter(reads);
+            if readers.next().unwrap_or(0) == at
+                && let Some(outages) = readers
+                    .map(|it| indexes[it].get(&id(&fault)).copied())
+                    .collect::<Option<Vec<_>>>()
+            {
+                all.push(fault.only_if(outages.contains(&false), Certainty::Likely));
+            }
+        }
+    }
+    with_repeats_marked(all)
+}
+
+/// Leaves one fault to report for a missing entry point, and one for a block of labels that was copied from another stack.
+fn with_repeats_marked(mut faults: Vec<Fault>) -> Vec<Fault> {
+    faults.sort_by_key(|it| !it.is_outage());
+
+    let mut entry_points = FxHashSet::default();
+    let mut copies = FxHashSet::default();
+    for fault in &mut faults {
+        fault.is_repeat = match (fault.topic, &fault.subject) {
+            (Topic::EntryPoint, Some(subject)) => !entry_points.insert(subject.clone()),
+            (Topic::Conflict, Some(Subject::Shared { stacks, .. })) => {
+                !copies.insert((fault.service.clone(), stacks.clone()))
+            }
+            _ => false,
+        };
+    }
+    faults
+}

@@ -1,0 +1,391 @@
+//! The labels of one service, decoded into routers, middlewares and services.
+
+use std::collections::BTreeMap;
+use std::sync::{Arc, Mutex, PoisonError};
+
+use rustc_hash::FxHashMap;
+use swarm_plan_core::image::traefik::{Key, Release};
+use swarm_plan_core::source::{Named, Place, Spanned};
+use swarm_plan_core::stack::Service;
+use swarm_plan_core::stack::model::Text;
+use swarm_plan_core::stack::neighborhood::{Neighborhood, Resident};
+
+use crate::models::calls::config::traefik::tree::{
+    Location, MAX_SETTINGS, Node, Origin, Value, boolean, has_unknown_part, may_be_equal,
+};
+use crate::models::traefik::decode::{Input, decode, only_in_files};
+use crate::models::traefik::fault::{Certainty, Effect, Fault, Topic};
+use crate::models::traefik::proxy::TRAEFIK;
+use crate::models::traefik::version::Version;
+use crate::models::words::{code, nearest};
+
+const PREFIX: &str = "traefik.";
+
+/// Traefik decodes the labels that go on with one of these texts, and ignores all others.
+const SELECTED: [&str; 6] = ["http", "enable", "tcp", "udp", "docker.", "tls.stores.default"];
+
+/// The first release that reads `traefik.swarm.`.
+const SWARM_LABELS: Release = [3, 2, 2];
+
+/// The sections that only Traefik 1 reads.
+const OF_VERSION_1: [&str; 5] = ["backend", "frontend", "port", "protocol", "weight"];
+
+fn starts_with(text: &str, start: &str) -> bool {
+    text.as_bytes().get(..start.len()).is_some_and(|it| it.eq_ignore_ascii_case(start.as_bytes()))
+}
+
+/// Whether the name of a label is one for Traefik.
+pub(crate) fn is_label(name: &str) -> bool {
+    starts_with(name, PREFIX)
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(crate) enum Protocol {
+    Http,
+    Tcp,
+    Udp,
+}
+
+impl Protocol {
+    pub(crate) const ALL: [Self; 3] = [Self::Http, Self::Tcp, Self::Udp];
+
+    pub(crate) fn key(self) -> &'static str {
+        match self {
+            Self::Http => "http",
+            Self::Tcp => "tcp",
+            Self::Udp => "udp",
+        }
+    }
+}
+
+/// A kind of thing that has a name.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(crate) enum Section {
+    Routers,
+    Middlewares,
+    Services,
+    Transports,
+    /// They belong to no protocol, and count as those of HTTP.
+    TlsOptions,
+}
+
+impl Section {
+    pub(super) const OF_LABELS: [Self; 3] = [Self::Routers, Self::Middlewares, Self::Services];
+
+    fn key(self) -> &'static str {
+        match self {
+            Self::Routers => "routers",
+            Self::Middlewares => "middlewares",
+            Self::Services => "services",
+            Self::Transports => "serverstransports",
+            Self::TlsOptions => "options",
+        }
+    }
+
+    pub(crate) fn noun(self) -> &'static str {
+        match self {
+            Self::Routers => "router",
+            Self::Middlewares => "middleware",
+            Self::Services => "service",
+            Self::Transports => "transport",
+            Self::TlsOptions => "TLS options",
+        }
+    }
+
+    /// Returns the things of this kind in the tree of labels or of a file.
+    pub(super) fn nodes(self, protocol: Protocol, tree: &Node) -> &[Node] {
+        let first = if self == Self::TlsOptions { "tls" } else { protocol.key() };
+        tree.child(first).and_then(|it| it.child(self.key())).map_or(&[], |it| &it.children)
+    }
+}
+
+/// A router, a middleware or a service of Traefik.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Object<'a> {
+    pub protocol: Protocol,
+    pub section: Section,
+    pub node: &'a Node,
+    /// Whether a label with an unknown or wrong name may be meant to give it more keys.
+    pub is_open: bool,
+}
+
+impl<'a> Object<'a> {
+    pub(crate) fn name(self) -> &'a str {
+        &self.node.name
+    }
+
+    pub(crate) fn may_have(self, path: &str) -> bool {
+        self.is_open || self.node.has(path)
+    }
+
+    /// Returns where findings about all of it go: the rule of a router, or else its first key.
+    pub(super) fn at(self) -> &'a Location {
+        &self.node.child("rule").unwrap_or(self.node).name_at
+    }
+}
+
+/// What the labels of a service tell Traefik.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Labels {
+    /// The labels that Traefik decodes, without `traefik.`.
+    pub tree: Node,
+    /// The other labels that start with `traefik.`.
+    pub ignored: Node,
+    /// Whether the name of a label is so unknown that it may be any key.
+    pub is_open: bool,
+    /// Whether a key is wrong. What is missing because of it is no second fault.
+    pub(super) has_wrong_key: bool,
+    has_unknown_name: bool,
+    pub(super) faults: Vec<Fault>,
+}
+
+/// Returns the labels under `deploy`.
+pub(crate) fn written(service: &Service) -> &[Named<Text>] {
+    service.deploy.as_ref().map_or(&[], |it| &it.labels)
+}
+
+/// Returns the labels of a spec in the form of a stack file, without places.
+pub(super) fn of_spec(labels: &BTreeMap<String, String>) -> Vec<Named<Text>> {
+    // A snapshot has hashes in place of secrets.
+    let text = |it: &str| {
+        Spanned::new(if it.contains("sha256:") { "${…}" } else { it }.to_owned(), Place::default())
+    };
+    labels.iter().map(|it| Named { name: text(it.0), value: text(it.1) }).collect()
+}
+
+impl Labels {
+    /// Decodes the labels of a service for any version of Traefik. Rules get them from the table instead.
+    pub(crate) fn of(service: &Service) -> Self {
+        Self::read(written(service), Version::default())
+    }
+
+    /// Like [`Self::of`], for the labels of a spec.
+    pub(crate) fn of_spec(labels: &BTreeMap<String, String>) -> Self {
+        Self::read(&of_spec(labels), Version::default())
+    }
+
+    /// Decodes the labels of a service of another stack, once for all its neighbors.
+    pub(super) fn of_neighbor(
+        other: Resident,
+        version: Version,
+        neighbors: &Neighborhood,
+    ) -> Arc<Self> {
+        type ByService = Mutex<FxHashMap<((usize, usize), Version), Arc<Labels>>>;
+
+        let written = written(&other.service.service);
+        let read = || Arc::new(Self::read(written, version));
+        match neighbors.labels() {
+            // The copy of a stack has the same positions, but no labels.
+            Some(shared) if !written.is_empty() => {
+                let known = shared.get_or_init(ByService::default);
+                let mut known = known.lock().unwrap_or_else(PoisonError::into_inner);
+                Arc::clone(known.entry((other.order, version)).or_insert_with(read))
+            }
+            _ => read(),
+        }
+    }
+
+    pub(crate) fn read(labels: &[Named<Text>], version: Version) -> Self {
+        let mut own = Self { is_open: labels.len() > MAX_SETTINGS, ..Self::default() };
+        labels.iter().take(MAX_SETTINGS).for_each(|it| own.add(it, version));
+        if !own.tree.children.is_empty() {
+            let decoded = decode(&mut own.tree, Input::Labels, version);
+            own.is_open |= decoded.is_open;
+            own.faults.extend(decoded.faults);
+        }
+        own.check_ignored();
+        own.has_wrong_key = own
+            .faults
+            .iter()
+            .any(|it| it.topic == Topic::Label && it.certainty > Certainty::Possible);
+        own.check_versions(version);
+        own
+    }
+
+    fn add(&mut self, Named { name, value }: &Named<Text>, version: Version) {
+        let at = |offset| Location { place: name.place, origin: Origin::Label(offset) };
+        let (first, rest) = name.split_once('.').unwrap_or((name, ""));
+        let is_selected = SELECTED.iter().any(|it| starts_with(rest, it))
+            || starts_with(rest, "swarm.") && !version.is_before(SWARM_LABELS);
+        let is_unknown = has_unknown_part(name);
+        if is_unknown {
+            self.has_unknown_name = true;
+            self.is_open |=
+                may_be_equal(name, "traefik.${…}") && (first != TRAEFIK || !is_selected);
+        }
+        if first != TRAEFIK && is_selected && first.bytes().all(|it| it.is_ascii_alphabetic()) {
+            let effect = if is_label(name) { Effect::DropsService } else { Effect::Other("") };
+            if strsim::osa_distance(&first.to_ascii_lowercase(), TRAEFIK) <= 1 {
+                let message =
+                    format!("Traefik does not read a label that starts with {}", code(first));
+                self.faults.push(
+                    Fault::new(Topic::Label, effect, &at(0), message).meant(first, Some(TRAEFIK)),
+                );
+            }
+        }
+        if is_label(name) {
+            let tree = if is_selected { &mut self.tree } else { &mut self.ignored };
+            let node = tree.insert(rest, &at(PREFIX.len()));
+            let is_stand_in = value.place.is_unset() && !is_unknown && !has_unknown_part(value);
+            node.value = Value::of(if is_stand_in { "${…}" } else { value });
+            node.value_at = Location::at(value.place);
+        }
+    }
+
+    /// Finds the labels that Traefik ignores although they are meant for it.
+    fn check_ignored(&mut self) {
+        for node in &self.ignored.children {
+            if node.is("tls") {
+                self.faults.extend(
+                    node.children
+                        .iter()
+                        .filter(|it| it.is("options") || it.is("certificates"))
+                        .map(only_in_files),
+                );
+                continue;
+            }
+            let fits = |key: &&Key| {
+                node.children.first().map_or(key.is_value(), |it| key.child(&it.name).is_some())
+            };
+            let near =
+                nearest(&node.name, Key::routes().children.iter().filter(fits).map(|it| it.name));
+            let lacks_protocol = Section::OF_LABELS.iter().any(|it| node.is(it.key()));
+            let meant = if lacks_protocol {
+                Some(format!("http.{}", node.name))
+            } else {
+                near.map(str::to_owned)
+            };
+            if meant.is_some() {
+                let message = format!(
+                    "Traefik ignores a label that starts with {}",
+                    code(&format!("{PREFIX}{}", node.name))
+                );
+                self.faults.push(
+                    Fault::new(Topic::Label, Effect::Other(""), &node.name_at, message)
+                        .meant(&node.name, meant.as_deref()),
+                );
+            }
+        }
+    }
+
+    fn check_versions(&mut self, version: Version) {
+        let old =
+            self.ignored.children.iter().find(|node| OF_VERSION_1.iter().any(|it| node.is(it)));
+        if let Some((old, major)) = old.zip(version.major()) {
+            let message = format!("Traefik {major} ignores labels of version 1");
+            let fault = Fault::new(Topic::Label, Effect::Other(""), &old.name_at, message);
+            let has_new_routes = self.router().is_some() && !self.ignored.has("frontend");
+            self.faults.push(fault.help(if has_new_routes {
+                "remove them; the service also has labels of this version"
+            } else {
+                "replace them with labels such as `traefik.http.routers.NAME.rule`"
+            }));
+        }
+        if let Some((docker, swarm)) = self.tree.child("docker").zip(self.tree.child("swarm")) {
+            let message = "Traefik ignores this service because it has `traefik.docker` and `traefik.swarm` labels";
+            let mut fault =
+                Fault::new(Topic::MixedLabels, Effect::DropsService, &docker.name_at, message);
+            fault.related = Some((swarm.name_at.place.span, "the other provider".to_owned()));
+            let fault = if docker.children.iter().any(|it| swarm.has(&it.name)) {
+                fault.help("remove the `traefik.docker` label")
+            } else {
+                fault
+                    .meant(&docker.name, Some("swarm"))
+                    .help("replace `traefik.docker` with `traefik.swarm`")
+            };
+            let is_sure = version.is_since([3, 3, 0]);
+            self.faults.push(fault.only(if is_sure {
+                Certainty::ForThisProxy
+            } else {
+                Certainty::Likely
+            }));
+        }
+    }
+
+    /// Whether no label is meant for Traefik.
+    pub(crate) fn is_empty(&self) -> bool {
+        self.tree.children.is_empty() && self.ignored.children.is_empty() && self.faults.is_empty()
+    }
+
+    /// Whether `traefik.enable` has an unknown value.
+    pub(super) fn may_be_off(&self) -> bool {
+        self.tree.child("enable").is_some_and(Node::is_unknown)
+    }
+
+    /// Whether `traefik.enable` is false.
+    pub(crate) fn is_off(&self) -> bool {
+        self.tree.boolean_at("enable", true) == Some(false)
+    }
+
+    /// Returns the place of one of the first labels.
+    pub(crate) fn place(&self) -> Option<Place> {
+        self.tree.children.iter().chain(&self.ignored.children).next().map(|it| it.name_at.place)
+    }
+
+    pub(super) fn object(&self, protocol: Protocol, section: Section, index: usize) -> Object<'_> {
+        let all = section.nodes(protocol, &self.tree);
+        let node = &all[index];
+        // Names that differ only around the same variables differ for all of their values.
+        let may_be_same = |it: &Node| {
+            has_unknown_part(&it.name) != has_unknown_part(&node.name)
+                && may_be_equal(&it.name, &node.name)
+        };
+        let is_open = self.is_open
+            || self.has_wrong_key
+            || self.has_unknown_name && all.iter().any(may_be_same);
+        Object { protocol, section, node, is_open }
+    }
+
+    /// Returns the things of one kind and protocol that the labels define.
+    pub(crate) fn of_protocol(
+        &self,
+        protocol: Protocol,
+        section: Section,
+    ) -> impl Iterator<Item = Object<'_>> {
+        (0..section.nodes(protocol, &self.tree).len())
+            .map(move |it| self.object(protocol, section, it))
+    }
+
+    /// Like [`Self::of_protocol`], for all protocols.
+    pub(crate) fn objects(&self, section: Section) -> impl Iterator<Item = Object<'_>> {
+        Protocol::ALL.into_iter().flat_map(move |it| self.of_protocol(it, section))
+    }
+
+    /// Returns the first router.
+    pub(crate) fn router(&self) -> Option<&Node> {
+        self.objects(Section::Routers).next().map(|it| it.node)
+    }
+
+    /// Returns a key of `traefik.swarm` or `traefik.docker`.
+    pub(crate) fn setting(&self, name: &str) -> Option<&Node> {
+        ["swarm", "docker"].iter().find_map(|it| self.tree.child(it)?.child(name))
+    }
+
+    /// Returns the label `lbswarm`, if it makes Traefik use the virtual address in place of those of the tasks.
+    pub(crate) fn virtual_address(&self) -> Option<&Node> {
+        self.setting("lbswarm").filter(|it| it.text().and_then(boolean) == Some(true))
+    }
+
+    /// Returns the Traefik services that lead to the tasks, without those that exist only because a port is required.
+    pub(crate) fn balancers(&self) -> impl Iterator<Item = Object<'_>> {
+        let is_used = |protocol| {
+            let mut routers = self.of_protocol(protocol, Section::Routers).peekable();
+            routers.peek().is_none() || !routers.all(leads_elsewhere)
+        };
+        let protocols = Protocol::ALL.into_iter().filter(move |it| is_used(*it));
+        let services = protocols.flat_map(|it| self.of_protocol(it, Section::Services));
+        services.filter(|it| !it.node.has("loadbalancer.server.url"))
+    }
+
+    /// Whether a router of the labels sends requests to the tasks of the service.
+    pub(crate) fn leads_to_tasks(&self) -> bool {
+        !self.is_off()
+            && !self.objects(Section::Routers).all(leads_elsewhere)
+            && !self.objects(Section::Services).any(|it| it.node.has("loadbalancer.server.url"))
+    }
+}
+
+fn leads_elsewhere(router: Object) -> bool {
+    let service = router.node.child("service").map_or("", Node::written);
+    service.ends_with("@internal") || service.ends_with("@file")
+}

@@ -1,0 +1,333 @@
+//! The matchers of versions 2 and 3, and the requests that a rule matches.
+
+use std::net::IpAddr;
+
+use crate::models::calls::config::traefik::tree::{Location, has_unknown_part};
+pub(crate) use crate::models::calls::route::Requests;
+use crate::models::traefik::fault::{Certainty, Effect, Fault, Topic};
+use crate::models::traefik::labels::{Object, Protocol};
+use crate::models::traefik::proxy::Proxy;
+use crate::models::traefik::rule::{Call, Error, Expression, parse};
+use crate::models::traefik::values::{is_range, regex_problem};
+use crate::models::traefik::version::Version;
+use crate::models::words::{advice, code, listed, nearest};
+
+/// The number of alternatives of a rule that are told apart.
+const MAX_ALTERNATIVES: usize = 256;
+
+const NO_MATCH: Effect =
+    Effect::Other("The router exists, but the requests that it is meant for do not match.");
+
+/// A matcher: its name, the only syntax that has it, and its least and most values in version 3.
+type Matcher = (&'static str, Option<u32>, usize, usize);
+
+const HTTP: &[Matcher] = &[
+    ("Host", None, 1, 1),
+    ("PathPrefix", None, 1, 1),
+    ("Path", None, 1, 1),
+    ("ClientIP", None, 1, 1),
+    ("Header", Some(3), 2, 2),
+    ("HeaderRegexp", Some(3), 2, 2),
+    ("Headers", Some(2), 2, 2),
+    ("HeadersRegexp", Some(2), 2, 2),
+    ("HostHeader", Some(2), 1, 1),
+    ("HostRegexp", None, 1, 1),
+    ("Method", None, 1, 1),
+    ("PathRegexp", Some(3), 1, 1),
+    ("Query", None, 1, 2),
+    ("QueryRegexp", Some(3), 1, 2),
+];
+
+const TCP: &[Matcher] = &[
+    ("HostSNI", None, 1, 1),
+    ("ALPN", None, 1, 1),
+    ("ClientIP", None, 1, 1),
+    ("HostSNIRegexp", None, 1, 1),
+];
+
+/// Returns the names of the matchers in the syntax of a major version, each with its least number of values.
+pub(crate) fn names(
+    protocol: Protocol,
+    syntax: Option<u32>,
+) -> impl Iterator<Item = (&'static str, usize)> {
+    let table = if protocol == Protocol::Http { HTTP } else { TCP };
+    table
+        .iter()
+        .filter(move |it| it.1.zip(syntax).is_none_or(|it| it.0 == it.1))
+        .map(|it| (it.0, it.2))
+}
+
+/// Returns the major version whose syntax a router has, if that is known.
+pub(crate) fn syntax(router: Option<Object>, proxy: Option<&Proxy>) -> Option<u32> {
+    let own = router.and_then(|it| it.node.filled("rulesyntax"));
+    match own.or_else(|| proxy?.options.filled("core.defaultrulesyntax")) {
+        _ if proxy.is_some_and(|it| it.version.major() == Some(2)) => Some(2),
+        Some(node) => node.text().map(|it| if it == "v2" { 2 } else { 3 }),
+        None if router.is_some_and(|it| it.is_open) => None,
+        None => proxy?.version.major().map(|_| 3),
+    }
+}
+
+impl Requests {
+    /// Returns the requests that match both, if there are any.
+    fn and(&self, other: &Self) -> Option<Self> {
+        let hosts = self.host.as_ref().zip(other.host.as_ref());
+        if hosts.is_some_and(|(one, other)| {
+            !one.eq_ignore_ascii_case(other)
+                && ![one, other].iter().any(|it| it.contains(['$', '*']))
+        }) {
+            return None;
+        }
+        Some(Self {
+            host: self.host.clone().or_else(|| other.host.clone()),
+            host_pattern: self.host_pattern.clone().or_else(|| other.host_pattern.clone()),
+            path: self.path.clone().or_else(|| other.path.clone()),
+            has_condition: self.has_condition
+                || other.has_condition
+                || self.path.is_some() && other.path.is_some(),
+            has_client_filter: self.has_client_filter || other.has_client_filter,
+        })
+    }
+
+    /// Returns the alternatives of an expression, except those with a matcher and a value that `misses` accepts.
+    fn of(expression: &Expression, misses: &dyn Fn(&str, &str) -> bool) -> Vec<Self> {
+        let of = |it: &Expression| Self::of(it, misses);
+        let other = Self { has_condition: true, ..Self::default() };
+        match expression {
+            Expression::Not(_) => vec![other],
+            Expression::Any(any) => any.iter().flat_map(of).take(MAX_ALTERNATIVES).collect(),
+            Expression::All(all) => all
+                .iter()
+                .map(of)
+                .reduce(|ones, others| {
+                    let pairs =
+                        ones.iter().flat_map(|one| others.iter().filter_map(|it| one.and(it)));
+                    pairs.take(MAX_ALTERNATIVES).collect()
+                })
+                .unwrap_or_default(),
+            Expression::Call(Call { name, values }) => {
+                let values = values.iter().take(MAX_ALTERNATIVES).filter(|it| !misses(name, it));
+                let name = name.to_ascii_lowercase();
+                let one = |value: &String| match (name.as_str(), value.as_str()) {
+                    ("hostsni", "*") | ("pathprefix", "/") => Self::default(),
+                    ("host" | "hostheader" | "hostsni", _) => {
+                        Self { host: Some(value.clone()), ..Self::default() }
+                    }
+                    ("hostregexp" | "hostsniregexp", _) => {
+                        Self { host_pattern: Some(value.clone()), ..other.clone() }
+                    }
+                    ("pathprefix", _) => Self { path: Some(value.clone()), ..Self::default() },
+                    ("path", path) if path != "/" => {
+                        Self { path: Some(value.clone()), ..other.clone() }
+                    }
+                    _ => Self { has_client_filter: name == "clientip", ..other.clone() },
+                };
+                values.map(one).collect()
+            }
+        }
+    }
+}
+
+impl Object<'_> {
+    /// Returns the alternatives of a router's rule. Empty if it has none that can be parsed.
+    pub(crate) fn requests(self) -> Vec<Requests> {
+        let rule = self.node.child("rule").and_then(|it| parse(it.written()).ok());
+        rule.map(|it| Requests::of(&it, &|_, _| false)).unwrap_or_default()
+    }
+
+    /// Like [`Self::requests`], without the alternatives that no request to `proxy` matches.
+    pub(super) fn served_requests(self, proxy: Option<&Proxy>) -> Vec<Requests> {
+        let Some(rule) = self.node.child("rule") else { return Vec::new() };
+        // Options that were not read can select the old syntax.
+        let judge = Judge::new(self, &rule.value_at, proxy.filter(|it| !it.is_open));
+        let misses = |name: &str, value: &str| {
+            judge
+                .call(&Call { name, values: vec![value.to_owned()] })
+                .is_some_and(|it| it.effect == NO_MATCH)
+        };
+        parse(rule.written()).map(|it| Requests::of(&it, &misses)).unwrap_or_default()
+    }
+}
+
+/// Returns the worst fault of a router's rule.
+pub(super) fn check(router: Object, proxy: Option<&Proxy>) -> Option<Fault> {
+    let rule = router.node.filled("rule").filter(|it| it.key.is_some())?;
+    let judge = Judge::new(router, &rule.value_at, proxy);
+    let expression = match parse(rule.written()) {
+        Ok(expression) => expression,
+        Err(Error::Unknown) => return None,
+        Err(Error::Syntax { problem, help }) => {
+            let fault = judge.disables(format!("Traefik cannot read the rule, which {problem}"));
+            return Some(
+                fault.help(help).only_if(rule.is_unknown(), Certainty::Likely).in_known_part(),
+            );
+        }
+    };
+    let faults = expression.calls().into_iter().filter_map(|it| judge.call(it));
+    let Some(fault) = faults.min_by_key(|it| !it.is_outage()) else {
+        let fault = || {
+            Fault::new(
+                Topic::Rule,
+                NO_MATCH,
+                judge.at,
+                "no request has both hosts of this Traefik rule",
+            )
+        };
+        return router.requests().is_empty().then(|| fault().help("join the hosts with `||`"));
+    };
+    // Options that were not read can select the old syntax.
+    let may_be_old = judge.syntax == Some(3) && proxy.is_some_and(|it| it.is_open);
+    let is_doubtful = may_be_old && fault.certainty == Certainty::ForThisProxy;
+    Some(fault.only_if(is_doubtful, Certainty::Likely))
+}
+
+struct Judge<'a> {
+    router: Object<'a>,
+    at: &'a Location,
+    syntax: Option<u32>,
+    version: Version,
+}
+
+impl<'a> Judge<'a> {
+    fn new(router: Object<'a>, at: &'a Location, proxy: Option<&Proxy>) -> Self {
+        let version = proxy.map(|it| it.version).unwrap_or_default();
+        Self { router, at, syntax: syntax(Some(router), proxy), version }
+    }
+
+    fn disables(&self, message: String) -> Fault {
+        Fault::new(Topic::Rule, Effect::DisablesRouter, self.at, message)
+    }
+
+    fn misses(&self, message: String) -> Fault {
+        Fault::new(Topic::Rule, NO_MATCH, self.at, message)
+    }
+
+    fn call(&self, Call { name, values }: &Call) -> Option<Fault> {
+        let table = if self.router.protocol == Protocol::Http { HTTP } else { TCP };
+        // Traefik also reads `pathprefix`, `PATHPREFIX` and `Pathprefix`, but no other mix of cases.
+        let has_one_case =
+            !name.contains(char::is_lowercase) || !name.chars().skip(1).any(char::is_uppercase);
+        let row = table
+            .iter()
+            .find(|it| it.0 == *name || has_one_case && it.0.eq_ignore_ascii_case(name));
+        let known = || names(self.router.protocol, self.syntax).map(|it| it.0);
+        let version = || self.syntax.map(|it| format!(" {it}")).unwrap_or_default();
+        let Some(&(name, _, least, most)) = row.filter(|row| known().any(|it| it == row.0)) else {
+            let scope = if self.router.protocol == Protocol::Tcp { " for TCP routers" } else { "" };
+            let fault =
+                self.disables(format!("Traefik{} has no matcher {}{scope}", version(), code(name)));
+            let fault = fault
+                .help(format!("use one of {}", listed(known())))
+                .meant(name, nearest(name, known()));
+            let fault = match row {
+                Some(_) => fault.only(Certainty::ForThisProxy),
+                None if self.version.is_known() => fault,
+                None => fault.unless_added_in(self.version, Certainty::Likely),
+            };
+            return Some(fault.in_known_part());
+        };
+        if values.len() < least || values.iter().any(String::is_empty) {
+            let help = if least == 1 {
+                "put a value between its backticks"
+            } else {
+                "give it a name and a value"
+            };
+            return Some(
+                self.disables(format!("Traefik's matcher `{name}` lacks a value")).help(help),
+            );
+        }
+        if self.syntax == Some(3) && values.len() > most {
+            let each = values.chunks(most).map(|it| format!("{name}(`{}`)", it.join("`, `")));
+            let help = format!("write {}", advice(&each.collect::<Vec<_>>().join(" || ")));
+            let help = if most == 1 { help } else { "use one matcher for each name".to_owned() };
+            let fault = self
+                .disables(format!("Traefik 3 does not accept {} values in `{name}`", values.len()));
+            return Some(fault.help(help).only(Certainty::ForThisProxy).in_known_part());
+        }
+        // The first of two values is the name of a header or a parameter.
+        let values = values.iter().skip(usize::from(most == 2 && name != "Query"));
+        values.filter(|it| !has_unknown_part(it)).find_map(|it| self.value(name, it))
+    }
+
+    fn value(&self, name: &str, value: &str) -> Option<Fault> {
+        let has_pattern = has_named_pattern(value) && !name.starts_with("Header");
+        let shown = || code(value);
+        let fault = match (name, self.syntax) {
+            ("ClientIP", _) if !is_range(value) => self
+                .disables(format!("Traefik cannot read {} as a range of addresses", shown()))
+                .help("write an address, or a range such as `10.0.0.0/8`"),
+            ("Path" | "PathPrefix", _) if !value.starts_with('/') => {
+                self.disables(format!("Traefik needs a `/` before the path {}", shown())).help("start the path with `/`")
+            }
+            (_, Some(3)) if has_pattern && !matches!(name, "Host" | "HostSNI") => self
+                .misses(format!("Traefik 3 does not replace the pattern in {}", shown()))
+                .help("write a plain regular expression, or add the option `rulesyntax` with the value `v2`"),
+            ("Host" | "HostHeader" | "HostSNI", _) => return self.host(value),
+            ("Path" | "PathPrefix", _) if !has_pattern && value.contains('*') => self
+                .misses(format!("Traefik takes the `*` in the path {} literally", shown()))
+                .help("use `PathPrefix` with the part before the `*`"),
+            ("Query", Some(2)) if !value.contains('=') => self
+                .disables("Traefik 2 needs `NAME=VALUE` in `Query`".to_owned())
+                .help("write ``Query(`NAME=VALUE`)``")
+                .only(Certainty::Likely),
+            ("HostRegexp", Some(2)) if !value.contains('{') && value.contains(['^', '\\', '*', '+', '[']) => self
+                .misses(format!("Traefik 2 takes {} literally", shown()))
+                .help("write each variable part as `{name:pattern}`"),
+            (_, Some(3) | None) if name.ends_with("Regexp") && !has_pattern => self
+                .disables(format!("Traefik cannot read the regular expression in `{name}`, which {}", regex_problem(value)?))
+                .help("use the syntax of Go, in which `.+` stands for any text")
+                .only(if self.syntax.is_some() { Certainty::ForThisProxy } else { Certainty::Likely }),
+            _ => return None,
+        };
+        Some(fault)
+    }
+
+    fn host(&self, host: &str) -> Option<Fault> {
+        let is_tcp = self.router.protocol == Protocol::Tcp;
+        if !host.is_ascii() {
+            let fault =
+                self.disables(format!("Traefik accepts only ASCII in the host {}", code(host)));
+            return Some(fault.help("write the host in Punycode, which starts with `xn--`"));
+        }
+        if is_tcp && host != "*" && !self.router.may_have("tls") {
+            let fault = self.disables(format!(
+                "router {} needs TLS to match {}",
+                code(self.router.name()),
+                code(host)
+            ));
+            return Some(fault.help(
+                "add the option `tls` to the router, or match every host with ``HostSNI(`*`)``",
+            ));
+        }
+        let help = match host {
+            "*" if is_tcp => return None,
+            _ if host.contains('*') && self.version.is_before([3, 6, 10]) => {
+                "use a matcher with a regular expression"
+            }
+            _ if host.contains("://") => "remove the scheme",
+            _ if host.contains('/') => "match the path with `PathPrefix`",
+            _ if host.contains([',', '|']) => {
+                "use one matcher for each host, and join them with `||`"
+            }
+            _ if host.contains("{{") => {
+                "write the host itself; Traefik fills in templates only in `defaultRule`"
+            }
+            _ if host.contains([' ', '"', '\'']) => "remove the spaces and quotes",
+            _ if host.contains(':') && host.trim_matches(['[', ']']).parse::<IpAddr>().is_err() => {
+                "write only the name; the entry point decides the port"
+            }
+            _ => return None,
+        };
+        Some(self.misses(format!("no request to Traefik has the host {}", code(host))).help(help))
+    }
+}
+
+/// Whether a value has `{name}` or `{name:pattern}`, which begins with a letter.
+fn has_named_pattern(value: &str) -> bool {
+    let end = value.rfind('}').unwrap_or(0);
+    value[..end].match_indices('{').any(|(at, _)| {
+        // A regular expression has braces in `\p{L}`, `\x{FF}` and `\{`.
+        let is_escape = ["\\", "\\p", "\\P", "\\x"].iter().any(|it| value[..at].ends_with(it));
+        !is_escape && value[at + 1..].starts_with(|it: char| it.is_ascii_alphabetic())
+    })
+}

@@ -1,0 +1,55 @@
+//! What Traefik makes of a swarm: its options, and its routing table.
+//!
+//! A [`Proxy`] is one Traefik with its options and files, which [`content`] reads. A [`View`] is its routing table, which is built in
+//! Traefik's own steps:
+//!
+//! | step | module | what it decides |
+//! |---|---|---|
+//! | select | [`select`] | which services Traefik reads |
+//! | decode | [`labels`], [`decode`] | whether each key exists, and its value has the right type |
+//! | complete | [`complete`] | whether each service has a port, and each router a service and a rule |
+//! | merge | [`merge`] | whether definitions of one name agree |
+//! | resolve | [`resolve`] | what each name refers to |
+//! | build | [`values`], [`matchers`], [`shadow`] | whether values and rules can work |
+//!
+//! Each step leaves [`fault`]s, which the rules report by their [`Topic`]. [`table`] has the views of all proxies
+//! that a stack can see.
+
+mod addresses;
+mod complete;
+mod content;
+mod decode;
+mod disabled;
+pub(crate) mod fault;
+mod flags;
+mod form;
+mod judge;
+pub(crate) mod labels;
+pub(crate) mod matchers;
+mod merge;
+mod placeholder;
+mod proxy;
+mod resolve;
+pub(crate) mod route;
+pub(crate) mod route_change;
+mod rule;
+mod select;
+mod shadow;
+pub(crate) mod side;
+mod startup;
+pub(crate) mod tables;
+mod template;
+mod values;
+mod version;
+pub(crate) mod view;
+
+pub(crate) use crate::models::calls::config::traefik::tree::{Location, Node};
+pub(crate) use decode::describe;
+pub(crate) use fault::Topic;
+pub(crate) use flags::arguments;
+pub(crate) use form::Form;
+pub(crate) use labels::{Labels, Object, Protocol, Section, is_label};
+pub(crate) use proxy::{Proxy, is_traefik};
+pub(crate) use tables::{files, labels_of, options, proxy_of, read, table, unread_parts};
+pub(crate) use version::Version;
+pub(crate) use view::{Definition, View};

@@ -1,0 +1,299 @@
+//! The addresses that Traefik serves, with the service, the login and the TLS of each.
+
+use std::collections::BTreeSet;
+
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::swarm::spec::ServiceSpec;
+
+use crate::models::calls::ServiceId;
+use crate::models::calls::config::traefik::tree::Node;
+pub(crate) use crate::models::calls::route::{Presence, Route};
+use crate::models::traefik::complete::service_of;
+use crate::models::traefik::disabled::{Disabled, Extent};
+use crate::models::traefik::fault::{Effect, Fault};
+use crate::models::traefik::labels::{self, Protocol, Section};
+use crate::models::traefik::matchers::Requests;
+use crate::models::traefik::proxy::is_traefik;
+use crate::models::traefik::resolve::{Parts, Resolver};
+use crate::models::traefik::select::Selection;
+use crate::models::traefik::side::Side;
+use crate::models::traefik::tables::{proxies, readers};
+use crate::models::traefik::view::{Definition, Entry, Member, Seen, View};
+use crate::models::traefik::{judge, matchers, merge, select};
+
+/// A protection: the types of middleware that give it, and words that suggest it in the name of an unknown one.
+type Guard = (&'static [&'static str], &'static [&'static str]);
+
+const LOGIN: Guard = (
+    &["basicauth", "digestauth", "forwardauth"],
+    &["auth", "jwt", "keycloak", "login", "oidc", "protect", "secured", "sso", "${"],
+);
+const FILTER: Guard =
+    (&["ipallowlist", "ipwhitelist"], &["allowlist", "whitelist", "-only", "vpn"]);
+
+impl Presence {
+    fn of(is_certain: bool, is_possible: bool) -> Self {
+        match (is_certain, is_possible) {
+            (true, _) => Self::Yes,
+            (_, true) => Self::Maybe,
+            _ => Self::No,
+        }
+    }
+}
+
+fn has_guard(parts: &Parts, (kinds, words): Guard) -> Presence {
+    let unknown =
+        parts.unknown.iter().filter(|it| it.section == Section::Middlewares).map(|it| it.name);
+    let plugins = parts.middlewares().filter(|it| it.is("plugin")).flat_map(|it| &it.children);
+    let mut names = unknown.chain(plugins.map(|it| it.name.as_str())).map(str::to_ascii_lowercase);
+    let is_certain = parts.middlewares().any(|node| kinds.iter().any(|it| node.is(it)));
+    Presence::of(is_certain, names.any(|name| words.iter().any(|it| name.contains(it))))
+}
+
+/// A routing table.
+#[derive(Debug, Default)]
+pub(super) struct Routing {
+    /// The routes that work.
+    pub routes: Vec<Route>,
+    pub disabled: Disabled,
+}
+
+impl Routing {
+    /// Builds the table of `proxies` for these services of the swarm of a stack called `name`.
+    pub(super) fn new(proxies: &[Seen], members: &[Member], name: &str, stack: &Stack) -> Self {
+        let mut table = Self::default();
+        for seen in readers(proxies) {
+            table.add(&View::new(seen, members, stack), name, stack);
+        }
+        table
+    }
+
+    /// Adds the routers of one proxy.
+    pub(super) fn add(&mut self, view: &View, name: &str, stack: &Stack) {
+        for entry in &view.entries {
+            let skipped = select::check(entry, view);
+            let faults = entry.labels.faults.iter().chain(&skipped).filter(|it| it.may_disable());
+            self.disabled.add(Extent::FormerRouters(entry.id(name)), faults.map(Fault::id));
+        }
+
+        for router in view.routers() {
+            let parts = view.parts(router);
+            let faults = view.faults_of(router, &parts, stack);
+            let routes = view.routes_of(router, &parts, name);
+
+            let owner = router.entry.map(|it| it.id(name));
+            let mut extents = vec![Extent::Router(owner.clone(), router.object.name().to_owned())];
+            if !faults.is_empty() {
+                extents.extend(routes.iter().map(|it| Extent::Address(it.address.clone())));
+            }
+            // Without an address, it may be any former router under a new name.
+            if routes.is_empty() {
+                extents.extend(owner.map(Extent::FormerRouters));
+            }
+            for extent in extents {
+                self.disabled.add(extent, faults.iter().map(Fault::id));
+            }
+
+            let is_disabled = match view.proxy() {
+                Some(_) => faults.iter().any(Fault::is_outage),
+                None => matchers::check(router.object, None).is_some_and(|it| it.is_outage()),
+            };
+            if !is_disabled {
+                self.routes.extend(routes);
+            }
+        }
+    }
+}
+
+impl Entry {
+    /// Returns its service. `name` is that of the own stack.
+    fn id(&self, name: &str) -> ServiceId {
+        let stack = self.stack.as_deref().unwrap_or(name).to_owned();
+        ServiceId { stack, service: self.service.clone() }
+    }
+}
+
+/// Returns the variables that stand for whole middlewares.
+fn unknown_middlewares(parts: &Parts) -> BTreeSet<String> {
+    let names = parts
+        .unknown
+        .iter()
+        .filter(|it| it.section == Section::Middlewares)
+        .map(|it| it.bare_name());
+    names.filter(|it| it.starts_with("${") && it.ends_with('}')).map(str::to_owned).collect()
+}
+
+impl View {
+    /// Returns the table of the first proxy with all stacks of the swarm. This visits every stack of the run.
+    pub(crate) fn of_swarm(stack: &Stack) -> Self {
+        let neighbors = stack.neighborhood().all();
+        let others = neighbors.0.iter().flat_map(|it| {
+            it.stack.services.iter().map(|own| Member::of(&own.service, Some(&it.stack.name)))
+        });
+        let members: Vec<_> =
+            stack.services.iter().map(|it| Member::of(it, None)).chain(others).collect();
+        let seen = readers(&proxies(&stack.surroundings.routing, stack)).swap_remove(0);
+        Self::new(seen, &members, stack)
+    }
+
+    /// Returns the faults that may disable a router with these parts.
+    fn faults_of(&self, router: Definition, parts: &Parts, stack: &Stack) -> Vec<Fault> {
+        let mut faults = Vec::new();
+        for part in &parts.known {
+            faults.extend(judge::check(*part, self, stack));
+            faults.extend(merge::check(*part, self, stack, false));
+            let of_labels = part.entry.iter().flat_map(|it| &it.labels.faults);
+            faults.extend(
+                of_labels
+                    .filter(|it| it.effect == Effect::DropsService || !it.is_outage())
+                    .cloned(),
+            );
+        }
+
+        if let Some(proxy) = self.proxy() {
+            let needs_labels = parts.known.iter().any(|it| it.entry.is_some());
+            let needs_file = parts.known.iter().any(|it| it.entry.is_none())
+                || parts.unknown.iter().any(|it| it.name.ends_with("@file"));
+            let of_proxy = proxy.faults.iter().filter(|it| match it.effect {
+                Effect::DropsAll => needs_labels,
+                Effect::DropsFile => needs_file,
+                _ => false,
+            });
+            faults.extend(of_proxy.cloned());
+
+            if router.object.protocol == Protocol::Http && !parts.unknown.is_empty() {
+                let resolver = Resolver { view: self, stack, user: None };
+                for options in
+                    proxy.entry_points_of(router.object).iter().filter_map(|it| it.options)
+                {
+                    faults.extend(resolver.check(options));
+                }
+            }
+        }
+
+        faults.retain(Fault::may_disable);
+        faults
+    }
+
+    /// Returns the routes that a router has if it works. `name` is that of the own stack.
+    fn routes_of(&self, router: Definition, parts: &Parts, name: &str) -> Vec<Route> {
+        let Definition { object, entry } = router;
+        let service = service_of(object, entry.map(|it| &*it.labels)).unwrap_or_default();
+        let is_own = |it: &&Entry| {
+            it.labels.of_protocol(object.protocol, Section::Services).any(|it| it.name() == service)
+        };
+        let holder =
+            match self.find(object.protocol, Section::Services, service, entry.is_none()).next() {
+                Some(found) => entry.filter(is_own).or(found.entry),
+                None => entry.filter(|_| !service.contains('@')),
+            };
+        let id = |stack: Option<&str>, service: &str| ServiceId {
+            stack: stack.unwrap_or(name).to_owned(),
+            service: service.to_owned(),
+        };
+        let full_name = |stack: Option<&str>, service: &str| id(stack, service).full_name();
+        let id_of = |it: &Entry| it.id(name);
+        let of_proxy = self.seen.as_ref().filter(|_| service.ends_with("@internal"));
+        let target = holder.map(|it| full_name(it.stack.as_deref(), &it.service));
+        let target = target
+            .or_else(|| of_proxy.map(|it| full_name(it.stack.as_deref(), &it.proxy.service.name)));
+        let points = self.proxy().map(|it| it.entry_points_of(object)).unwrap_or_default();
+        let options = || {
+            points.iter().filter_map(|it| it.options).filter(|_| object.protocol == Protocol::Http)
+        };
+        let has_tls = object.node.has("tls") || options().any(|it| it.has("http.tls"));
+        let listed = object.node.child("entrypoints").map_or("", Node::written);
+        let may_have_tls =
+            self.proxy().is_none_or(|it| it.is_open) && !matches!(listed, "web" | "http");
+        let is_redirected = !points.is_empty()
+            && options().filter(|it| it.has("http.redirections")).count() == points.len();
+        let redirects = parts.middlewares().any(|it| it.is("redirectscheme"))
+            || parts.unknown.iter().any(|it| it.name.contains("redirect"));
+        let route = |requests: Requests, address: String| Route {
+            rule: object.node.child("rule").map_or("", Node::written).to_owned(),
+            address,
+            target: target.clone().unwrap_or_else(|| service.to_owned()),
+            is_redirection: service == "noop@internal" || !has_tls && (redirects || is_redirected),
+            presence: Presence::of(entry.is_none_or(|it| it.selection == Selection::Read), true),
+            login: has_guard(parts, LOGIN),
+            filter: has_guard(parts, FILTER).max(Presence::of(requests.has_client_filter, false)),
+            tls: Presence::of(has_tls, may_have_tls),
+            requests,
+            has_unknown_rule: false,
+            unknown_middlewares: unknown_middlewares(parts),
+            may_lead_away: parts.middlewares().any(|it| it.is("redirectregex"))
+                || parts.unknown.iter().any(|it| it.name.contains("redirect")),
+            router: object.name().to_owned(),
+            owner: entry.map(id_of),
+            suppliers: parts.known.iter().filter_map(|it| it.entry).map(id_of).collect(),
+            proxy: self.seen.as_ref().map(|it| id(it.stack.as_deref(), &it.proxy.service.name)),
+            ports: points.iter().filter_map(|it| Some(it.address?.port)).collect(),
+            uses_file: parts.known.iter().any(|it| it.entry.is_none())
+                || options().any(|it| it.has("http")),
+        };
+        let all = if object.protocol == Protocol::Udp {
+            vec![Requests::default()]
+        } else {
+            object.served_requests(self.proxy())
+        };
+        if let Some(rule) = object.node.child("rule").filter(|it| all.is_empty() && it.is_unknown())
+        {
+            return vec![Route {
+                has_unknown_rule: true,
+                ..route(Requests::default(), rule.written().to_owned())
+            }];
+        }
+        let address = |it: &Requests| {
+            let host = it.host.as_deref().or(it.host_pattern.as_deref()).unwrap_or("*");
+            let port = points
+                .first()
+                .and_then(|it| it.address)
+                .map_or(listed.to_owned(), |it| it.port.to_string());
+            match object.protocol {
+                Protocol::Http => format!("{host}{}", it.path.as_deref().unwrap_or_default()),
+                protocol => format!("{}://{host}:{port}", protocol.key()),
+            }
+        };
+        all.iter().map(|it| route(it.clone(), address(it))).collect()
+    }
+}
+
+/// Returns the routes to some services of the swarm of a stack called `name`, and maybe to others. Each service
+/// comes with the name of its stack.
+pub(crate) fn to_services(
+    services: &[(&str, &Named<Service>)],
+    name: &str,
+    stack: &Stack,
+) -> Vec<Route> {
+    let members: Vec<_> =
+        services.iter().map(|it| Member::of(it.1, Some(it.0).filter(|it| *it != name))).collect();
+    Routing::new(&proxies(&stack.surroundings.routing, stack), &members, name, stack).routes
+}
+
+/// Returns the routes that any proxy would take from the labels of a service.
+pub(crate) fn of_spec(spec: &ServiceSpec) -> Vec<Route> {
+    let labels = labels::of_spec(&spec.labels);
+    let member = Member {
+        service: &spec.name,
+        stack: None,
+        labels: &labels,
+        has_tasks: true,
+        is_tied: true,
+    };
+    Routing::new(&[], &[member], "", &Stack::default()).routes
+}
+
+/// Returns the routes of the swarm that `service` serves as a proxy, and only on this port of its container.
+pub(crate) fn on_port(service: &Named<Service>, port: u32, stack: &Stack) -> Vec<Route> {
+    /// The port of Traefik's own entry point, which routers do not use by default.
+    const DASHBOARD: u32 = 8080;
+    if port == DASHBOARD || !is_traefik(service) {
+        return Vec::new();
+    }
+    let name = &stack.surroundings.stack_name;
+    let mut all = Side::of_files(stack, name, &stack.neighborhood().all()).routing().routes;
+    let proxy = Some(ServiceId { stack: name.clone(), service: service.name.value.clone() });
+    all.retain(|it| it.proxy == proxy && it.ports.iter().map(|it| u32::from(*it)).eq([port]));
+    all
+}

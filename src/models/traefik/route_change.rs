@@ -1,0 +1,229 @@
+//! Compares the addresses that Traefik serves before and after a deploy.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use swarm_plan_core::hidden::Hidden;
+use swarm_plan_core::plan::diff::{Diff, Object, Outcome};
+use swarm_plan_core::secret;
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::stack::derived::Derived;
+use swarm_plan_core::stack::neighborhood::Neighborhood;
+
+use crate::models::calls::ServiceId;
+use crate::models::calls::route::RouteFault;
+pub(crate) use crate::models::calls::route::{RouteChange, RouteEvent};
+use crate::models::traefik::addresses;
+use crate::models::traefik::proxy::is_traefik;
+use crate::models::traefik::route::{Route, Routing};
+use crate::models::traefik::side::{Resident, Side};
+
+/// A part of a path with at least this many letters and digits in a row may be a token.
+const TOKEN_LENGTH: usize = 16;
+
+impl RouteChange {
+    pub(crate) fn is_loss(&self) -> bool {
+        self.change < RouteEvent::Moves
+    }
+
+    /// Keeps the secrets of an earlier state out of its name. Reports mask only those of today's files.
+    pub(crate) fn hide(&mut self, hidden: &Hidden) {
+        if hidden.values.iter().any(|it| !it.is_empty() && self.route.rule.contains(it)) {
+            self.name = format!("{} (router)", self.route.router);
+        }
+    }
+
+    /// Returns the services on which the address depends.
+    pub(crate) fn services(&self) -> impl Iterator<Item = &ServiceId> + Clone {
+        let Route { owner, suppliers, proxy, .. } = &self.route;
+        owner.iter().chain(suppliers).chain(proxy)
+    }
+}
+
+/// Returns the address of a route without a path that may be a secret.
+pub(crate) fn public_name(route: &Route) -> String {
+    let is_token =
+        |it: &str| it.len() >= TOKEN_LENGTH && it.contains(|it: char| it.is_ascii_digit());
+    match route.address.split_once('/') {
+        Some((host, path))
+            if path.split(|it: char| !it.is_ascii_alphanumeric()).any(is_token)
+                || !secret::shapes(&route.rule).is_empty() =>
+        {
+            format!("{host}/…")
+        }
+        _ => route.address.clone(),
+    }
+}
+
+/// The other stacks of a change, which are deployed too.
+#[derive(Debug)]
+pub(crate) struct OtherStacks {
+    /// What they were before.
+    pub earlier: Neighborhood,
+    /// The names of the stacks whose deploy removes the services that have left their files.
+    pub pruned: BTreeSet<String>,
+}
+
+/// Returns what a deploy of `stack` does to the routes. `earlier` has the proxies of the old stack files, if
+/// there are any. The `others` answer for their own edits.
+pub(crate) fn of_deploy(
+    diff: &Diff,
+    earlier: &Derived,
+    others: Option<&OtherStacks>,
+    stack: &Stack,
+) -> Vec<RouteChange> {
+    let services = || diff.changes().filter(|it| it.object == Object::Service);
+    let is_read = |path: &str| path.starts_with("Labels[") || path.starts_with("Mode");
+    let matters = services().any(|it| {
+        matches!(it.outcome, Outcome::Create | Outcome::Delete)
+            || it.fields.iter().any(|it| is_read(&it.path))
+    });
+    if !matters && !stack.services.iter().any(|it| is_traefik(it)) {
+        return Vec::new();
+    }
+    let neighbors = stack.neighborhood().all();
+    let in_old_swarm = others.map(|it| &it.earlier).map(|neighbors| {
+        let mut stack = stack.clone();
+        stack.surroundings.neighborhood = neighbors.clone().into();
+        (stack, neighbors.all())
+    });
+    let mut new = Side::of_files(stack, diff.name, &neighbors);
+    let mut old = new.before(diff, earlier);
+    if let Some((stack, neighbors)) = &in_old_swarm {
+        old = Side::of_files(stack, diff.name, neighbors).before(diff, earlier);
+    }
+    let prunes = services().any(|it| it.outcome == Outcome::Delete);
+    let is_pruned = |name: &str| {
+        if name == diff.name { prunes } else { others.is_some_and(|it| it.pruned.contains(name)) }
+    };
+    let mut changes = between(&old, new, &is_pruned);
+    if others.is_some() {
+        changes.retain(|it| it.cause.as_ref().is_none_or(|it| it.stack == diff.name));
+    }
+    // A mistake in a service can hide its labels, or all of it.
+    let is_whole = |key: &str| {
+        diff.specs.services.contains_key(key)
+            && !stack
+                .problems
+                .iter()
+                .any(|it| it.refusal.is_some() && it.service.as_deref() == Some(key))
+    };
+    changes.retain(|it| diff.succeeds() || it.key_in(diff.name).is_some_and(is_whole));
+    changes
+}
+
+/// Compares the routing tables of two states of a swarm, and returns the losses first. `is_pruned` says for the name
+/// of a stack whether its deploy removes the services that have left its files.
+pub(crate) fn between<'a>(
+    old: &Side<'a>,
+    mut new: Side<'a>,
+    is_pruned: &dyn Fn(&str) -> bool,
+) -> Vec<RouteChange> {
+    new.keep_running(old, is_pruned);
+    // A side without a proxy in sight is taken to have one elsewhere, unless the change removes it.
+    let was_blind = !old.has_reader() && new.has_reader() && !old.proxies.is_empty();
+    let was_replaced =
+        new.proxies.is_empty() && old.proxy_ids().iter().any(|it| new.services.contains_key(it));
+    let is_blind = old.has_reader() && !new.has_reader() && !was_replaced;
+    let Routing { routes: mut before, disabled: disabled_before } = old.routing();
+    let Routing { routes: mut after, disabled: disabled_after } = new.routing();
+    before.retain(|it| !was_blind || it.proxy.is_some());
+    before.retain(|it| !it.owner.iter().chain(&it.proxy).any(|id| new.may_stay_stopped(id, old)));
+    after.retain(|it| !is_blind || it.proxy.is_some());
+
+    let is_edited = |id: &ServiceId| {
+        old.services.get(id).map(Resident::digest) != new.services.get(id).map(Resident::digest)
+    };
+    // A stack that may run elsewhere can have the same address, and must not hide its loss.
+    let edited = before.iter().filter(|it| it.owner.as_ref().is_some_and(is_edited));
+    let edited: BTreeSet<String> = edited.map(|it| it.address.clone()).collect();
+    let is_stranger =
+        |id: &ServiceId| old.services.get(id).is_some_and(|it| !it.is_tied) && !is_edited(id);
+    for routes in [&mut before, &mut after] {
+        routes.retain(|it| {
+            !(edited.contains(&it.address) && it.owner.as_ref().is_some_and(is_stranger))
+        });
+    }
+
+    let mut changes = addresses::compare(&before, &after);
+    let is_unread =
+        was_replaced || new.proxies.iter().any(|it| it.proxy.starts() && !it.proxy.is_complete());
+    changes.retain_mut(|change| {
+        let owners = after
+            .iter()
+            .chain(&before)
+            .filter(|it| it.address == change.address)
+            .flat_map(|it| &it.owner);
+        let Route { owner, suppliers, proxy, uses_file, .. } = &change.route;
+        let edited = owner.iter().chain(suppliers).chain(owners).find(|it| is_edited(it));
+        change.cause = edited.or(proxy.as_ref()).or(owner.as_ref()).cloned();
+        if !change.is_loss() {
+            return true;
+        }
+
+        let faults = disabled_after.faults_of(&change.route, edited.is_some());
+        change.faults = &faults - &disabled_before.faults_of(&change.route, edited.is_some());
+        if proxy.is_none() && !change.certain {
+            change
+                .faults
+                .extend(owner.iter().map(|it| RouteFault::UnconfirmedName(it.service.clone())));
+        }
+
+        // What can no longer be read has not gone away.
+        let is_out_of_sight = edited.is_none() && is_unread && (*uses_file || !change.certain);
+        let is_disabled = faults.iter().any(|it| !was_replaced || *it != RouteFault::NoProvider);
+        !is_out_of_sight || change.change == RouteEvent::Goes && is_disabled
+    });
+
+    let gone = changes.iter().filter(|it| it.change == RouteEvent::Goes);
+    let mut gone: BTreeSet<String> = gone.map(|it| it.address.clone()).collect();
+    let mut answering: BTreeMap<&str, Vec<&Route>> = BTreeMap::new();
+    for route in &after {
+        answering.entry(&route.address).or_default().push(route);
+    }
+    for route in &before {
+        let closed = closed_port(route, old, &new).map(|port| (port, route.proxy.as_ref()));
+        let left = || {
+            let port = left_port(route, answering.get(route.address.as_str())?, old, &new)?;
+            Some((port, route.owner.as_ref().filter(|it| is_edited(it)).or(route.proxy.as_ref())))
+        };
+        if let Some((port, cause)) = closed.or_else(left)
+            && gone.insert(route.address.clone())
+        {
+            let change = RouteChange::new(RouteEvent::Goes, route, &[route], &[]);
+            changes.push(RouteChange { closed_port: Some(port), cause: cause.cloned(), ..change });
+        }
+    }
+    changes.sort_by_key(|it| it.change);
+    changes
+}
+
+/// Returns a port under which the proxy has published a route, and that nothing publishes any more.
+fn closed_port(route: &Route, old: &Side, new: &Side) -> Option<u32> {
+    let proxy = route.proxy.as_ref()?;
+    let (before, after) =
+        (old.services.get(proxy)?.ports.as_ref()?, new.services.get(proxy)?.ports.as_ref()?);
+    let targets = if route.ports.is_empty() { &[80, 443] } else { &route.ports[..] };
+    let used =
+        before.iter().filter(|(_, target)| targets.iter().any(|it| u32::from(*it) == **target));
+    used.map(|(published, _)| *published).rfind(|port| {
+        let mut others = new.services.values().filter(|it| it.is_tied).flat_map(|it| &it.ports);
+        !after.contains_key(port) && !others.any(|it| it.contains_key(port))
+    })
+}
+
+/// Returns the published port of a route, if the routes that have its address `after` the change answer on none of
+/// its ports. A move to HTTPS is no loss.
+fn left_port(route: &Route, after: &[&Route], old: &Side, new: &Side) -> Option<u32> {
+    let published = |route: &Route, side: &Side| -> Option<BTreeSet<u32>> {
+        let all = side.services.get(route.proxy.as_ref()?)?.ports.as_ref()?;
+        let used = all
+            .iter()
+            .filter(|(_, target)| route.ports.iter().any(|it| u32::from(*it) == **target));
+        (!route.ports.is_empty()).then(|| used.map(|(port, _)| *port).collect())
+    };
+    let before = published(route, old)?;
+    let stays = |it: &&Route| {
+        published(it, new).is_none_or(|it| it.contains(&443) || !it.is_disjoint(&before))
+    };
+    if route.is_redirection || after.iter().any(stays) { None } else { before.last().copied() }
+}

@@ -1,0 +1,137 @@
+//! Decides whether Traefik reads the labels of a service.
+
+use regex::Regex;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::model::Text;
+
+use crate::models::calls::config::traefik::tree::{Node, has_unknown_part, may_be_equal};
+use crate::models::traefik::fault::{Certainty, Effect, Fault, Topic};
+use crate::models::traefik::labels::Labels;
+use crate::models::traefik::rule::{Call, Error, Expression, parse};
+use crate::models::traefik::view::{Entry, View};
+use crate::models::words::{advice, code};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Selection {
+    Read,
+    /// It depends on something unknown.
+    Unknown,
+    /// `traefik.enable` is false.
+    Off,
+    /// Traefik has `exposedByDefault=false`, and the service lacks `traefik.enable`.
+    NotEnabled,
+    /// The labels do not satisfy Traefik's constraints.
+    Excluded,
+}
+
+impl Selection {
+    pub(super) fn of(labels: &Labels, written: &[Named<Text>], view: &View) -> Self {
+        let (proxy, provider) = (view.proxy(), view.provider());
+        let is_enabled = match labels.tree.child("enable") {
+            Some(label) if labels.is_off() || matches!(label.written(), "no" | "off") => {
+                return Self::Off;
+            }
+            Some(label) => (!label.is_unknown()).then_some(true),
+            // Traefik decodes `traefik.enabled` before it looks at its options.
+            None if labels
+                .tree
+                .children
+                .iter()
+                .any(|it| it.name.starts_with("enable") && it.written() == "true") =>
+            {
+                Some(true)
+            }
+            None if labels.is_open => None,
+            None => {
+                let is_known =
+                    |it: &&Node| it.has("exposedbydefault") || proxy.is_some_and(|it| !it.is_open);
+                provider.filter(is_known).and_then(|it| it.boolean_at("exposedbydefault", true))
+            }
+        };
+        let is_allowed = match provider.and_then(|it| it.filled("constraints")) {
+            Some(node) => parse(node.written()).ok().and_then(|it| satisfies(written, &it)),
+            None => Some(true),
+        };
+        match (is_enabled, is_allowed) {
+            (Some(false), _) => Self::NotEnabled,
+            (_, Some(false)) => Self::Excluded,
+            (Some(true), Some(true)) => Self::Read,
+            _ => Self::Unknown,
+        }
+    }
+
+    pub(crate) fn may_be_read(self) -> bool {
+        matches!(self, Self::Read | Self::Unknown)
+    }
+}
+
+/// Evaluates constraints. `None` if the result depends on something unknown.
+fn satisfies(labels: &[Named<Text>], expression: &Expression) -> Option<bool> {
+    let decide = |all: &[Expression], decisive: bool| {
+        let results: Vec<_> = all.iter().map(|it| satisfies(labels, it)).collect();
+        if results.contains(&Some(decisive)) {
+            Some(decisive)
+        } else {
+            (!results.contains(&None)).then_some(!decisive)
+        }
+    };
+    match expression {
+        Expression::Not(inner) => satisfies(labels, inner).map(|it| !it),
+        Expression::All(all) => decide(all, false),
+        Expression::Any(any) => decide(any, true),
+        Expression::Call(Call { name, values }) => {
+            let [key, wanted] = &values[..] else { return None };
+            let label = labels.iter().find(|it| may_be_equal(&it.name, key));
+            let (own, value) = label.map_or(("", ""), |it| (it.name.as_str(), it.value.as_str()));
+            match *name {
+                _ if [own, value, key, wanted].into_iter().any(has_unknown_part) => None,
+                "Label" => Some(value == wanted),
+                "LabelRegex" => Some(Regex::new(wanted).ok()?.is_match(value)),
+                _ => None,
+            }
+        }
+    }
+}
+
+/// Returns the fault of constraints that Traefik cannot evaluate.
+pub(super) fn check_constraints(option: &Node) -> Option<Fault> {
+    let problem = match parse(option.text()?) {
+        Ok(expression) => {
+            let is_valid = |it: &Call| {
+                matches!(
+                    (it.name, it.values.len()),
+                    ("Label" | "LabelRegex", 2) | ("MarathonConstraint", 1)
+                )
+            };
+            format!(
+                "has a wrong call of {}",
+                code(expression.calls().into_iter().find(|it| !is_valid(it))?.name)
+            )
+        }
+        Err(Error::Syntax { problem, .. }) => problem,
+        Err(Error::Unknown) => return None,
+    };
+    let message = format!("Traefik cannot read its option `constraints`, which {problem}");
+    let fault = Fault::new(Topic::Value, Effect::DropsAll, &option.value_at, message);
+    Some(fault.help("write conditions such as ``Label(`NAME`, `VALUE`)``"))
+}
+
+/// Returns the fault of a service that has a router, although Traefik skips it.
+pub(super) fn check(entry: &Entry, view: &View) -> Option<Fault> {
+    let message = format!("Traefik does not read the labels of {}", code(&entry.service));
+    let at = &entry.labels.router()?.name_at;
+    let fault = |note| Fault::new(Topic::NotRead, Effect::Other(note), at, message);
+    match entry.selection {
+        Selection::NotEnabled => Some(fault("Traefik has `exposedByDefault=false`.").help(
+            "add `traefik.enable=false` to keep it so, or the label `traefik.enable=true` to publish its routes",
+        )),
+        Selection::Excluded => {
+            let constraints = advice(view.provider()?.child("constraints")?.written());
+            let fault = fault("")
+                .help(format!("add the labels that Traefik's constraints require: {constraints}"));
+            // Constraints can divide services among several proxies, and we may not know all of them.
+            Some(fault.only_if(!view.has_own_proxy(), Certainty::Possible))
+        }
+        _ => None,
+    }
+}

@@ -1,0 +1,157 @@
+//! Finds the routers whose requests all go to another router.
+
+use rustc_hash::FxHashMap;
+use swarm_plan_core::stack::Stack;
+
+use crate::models::calls::config::traefik::tree::Node;
+use crate::models::traefik::complete::service_of;
+use crate::models::traefik::fault::{Certainty, Effect, Fault, Topic};
+use crate::models::traefik::labels::Protocol;
+use crate::models::traefik::matchers::Requests;
+use crate::models::traefik::merge::between;
+use crate::models::traefik::view::{Definition, Entry, View};
+use crate::models::words::code;
+
+/// The number of routers of one host with which a router is compared.
+const MAX_COMPARED: usize = 64;
+
+/// An HTTP router of which everything is known that decides which requests it gets.
+struct Router<'a> {
+    definition: Definition<'a>,
+    entry: &'a Entry,
+    rule: &'a str,
+    requests: Vec<Requests>,
+    /// Empty for all.
+    entry_points: Vec<&'a str>,
+    priority: Option<i64>,
+}
+
+impl<'a> Router<'a> {
+    fn of(definition: Definition<'a>, stack: &Stack) -> Option<Self> {
+        let (object, entry) = (definition.object, definition.entry?);
+        let mut keys = ["rule", "entrypoints", "priority", "tls"]
+            .into_iter()
+            .filter_map(|it| object.node.child(it));
+        let is_known = !object.is_open
+            && keys.all(|it| !it.is_unknown() && entry.is_fixed(&it.value_at, stack));
+        let rule = object
+            .node
+            .text_at("rule")
+            .filter(|_| is_known && object.protocol == Protocol::Http && entry.is_active())?;
+        Some(Self {
+            definition,
+            entry,
+            rule,
+            requests: object.requests(),
+            entry_points: object.node.child("entrypoints").map(Node::items).unwrap_or_default(),
+            priority: object
+                .node
+                .text_at("priority")
+                .and_then(|it| it.parse().ok())
+                .filter(|it| *it != 0),
+        })
+    }
+
+    fn rank(&self) -> i64 {
+        self.priority.unwrap_or(self.rule.len() as i64)
+    }
+
+    /// Whether it matches every request of a router for another service.
+    fn covers(&self, other: &Self) -> bool {
+        let (own, others) = (self.definition.object, other.definition.object);
+        let has = |wanted: &Requests| {
+            let path = wanted.path.as_deref().unwrap_or_default();
+            self.requests.iter().any(|it| {
+                !it.has_condition
+                    && it.host == wanted.host
+                    && it.path.as_ref().is_none_or(|it| path.starts_with(it))
+            })
+        };
+        !std::ptr::eq(self.entry, other.entry)
+            && own.name() != others.name()
+            && (self.rule == other.rule || other.requests.iter().all(has))
+            && own.node.has("tls") == others.node.has("tls")
+            && self.entry_points.is_empty() == other.entry_points.is_empty()
+            && other.entry_points.iter().all(|it| self.entry_points.contains(it))
+            && service_of(own, Some(&self.entry.labels))
+                .is_none_or(|it| Some(it) != service_of(others, Some(&other.entry.labels)))
+    }
+}
+
+/// Returns the faults of the routers of the own stack.
+pub(super) fn check(view: &View, stack: &Stack) -> Vec<Fault> {
+    let routers: Vec<_> = view.routers().filter_map(|it| Router::of(it, stack)).collect();
+    let mut by_host: FxHashMap<&str, Vec<usize>> = FxHashMap::default();
+    for (at, router) in routers.iter().enumerate() {
+        for host in router.requests.iter().filter_map(|it| it.host.as_deref()) {
+            by_host.entry(host).or_default().push(at);
+        }
+    }
+    let first = |(at, own): (usize, &Router)| {
+        let others = by_host.get(own.requests.first()?.host.as_deref()?)?.iter().take(MAX_COMPARED);
+        let mut others =
+            others.filter(|it| routers[**it].rank() >= own.rank() && routers[**it].covers(own));
+        others.find_map(|it| fault(own, &routers[*it], *it < at, stack))
+    };
+    let own = routers.iter().enumerate().filter(|it| it.1.entry.stack.is_none());
+    own.filter_map(first).chain(view.routers().filter_map(|it| takes_all_ports(it, view))).collect()
+}
+
+fn fault(own: &Router, other: &Router, is_second: bool, stack: &Stack) -> Option<Fault> {
+    let new = |note, message| {
+        Fault::new(Topic::Conflict, Effect::Other(note), own.definition.object.at(), message)
+    };
+    let fault = if own.rank() == other.rank() {
+        let holder = match &other.entry.stack {
+            _ if own.requests != other.requests => return None,
+            Some(name) => format!("the stack {}", code(name)),
+            None if is_second => code(&other.entry.service),
+            None => return None,
+        };
+        new(
+            "Traefik gives the requests to only one of them.",
+            format!("{holder} also defines a router with the same rule"),
+        )
+        .help("give each service its own host or path")
+    } else if own.requests == other.requests && own.priority.or(other.priority).is_some() {
+        // The priorities say which of them is the fallback.
+        return None;
+    } else {
+        let (winner, loser) =
+            (code(other.definition.object.name()), code(own.definition.object.name()));
+        new(
+            "Without a `priority`, that of a router is the length of its rule.",
+            format!("Traefik gives all requests of the router {loser} to {winner}"),
+        )
+        .help(format!("give {loser} a `priority` above {}", other.rank()))
+        .only_if(own.priority.is_some() || other.priority.is_none(), Certainty::Possible)
+    };
+    let claim = format!("rule {} {}", own.rule, own.entry_points.join(","));
+    Some(between(fault, claim, other.definition, stack).of(&own.entry.service))
+}
+
+/// Returns the fault of a TCP router for all connections that also gets those for port 80.
+fn takes_all_ports(Definition { object, entry }: Definition, view: &View) -> Option<Fault> {
+    let entry = entry.filter(|it| it.stack.is_none() && object.protocol == Protocol::Tcp)?;
+    if object.may_have("entrypoints")
+        || object.may_have("tls")
+        || object.requests() != [Requests::default()]
+    {
+        return None;
+    }
+    let points = view.proxy().filter(|it| !it.is_open)?.entry_points_of(object);
+    let web =
+        points.iter().find(|it| points.len() > 1 && it.address.is_some_and(|it| it.port == 80))?;
+    let message = format!(
+        "the TCP router {} also takes the connections of Traefik's entry point {}",
+        code(object.name()),
+        code(web.name)
+    );
+    let fault = Fault::new(
+        Topic::Conflict,
+        Effect::Other("No HTTP router gets a request there."),
+        object.at(),
+        message,
+    );
+    Some(fault.help("name its own entry point in `entrypoints`").of(&entry.service))
+}

@@ -1,0 +1,192 @@
+//! The entry points that Traefik opens, and the faults of options that it can decode.
+
+use rustc_hash::FxHashMap;
+
+use crate::models::calls::config::traefik::tree::Node;
+use crate::models::traefik::decode::{Input, decode};
+use crate::models::traefik::fault::{Certainty, Effect, Fault, Topic};
+use crate::models::traefik::proxy::{Proxy, TRAEFIK};
+use crate::models::traefik::version::Version;
+use crate::models::traefik::{select, values};
+use crate::models::words::code;
+
+/// The options for which version 3 searches its command, even if it reads a file.
+const REMOVED: [&str; 4] =
+    ["experimental.http3", "pilot", "providers.docker.swarmmode", "tracing.jaeger"];
+
+/// The options that both the Docker and the Swarm provider have, spelled as in Traefik's manual.
+const OF_BOTH: [&str; 5] =
+    ["constraints", "defaultRule", "endpoint", "exposedByDefault", "network"];
+
+/// Where an entry point listens.
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+pub(crate) struct Address<'a> {
+    /// Empty for all addresses.
+    host: &'a str,
+    /// 0 if the system chooses it, or if it is the name of a protocol.
+    pub port: u16,
+    pub is_udp: bool,
+}
+
+impl<'a> Address<'a> {
+    /// Parses `HOST:PORT/PROTOCOL`, in which only the colon is required.
+    pub(super) fn parse(text: &'a str) -> Option<Self> {
+        let (address, protocol) = text.split_once('/').unwrap_or((text, "tcp"));
+        let is_udp = protocol.eq_ignore_ascii_case("udp");
+        let (host, port) = address.rsplit_once(':')?;
+        let port =
+            if port.bytes().all(|it| it.is_ascii_alphabetic()) { 0 } else { port.parse().ok()? };
+        let is_host =
+            !host.contains(['"', '\'', ' ']) && (host.starts_with('[') || !host.contains(':'));
+        let host = if matches!(host, "0.0.0.0" | "[::]") { "" } else { host };
+        (is_host && (is_udp || protocol.eq_ignore_ascii_case("tcp"))).then_some(Self {
+            host,
+            port,
+            is_udp,
+        })
+    }
+}
+
+pub(crate) struct EntryPoint<'a> {
+    pub name: &'a str,
+    /// `None` if it is unknown or invalid.
+    pub address: Option<Address<'a>>,
+    /// `None` if Traefik creates it by itself.
+    pub options: Option<&'a Node>,
+}
+
+impl Proxy {
+    /// Returns the entry points of the options, after those that Traefik adds.
+    pub(crate) fn entry_points(&self) -> Vec<EntryPoint<'_>> {
+        let written = self.options.below("entrypoints");
+        let uses_own = |section: &str| {
+            self.options.get(section).is_some_and(|it| {
+                it.boolean_at("manualrouting", false) != Some(true)
+                    && it.text_at("entrypoint").is_none_or(|it| it == TRAEFIK)
+            })
+        };
+        let needs_own = ["ping", "metrics.prometheus"].into_iter().any(uses_own)
+            || ["api.insecure", "providers.rest.insecure"]
+                .iter()
+                .any(|it| self.options.boolean_at(it, false) != Some(false));
+        let has_own = written.iter().any(|it| it.name == TRAEFIK);
+        let is_bare = written.len() == usize::from(has_own);
+        let added = [("http", ":80", is_bare), (TRAEFIK, ":8080", needs_own && !has_own)];
+        let added = added.into_iter().filter(|it| it.2 && !self.is_open);
+        let added =
+            added.map(|it| EntryPoint { name: it.0, address: Address::parse(it.1), options: None });
+        let written = written.iter().map(|it| EntryPoint {
+            name: &it.name,
+            address: it.text_at("address").and_then(Address::parse),
+            options: Some(it),
+        });
+        added.chain(written).collect()
+    }
+}
+
+/// Returns the faults of flags that stop Traefik although it reads a file.
+pub(super) fn removed_flags(flags: &Node, version: Version) -> Vec<Fault> {
+    let mut removed = Node::default();
+    for path in REMOVED.iter().filter(|_| version.is_since([3, 0, 0])) {
+        if let Some(node) = flags.get(path) {
+            removed.insert(path, &node.name_at);
+        }
+    }
+    decode(&mut removed, Input::Options, version).faults
+}
+
+pub(super) fn check(proxy: &Proxy) -> Vec<Fault> {
+    let mut faults = values::check(&proxy.options, Effect::DoesNotStart);
+    faults.extend(
+        proxy.provider().and_then(|it| select::check_constraints(it.filled("constraints")?)),
+    );
+    if let Some(node) = proxy.options.get("core.defaultrulesyntax")
+        && let Some(text) = node.text().filter(|it| !matches!(*it, "v2" | "v3"))
+    {
+        let message = format!("Traefik does not accept {} for {}", code(text), code(&node.name));
+        let fault = Fault::new(Topic::Value, Effect::DoesNotStart, &node.value_at, message);
+        faults.push(fault.help("write `v2` or `v3`"));
+    }
+    check_addresses(proxy, &mut faults);
+    check_providers(proxy, &mut faults);
+    faults
+}
+
+fn check_addresses(proxy: &Proxy, faults: &mut Vec<Fault>) {
+    let mut taken = FxHashMap::default();
+    for EntryPoint { name, address, options } in proxy.entry_points() {
+        let address = address.filter(|it| it.port != 0 && (options.is_some() || name == TRAEFIK));
+        let other =
+            address.and_then(|it| Some((it.port, taken.insert(it, (name, options.is_none()))?)));
+        let Some(options) = options else { continue };
+        match (options.get("address"), other) {
+            (Some(node), Some((port, (other, is_added)))) if !options.has("reuseport") => {
+                let message = format!(
+                    "Traefik's entry points {} and {} both use port {port}",
+                    code(other),
+                    code(name)
+                );
+                let help = if is_added {
+                    "use another port; Traefik opens this one for `ping`, metrics and `api.insecure`"
+                } else {
+                    "give each entry point its own port"
+                };
+                let sections =
+                    ["api", "ping", "metrics"].iter().filter_map(|it| proxy.options.child(it));
+                if !is_added || !sections.flat_map(Node::all).any(Node::is_unknown) {
+                    faults.push(
+                        Fault::new(Topic::Value, Effect::DoesNotStart, &node.value_at, message)
+                            .help(help),
+                    );
+                }
+            }
+            (None, _)
+                if !proxy.is_open
+                    && !proxy
+                        .options
+                        .below("entrypoints")
+                        .iter()
+                        .any(|it| it.name.contains('$')) =>
+            {
+                let message = format!("Traefik's entry point {} has no address", code(name));
+                let fault = Fault::new(
+                    Topic::EntryPoint,
+                    Effect::Other("It listens on a random port."),
+                    &options.name_at,
+                    message,
+                );
+                faults
+                    .push(fault.help("set its `address`, or use the name of another entry point"));
+            }
+            _ => {}
+        }
+    }
+}
+
+/// Finds the options that Traefik 3 has only for containers, although it reads services.
+fn check_providers(proxy: &Proxy, faults: &mut Vec<Fault>) {
+    let providers = proxy.container_provider().zip(proxy.options.get("providers.swarm"));
+    let Some((docker, swarm)) = providers.filter(|_| !proxy.is_open) else { return };
+    for name in OF_BOTH.into_iter().filter(|it| !swarm.has(it)) {
+        let Some(option) = docker.child(name) else { continue };
+        if option.written().eq_ignore_ascii_case("true") || option.written().starts_with("unix://")
+        {
+            continue;
+        }
+        let wants_containers = docker.text().is_some() || docker.name_at.file().is_some();
+        let message =
+            format!("`providers.docker.{name}` does not apply to the services of the swarm");
+        let fault = Fault::new(Topic::IgnoredOptions, Effect::Other(""), &option.value_at, message);
+        let fault =
+            fault.only_if(wants_containers && name != "exposedByDefault", Certainty::Possible);
+        let cost = match name {
+            "constraints" => "; Traefik then drops the services without these labels",
+            "exposedByDefault" => "; Traefik then drops the services without `traefik.enable=true`",
+            _ => "",
+        };
+        faults.push(fault.help(format!(
+            "give {} the same value{cost}",
+            proxy.form.name(&format!("providers.swarm.{name}"))
+        )));
+    }
+}

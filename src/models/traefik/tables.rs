@@ -1,0 +1,211 @@
+//! Gives a stack its proxies and its routing table, each built once.
+
+use std::sync::{Arc, OnceLock};
+
+use swarm_plan_core::image::build::Builds;
+use swarm_plan_core::source::{Files, Named, NoFiles, Spanned};
+use swarm_plan_core::stack::derived::Derived;
+use swarm_plan_core::stack::model::Text;
+use swarm_plan_core::stack::neighbors::Tie;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::models::calls::config::traefik::tree::{Node, Origin, Value};
+use crate::models::reach;
+use crate::models::traefik::fault::{Certainty, Fault};
+use crate::models::traefik::flags::arguments;
+use crate::models::traefik::judge;
+use crate::models::traefik::labels::Labels;
+use crate::models::traefik::proxy::{Proxy, is_traefik};
+use crate::models::traefik::select::Selection;
+use crate::models::traefik::view::{Member, Seen, View};
+
+/// The number of proxies that get a view. With more, none counts as known.
+const MAX_PROXIES: usize = 8;
+
+/// What is kept with a stack.
+struct Kept {
+    proxies: Vec<Arc<Proxy>>,
+    table: OnceLock<Table>,
+    faults: OnceLock<Vec<Fault>>,
+}
+
+impl Kept {
+    fn read(stack: &Stack, builds: &Builds, disk: &dyn Files) -> Self {
+        let services = stack.services.iter().filter(|it| is_traefik(it));
+        let proxies = services.map(|it| Arc::new(Proxy::read(it, stack, builds, disk))).collect();
+        Self { proxies, table: OnceLock::new(), faults: OnceLock::new() }
+    }
+
+    fn of(stack: &Stack) -> &Self {
+        stack
+            .surroundings
+            .routing
+            .get_or_init(|| Self::read(stack, &stack.surroundings.builds, &NoFiles))
+    }
+}
+
+/// Reads the proxies of a stack with their files, for its surroundings and for its neighbors.
+pub(crate) fn read(stack: &Stack, builds: &Builds, disk: &dyn Files) -> Derived {
+    Derived::new(Kept::read(stack, builds, disk))
+}
+
+/// Returns the Traefik that a service of the stack runs.
+pub(crate) fn proxy_of<'s>(service: &Named<Service>, stack: &'s Stack) -> Option<&'s Proxy> {
+    Kept::of(stack)
+        .proxies
+        .iter()
+        .find(|it| it.service.name.value == service.name.value)
+        .map(|it| &**it)
+}
+
+/// Returns the paths in their containers of the files that the proxies of a stack load.
+pub(crate) fn files(stack: &Stack) -> Vec<String> {
+    Kept::of(stack).proxies.iter().flat_map(|it| &it.files).cloned().collect()
+}
+
+/// Returns the routing table of a stack whose neighbors are set.
+pub(crate) fn table(stack: &Stack) -> &Table {
+    Kept::of(stack).table.get_or_init(|| {
+        let members: Vec<_> = stack.services.iter().map(|it| Member::of(it, None)).collect();
+        let proxies = proxies(&stack.surroundings.routing, stack);
+        let views = readers(&proxies).into_iter().map(|it| View::new(it, &members, stack));
+        let others =
+            proxies.iter().filter(|it| it.stack.is_none() && !it.proxy.may_read_services());
+        let others = others.map(|it| View::new(Some(it.clone()), &[], stack));
+        let has_own = proxies.iter().any(|it| it.stack.is_none());
+        let of_containers = proxies
+            .iter()
+            .take(MAX_PROXIES)
+            .filter(|it| it.proxy.container_provider().is_some() && (it.is_tied || !has_own));
+        let container_views =
+            of_containers.map(|it| View::of_containers(it.clone(), stack)).collect();
+        Table { views: views.collect(), other_views: others.collect(), container_views, proxies }
+    })
+}
+
+/// Counts what was not read of the proxies of a stack and of its neighbors. If a change raises this, findings can
+/// vanish without a repair.
+pub(crate) fn unread_parts(stack: &Stack) -> usize {
+    let count =
+        |it: &Proxy| it.unread.len() + usize::from(it.is_open) + usize::from(!it.is_complete());
+    proxies(&stack.surroundings.routing, stack).iter().map(|it| count(&it.proxy)).sum()
+}
+
+/// Returns all faults in the labels, options and files of a stack.
+pub(crate) fn faults(stack: &Stack) -> &[Fault] {
+    let kept = Kept::of(stack);
+    kept.faults.get_or_init(|| {
+        let table = table(stack);
+        let mut faults = judge::faults(&table.views, stack);
+        faults.extend(kept.proxies.iter().flat_map(|it| &it.faults).cloned());
+        faults.extend(table.other_views.chunks(1).flat_map(|it| judge::faults(it, stack)));
+        // A service with both kinds of labels may have those of its containers only for Compose.
+        faults.extend(judge::faults(&table.container_views, stack).into_iter().map(|fault| {
+            let has_both = table.view_of(&fault.service).is_some_and(|it| it.proxy().is_some());
+            fault.only_if(has_both, Certainty::Likely)
+        }));
+        faults
+    })
+}
+
+/// Returns the Traefik labels of a service of the stack, unless it has none or turns them off.
+pub(crate) fn labels_of<'s>(service: &Named<Service>, stack: &'s Stack) -> Option<&'s Labels> {
+    let entry = table(stack).views.first()?.entry(&service.name)?;
+    let is_on = entry.selection != Selection::Off && !entry.labels.may_be_off();
+    Some(&*entry.labels).filter(|it| is_on && !it.is_empty())
+}
+
+/// Returns the options of a service as `name=value` in lowercase, each with the text that sets it. For Traefik 2 and
+/// 3 these are the options that count, wherever they are written. For other programs they are the flags.
+pub(crate) fn options(service: &Named<Service>, stack: &Stack) -> Vec<(String, Text)> {
+    let Some(proxy) = proxy_of(service, stack)
+        .filter(|it| !it.options.children.is_empty() || !it.files.is_empty())
+    else {
+        return arguments(service).collect();
+    };
+    let set = proxy
+        .options
+        .paths()
+        .into_iter()
+        .filter(|it| it.1.value != Value::None || it.1.children.is_empty());
+    let option = |(path, node): (String, &Node)| {
+        let value = if matches!(node.value, Value::None | Value::Null) {
+            "true".to_owned()
+        } else {
+            node.items().join(",")
+        };
+        let word = if let Origin::Flag(word) = &node.value_at.origin {
+            word.to_string()
+        } else {
+            String::new()
+        };
+        (format!("{path}={}", value.to_ascii_lowercase()), Spanned::new(word, node.value_at.place))
+    };
+    set.map(option).collect()
+}
+
+/// Returns the proxies that [`read`] has found in some version of a stack, followed by those of its neighbors.
+pub(super) fn proxies(own: &Derived, stack: &Stack) -> Vec<Seen> {
+    let own = own.get::<Kept>().unwrap_or_else(|| Kept::of(stack));
+    let own =
+        own.proxies.iter().map(|it| Seen { proxy: Arc::clone(it), stack: None, is_tied: true });
+    let neighbors = stack.neighborhood();
+    let others = neighbors.services(reach::Proxy::Traefik).take(MAX_PROXIES + 1).map(|other| {
+        let service = &other.service.service;
+        let kept = neighbors.routing(other.order.0).and_then(Derived::get::<Kept>);
+        let known = kept.and_then(|it| {
+            it.proxies.iter().find(|it| it.service.name.value == service.name.value)
+        });
+        let proxy = known.cloned().unwrap_or_else(|| {
+            Arc::new(Proxy::read(service, &Stack::default(), &Builds::default(), &NoFiles))
+        });
+        Seen { proxy, stack: Some(other.stack.name.clone()), is_tied: other.tie > Tie::Named }
+    });
+    own.chain(others).collect()
+}
+
+/// Returns the proxies that may read the labels of a stack's services, or else one `None`.
+pub(super) fn readers(proxies: &[Seen]) -> Vec<Option<Seen>> {
+    // A stack with its own proxy is more likely an alternative to another than its user.
+    let has_own = proxies.iter().any(|it| it.stack.is_none());
+    let readers =
+        proxies.iter().filter(|it| it.proxy.may_read_services() && (it.is_tied || !has_own));
+    let readers: Vec<_> = readers.cloned().map(Some).collect();
+    if (1..=MAX_PROXIES).contains(&readers.len()) { readers } else { vec![None] }
+}
+
+/// What the proxies of a swarm make of one stack.
+#[derive(Debug)]
+pub(crate) struct Table {
+    proxies: Vec<Seen>,
+    /// One for each proxy that may read the labels of services, or else one without a proxy.
+    pub views: Vec<View>,
+    /// One for each proxy of the stack that does not. It has only the files.
+    other_views: Vec<View>,
+    /// One for each proxy that reads the labels of containers.
+    pub(crate) container_views: Vec<View>,
+}
+
+impl Table {
+    /// Returns each Traefik of the stack, and then those of the other stacks.
+    pub(crate) fn proxies(&self) -> impl Iterator<Item = &Proxy> {
+        self.proxies.iter().map(|it| &*it.proxy)
+    }
+
+    /// Whether a proxy may read a router in the labels of the containers of a service of the stack.
+    pub(crate) fn routes_containers_of(&self, service: &str) -> bool {
+        let mut entries = self.container_views.iter().filter_map(|it| it.entry(service));
+        entries.any(|it| it.selection.may_be_read() && it.labels.router().is_some())
+    }
+
+    /// Returns the view of the proxy that a service of the stack runs.
+    pub(crate) fn view_from(&self, proxy: &str) -> Option<&View> {
+        let mut own = self.views.iter().chain(&self.other_views).filter(|it| it.has_own_proxy());
+        own.find(|it| it.proxy().is_some_and(|it| it.service.name.value == proxy))
+    }
+
+    /// Returns the view of the first proxy that may read a service of the stack.
+    pub(crate) fn view_of(&self, service: &str) -> Option<&View> {
+        self.views.iter().find(|it| it.entry(service).is_some_and(|it| it.selection.may_be_read()))
+    }
+}

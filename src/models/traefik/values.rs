@@ -1,0 +1,260 @@
+//! The values that Traefik decodes, but from which it cannot build an entry point, a middleware or a service.
+
+use std::net::IpAddr;
+
+use swarm_plan_core::image::traefik::{Meaning, Type};
+
+use crate::models::calls::config::traefik::tree::{Node, boolean, has_unknown_part};
+use crate::models::files::may_exist;
+use crate::models::traefik::fault::{Certainty, Effect, Fault, Topic};
+use crate::models::traefik::labels::Object;
+use crate::models::traefik::placeholder;
+use crate::models::traefik::proxy::Proxy;
+use crate::models::traefik::startup::Address;
+use crate::models::words::{code, listed, together};
+
+const FAILS: Effect = Effect::Other("The router exists, but its requests fail.");
+
+/// Whether a text is an IP address, or a range in CIDR notation.
+pub(super) fn is_range(text: &str) -> bool {
+    let (address, bits) = text.split_once('/').unwrap_or((text, "0"));
+    let most = address.parse::<IpAddr>().map(|it| if it.is_ipv4() { 32 } else { 128 });
+    most.is_ok_and(|most| bits.parse::<u8>().is_ok_and(|it| it <= most))
+}
+
+/// Says why Go certainly cannot compile a regular expression. The `regex` crate refuses some that Go accepts.
+pub(super) fn regex_problem(text: &str) -> Option<&'static str> {
+    let (mut rest, mut depth, mut is_at_start) = (text.as_bytes(), 0_usize, true);
+    while let [first, after @ ..] = rest {
+        rest = match (first, after) {
+            (b'\\', [b'Q', ..]) => return None,
+            (b'\\', []) => return Some("ends with a backslash"),
+            (b'\\', [b'1'..=b'9', next @ ..]) if !next.first().is_some_and(u8::is_ascii_digit) => {
+                return Some("refers back to a group");
+            }
+            (b'(', [b'?', b'=' | b'!', ..] | [b'?', b'<', b'=' | b'!', ..]) => {
+                return Some("looks ahead or behind");
+            }
+            (b'\\', [_, next @ ..]) | (b'(', [b'?', next @ ..]) => next,
+            (b'*' | b'+' | b'?', _) if is_at_start => return Some("repeats nothing"),
+            (b'*' | b'+', [b'*' | b'+', ..]) => return Some("repeats a repetition"),
+            (b')', _) if depth == 0 => return Some("has a `)` without a `(`"),
+            (b'[', _) => match after_class(after) {
+                Some(next) => next,
+                None => return Some("lacks a `]`"),
+            },
+            _ => after,
+        };
+        depth = depth + usize::from(*first == b'(') - usize::from(*first == b')');
+        is_at_start = matches!(first, b'(' | b'|');
+    }
+    (depth > 0).then_some("lacks a `)`")
+}
+
+/// Returns what follows the class of characters whose `[` is before `text`.
+fn after_class(text: &[u8]) -> Option<&[u8]> {
+    let text = text.strip_prefix(b"^").unwrap_or(text);
+    let mut rest = text.strip_prefix(b"]").unwrap_or(text);
+    loop {
+        rest = match rest {
+            [] => return None,
+            [b']', next @ ..] => return Some(next),
+            [b'[', b':', next @ ..] => next
+                .windows(2)
+                .take(9)
+                .position(|it| it == b":]")
+                .map_or(next, |at| &next[at + 2..]),
+            [b'\\', _, next @ ..] | [_, next @ ..] => next,
+        };
+    }
+}
+
+/// Whether a condition has a word that is not called.
+fn has_bare_word(formula: &str) -> bool {
+    formula.split(['"', '`']).step_by(2).any(|code| {
+        let code = code.replace(char::is_whitespace, "");
+        let mut words = code.split_inclusive(|it: char| !it.is_ascii_alphanumeric());
+        words.any(|it| it.starts_with(char::is_alphabetic) && !it.ends_with('('))
+    })
+}
+
+/// Checks the values below a node against their meanings. `effect` is that of one which Traefik refuses.
+pub(super) fn check(root: &Node, effect: Effect) -> Vec<Fault> {
+    let first = |node: &Node| {
+        if matches!(node.key?.kind, Type::Text | Type::List | Type::Switch)
+            && let Some(fault) = placeholder::check_text(node, effect)
+        {
+            return Some(fault);
+        }
+        let meaning = node.meaning()?;
+        let mut items = node.items().into_iter().filter(|it| !has_unknown_part(it));
+        items.find_map(|it| check_item(node, meaning, it, effect))
+    };
+    root.all().into_iter().filter_map(first).collect()
+}
+
+fn check_item(node: &Node, meaning: Meaning, text: &str, effect: Effect) -> Option<Fault> {
+    let fault = |effect, message| Fault::new(Topic::Value, effect, &node.value_at, message);
+    let refuse = |effect, help: &str| {
+        let value = if text.is_empty() { "an empty item".to_owned() } else { code(text) };
+        fault(effect, format!("Traefik cannot use {value} for {}", code(&node.name))).help(help)
+    };
+    Some(match meaning {
+        Meaning::Range if !is_range(text.trim()) => {
+            // A depth takes the place of the excluded addresses.
+            refuse(
+                effect,
+                "write addresses or ranges such as `10.0.0.0/8`, with commas between them",
+            )
+            .only_if(node.is("excludedips"), Certainty::Likely)
+        }
+        Meaning::Address if Address::parse(text).is_none() => {
+            refuse(effect, "write `:PORT` or `:PORT/udp`, without quotes")
+        }
+        Meaning::Regex => {
+            let message = format!(
+                "Traefik cannot read the regular expression in {}, which {}",
+                code(&node.name),
+                regex_problem(text)?
+            );
+            fault(effect, message).help("use the syntax of Go, in which `.+` stands for any text")
+        }
+        Meaning::Port if text.split('/').next()?.parse::<u16>().is_err() => {
+            let is_parsed = text.contains([':', '#', '?']) || text.parse::<u64>().is_ok();
+            refuse(
+                if is_parsed { FAILS } else { effect },
+                "write only the port on which the container listens",
+            )
+        }
+        Meaning::Url if !text.contains("://") => {
+            fault(FAILS, format!("Traefik needs a scheme in {}", code(&node.name)))
+                .help("start it with `http://` or `https://`")
+        }
+        Meaning::Status if !text.split('-').all(|it| it.trim().parse::<u32>().is_ok()) => {
+            refuse(effect, "write a status such as `404`, or a range such as `500-599`")
+        }
+        Meaning::Formula if has_bare_word(text) => {
+            refuse(effect, "write each function with `()`, and join conditions with `&&` or `||`")
+        }
+        Meaning::OneOf(words) if !words.split('|').any(|it| it.eq_ignore_ascii_case(text)) => {
+            let effect = if node.is("scheme") { FAILS } else { effect };
+            refuse(effect, &format!("use one of {}", listed(words.split('|'))))
+                .only(Certainty::Likely)
+        }
+        _ => return None,
+    })
+}
+
+/// Whether a key has the value that Go gives it if it is left out.
+pub(super) fn is_zero(node: &Node) -> bool {
+    match node.key.map(|it| it.kind) {
+        Some(Type::Boolean | Type::Integer | Type::Duration) => {
+            node.text().and_then(boolean) == Some(false)
+        }
+        Some(Type::Text | Type::List) => node.items().is_empty(),
+        _ => false,
+    }
+}
+
+/// Returns why Traefik cannot build a middleware whose values it can read.
+pub(super) fn check_middleware(middleware: Object, proxy: Option<&Proxy>) -> Option<Fault> {
+    let fault = |node: &Node, problem: &str| {
+        let message = format!("Traefik's middleware {} {problem}", code(middleware.name()));
+        Fault::new(Topic::Value, Effect::DisablesRouter, &node.name_at, message)
+    };
+    let kinds = &middleware.node.children;
+    let kind = match &kinds[..] {
+        _ if middleware.is_open || kinds.iter().any(|it| it.key.is_none() || it.is_unknown()) => {
+            return None;
+        }
+        [] => {
+            let is_in_file = middleware.node.name_at.file().is_some();
+            let example = if is_in_file { "compress: {}" } else { "compress=true" };
+            let help = format!("turn a type on, as in `{example}`");
+            return Some(fault(middleware.node, "has no type").help(help));
+        }
+        [kind] => kind,
+        [_, second, ..] => {
+            let types = together(kinds.iter().map(|it| it.name.as_str()));
+            let fault = fault(second, &format!("has several types: {types}"));
+            return Some(
+                fault.help("define a middleware for each type, and list all in the router"),
+            );
+        }
+    };
+    let key = kind.key?;
+    if kind.children.is_empty()
+        || key.name != "plugin" && kind.children.iter().any(|it| it.key.is_none())
+    {
+        return None;
+    }
+    if let Some(lacking) =
+        key.children.iter().find(|it| it.is_required && kind.child(it.name).is_none_or(is_zero))
+    {
+        return Some(
+            fault(kind, &format!("needs a value for `{}`", lacking.name))
+                .help("set it, or remove the middleware"),
+        );
+    }
+    match key.name {
+        "basicauth" | "digestauth" => check_users(kind, proxy),
+        "headers" if kind.children.iter().all(|it| is_zero(it) && it.text() != Some("0")) => Some(
+            fault(kind, "sets no header").help("remove the middleware").only(Certainty::Likely),
+        ),
+        "compress"
+            if ["includedcontenttypes", "excludedcontenttypes"]
+                .iter()
+                .all(|it| kind.filled(it).is_some_and(|it| !it.is_unknown())) =>
+        {
+            Some(
+                fault(kind, "both includes and excludes content types")
+                    .help("keep one of the lists"),
+            )
+        }
+        "plugin" => check_plugin(kind.children.first()?, proxy?),
+        _ => None,
+    }
+}
+
+fn check_users(login: &Node, proxy: Option<&Proxy>) -> Option<Fault> {
+    let form = if login.is("basicauth") { "NAME:HASH" } else { "NAME:REALM:HASH" };
+    let is_wrong =
+        |it: &&str| !has_unknown_part(it) && it.split(':').count() != form.split(':').count();
+    if let Some(users) = login.child("users").filter(|it| it.items().iter().any(is_wrong)) {
+        let fault = Fault::new(
+            Topic::Value,
+            Effect::DisablesRouter,
+            &users.value_at,
+            "Traefik cannot read an item of `users`",
+        );
+        return Some(fault.help(format!("write each user as `{form}`, with commas between them")));
+    }
+    let (file, proxy) = (login.filled("usersfile")?, proxy.filter(|it| it.is_stock)?);
+    let path = proxy.absolute(file.text()?).replace("/var/run/", "/run/");
+    let is_there =
+        may_exist(&proxy.service, &path) || may_exist(&proxy.service, &format!("/var{path}"));
+    let message = format!("Traefik's container has no file {}", code(file.written()));
+    let fault = Fault::new(Topic::Reference, Effect::DisablesRouter, &file.value_at, message);
+    (!is_there).then(|| {
+        fault.help("give the file to the service that runs Traefik").only(Certainty::ForThisProxy)
+    })
+}
+
+fn check_plugin(plugin: &Node, proxy: &Proxy) -> Option<Fault> {
+    let lists = ["experimental.plugins", "experimental.localplugins"];
+    let mut installed = lists.iter().flat_map(|it| proxy.options.below(it));
+    let may_exist = proxy.is_open
+        || proxy.options.has("experimental.devplugin")
+        || has_unknown_part(&plugin.name)
+        || installed.any(|it| it.is(&plugin.name) || has_unknown_part(&it.name));
+    let message = format!("Traefik has no plugin {}", code(&plugin.name));
+    let fault = Fault::new(Topic::Reference, Effect::DisablesRouter, &plugin.name_at, message);
+    (!may_exist).then(|| {
+        fault
+            .help(format!(
+                "give Traefik {}",
+                proxy.option("experimental.plugins.NAME.moduleName", "MODULE")
+            ))
+            .only(Certainty::ForThisProxy)
+    })
+}

@@ -1,0 +1,418 @@
+//! The routing table of one Traefik, as far as it concerns some services.
+//!
+//! A swarm can have thousands of services. So a view takes from the other stacks only those that define or use
+//! the same names or hosts, and finds them through the index of the neighborhood.
+
+use std::sync::Arc;
+
+use rustc_hash::{FxHashMap, FxHashSet};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::model::Text;
+use swarm_plan_core::stack::neighborhood::Key;
+use swarm_plan_core::stack::neighbors::{NeighborService, NeighborStack, Tie};
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::models::calls::config::traefik::tree::{Node, has_unknown_part};
+use crate::models::services::replicas;
+use crate::models::traefik::complete;
+use crate::models::traefik::fault::{Effect, Fault};
+use crate::models::traefik::labels::{self, Labels, Object, Protocol, Section};
+use crate::models::traefik::proxy::Proxy;
+use crate::models::traefik::resolve::references;
+use crate::models::traefik::select::Selection;
+use crate::models::traefik::version::Version;
+
+/// The number of services of other stacks that are taken for one name or host.
+const MAX_HOLDERS: usize = 4;
+
+/// A Traefik as one stack sees it.
+#[derive(Clone, Debug)]
+pub(crate) struct Seen {
+    pub proxy: Arc<Proxy>,
+    /// The name of its stack, if that is another one.
+    pub stack: Option<String>,
+    /// Whether it certainly runs in the same swarm.
+    pub is_tied: bool,
+}
+
+impl Seen {
+    /// Whether it certainly runs in the same swarm, with the options that we see.
+    pub(crate) fn is_known(&self) -> bool {
+        self.is_tied && self.proxy.is_known()
+    }
+}
+
+/// Whose labels a provider reads.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(super) enum Level {
+    /// `deploy.labels`.
+    #[default]
+    Service,
+    /// `labels`, for the tasks on the node of the proxy.
+    Container,
+}
+
+/// A service of the swarm with its labels.
+pub(super) struct Member<'a> {
+    pub service: &'a str,
+    /// The name of its stack, if that is another one.
+    pub stack: Option<&'a str>,
+    pub labels: &'a [Named<Text>],
+    /// Whether it may have tasks. Traefik finds labels through them.
+    pub has_tasks: bool,
+    /// Whether it certainly runs in the same swarm.
+    pub is_tied: bool,
+}
+
+impl<'a> Member<'a> {
+    pub(super) fn of(service: &'a Named<Service>, stack: Option<&'a str>) -> Self {
+        let (labels, has_tasks) = (labels::written(service), replicas(service) != Some(0));
+        Self { service: &service.name, stack, labels, has_tasks, is_tied: true }
+    }
+}
+
+/// A service that has labels for Traefik.
+#[derive(Debug)]
+pub(crate) struct Entry {
+    /// Its key in its stack.
+    pub service: String,
+    /// The name of its stack, if that is another one. Places in its labels then mean nothing here.
+    pub stack: Option<String>,
+    pub labels: Arc<Labels>,
+    pub selection: Selection,
+    pub(super) has_tasks: bool,
+    pub(super) is_tied: bool,
+}
+
+impl Entry {
+    /// Whether Traefik refuses all of its labels.
+    pub(super) fn is_dropped(&self) -> bool {
+        self.labels.faults.iter().any(|it| it.effect == Effect::DropsService && it.is_outage())
+    }
+
+    /// Whether its definitions can meet those of other services.
+    pub(super) fn is_active(&self) -> bool {
+        self.selection.may_be_read()
+            && self.has_tasks
+            && !self.labels.is_open
+            && !self.labels.may_be_off()
+    }
+
+    pub(crate) fn definitions(&self, section: Section) -> impl Iterator<Item = Definition<'_>> {
+        self.labels.objects(section).map(|object| Definition { object, entry: Some(self) })
+    }
+}
+
+/// An object, and where it comes from.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Definition<'a> {
+    pub object: Object<'a>,
+    /// `None` if a file of the proxy defines it.
+    pub entry: Option<&'a Entry>,
+}
+
+impl Definition<'_> {
+    /// Tells it from all other definitions of its view.
+    pub(super) fn id(self) -> *const Node {
+        self.object.node
+    }
+}
+
+/// What services of different stacks have to do with each other.
+#[derive(Clone, PartialEq, Eq, Hash)]
+pub(super) enum Link {
+    Defines(Section, String),
+    /// The name of something that it defines has an unknown part.
+    DefinesUnknown,
+    Uses(Section, String),
+    Host(String),
+}
+
+impl Link {
+    pub(super) fn of(labels: &Labels) -> Vec<Self> {
+        let mut links = Vec::from_iter(labels.is_open.then_some(Self::DefinesUnknown));
+        for object in Section::OF_LABELS.into_iter().flat_map(|it| labels.objects(it)) {
+            links.push(Self::Defines(object.section, object.name().to_owned()));
+            links.extend(has_unknown_part(object.name()).then_some(Self::DefinesUnknown));
+            links.extend(object.requests().into_iter().filter_map(|it| it.host).map(Self::Host));
+        }
+        links.extend(Self::uses(&labels.tree));
+        links
+    }
+
+    fn uses(tree: &Node) -> impl Iterator<Item = Self> {
+        references(tree).into_iter().map(|it| Self::Uses(it.section, it.bare_name().to_owned()))
+    }
+
+    /// Returns the links by which a service with this one finds those that matter to it.
+    fn counterparts(self) -> Vec<Self> {
+        match &self {
+            Self::Defines(section, name) => vec![Self::Uses(*section, name.clone()), self],
+            Self::Uses(section, name) => vec![Self::Defines(*section, name.clone())],
+            Self::Host(_) => vec![self],
+            Self::DefinesUnknown => Vec::new(),
+        }
+    }
+}
+
+impl Key for Link {
+    fn of_service(_: &NeighborStack, it: &NeighborService) -> Vec<Self> {
+        Self::of(&Labels::of(&it.service))
+    }
+}
+
+/// A link in the labels of containers.
+#[derive(Clone, PartialEq, Eq, Hash)]
+pub(super) struct OfContainer(pub Link);
+
+impl Key for OfContainer {
+    fn of_service(_: &NeighborStack, it: &NeighborService) -> Vec<Self> {
+        let labels = Labels::read(&it.service.labels, Version::default());
+        Link::of(&labels).into_iter().map(Self).collect()
+    }
+}
+
+/// The position of a definition in a view.
+#[derive(Clone, Copy, Debug)]
+struct Position {
+    is_in_file: bool,
+    /// The index of the file or of the entry.
+    owner: usize,
+    protocol: Protocol,
+    section: Section,
+    index: usize,
+}
+
+#[derive(Debug, Default)]
+pub(crate) struct View {
+    /// `None` if no Traefik is in sight.
+    pub seen: Option<Seen>,
+    pub(super) level: Level,
+    /// The services that were asked for, followed by those of other stacks that matter to them.
+    pub(super) entries: Vec<Entry>,
+    /// The indexes of the entries of the own stack, by their keys.
+    own: FxHashMap<String, usize>,
+    positions: Vec<Position>,
+    by_name: FxHashMap<String, Vec<Position>>,
+    /// Whether a file has routers below other routers, which then need no service.
+    pub(super) has_child_routers: bool,
+}
+
+impl View {
+    /// Builds the table for some services of a swarm. It also gets the services of other stacks that matter to them.
+    pub(super) fn new(seen: Option<Seen>, members: &[Member], stack: &Stack) -> Self {
+        let proxy = seen.as_ref().map(|it| Arc::clone(&it.proxy));
+        let mut view = Self { seen, ..Self::default() };
+        for member in members {
+            view.add(member, stack);
+        }
+        view.add_files();
+        let neighbors = stack.neighborhood();
+        if neighbors.is_alone() || proxy.as_ref().is_some_and(|it| !it.may_read_services()) {
+            return view;
+        }
+        let mut links: Vec<_> = view.entries.iter().flat_map(|it| Link::of(&it.labels)).collect();
+        if let Some(proxy) = &proxy {
+            links.extend(proxy.options.child("entrypoints").into_iter().flat_map(Link::uses));
+            if view.has_own_proxy() {
+                links.extend(proxy.routes.iter().flat_map(Link::uses));
+                let in_files = view.definitions().filter(|it| it.entry.is_none());
+                links.extend(
+                    in_files
+                        .map(|it| Link::Defines(it.object.section, it.object.name().to_owned())),
+                );
+            }
+        }
+        let mut taken: FxHashSet<_> =
+            members.iter().filter_map(|it| Some((it.stack?, it.service))).collect();
+        let mut asked = FxHashSet::default();
+        while let Some(link) = links.pop() {
+            for link in link.counterparts().into_iter().filter(|it| asked.insert(it.clone())) {
+                // Any user of a name is enough.
+                let most = if matches!(link, Link::Uses(..)) { 1 } else { MAX_HOLDERS };
+                for other in neighbors.services(link).take(most) {
+                    let (name, service) = (other.stack.name.as_str(), &other.service.service);
+                    // A stack without a name is told apart by its file.
+                    let id = if name.is_empty() { other.stack.file.as_str() } else { name };
+                    if taken.insert((id, service.name.as_str())) {
+                        let member = Member {
+                            is_tied: other.tie > Tie::Named,
+                            ..Member::of(service, Some(name))
+                        };
+                        let labels = Labels::of_neighbor(other, view.version(), neighbors);
+                        view.add_decoded(&member, labels, stack);
+                        links.extend(
+                            view.entries
+                                .last()
+                                .into_iter()
+                                .flat_map(|it| Link::uses(&it.labels.tree)),
+                        );
+                    }
+                }
+            }
+        }
+        view
+    }
+
+    /// Builds the table for the labels of the containers of one stack.
+    pub(super) fn of_containers(seen: Seen, stack: &Stack) -> Self {
+        let mut view = Self { seen: Some(seen), level: Level::Container, ..Self::default() };
+        for service in stack.services.iter().filter(|it| !it.labels.is_empty()) {
+            let mut labels = service.labels.clone();
+            labels.retain(|it| !it.name.starts_with("traefik.swarm."));
+            view.add(&Member { labels: &labels, ..Member::of(service, None) }, stack);
+        }
+        if !view.entries.is_empty() {
+            view.add_files();
+        }
+        view
+    }
+
+    fn add_files(&mut self) {
+        let Some(proxy) = self.seen.as_ref().map(|it| Arc::clone(&it.proxy)) else { return };
+        for (owner, tree) in proxy.routes.iter().enumerate() {
+            self.index(tree, true, owner);
+            self.has_child_routers |=
+                tree.below("http.routers").iter().any(|it| it.has("parentrefs"));
+        }
+    }
+
+    fn version(&self) -> Version {
+        self.proxy().map(|it| it.version).unwrap_or_default()
+    }
+
+    fn add(&mut self, member: &Member, stack: &Stack) {
+        self.add_decoded(member, Arc::new(Labels::read(member.labels, self.version())), stack);
+    }
+
+    fn add_decoded(&mut self, member: &Member, labels: Arc<Labels>, stack: &Stack) {
+        if labels.is_empty() && !labels.is_open {
+            return;
+        }
+        self.index(&labels.tree, false, self.entries.len());
+        let mut entry = Entry {
+            service: member.service.to_owned(),
+            stack: member.stack.map(str::to_owned),
+            selection: Selection::of(&labels, member.labels, self),
+            labels,
+            has_tasks: member.has_tasks,
+            is_tied: member.is_tied,
+        };
+        let fault: Option<Fault> = match self.level {
+            Level::Service => complete::check_ports(&entry, self.version(), stack),
+            Level::Container => complete::check_replicas(&entry, stack),
+        };
+        if let Some(fault) = fault {
+            Arc::make_mut(&mut entry.labels).faults.push(fault);
+        }
+        if entry.stack.is_none() {
+            self.own.insert(entry.service.clone(), self.entries.len());
+        }
+        self.entries.push(entry);
+    }
+
+    fn index(&mut self, tree: &Node, is_in_file: bool, owner: usize) {
+        let sections = Section::OF_LABELS.into_iter().chain([Section::Transports]);
+        let kinds = sections.flat_map(|section| Protocol::ALL.map(|it| (it, section)));
+        for (protocol, section) in kinds.chain([(Protocol::Http, Section::TlsOptions)]) {
+            for (index, node) in section.nodes(protocol, tree).iter().enumerate() {
+                let position = Position { is_in_file, owner, protocol, section, index };
+                self.positions.push(position);
+                self.by_name.entry(node.name.clone()).or_default().push(position);
+            }
+        }
+    }
+
+    fn at(
+        &self,
+        Position { is_in_file, owner, protocol, section, index }: Position,
+    ) -> Definition<'_> {
+        if let Some(proxy) = self.proxy().filter(|_| is_in_file) {
+            let node = &section.nodes(protocol, &proxy.routes[owner])[index];
+            let is_open = node.children.iter().any(|it| it.key.is_none());
+            return Definition { object: Object { protocol, section, node, is_open }, entry: None };
+        }
+        let entry = &self.entries[owner];
+        Definition { object: entry.labels.object(protocol, section, index), entry: Some(entry) }
+    }
+
+    pub(crate) fn proxy(&self) -> Option<&Proxy> {
+        self.seen.as_ref().map(|it| &*it.proxy)
+    }
+
+    /// Returns the options of the provider that reads the labels.
+    pub(super) fn provider(&self) -> Option<&Node> {
+        match self.level {
+            Level::Service => self.proxy()?.provider(),
+            Level::Container => self.proxy()?.container_provider(),
+        }
+    }
+
+    /// Returns the name after `@` of what the labels define.
+    pub(super) fn provider_name(&self) -> Option<&'static str> {
+        match self.level {
+            Level::Service => self.proxy()?.provider_name(),
+            Level::Container => Some("docker"),
+        }
+    }
+
+    /// Whether the options and all files of its proxy were read, if it has one. If not, a route or a middleware
+    /// that it lacks may still exist.
+    pub(crate) fn is_complete(&self) -> bool {
+        self.proxy().is_none_or(Proxy::is_complete)
+    }
+
+    /// Whether a known proxy would certainly read a service with these labels.
+    pub(crate) fn would_read(&self, written: &[Named<Text>]) -> bool {
+        self.seen.as_ref().filter(|it| it.is_known()).is_some_and(|seen| {
+            Selection::of(&Labels::read(written, seen.proxy.version), written, self)
+                == Selection::Read
+        })
+    }
+
+    /// Whether a known proxy certainly reads the service of the own stack with this key.
+    pub(crate) fn reads(&self, service: &str) -> bool {
+        self.seen.as_ref().is_some_and(Seen::is_known)
+            && self.entry(service).is_some_and(|it| it.selection == Selection::Read && it.has_tasks)
+    }
+
+    /// Whether the proxy is a service of the stack.
+    pub(crate) fn has_own_proxy(&self) -> bool {
+        self.seen.as_ref().is_some_and(|it| it.stack.is_none())
+    }
+
+    /// Returns the service of the own stack with this key, if it has labels for Traefik.
+    pub(crate) fn entry(&self, service: &str) -> Option<&Entry> {
+        self.own.get(service).map(|it| &self.entries[*it])
+    }
+
+    /// Returns the services of the own stack that have labels for Traefik.
+    pub(crate) fn own_entries(&self) -> impl Iterator<Item = &Entry> {
+        self.entries.iter().filter(|it| it.stack.is_none())
+    }
+
+    /// Returns the definitions of the files, and of the services that Traefik may read.
+    pub(crate) fn definitions(&self) -> impl Iterator<Item = Definition<'_>> {
+        let all = self.positions.iter().map(|it| self.at(*it));
+        all.filter(|it| it.entry.is_none_or(|it| it.selection.may_be_read()))
+    }
+
+    /// Like [`Self::definitions`], for the routers.
+    pub(crate) fn routers(&self) -> impl Iterator<Item = Definition<'_>> {
+        self.definitions().filter(|it| it.object.section == Section::Routers)
+    }
+
+    /// Returns all definitions of a name, also those that Traefik does not read.
+    pub(super) fn named<'v>(
+        &'v self,
+        protocol: Protocol,
+        section: Section,
+        name: &str,
+    ) -> impl Iterator<Item = Definition<'v>> + use<'v> {
+        let all = self.by_name.get(name).into_iter().flatten();
+        let is_meant = move |it: &&Position| {
+            it.section == section && (it.protocol == protocol || section == Section::TlsOptions)
+        };
+        all.filter(is_meant).map(|it| self.at(*it))
+    }
+}

@@ -1,0 +1,22 @@
+//! Reports a port or a name that two stacks claim.
+
+use crate::models::subject::Subject;
+use crate::rules::framework::assumption::Assumption;
+use crate::rules::framework::diagnostic::{Diagnostic, Spot};
+use crate::rules::framework::rule::Findings;
+
+/// Reports a claim of two stacks, of which Docker refuses the second if they run in the same swarm.
+pub(crate) fn second_is_refused<'f>(
+    found: &'f mut Findings,
+    subject: Subject,
+    is_same_swarm: bool,
+    at: impl Into<Spot>,
+    message: String,
+) -> &'f mut Diagnostic {
+    let assumption = (!is_same_swarm).then_some(Assumption::SameSwarm);
+    let finding = found.draft().about(subject).assuming(assumption).report(at, message);
+    if is_same_swarm {
+        finding.note("Docker refuses the stack that is deployed second.");
+    }
+    finding
+}

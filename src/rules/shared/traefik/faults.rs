@@ -1,0 +1,148 @@
+//! Turns the faults of a routing table into findings.
+
+use swarm_plan_core::source::{Place, Spanned};
+use swarm_plan_core::stack::Stack;
+
+use crate::models::calls::config::traefik::tree::{Location, Origin};
+use crate::models::calls::hide::HiddenPlaces;
+use crate::models::calls::route::RouteFault;
+use crate::models::subject::Subject;
+use crate::models::traefik::Version;
+use crate::models::traefik::fault::{Certainty, Effect, Fault, Topic};
+use crate::models::traefik::tables::{faults, table};
+use crate::models::traefik::version::{Version, shown};
+use crate::models::words::change_to;
+use crate::rules::advice::{Action, Loss};
+use crate::rules::framework::assumption::Assumption;
+use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::edit::Patch;
+use crate::rules::framework::rule::{Findings, Stops};
+use crate::rules::shared::texts;
+
+impl Effect {
+    fn note(self) -> &'static str {
+        match self {
+            Self::DoesNotStart => "Traefik does not start.",
+            Self::DropsAll => "Traefik drops every service, and their addresses answer 404.",
+            Self::DropsService => "Traefik drops the service, and its addresses answer 404.",
+            Self::DropsFile => "Traefik loads nothing from this file.",
+            Self::DisablesRouter => "Traefik disables the router, and its addresses answer 404.",
+            Self::Other(note) => note,
+        }
+    }
+}
+
+impl Fault {
+    /// Returns its identity, and those of the conflicts among `all` that it stands for.
+    fn id_with_repeats(&self, all: &[Self]) -> Vec<RouteFault> {
+        let mut ids = vec![self.id()];
+        if self.topic == Topic::Conflict && self.subject.is_some() {
+            let repeats = all
+                .iter()
+                .filter(|it| it.is_repeat && it.topic == self.topic && it.service == self.service);
+            ids.extend(repeats.map(Self::id));
+        }
+        ids
+    }
+
+    fn patch(&self, place: Place, found: &Findings) -> Option<Patch> {
+        let (written, meant) = self.spelling.as_ref()?;
+        match self.at.origin {
+            Origin::Label(start) => Patch::part(place, &(start..start + written.len()), meant),
+            // A similar name can be another middleware or service.
+            Origin::Whole | Origin::Flag(_) if self.topic == Topic::EntryPoint => {
+                found.corrected(place.span, written, meant)
+            }
+            _ => None,
+        }
+    }
+}
+
+impl Location {
+    /// Returns the narrowest place in the stack file.
+    pub(in crate::rules) fn narrowed(&self, found: &Findings) -> Place {
+        match &self.origin {
+            Origin::Flag(word) => texts::word(&Spanned::new(word.to_string(), self.place), found),
+            _ => self.place,
+        }
+    }
+
+    /// Returns `help` with the cost of an edit here.
+    pub(in crate::rules) fn advise(&self, help: impl Into<String>, stack: &Stack) -> String {
+        let Some(file) = self.file() else { return help.into() };
+        let edit = Action::EditFile(&file.path, stack);
+        if edit.losses() == [Loss::NeedsRestart]
+            && table(stack).proxies().any(|it| it.watches(&file.path))
+        {
+            return help.into();
+        }
+        edit.advise(help)
+    }
+
+    /// Adds the line to a finding about one of Traefik's files.
+    pub(in crate::rules) fn explain<'d>(&self, finding: &'d mut Diagnostic) -> &'d mut Diagnostic {
+        let Some(file) = self.file() else { return finding };
+        finding.note(format!("This is in line {} of `{}`.", file.line, file.name()))
+    }
+}
+
+/// Reports the faults of a stack that have a topic. A certain outage is an error.
+pub(crate) fn report(topic: Topic, stack: &Stack, found: &mut Findings) {
+    report_among(faults(stack), topic, stack, found);
+}
+
+/// Like [`report`], for some faults of the stack.
+pub(super) fn report_among(faults: &[Fault], topic: Topic, stack: &Stack, found: &mut Findings) {
+    let (table, mut hidden) = (table(stack), None);
+    for fault in faults.iter().filter(|it| it.topic == topic && !it.is_repeat) {
+        let place = fault.at.narrowed(found);
+        // Output masks a secret only as a whole, so no piece of it may be quoted.
+        let hidden = hidden.get_or_insert_with(|| HiddenPlaces::new(stack, found.sources()));
+        let (message, help) = if hidden.overlaps(fault.at.place.span) {
+            ("Traefik cannot use this setting", "check its value, which is hidden here")
+        } else {
+            (fault.message.as_str(), fault.help.as_str())
+        };
+        let meant = fault.spelling.as_ref().map(|it| it.1.as_str());
+        let fix = Patch::risky(fault.patch(place, found), change_to(meant));
+        // All findings about a file are at its mount.
+        let of_file = || fault.at.file().map(|_| Subject::named(&fault.message));
+        let stops =
+            if fault.effect == Effect::DoesNotStart { Stops::Tasks } else { Stops::Nothing };
+        let draft = found
+            .draft()
+            .about(fault.subject.clone().or_else(of_file))
+            .of_route_faults(fault.id_with_repeats(faults))
+            .stopping(stops)
+            .milder_if(matches!(fault.effect, Effect::Other(_)), Severity::Warning)
+            .assuming_if(fault.certainty == Certainty::Likely, Assumption::Likely)
+            .assuming_if(fault.certainty == Certainty::Possible, Assumption::Possible);
+        let finding = if fault.is_in_known_part {
+            draft.report_known_part(place, message)
+        } else {
+            draft.report(place, message)
+        };
+        finding.service = Some(fault.service.clone());
+        fault.at.explain(finding).help(fault.at.advise(help, stack)).fix(fix);
+        if let Some((span, text)) = &fault.related {
+            finding.related(*span, text.as_str());
+        }
+        match fault.effect {
+            Effect::Other("") => {}
+            Effect::DropsService | Effect::DisablesRouter if table.proxies().next().is_none() => {
+                let start = "If Traefik reads these labels, it";
+                finding.note(fault.effect.note().replacen("Traefik", start, 1));
+            }
+            effect => _ = finding.note(fault.note.as_deref().unwrap_or(effect.note())),
+        }
+        if let Some(release) = fault.known_up_to {
+            finding.note(format!(
+                "This is not an error, because swarm-plan knows Traefik only up to {}. A newer one might accept it.",
+                shown(release)
+            ));
+        }
+        if fault.is_outage() {
+            finding.at_least(Severity::Error);
+        }
+    }
+}

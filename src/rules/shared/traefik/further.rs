@@ -1,0 +1,67 @@
+//! Finds the routers to which a change spreads a missing entry point.
+//!
+//! A stack has one finding for all routers with that fault, so comparing the findings of two states does not show them.
+
+use rustc_hash::FxHashSet;
+use swarm_plan_core::plan::diff::Diff;
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::swarm::spec::ServiceSpec;
+
+use crate::models::traefik::fault::{Fault, Topic};
+use crate::models::traefik::labels::written;
+use crate::models::traefik::tables::faults;
+use crate::rules::framework::rule::{Deployment, Findings};
+use crate::rules::shared::traefik::faults::report_among;
+
+/// Reports the first further router for each entry point that the stack already named in vain.
+pub(crate) fn report_further_routers(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
+    let stack = deployment.stack;
+    let mut reported = FxHashSet::default();
+    let mut further = Vec::new();
+    for fault in faults(stack).iter().filter(|it| it.topic == Topic::EntryPoint) {
+        let Some(entry_point) = &fault.shared_name else { continue };
+        if !reported.contains(entry_point)
+            && is_further(fault, entry_point, diff, stack) == Some(true)
+        {
+            reported.insert(entry_point);
+            let mut fault = fault.clone();
+            fault.subject = None;
+            fault.is_repeat = false;
+            further.push(fault);
+        }
+    }
+
+    report_among(&further, Topic::EntryPoint, stack, found);
+}
+
+/// Whether the router of a fault joins others that had it. Returns `None` if it is not in the labels of a service.
+fn is_further(fault: &Fault, entry_point: &str, diff: &Diff, stack: &Stack) -> Option<bool> {
+    let spec = diff.specs.services.get(&fault.service)?;
+    let labels = written(stack.service(&fault.service)?);
+    let label = labels.iter().find(|it| it.value.place.span == fault.at.place.span)?;
+
+    let old = diff.running.services.get(&spec.name).map(|it| &it.spec);
+    // A router that is only renamed leaves the number as it is.
+    if old.is_some_and(|old| users([old], entry_point).len() >= users([spec], entry_point).len()) {
+        return Some(false);
+    }
+
+    let before = users(diff.running.services_of(diff.name).map(|(_, it)| &it.spec), entry_point);
+    if before.is_empty() || before.contains(&label.name.as_str()) {
+        return Some(false);
+    }
+    Some(old.is_some() || users(diff.specs.services.values(), entry_point).len() > before.len())
+}
+
+/// Returns the names of the labels that give a router an entry point.
+fn users<'a>(specs: impl IntoIterator<Item = &'a ServiceSpec>, entry_point: &str) -> Vec<&'a str> {
+    let mut names = Vec::new();
+    for (name, value) in specs.into_iter().flat_map(|it| &it.labels) {
+        let is_list =
+            name.rsplit('.').next().is_some_and(|it| it.eq_ignore_ascii_case("entrypoints"));
+        if is_list && value.split(',').any(|it| it.trim() == entry_point) {
+            names.push(name.as_str());
+        }
+    }
+    names
+}

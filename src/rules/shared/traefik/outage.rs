@@ -1,0 +1,201 @@
+//! Connects a lost route with its cause: the fault that takes it down, or else the line that was edited.
+
+use swarm_plan_core::plan::diff::Diff;
+use swarm_plan_core::source::Span;
+use swarm_plan_core::stack::Stack;
+
+use crate::models::calls::ServiceId;
+use crate::models::calls::route::RouteFault;
+use crate::models::services::services_key;
+use crate::models::traefik::labels::{is_label, written};
+use crate::models::traefik::route_change::{RouteChange, RouteEvent, public_name};
+use crate::models::traefik::side::Side;
+use crate::models::words::together;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Finding;
+use crate::rules::network::{
+    docker_api_unreachable, route_removed, traefik_network_unshared, traefik_without_docker,
+};
+use crate::rules::security::routed_without_login;
+
+/// The rules whose findings leave a router in the table, but keep Traefik from reaching its service or Docker.
+const CUT_OFF: [&str; 3] = [
+    docker_api_unreachable::RULE.id,
+    traefik_network_unshared::RULE.id,
+    traefik_without_docker::RULE.id,
+];
+
+impl Finding {
+    fn is_about(&self, stack: &str, id: &ServiceId) -> bool {
+        id.stack == stack && self.service.as_ref() == Some(&id.service)
+    }
+
+    /// Takes over the lost `routes` that its fault disables. It must be a new finding of the stack called `stack`.
+    pub(crate) fn explain<'r>(
+        &mut self,
+        stack: &str,
+        routes: impl IntoIterator<Item = &'r mut RouteChange>,
+    ) {
+        if self.rule == routed_without_login::RULE.id {
+            return self.explain_logins(stack, routes);
+        }
+        if self.route_faults.is_empty()
+            || self.severity < Severity::Warning
+            || self.rule == route_removed::RULE.id
+        {
+            return;
+        }
+
+        let mut names = Vec::new();
+        let mut is_exposed = false;
+        for route in routes {
+            let Some(fault) = self.route_faults.iter().find(|it| route.faults.contains(it)) else {
+                continue;
+            };
+            let goes = route.change == RouteEvent::Goes;
+            // A misspelled middleware also looks like a lost login.
+            let is_misspelled =
+                matches!(fault, RouteFault::Reference(_)) && route.change != RouteEvent::LosesTls;
+            if goes || is_misspelled {
+                names.push(route.name.clone());
+                is_exposed |= !goes && route.certain;
+            }
+            route.is_explained |= goes || is_misspelled || !route.certain;
+        }
+
+        self.take_down(names);
+        if is_exposed {
+            self.add_effect("the router no longer has the middleware that protected it".to_owned());
+        }
+    }
+
+    /// Takes over the lost logins of the routes of its service.
+    fn explain_logins<'r>(
+        &mut self,
+        stack: &str,
+        routes: impl IntoIterator<Item = &'r mut RouteChange>,
+    ) {
+        for route in
+            routes.into_iter().filter(|it| it.change == RouteEvent::LosesLogin && !it.is_explained)
+        {
+            if self.severity >= Severity::Warning
+                && route.route.owner.as_ref().is_some_and(|it| self.is_about(stack, it))
+            {
+                route.is_explained = true;
+                self.add_effect(format!("{} loses its login", subject([route.name.as_str()])));
+            }
+        }
+    }
+
+    /// Adds a clause about a further effect of its cause.
+    pub(crate) fn add_effect(&mut self, effect: String) {
+        self.note(format!("Also, {effect}."));
+        self.effects.push(effect);
+    }
+
+    /// Records the addresses that it cuts off, if it is a new finding of this deploy of `stack`.
+    pub(crate) fn cut_off(&mut self, diff: &Diff, stack: &Stack) {
+        if !CUT_OFF.contains(&self.rule) || !self.outages.is_empty() {
+            return;
+        }
+        let neighbors = stack.neighborhood().all();
+        let old =
+            Side::of_files(stack, diff.name, &neighbors).before(diff, &stack.surroundings.routing);
+        let is_cut = |id: &ServiceId| self.is_about(diff.name, id) && old.services.contains_key(id);
+        let mut routes = old.routing().routes;
+        routes.retain(|it| it.owner.is_some() && it.owner.iter().chain(&it.proxy).any(is_cut));
+        self.take_down(routes.iter().map(public_name).collect());
+    }
+
+    fn take_down(&mut self, mut addresses: Vec<String>) {
+        addresses.sort();
+        addresses.dedup();
+        if !addresses.is_empty() {
+            self.note(format!(
+                "This takes {} down.",
+                together(addresses.iter().map(String::as_str))
+            ));
+            self.outages = addresses;
+        }
+    }
+}
+
+/// Lists addresses as the subject of a sentence.
+pub(in crate::rules) fn subject<'a>(addresses: impl IntoIterator<Item = &'a str>) -> String {
+    together(addresses).replace('`', "")
+}
+
+/// Returns the losses that no fault explains and `is_wanted` accepts, in groups with one cause.
+pub(in crate::rules) fn unexplained(
+    routes: &[RouteChange],
+    is_wanted: impl Fn(RouteEvent) -> bool,
+) -> Vec<Vec<&RouteChange>> {
+    let mut groups: indexmap::IndexMap<_, Vec<_>> = indexmap::IndexMap::new();
+    for it in routes.iter().filter(|it| it.is_loss() && !it.is_explained && is_wanted(it.change)) {
+        groups
+            .entry((&it.cause, it.closed_port, &it.faults, it.is_at_new_address()))
+            .or_default()
+            .push(it);
+    }
+    groups.into_values().collect()
+}
+
+impl RouteChange {
+    /// Returns the word by which a comment accepts it. One about TLS or a port must not accept a worse loss.
+    pub(in crate::rules) fn loss(&self) -> String {
+        let address = &self.name;
+        match (self.change, self.closed_port) {
+            (RouteEvent::LosesTls, _) => format!("{address}(tls)"),
+            (RouteEvent::LosesAddressFilter, _) => format!("{address}(filter)"),
+            (_, Some(port)) => format!("{address}({port})"),
+            (_, None) => address.clone(),
+        }
+    }
+
+    /// Returns the key of the service that causes it, if that belongs to the stack called `stack`.
+    pub(crate) fn key_in(&self, stack: &str) -> Option<&str> {
+        let mut all = self.cause.iter().chain(self.services());
+        all.find(|it| it.stack == stack).map(|it| it.service.as_str())
+    }
+
+    /// Whether the service had no route for the address before.
+    pub(in crate::rules) fn is_at_new_address(&self) -> bool {
+        self.old_services.is_empty()
+    }
+
+    /// Whether it only seems to happen because the middlewares of its router now have an unknown value.
+    pub(in crate::rules) fn rests_on_unknown(&self, name: &str, stack: &Stack) -> bool {
+        let Some(service) = self.key_in(name).and_then(|it| stack.service(it)) else {
+            return false;
+        };
+
+        let end = format!(".routers.{}.middlewares", self.route.router);
+        self.change != RouteEvent::LosesTls
+            && written(service).iter().any(|it| {
+                it.name.ends_with(&end) && it.value.place.is_unset() && !it.value.contains(',')
+            })
+    }
+
+    /// Returns the edited line. If that is gone, it is the key above it.
+    pub(in crate::rules) fn span(&self, diff: &Diff, stack: &Stack) -> Option<Span> {
+        let Some(service) = self.key_in(diff.name).and_then(|it| stack.service(it)) else {
+            return services_key(stack);
+        };
+        let spec = diff.specs.services.get(&service.name.value);
+        let old = spec.and_then(|it| diff.running.services.get(&it.name)).map(|it| &it.spec.labels);
+        let edited = written(service).iter().filter(|it| {
+            is_label(&it.name)
+                && old.and_then(|old| old.get(&it.name.value)) != Some(&it.value.value)
+        });
+        let router = format!(".routers.{}.", self.route.router);
+        let place = if self.closed_port.is_some() && self.cause == self.route.proxy {
+            service.key("ports")
+        } else if self.cause == self.route.proxy && self.cause != self.route.owner {
+            None
+        } else {
+            let label = edited.min_by_key(|it| !it.name.contains(&router));
+            label.map(|it| it.value.place).or_else(|| service.key("deploy"))
+        };
+        Some(place.unwrap_or(service.name.place).span)
+    }
+}

@@ -1,0 +1,200 @@
+//! Finds the names that a change starts to use, although nothing shows that Traefik has them.
+//!
+//! If the options or files of the proxy cannot be read, the names that have worked so far are the only evidence.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use swarm_plan_core::image::traefik::Meaning;
+use swarm_plan_core::plan::diff::Diff;
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::stack::neighborhood::Key;
+use swarm_plan_core::stack::neighbors::{NeighborService, NeighborStack};
+
+use crate::models::calls::config::traefik::tree::{Node, has_unknown_part};
+use crate::models::traefik::Version;
+use crate::models::traefik::fault::{Certainty, Effect, Fault, Topic};
+use crate::models::traefik::labels::{Labels, Protocol, Section};
+use crate::models::traefik::tables::{faults, table};
+use crate::models::traefik::view::{Entry, Seen, View};
+use crate::models::words::{code, is_misspelling, nearest};
+use crate::rules::framework::rule::Findings;
+use crate::rules::shared::traefik::faults::report_among;
+
+/// The names that most people choose. A change from a similar name to one of these is a repair.
+const CUSTOMARY: [&str; 5] = ["http", "https", "letsencrypt", "web", "websecure"];
+
+/// The number of new names of one stack that are judged, and of other services that are searched for a similar one.
+const MAX_SEARCHED: usize = 256;
+
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+enum Kind {
+    EntryPoint,
+    Middleware,
+    Resolver,
+}
+
+/// Something that labels use or define.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
+struct Name {
+    kind: Kind,
+    /// Without the provider, if that is one of labels.
+    text: String,
+}
+
+impl Name {
+    /// Returns the known names in the value of a node.
+    fn used_by(node: &Node) -> Vec<Self> {
+        let kind = match node.meaning() {
+            Some(Meaning::EntryPoint) => Kind::EntryPoint,
+            Some(Meaning::Middleware) => Kind::Middleware,
+            Some(Meaning::Resolver) => Kind::Resolver,
+            _ => return Vec::new(),
+        };
+        // A default can have commas, so that only a piece of a variable is left.
+        let is_known = |it: &&str| !it.is_empty() && !has_unknown_part(it) && !it.contains('}');
+        let bare = |it: &str| it.trim_end_matches("@docker").trim_end_matches("@swarm").to_owned();
+        node.items().into_iter().filter(is_known).map(|it| Self { kind, text: bare(it) }).collect()
+    }
+
+    fn all_in(labels: &Labels) -> Vec<Self> {
+        let defined = labels.objects(Section::Middlewares);
+        let defined = defined.map(|it| Self { kind: Kind::Middleware, text: it.name().to_owned() });
+        labels.tree.all().into_iter().flat_map(Self::used_by).chain(defined).collect()
+    }
+
+    /// Whether the table knows if Traefik has it.
+    fn is_decided(&self, view: &View, stack: &Stack) -> bool {
+        let section = match self.kind {
+            Kind::EntryPoint => "entrypoints",
+            Kind::Resolver => "certificatesresolvers",
+            Kind::Middleware => {
+                let find = |it| view.find(it, Section::Middlewares, &self.text, false);
+                return Protocol::ALL.into_iter().flat_map(find).next().is_some();
+            }
+        };
+        view.seen.as_ref().is_some_and(|Seen { proxy, stack: holder, .. }| {
+            // If the deploy commands leave one of the stacks out, another proxy may serve this one.
+            let may_be_other = stack.neighborhood().needs_left_out_stack(holder.iter());
+            let defined = proxy.options.below(section);
+            defined.iter().any(|it| it.name == self.text)
+                || !proxy.is_open
+                    && !may_be_other
+                    && !defined.iter().any(|it| has_unknown_part(&it.name))
+        })
+    }
+}
+
+impl Key for Name {
+    fn of_service(_: &NeighborStack, it: &NeighborService) -> Vec<Self> {
+        let of_containers = Labels::read(&it.service.labels, Version::default());
+        [Labels::of(&it.service), of_containers].iter().flat_map(Self::all_in).collect()
+    }
+}
+
+/// A label that has a name which no earlier label had.
+struct NewUse<'a> {
+    entry: &'a Entry,
+    node: &'a Node,
+}
+
+/// Reports the new names in the labels of a stack that replace or resemble one that has worked.
+pub(crate) fn report(diff: &Diff, stack: &Stack, found: &mut Findings) {
+    let (table, neighbors) = (table(stack), stack.neighborhood());
+    let views = || table.views.iter().chain(&table.container_views);
+    let mut new: BTreeMap<Name, Vec<NewUse>> = BTreeMap::new();
+    for entry in views().flat_map(View::own_entries).filter(|it| it.selection.may_be_read()) {
+        for node in entry.labels.tree.all() {
+            for name in Name::used_by(node) {
+                new.entry(name).or_default().push(NewUse { entry, node });
+            }
+        }
+    }
+    new.retain(|name, _| !views().any(|it| name.is_decided(it, stack)));
+    if new.is_empty() {
+        return;
+    }
+    let specs = diff.running.services.values().map(|it| &it.spec);
+    let earlier: BTreeMap<&str, [Labels; 2]> = specs
+        .map(|it| {
+            let labels = [&it.labels, &it.task_template.container_spec.labels];
+            (it.name.as_str(), labels.map(Labels::of_spec))
+        })
+        .collect();
+    let mut known: BTreeSet<_> = earlier.values().flatten().flat_map(Name::all_in).collect();
+    new.retain(|name, _| {
+        !known.contains(name)
+            && neighbors.services(name.clone()).next().is_none()
+            && neighbors.strangers(name).all(|it| stack.service(&it.service.name).is_some())
+    });
+    if new.is_empty() {
+        return;
+    }
+    let others = neighbors.all();
+    known.extend(
+        others.services().take(MAX_SEARCHED).flat_map(|it| Name::all_in(&Labels::of(&it.service))),
+    );
+    let all = new.iter().take(MAX_SEARCHED).filter_map(|(name, uses)| {
+        let old = earlier.get(format!("{}_{}", diff.name, uses[0].entry.service).as_str());
+        check(name, uses, old.map_or(&[], |it| &it[..]), &known, stack)
+    });
+    report_among(&all.collect::<Vec<_>>(), Topic::Unconfirmed, stack, found);
+}
+
+/// Returns the names that the label of a use had in the `old` labels of its service, and no longer has.
+fn replaced(NewUse { entry, node }: &NewUse, old: &[Labels]) -> Vec<Name> {
+    let paths = entry.labels.tree.paths();
+    let Some((path, _)) = paths.iter().find(|(_, it)| std::ptr::eq(*it, *node)) else {
+        return Vec::new();
+    };
+    let kept = Name::used_by(node);
+    let had = old.iter().filter_map(|it| it.tree.get(path)).flat_map(Name::used_by);
+    had.filter(|it| !kept.contains(it)).collect()
+}
+
+/// Judges a name that occurs nowhere else. `old` has the earlier labels of the service with its first use.
+fn check(
+    name: &Name,
+    uses: &[NewUse],
+    old: &[Labels],
+    known: &BTreeSet<Name>,
+    stack: &Stack,
+) -> Option<Fault> {
+    let (first, text) = (uses.first()?, name.text.as_str());
+    let (at, replaced) = (&first.node.value_at, replaced(first, old));
+    let is_reported = faults(stack).iter().any(|it| {
+        it.at.place.span == at.place.span
+            && it.certainty > Certainty::Possible
+            && it.topic == Topic::Reference
+    });
+    let mut others = known.iter().filter(|it| it.kind == name.kind).map(|it| it.text.as_str());
+    let meant = if replaced.is_empty() {
+        others.find(|it| is_misspelling(it, text) && !CUSTOMARY.contains(&text))
+    } else {
+        nearest(text, replaced.iter().map(|it| it.text.as_str())).or_else(|| nearest(text, others))
+    };
+    let is_intended = match meant {
+        Some(meant) => CUSTOMARY.contains(&text) && !CUSTOMARY.contains(&meant),
+        None => {
+            replaced.is_empty()
+                || uses.iter().any(|it| it.node.value_at.place.span != at.place.span)
+        }
+    };
+    if is_reported || is_intended {
+        return None;
+    }
+    let (noun, effect) = match name.kind {
+        Kind::EntryPoint => ("entry point", "If it does not, requests for this router get 404."),
+        Kind::Middleware => {
+            ("middleware", "If it does not, it disables the router, whose addresses answer 404.")
+        }
+        Kind::Resolver => (
+            "certificate resolver",
+            "If it does not, it serves its self-signed default certificate.",
+        ),
+    };
+    let message =
+        format!("Traefik might not have the {noun} {}, which nothing has used so far", code(text));
+    let fault = Fault::new(Topic::Unconfirmed, Effect::Other(effect), at, message);
+    let fault = fault.help("check that Traefik has it before you deploy").meant(text, meant);
+    Some(fault.in_known_part().of(&first.entry.service))
+}
