@@ -6,7 +6,7 @@ use std::path::Path;
 use std::time::SystemTime;
 use std::{env, fs};
 
-use swarm_plan::diagnostic::{Safety, Severity};
+use swarm_plan::diagnostic::Safety;
 use swarm_plan::rule::Preset;
 use swarm_plan::rules;
 use swarm_plan::value::day::Day;
@@ -337,47 +337,4 @@ fn rule_table() -> String {
         writeln!(table, "| [{id}]({id}.md) | {severity} | {} | {marks} |", it.summary).unwrap();
     }
     table
-}
-
-/// The words with which the source of a rule gives a finding a level.
-const LEVEL_WORDS: [(Severity, &[&str]); 3] = [
-    (
-        Severity::Info,
-        &[
-            "Severity::Info",
-            "Assumption::Possible",
-            "Assumption::of_nodes",
-            ".given(",
-            ".mild_unless_added",
-            "Traits::OPENS",
-            "Subject::shared",
-            "report(exposure, ",
-        ],
-    ),
-    (Severity::Warning, &["at_least(Severity::Warning"]),
-    (Severity::Error, &["at_least(Severity::Error"]),
-];
-
-#[test]
-fn the_range_of_levels_follows_from_the_source_of_each_rule() {
-    let sources: Vec<_> =
-        files("src/rules").into_iter().map(|it| (read(&it), it.with_extension(""))).collect();
-    let mut table = String::new();
-    for rule in rules::ALL.iter().map(|it| it.rule) {
-        let name = rule.id.replace('-', "_");
-        let own =
-            sources.iter().filter(|it| it.1.ancestors().take(2).any(|it| it.ends_with(&name)));
-        let source: String = own.map(|it| it.0.as_str()).collect();
-        let given = LEVEL_WORDS.iter().filter(|it| it.1.iter().any(|word| source.contains(word)));
-        // Any error is a warning if it rests on an unknown input.
-        let levels: BTreeSet<_> = given
-            .map(|it| it.0)
-            .chain([rule.severity, rule.severity.min(Severity::Warning)])
-            .collect();
-        if levels.len() > 1 {
-            writeln!(table, "{}\t{}\t{}", rule.id, levels.first().unwrap(), levels.last().unwrap())
-                .unwrap();
-        }
-    }
-    expect_file("src/rules/levels.tsv", &table);
 }

@@ -1,5 +1,6 @@
 //! Links a rule to its documentation.
 
+use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Rule, Traits};
 
 /// A rule and the source of its documentation.
@@ -28,6 +29,18 @@ impl Entry {
         let header = file.lines().map_while(|line| line.strip_prefix("//!"));
         let lines: Vec<_> = header.map(|line| line.strip_prefix(' ').unwrap_or(line)).collect();
         lines.join("\n") + "\n"
+    }
+
+    /// Returns the levels that the rule's findings can have without settings, the lowest first.
+    pub(crate) fn levels(&self) -> Vec<Severity> {
+        let usual = self.rule.severity;
+        // Any error is a warning if it rests on an unknown input.
+        let lowest =
+            if self.traits.can_be_info { Severity::Info } else { usual.min(Severity::Warning) };
+        let highest = self.traits.can_rise_to.unwrap_or(usual);
+
+        let all = [Severity::Info, Severity::Warning, Severity::Error];
+        all.into_iter().filter(|level| (lowest..=highest).contains(level)).collect()
     }
 
     /// Returns the URL of the rule's documentation.

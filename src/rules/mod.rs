@@ -52,7 +52,6 @@ mod causes;
 mod covered;
 mod entry;
 mod former;
-mod levels;
 mod list;
 mod part;
 mod refusals;

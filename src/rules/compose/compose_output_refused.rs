@@ -51,7 +51,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::STOPS_DEPLOY;
+pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::STOPS_DEPLOY };
 
 fn check(stack: &Stack, found: &mut Findings) {
     let outputs = &stack.tool.compose_output;

@@ -63,7 +63,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits { suggests_spelling: true, ..Traits::STOPS_TASKS };
+pub(crate) const TRAITS: Traits =
+    Traits { can_be_info: true, suggests_spelling: true, ..Traits::STOPS_TASKS };
 
 /// The options that add attributes to each message.
 const ATTRIBUTES: &str = "env env-regex labels labels-regex tag";

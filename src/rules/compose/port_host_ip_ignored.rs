@@ -51,7 +51,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::OPENS;
+pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::OPENS };
 
 fn check(problem: &Problem, found: &mut Findings) {
     let Fact::PortAddressIgnored { address, .. } = &problem.fact else { return };

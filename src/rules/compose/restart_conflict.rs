@@ -57,7 +57,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
+pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::STOPS_NOTHING };
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let (Some(restart), Some(key)) = (&service.restart, service.key("restart")) else { return };

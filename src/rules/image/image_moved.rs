@@ -51,7 +51,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits { needs_registry: true, ..Traits::STOPS_NOTHING };
+pub(crate) const TRAITS: Traits =
+    Traits { can_be_info: true, needs_registry: true, ..Traits::STOPS_NOTHING };
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let Some((written, image)) = reference(service) else { return };

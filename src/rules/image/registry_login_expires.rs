@@ -57,7 +57,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
+pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::STOPS_NOTHING };
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let deploy = &stack.images.deploy;

@@ -55,7 +55,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits { needs_registry: true, ..Traits::STOPS_TASKS };
+pub(crate) const TRAITS: Traits =
+    Traits { can_be_info: true, needs_registry: true, ..Traits::STOPS_TASKS };
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let deploy = &stack.images.deploy;

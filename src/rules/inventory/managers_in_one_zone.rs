@@ -55,7 +55,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
+pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::STOPS_NOTHING };
 
 fn check(deployment: &Deployment, found: &mut Findings) {
     let nodes = &deployment.cluster.nodes;

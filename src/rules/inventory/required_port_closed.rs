@@ -68,7 +68,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::BREAKS;
+pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::BREAKS };
 
 fn check(deployment: &Deployment, found: &mut Findings) {
     if deployment.cluster.nodes.iter().all(|it| it.firewall.is_none()) {

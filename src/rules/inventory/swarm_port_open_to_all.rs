@@ -57,7 +57,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::EXPOSES;
+pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::EXPOSES };
 
 fn check(deployment: &Deployment, found: &mut Findings) {
     for node in &deployment.cluster.nodes {

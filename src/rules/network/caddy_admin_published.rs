@@ -53,7 +53,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::OPENS;
+pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::OPENS };
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     if service.ports.is_empty() {

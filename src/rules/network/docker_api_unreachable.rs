@@ -60,7 +60,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::BREAKS };
+pub(crate) const TRAITS: Traits =
+    Traits { can_rise_to: Some(Severity::Error), needs_all_files: true, ..Traits::BREAKS };
 
 /// The port on which managers listen for the other nodes.
 const CLUSTER_PORT: u16 = 2377;

@@ -52,7 +52,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
+pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::STOPS_NOTHING };
 
 fn check(stack: &Stack, found: &mut Findings) {
     for network in stack.networks.iter().filter(|it| is_true(&it.external)) {

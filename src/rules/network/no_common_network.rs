@@ -65,7 +65,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::BREAKS };
+pub(crate) const TRAITS: Traits =
+    Traits { can_be_info: true, needs_all_files: true, ..Traits::BREAKS };
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     for call in found.calls_of(service).iter().filter(|it| it.is_connection()) {

@@ -57,7 +57,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::BREAKS;
+pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::BREAKS };
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let is_mixed = |(port, target)| Some((port, speaks_for_node(service, Some(target))?));

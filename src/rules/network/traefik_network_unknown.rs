@@ -66,7 +66,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::BREAKS };
+pub(crate) const TRAITS: Traits =
+    Traits { can_be_info: true, needs_all_files: true, ..Traits::BREAKS };
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let of_label = labels_of(service, stack).and_then(|it| it.setting("network"));

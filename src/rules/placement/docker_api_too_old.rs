@@ -68,7 +68,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::BREAKS;
+pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::BREAKS };
 
 /// Releases of Docker, the newest first, each with the oldest version of the API that it accepts by default.
 const OLDEST_API: [(Version, Version); 3] = [

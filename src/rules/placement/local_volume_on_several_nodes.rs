@@ -68,7 +68,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::BREAKS;
+pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::BREAKS };
 
 fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
     // `local-volume-unpinned` reports services without a constraint.

@@ -51,7 +51,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
+pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::STOPS_NOTHING };
 
 /// Directories with the logs of a node.
 const LOGS: &[&str] = &["/var/lib/docker", "/var/log", "/run/log/journal"];

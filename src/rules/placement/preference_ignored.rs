@@ -53,7 +53,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
+pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::STOPS_NOTHING };
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let preferences = service.deploy.iter().flat_map(|it| &it.placement.preferences).flatten();

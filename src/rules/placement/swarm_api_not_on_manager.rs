@@ -57,7 +57,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::BREAKS;
+pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::BREAKS };
 
 /// Variables of a socket proxy that enable API endpoints which only managers serve.
 const MANAGER_ENDPOINTS: &[&str] = &["NODES", "SERVICES", "SWARM", "TASKS"];

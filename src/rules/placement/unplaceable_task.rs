@@ -70,8 +70,12 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits =
-    Traits { is_of_pending: true, depends_on_capacity: true, ..Traits::STOPS_TASKS };
+pub(crate) const TRAITS: Traits = Traits {
+    can_be_info: true,
+    is_of_pending: true,
+    depends_on_capacity: true,
+    ..Traits::STOPS_TASKS
+};
 
 /// The maximum number of distinct reasons that a finding lists.
 const MOST_REASONS: usize = 8;

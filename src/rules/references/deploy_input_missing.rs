@@ -66,7 +66,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits { is_of_repository: true, ..Traits::BREAKS };
+pub(crate) const TRAITS: Traits =
+    Traits { can_rise_to: Some(Severity::Error), is_of_repository: true, ..Traits::BREAKS };
 
 fn check(_: &Diff, deployment: &Deployment, found: &mut Findings) {
     let (change, stack, mut variables) = (found.change(), deployment.stack, Vec::new());

@@ -62,7 +62,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 pub(crate) const TRAITS: Traits =
-    Traits { suggests_spelling: true, needs_all_files: true, ..Traits::BREAKS };
+    Traits { can_be_info: true, suggests_spelling: true, needs_all_files: true, ..Traits::BREAKS };
 
 /// The minimum length of a name that is checked for typos. Shorter names often differ in one letter
 /// by chance.

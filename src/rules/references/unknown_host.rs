@@ -63,7 +63,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::BREAKS };
+pub(crate) const TRAITS: Traits =
+    Traits { can_be_info: true, needs_all_files: true, ..Traits::BREAKS };
 
 fn check(stack: &Stack, found: &mut Findings) {
     if stack.unknown.partial.is_some() {

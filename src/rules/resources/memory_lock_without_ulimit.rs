@@ -55,7 +55,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::BREAKS;
+pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::BREAKS };
 
 /// The variables that turn on the lock.
 const VARIABLES: &[&str] = &[

@@ -58,7 +58,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
+pub(crate) const TRAITS: Traits =
+    Traits { can_rise_to: Some(Severity::Warning), ..Traits::STOPS_NOTHING };
 
 /// The number of attempts that a service rarely uses up between two deploys.
 const MANY_ATTEMPTS: u64 = 10;

@@ -56,7 +56,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
+pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::STOPS_NOTHING };
 
 /// The longest time that Swarm waits for an old task before it starts the new one, in nanoseconds.
 const MAX_WAIT: i64 = 60_000_000_000;

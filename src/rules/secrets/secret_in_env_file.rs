@@ -63,7 +63,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::EXPOSES;
+pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::EXPOSES };
 
 fn check(exposure: &Exposure, stack: &Stack, found: &mut Findings) {
     if exposure.section != Section::EnvFile {

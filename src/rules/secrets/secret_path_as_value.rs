@@ -71,7 +71,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::BREAKS;
+pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::BREAKS };
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let image = image(service).map_or("", |it| it.value.as_str());

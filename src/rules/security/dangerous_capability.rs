@@ -59,7 +59,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::EXPOSES;
+pub(crate) const TRAITS: Traits =
+    Traits { can_rise_to: Some(Severity::Warning), ..Traits::EXPOSES };
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     for it in &service.cap_add {

@@ -85,7 +85,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::OPENS;
+pub(crate) const TRAITS: Traits =
+    Traits { can_be_info: true, can_rise_to: Some(Severity::Error), ..Traits::OPENS };
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     for it in service.environment.iter().filter(|it| it.env_file.is_none()) {

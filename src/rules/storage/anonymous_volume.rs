@@ -62,7 +62,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits { needs_registry: true, ..Traits::BREAKS };
+pub(crate) const TRAITS: Traits =
+    Traits { can_be_info: true, needs_registry: true, ..Traits::BREAKS };
 
 /// Directories whose content a new task does not need.
 const TRANSIENT: &[&str] = &["/run", "/tmp", "/var/cache", "/var/log", "/var/run", "/var/tmp"];

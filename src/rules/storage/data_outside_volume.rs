@@ -64,7 +64,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 pub(crate) const TRAITS: Traits =
-    Traits { needs_registry: true, is_of_restart: true, ..Traits::BREAKS };
+    Traits { can_be_info: true, needs_registry: true, is_of_restart: true, ..Traits::BREAKS };
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(known) = known(service).filter(Known::is_keeper) else { return };

@@ -66,7 +66,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::BREAKS;
+pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::BREAKS };
 
 /// A service and how it mounts the volume.
 type VolumeUser<'a> = (&'a Named<Service>, &'a Mount);

@@ -65,7 +65,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::STOPS_DEPLOY;
+pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::STOPS_DEPLOY };
 
 /// A use of a network by a stack. Each variant holds the network's name or key.
 #[derive(PartialEq, Eq, Hash)]

@@ -124,4 +124,5 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
+pub(crate) const TRAITS: Traits =
+    Traits { can_rise_to: Some(Severity::Error), ..Traits::STOPS_TASKS };

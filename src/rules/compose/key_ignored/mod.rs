@@ -67,7 +67,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
+pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::STOPS_NOTHING };
 
 /// Returns whether a value is empty, zero or false, so that ignoring it changes nothing.
 fn is_default(value: &Node) -> bool {

@@ -137,4 +137,9 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits { suggests_spelling: true, ..Traits::STOPS_NOTHING };
+pub(crate) const TRAITS: Traits = Traits {
+    can_be_info: true,
+    can_rise_to: Some(Severity::Error),
+    suggests_spelling: true,
+    ..Traits::STOPS_NOTHING
+};

@@ -1,5 +1,7 @@
 //! The properties of a rule that decide how other commands treat its findings.
 
+use crate::rules::framework::diagnostic::Severity;
+
 /// What the commands know about a rule besides its [`Rule`](super::Rule), which cannot gain fields.
 ///
 /// Each rule's file defines `TRAITS` next to `RULE`, starting from the constant that says what it stops.
@@ -9,6 +11,10 @@ pub(crate) struct Traits {
     pub(crate) stops: Stops,
     /// What those of its findings cost that stop nothing.
     pub(crate) harm: Harm,
+    /// Whether a mild or doubtful finding is only info, although the rule is usually more.
+    pub(crate) can_be_info: bool,
+    /// The level of its worst findings, if that is above the usual one.
+    pub(crate) can_rise_to: Option<Severity>,
     /// Whether the table of `diff` shows the same as the findings.
     pub(crate) is_in_diff: bool,
     /// Whether `plan` explains the same problem. This is implied for the rules that place tasks.
@@ -44,6 +50,8 @@ impl Traits {
     pub(crate) const STOPS_NOTHING: Self = Self {
         stops: Stops::Nothing,
         harm: Harm::Other,
+        can_be_info: false,
+        can_rise_to: None,
         is_in_diff: false,
         is_in_plan: false,
         loses_variable: false,

@@ -73,7 +73,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits { needs_registry: true, ..Traits::BREAKS };
+pub(crate) const TRAITS: Traits =
+    Traits { can_rise_to: Some(Severity::Warning), needs_registry: true, ..Traits::BREAKS };
 
 /// Returns the places of the TCP ports to which Traefik sends requests, and those ports.
 fn routed_ports(service: &Named<Service>, stack: &Stack) -> Vec<(Place, u32)> {

@@ -69,4 +69,5 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::BREAKS;
+pub(crate) const TRAITS: Traits =
+    Traits { can_be_info: true, can_rise_to: Some(Severity::Error), ..Traits::BREAKS };

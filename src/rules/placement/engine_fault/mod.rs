@@ -91,7 +91,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::BREAKS;
+pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::BREAKS };
 
 type Nodes<'a> = Vec<&'a Named<Node>>;
 

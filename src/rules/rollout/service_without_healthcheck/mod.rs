@@ -71,4 +71,4 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
+pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::STOPS_NOTHING };

@@ -84,7 +84,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits { can_be_planned: true, ..Traits::BREAKS };
+pub(crate) const TRAITS: Traits =
+    Traits { can_be_info: true, can_be_planned: true, ..Traits::BREAKS };
 
 fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     for change in diff.changes().filter(|it| it.object == Object::Service) {

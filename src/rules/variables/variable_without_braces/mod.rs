@@ -118,4 +118,5 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
+pub(crate) const TRAITS: Traits =
+    Traits { can_rise_to: Some(Severity::Error), ..Traits::STOPS_NOTHING };
