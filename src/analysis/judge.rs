@@ -195,7 +195,8 @@ impl<'a> Trial<'a, '_> {
     }
 
     fn finish(self, observer: Option<Observer>) -> Judgment<'a> {
-        let (diff, plan) = (self.prepared.diff(), self.prepared.plan(self.sources, self.scope));
+        let diff = self.prepared.diff();
+        let plan = self.prepared.plan(self.sources, self.scope);
         let report = self.report(diff.as_ref(), observer);
         Judgment { diff, plan, report }
     }

@@ -128,7 +128,8 @@ pub(crate) fn prepare<'a>(sources: &mut Sources, context: Context<'a>) -> Prepar
     adapt::adapt(&mut specs, &mut facts, &stack, &context);
     let names = &stack.unknown_values.names;
     let assumed = context.running().filter(|_| !names.is_empty()).map(|running| {
-        let (mut specs, before) = (specs.clone(), (running, context.earlier));
+        let mut specs = specs.clone();
+        let before = (running, context.earlier);
         swarm_plan_core::plan::assume(&mut specs, &mut facts, names, before, request.stack_name);
         specs
     });

@@ -96,9 +96,11 @@ const NO_FAILURE: &WhatIf = &WhatIf { down: Vec::new(), drain: Vec::new() };
 impl Simulation {
     /// Takes the stacks in the order of their deploys, and the swarm before the first.
     pub(super) fn new(parts: Vec<Part>, is_ordered: bool, before: &Cluster) -> Self {
-        let (mut networks, mut facts, mut policy) =
-            (Specs::default(), SpecFacts::default(), Policy::default());
-        let (mut removed, mut jobs) = (BTreeSet::new(), BTreeSet::new());
+        let mut networks = Specs::default();
+        let mut facts = SpecFacts::default();
+        let mut policy = Policy::default();
+        let mut removed = BTreeSet::new();
+        let mut jobs = BTreeSet::new();
         for member in parts.iter().map(|it| &it.member) {
             facts.extend(&member.facts);
             removed.extend(member.removed.iter().cloned());
@@ -294,7 +296,8 @@ impl Input {
     ) -> Plan<'a> {
         let shown = self.parts.iter().filter(|it| it.is_shown);
         let shown: FxHashSet<&str> = shown.flat_map(|it| it.member.names()).collect();
-        let (request, stacks) = (self.request(what_if, assumptions), self.stacks());
+        let request = self.request(what_if, assumptions);
+        let stacks = self.stacks();
         plan::full(&request, &self.facts, &stacks, &|name| shown.contains(name), watch)
     }
 }

@@ -139,7 +139,8 @@ pub(super) fn classify_unused(
     for directive in directives {
         let readable = directive.malformed.is_none();
         let uncertain = is_uncertain(directive);
-        let (source, lines) = (directive.span.source, &directive.lines);
+        let source = directive.span.source;
+        let lines = &directive.lines;
         for name in &mut directive.names {
             if name.standing == Standing::Used || !readable {
                 continue;

@@ -90,7 +90,8 @@ fn entries(home: u64, finding: &Finding, can_leave: bool) -> Vec<Entry<'static>>
     // Repeated uses of one name count as one subject.
     identities.sort_unstable();
     identities.dedup();
-    let (rule, severity) = (finding.rule, finding.severity);
+    let rule = finding.rule;
+    let severity = finding.severity;
     let entry = |identity| Entry { rule, home, identity, severity, can_leave };
     identities.into_iter().map(entry).collect()
 }
@@ -117,7 +118,8 @@ impl<'a> Tally<'a> {
         &self,
         findings: impl Iterator<Item = (u64, &'f Finding)>,
     ) -> Matches<'a> {
-        let (mut are_new, mut later) = (Vec::new(), Vec::new());
+        let mut are_new = Vec::new();
+        let mut later = Vec::new();
         for (at, (home, finding)) in findings.enumerate() {
             are_new.push(finding.identities.is_empty());
             later.extend(entries(home, finding, true).into_iter().map(|it| (at, it)));

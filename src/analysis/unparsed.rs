@@ -81,7 +81,8 @@ impl<'a> UnparsedLines<'a> {
         let source = sources.get(id);
         let mut spans = self.lines.iter().chain(&self.enclosing_keys).filter(|it| it.source == id);
         spans.any(|span| {
-            let (first, last) = (source.line_of(span.start()), source.line_of(span.end()));
+            let first = source.line_of(span.start());
+            let last = source.line_of(span.end());
             directive.lines.start <= last && first < directive.lines.end
         })
     }

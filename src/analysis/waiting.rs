@@ -14,7 +14,9 @@ pub(crate) fn explain<T>(
     services: &[&str],
     describe: impl Fn(&Plan, &[Reason]) -> T,
 ) -> BTreeMap<String, T> {
-    let (specs, policy, what_if) = (&Specs::default(), &Policy::default(), &WhatIf::default());
+    let specs = &Specs::default();
+    let policy = &Policy::default();
+    let what_if = &WhatIf::default();
     if cluster.tasks.is_none() || plan::too_many_tasks(Vec::new(), cluster).is_some() {
         return BTreeMap::new();
     }

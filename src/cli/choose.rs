@@ -138,7 +138,8 @@ pub(super) fn named(name: &Path, projects: &mut Projects) -> Result<Vec<StackDep
     };
     let here = projects.here.clone();
     let project = &*projects.around(&here, Reach::Whole)?;
-    let (root, below) = (project.root.clone(), indexes_below(project, &here));
+    let root = project.root.clone();
+    let below = indexes_below(project, &here);
     let tests: [&dyn Fn(usize) -> bool; 3] = [
         &|at| name_of(&root, &project.stacks[at]).as_deref() == Some(word),
         &|at| project.label(at) == word,
@@ -175,7 +176,8 @@ pub(super) fn below_directory(
     projects: &mut Projects,
 ) -> Result<Vec<StackDeploy>, Error> {
     let project = projects.around(directory, Reach::Whole)?;
-    let (root, mut indexes) = (project.root.clone(), indexes_below(project, directory));
+    let root = project.root.clone();
+    let mut indexes = indexes_below(project, directory);
     if let Some(name) = name.filter(|_| !indexes.is_empty()) {
         let has_name = |at: &usize| name_of(&root, &project.stacks[*at]).as_deref() == Some(name);
         let is_known = indexes.iter().any(has_name);

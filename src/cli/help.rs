@@ -185,12 +185,14 @@ pub(super) fn complete(program: Command) -> Command {
 
 /// Returns the layout of the program's help. clap itself lists all commands under one heading.
 fn template(program: &Command) -> String {
-    let (header, literal) = (program.get_styles().get_header(), program.get_styles().get_literal());
+    let header = program.get_styles().get_header();
+    let literal = program.get_styles().get_literal();
     let commands = || program.get_subcommands().filter(|it| !it.is_hide_set());
     let width = commands().map(|it| it.get_name().len()).max().unwrap_or_default();
     let mut text = "{about-with-newline}\n{usage-heading} {usage}\n".to_owned();
     for command in commands() {
-        let (name, about) = (command.get_name(), command.get_about().cloned().unwrap_or_default());
+        let name = command.get_name();
+        let about = command.get_about().cloned().unwrap_or_default();
         if let Some((heading, _)) = COMMAND_GROUPS.iter().find(|(_, first)| *first == name) {
             let _ = writeln!(text, "\n{header}{heading}:{header:#}");
         }

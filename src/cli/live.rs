@@ -41,7 +41,8 @@ pub(super) fn snapshot(args: &Engine, global: &Global) -> Result<Snapshot, Error
     let target = args.target()?;
     let found = engine::read(&target)?;
     for it in found.unknown.iter().filter(|_| !global.quiet) {
-        let (list, status) = (it.list, it.status);
+        let list = it.list;
+        let status = it.status;
         terminal::complain(&format!(
             "cannot read the {list}: {target} forbids GET /{list} (status {status})"
         ));

@@ -163,7 +163,8 @@ fn check(args: &NodesCheck, global: &Global, terminal: &mut Terminal) -> Result<
         }
         let mut ready =
             StackDeploy { nodes: Some(file), levels, ..StackDeploy::default() }.read()?;
-        let (mut sources, source) = (std::mem::take(&mut ready.sources), SourceId::default());
+        let mut sources = std::mem::take(&mut ready.sources);
+        let source = SourceId::default();
         if let (Some(swarm), Some(cluster)) = (&swarm, &ready.cluster) {
             let live = swarm.cluster(&mut Sources::default());
             ready.inventory.extend(drift(cluster, source, &live));

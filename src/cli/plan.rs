@@ -130,9 +130,11 @@ pub(super) fn run(
         PlanFormat::Json => Joining::Json,
     };
     let (swarms, failures): (Vec<_>, Vec<_>) = swarms.into_iter().unzip();
-    let (width, mut index) = (terminal.room(), 0);
+    let width = terminal.room();
+    let mut index = 0;
     let succeeds = if format == PlanFormat::Html && swarms.len() > 1 {
-        let (mut pages, mut succeeds) = (Pages::new(&swarms), true);
+        let mut pages = Pages::new(&swarms);
+        let mut succeeds = true;
         for (index, deploys) in swarms.into_iter().enumerate() {
             let target = Target::Page(&mut pages, index);
             succeeds &=

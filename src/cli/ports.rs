@@ -232,7 +232,8 @@ fn list(
     }
     let mut specs = Specs::default();
     let unknown = planned.add_published(&mut specs);
-    let (names, simulation) = (planned.names(), planned.swarm.whole());
+    let names = planned.names();
+    let simulation = planned.swarm.whole();
     let stack = names.first().copied().filter(|_| names.len() == 1);
     let services: Vec<_> = specs.services.values().collect();
     let mut matrix =
@@ -324,7 +325,8 @@ fn write_rules(
             output::few(&unknown)
         )));
     }
-    let (names, simulation) = (first.planned.names(), first.planned.swarm.whole());
+    let names = first.planned.names();
+    let simulation = first.planned.swarm.whole();
     let stack = names.first().copied().filter(|_| names.len() == 1 && all.len() == 1);
     let cluster = simulation.cluster();
     let known = all.iter().filter(|it| it.source.assumed().is_none());

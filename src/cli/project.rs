@@ -235,7 +235,8 @@ impl<'a> Projects<'a> {
         for deploy in chosen.iter().filter(|it| it.from.is_some() && it.root.is_absolute()) {
             roots.entry(&deploy.root).or_default().extend(&deploy.id);
         }
-        let (mut others, unreadable) = (Vec::new(), self.unreadable.clone());
+        let mut others = Vec::new();
+        let unreadable = self.unreadable.clone();
         for (root, known) in roots {
             let is_whole = self.by_root.get(root.as_os_str()).is_some_and(|it| it.is_whole());
             if !is_whole && !is_repository(root, &self.disk) {
@@ -257,7 +258,8 @@ impl<'a> Projects<'a> {
     pub(super) fn inventories(&mut self, folder: &Path) -> Result<IndexSet<PathBuf>, Error> {
         let mut all: IndexSet<_> = self.nodes(folder)?.into_iter().collect();
         let project = self.around(folder, Reach::Several)?;
-        let (root, indexes) = (project.root.clone(), indexes_below(project, folder));
+        let root = project.root.clone();
+        let indexes = indexes_below(project, folder);
         all.extend(self.readable_deploys(&root, indexes).into_iter().filter_map(|it| it.nodes));
         Ok(all)
     }
@@ -351,7 +353,8 @@ fn unreadable_settings(failure: Failure) -> Error {
 }
 
 fn report_mistakes(sources: &Sources, mistakes: &[Mistake], global: &Global) -> Result<(), Error> {
-    let (file, sources) = (SourceId::default(), &mut sources.clone());
+    let file = SourceId::default();
+    let sources = &mut sources.clone();
     sources.rename(
         file,
         deploy::relative(sources.get(file).name.clone().into()).display().to_string(),

@@ -108,7 +108,8 @@ fn describe_policy(
     let Some(policy) = policies.iter().map(|it| &it.declaration).find(|it| it.id == id) else {
         return Ok(false);
     };
-    let (file, schema) = (shown(&settings.path), shown(&settings.path(&policy.schema)));
+    let file = shown(&settings.path);
+    let schema = shown(&settings.path(&policy.schema));
     let row = Row {
         id,
         group: "policy",

@@ -20,14 +20,17 @@ pub(super) fn write(report: CheckView, took: Duration, out: &mut dyn Write) -> i
         writeln!(out, "{count:7}  {id}")?;
     }
     let texts = report.stacks.iter().flat_map(|it| it.sources.all()).map(|(_, it)| it);
-    let (mut files, mut lines, mut bytes) = (0_usize, 0_usize, 0_usize);
+    let mut files = 0_usize;
+    let mut lines = 0_usize;
+    let mut bytes = 0_usize;
     for it in texts {
         files += 1;
         lines += it.lines() - usize::from(it.text.is_empty() || it.text.ends_with('\n'));
         bytes += it.text.len();
     }
-    let (stacks, files) =
-        (plural::count(report.stacks.len(), "stack"), plural::count(files, "file"));
-    let (lines, bytes) = (plural::count(lines, "line"), plural::count(bytes, "byte"));
+    let stacks = plural::count(report.stacks.len(), "stack");
+    let files = plural::count(files, "file");
+    let lines = plural::count(lines, "line");
+    let bytes = plural::count(bytes, "byte");
     writeln!(out, "{stacks}, {files}, {lines}, {bytes} in {:.3} s", took.as_secs_f64())
 }

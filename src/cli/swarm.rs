@@ -64,7 +64,8 @@ pub(super) fn group(
     }
     let swarms = neighbors::swarms(&mut chosen, &others, &workspace);
     let is_alone = live.live || chosen.iter().any(|it| it.is_stray);
-    let (count, all) = (chosen.len(), [chosen, others].concat());
+    let count = chosen.len();
+    let all = [chosen, others].concat();
     let strongest = all.iter().map(|it| it.evidence).max().unwrap_or_default();
     let deploys = swarms
         .into_iter()
@@ -199,7 +200,9 @@ pub(super) fn report_each(
     terminal: &mut Terminal,
     mut report: impl FnMut(Deploys, &mut dyn WriteColor) -> Result<bool, Error>,
 ) -> Result<bool, Error> {
-    let (mut succeeds, is_one, mut documents) = (true, swarms.len() == 1, Vec::new());
+    let mut succeeds = true;
+    let is_one = swarms.len() == 1;
+    let mut documents = Vec::new();
     let out = if joining == Joining::Text { terminal.text() } else { terminal.out() };
     let titles = Deploys::titles(&swarms);
     for (index, (deploys, names)) in swarms.into_iter().zip(titles).enumerate() {

@@ -173,7 +173,8 @@ pub(super) fn for_value(command: &str, option: &str, value: &str) -> Option<Stri
 
 /// Whether `typed` is a misspelling of our command or option, or one of them contains the other.
 pub(super) fn resembles(typed: &str, ours: &str) -> bool {
-    let (typed, ours) = (typed.trim_start_matches('-'), ours.trim_start_matches('-'));
+    let typed = typed.trim_start_matches('-');
+    let ours = ours.trim_start_matches('-');
     let has = |whole: &str, part: &str| part.len() >= FEWEST_LETTERS && whole.contains(part);
     has(ours, typed) || has(typed, ours) || rules::near(typed, [ours]).is_some()
 }

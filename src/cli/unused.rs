@@ -47,7 +47,8 @@ pub(super) fn run(
     let secrets = session.ask(List::Secrets)?;
     let networks = session.ask(List::Networks)?;
     // Without the services or the tasks, any object could be in use.
-    let (services, tasks) = (session.need(List::Services)?, session.need(List::Tasks)?);
+    let services = session.need(List::Services)?;
+    let tasks = session.need(List::Tasks)?;
     let nodes = session.ask(List::Nodes)?.unwrap_or_default();
     let swarm = Swarm { services, tasks, configs, secrets, networks };
     let lists =
@@ -89,7 +90,8 @@ fn declared(global: &Global) -> Result<(Declared, usize), Error> {
     let mut projects = Projects::new(global)?;
     let here = projects.here.clone();
     let project = projects.around(&here, Reach::Whole)?;
-    let (root, stacks) = (project.root.clone(), project.stacks.clone());
+    let root = project.root.clone();
+    let stacks = project.stacks.clone();
     let left_out: Vec<_> = project.left_out.iter().map(|it| root.join(&it.path)).collect();
     let mut declared = Declared::default();
     let texts = left_out.iter().filter_map(|it| Disk.read(it).ok());

@@ -71,9 +71,12 @@ impl Deploys {
         are_assumed: bool,
         mut accept: impl FnMut(JudgedStack),
     ) -> Result<(Arc<Swarm>, Vec<Rejected>), Error> {
-        let (workspace, cluster) = (self.workspace.clone(), Arc::new(cluster));
+        let workspace = self.workspace.clone();
+        let cluster = Arc::new(cluster);
         let known = Some(&*cluster).filter(|_| !are_assumed);
-        let (mut entries, mut chosen, mut rejected) = (Vec::new(), Vec::new(), Vec::new());
+        let mut entries = Vec::new();
+        let mut chosen = Vec::new();
+        let mut rejected = Vec::new();
         for (deploy, is_chosen) in self.all {
             if !is_chosen {
                 let member = deploy.member(&cluster, are_assumed, &workspace);
@@ -103,7 +106,8 @@ impl Deploys {
         let swarm = Swarm::new(entries, Arc::clone(&cluster));
         for (index, member, inputs) in chosen {
             let (mut sources, stack) = workspace.memory.load(&inputs);
-            let (stack, in_swarm) = (Mutex::new(Some(stack)), StackInSwarm::new(&swarm, index));
+            let stack = Mutex::new(Some(stack));
+            let in_swarm = StackInSwarm::new(&swarm, index);
             let context = Context {
                 loaded: Some(&stack),
                 in_swarm: Some(&in_swarm),
@@ -112,7 +116,8 @@ impl Deploys {
                 ..context(&inputs, known)
             };
             let prepared = &analysis::prepare(&mut sources, context);
-            let (inputs, sources) = (&inputs, &sources);
+            let inputs = &inputs;
+            let sources = &sources;
             let scope = Scope { rules: Rules::Plan, simulation: None };
             let judgment = &analysis::judge(prepared, sources, scope);
             let concerns = &concerns(judgment);

@@ -169,8 +169,8 @@ pub(crate) fn judge_refused<T>(
     old.stack.as_ref().filter(|it| it.is_refused)?;
     let mut sources = inputs.sources.clone();
     let context = Context { depth: Depth::Surroundings, ..inputs.context_on(old.on(inputs)) };
-    let (prepared, scope) =
-        (analysis::prepare(&mut sources, context), Scope { rules, simulation: None });
+    let prepared = analysis::prepare(&mut sources, context);
+    let scope = Scope { rules, simulation: None };
     let outcome =
         judge_change(&prepared, &sources, scope, &|diff| observe(inputs, old, &prepared, diff));
     let mut findings = outcome.report.findings;

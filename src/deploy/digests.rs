@@ -34,7 +34,8 @@ fn reason(
     drops_digest: bool,
 ) -> Option<&'static str> {
     let read = |spec: &ServiceSpec| image::read(&spec.task_template.container_spec.image).ok();
-    let (old, new) = (read(old)?, read(new)?);
+    let old = read(old)?;
+    let new = read(new)?;
     let tag = |it: &image::Image| it.tag.as_ref().map_or("latest".to_owned(), |it| it.text.clone());
     if old.name() != new.name() || tag(&old) != tag(&new) {
         return Some(CHANGED_BY_HAND);

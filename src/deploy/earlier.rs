@@ -231,7 +231,8 @@ impl EarlierProject {
             let files = self.old_paths(deploy);
             let env_files = deploy.all_env_files().filter_map(|it| std::path::absolute(it).ok());
             let env_files = env_files.map(|it| self.project.relative(&it)).collect();
-            let (name, label) = (deploy.stack_name(), deploy.label());
+            let name = deploy.stack_name();
+            let label = deploy.label();
             Identity { name, is_guess: deploy.name.is_none(), files, label, env_files }
         };
         let today: Vec<Identity> = deploys.iter().map(identity).collect();

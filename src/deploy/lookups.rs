@@ -76,7 +76,8 @@ fn read_together(deploys: &[StackDeploy], files: &Texts, quiet: bool) {
 impl Inputs {
     /// Makes the lookups of the deploy, and adds their results and its flags to the environment.
     pub(crate) fn with_images(mut self) -> Self {
-        let (flags, lookups) = (self.deploy.flags(), &self.deploy.lookups);
+        let flags = self.deploy.flags();
+        let lookups = &self.deploy.lookups;
         let logins = self.deploy.method.logins.iter().map(|login| {
             let address =
                 login.registry.as_deref().unwrap_or_default().trim_start_matches("https://");

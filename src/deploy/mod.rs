@@ -194,7 +194,8 @@ impl StackDeploy {
             deploy.is_declared = is_listed && project.declarations.are_complete_at(file);
         }
         if let Some(entry) = facts.entry {
-            let (method, listed) = (&mut deploy.method, entry.deploy);
+            let method = &mut deploy.method;
+            let listed = entry.deploy;
             method.tool = listed.tool.or(method.tool);
             method.flags = listed.flags.or(method.flags);
             method.variables.extend(listed.variables);

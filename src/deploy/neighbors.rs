@@ -114,7 +114,8 @@ fn relate(
         let (footprint, loaded) = Footprint::load(deploy, purpose, workspace);
         (Arc::new(footprint), loaded)
     };
-    let (mut footprints, mut loaded) = (BTreeMap::new(), BTreeMap::new());
+    let mut footprints = BTreeMap::new();
+    let mut loaded = BTreeMap::new();
     let related = related_stacks(Arc::clone(&members), deploys.len(), needs_swarms, |indices| {
         let results = in_parallel(indices.to_vec(), |at| load(all[at], at));
         for (at, (footprint, own)) in indices.iter().zip(results) {

@@ -124,7 +124,8 @@ impl Inputs {
         };
         if self.existing.networks.is_none() {
             let external = stack.networks.iter().filter(|network| {
-                let (key, name) = (network.name.value.as_str(), text(network.value.name.as_ref()));
+                let key = network.name.value.as_str();
+                let name = text(network.value.name.as_ref());
                 let is_predefined = PREDEFINED_NETWORKS.iter().any(|it| [key, name].contains(it));
                 is_true(&network.external) && !is_predefined && is_open(key, name)
             });

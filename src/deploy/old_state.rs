@@ -151,18 +151,20 @@ impl OldState {
         depth: Depth,
     ) -> (Self, Option<Box<Refused>>) {
         let (mut sources, stack) = inputs.to_prepare(loaded);
-        let (contents, empty) = (Contents::Earlier(shared), Cluster::default());
+        let contents = Contents::Earlier(shared);
+        let empty = Cluster::default();
         let context =
             Context { contents, depth, loaded: Some(&stack), ..inputs.context_on(&empty) };
         let mut prepared = analysis::prepare(&mut sources, context);
         let hidden = secrets(inputs, &sources, &prepared.stack, depth);
         let routing = prepared.stack.surroundings.routing.clone();
         remove_impossible(&mut prepared.specs, &prepared.stack);
-        let (specs, facts) =
-            (std::mem::take(&mut prepared.specs), std::mem::take(&mut prepared.facts));
+        let specs = std::mem::take(&mut prepared.specs);
+        let facts = std::mem::take(&mut prepared.facts);
         let refused = Refused::unless(prepared, &sources).err();
-        let (is_refused, inputs, findings) =
-            (refused.is_some(), Some(inputs.clone()), OnceLock::new());
+        let is_refused = refused.is_some();
+        let inputs = Some(inputs.clone());
+        let findings = OnceLock::new();
         let stack =
             OldStack { sources, hidden, is_refused, routing, specs, facts, inputs, findings };
         (Self::of_files(name, stack), refused)

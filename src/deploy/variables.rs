@@ -281,7 +281,8 @@ impl Reader<'_> {
     fn add_loaded(&mut self, given_up: &mut Vec<GivenUp>) {
         let Self { deploy, workspace, .. } = *self;
         let loaded = &deploy.method.loaded;
-        let (mut known, mut open) = (BTreeMap::new(), Vec::new());
+        let mut known = BTreeMap::new();
+        let mut open = Vec::new();
         for (name, (_, formula)) in &loaded.values {
             match formula.value() {
                 Some(value) => drop(known.insert(name.clone(), value)),

@@ -95,7 +95,8 @@ fn render(node: &mut Node, source: &str, given: &mut Given) {
 
 /// Replaces each `{{ name }}` with `${name}`, and adds the name to `given`.
 fn replace_expressions(text: &str, given: &mut Given) -> String {
-    let (mut replaced, mut rest) = (String::new(), text);
+    let mut replaced = String::new();
+    let mut rest = text;
     while let Some((before, after)) = rest.split_once("{{")
         && let Some((expression, after)) = after.split_once("}}")
     {

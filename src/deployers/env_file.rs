@@ -48,7 +48,10 @@ pub(crate) struct GivenUp {
 pub(crate) fn parse(text: &str) -> EnvFile {
     let newline = if text.trim_end().contains('\n') || !text.contains('\r') { '\n' } else { '\r' };
     let parser = Parser { newline };
-    let (mut file, mut rest, mut line, mut counted) = (EnvFile::default(), text, 1, 0);
+    let mut file = EnvFile::default();
+    let mut rest = text;
+    let mut line = 1;
+    let mut counted = 0;
     loop {
         rest = rest.trim_start_matches(|it: char| it.is_whitespace() || it == '\u{feff}');
         if rest.is_empty() {
@@ -90,7 +93,8 @@ impl EnvFile {
         lookup: impl Fn(&str, Option<&String>) -> Option<String>,
         is_unset: impl Fn(&Variable) -> bool,
     ) -> Vec<(&Assignment, String)> {
-        let (mut earlier, mut found) = (BTreeMap::new(), Vec::new());
+        let mut earlier = BTreeMap::new();
+        let mut found = Vec::new();
         let mut budget = MAX_INSERTED;
         for assignment in &self.assignments {
             let Some(text) = &assignment.text else { continue };
@@ -210,7 +214,8 @@ pub(super) fn check_name(name: &str) -> Result<(), &'static str> {
 
 /// Reads from the quote at the start of `text` to the closing one, if there is one.
 fn quoted(text: &str) -> Option<(String, &str)> {
-    let (mut value, mut characters) = (String::new(), text.chars());
+    let mut value = String::new();
+    let mut characters = text.chars();
     let quote = characters.next()?;
     loop {
         match characters.next()? {

@@ -214,7 +214,8 @@ impl Method {
             (Some(true), _) | (_, Some(true)) => Some(true),
             _ => a.and(b),
         };
-        let (own, others) = (self.flags(), other.flags());
+        let own = self.flags();
+        let others = other.flags();
         if own.with_registry_auth != Some(true) && others.with_registry_auth == Some(true) {
             self.logins = std::mem::take(&mut other.logins);
         }

@@ -137,7 +137,8 @@ impl Snapshot {
         if findings.is_empty() {
             return Vec::new();
         }
-        let (mask, mut findings) = (self.mask(), findings.to_vec());
+        let mask = self.mask();
+        let mut findings = findings.to_vec();
         for finding in &mut findings {
             mask.diagnostic(finding);
         }

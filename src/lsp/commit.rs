@@ -80,7 +80,8 @@ impl Commits {
 
     fn last(&self, root: &Path) -> LazyCommit {
         let mut all = lock(&self.0);
-        let (head, known) = (Head::of(root), all.entry(root.to_owned()).or_default());
+        let head = Head::of(root);
+        let known = all.entry(root.to_owned()).or_default();
         if known.0 != head {
             *known = (head, Arc::default());
         }
@@ -118,7 +119,8 @@ impl Commit {
 
     /// Returns the files of the commit, and the deploy that a stack follows unless it is new.
     fn version(&mut self, snapshot: &Snapshot) -> Result<(Texts, Option<StackDeploy>), Error> {
-        let (key, today) = (&snapshot.job.key, &snapshot.related);
+        let key = &snapshot.job.key;
+        let today = &snapshot.related;
         if !self.pairs.contains_key(key) || self.pairs.len() != today.deploys.len() {
             let deploys: Vec<_> = today.keys.iter().map(|it| today.deploys[it].clone()).collect();
             self.pairs =
@@ -146,7 +148,8 @@ pub(super) fn compare(snapshot: &Snapshot, projects: &Projects, variables: &Envi
     let today = projects.project_at(&root, &snapshot.tree);
     projects.commits.forget_if_corrected(&root, &today);
 
-    let (head, commit) = (Head::of(&root), projects.commits.last(&root));
+    let head = Head::of(&root);
+    let commit = projects.commits.last(&root);
     let commit = commit.get_or_init(|| {
         let mut earlier =
             EarlierProject::open(&root, "HEAD", projects.settings.clone(), Some(&today)).ok()?;
@@ -163,7 +166,8 @@ pub(super) fn compare(snapshot: &Snapshot, projects: &Projects, variables: &Envi
     if deploy.has_same_inputs(&snapshot.deploy) && reads_the_same(snapshot, &*files) {
         return Past::Same;
     }
-    let (key, states) = (&snapshot.job.key, &projects.old_states.0);
+    let key = &snapshot.job.key;
+    let states = &projects.old_states.0;
     let kept = lock(states)
         .get(key)
         .filter(|it| it.head == head && it.deploy.has_same_inputs(&deploy))

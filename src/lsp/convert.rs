@@ -123,7 +123,8 @@ impl Lines {
 
     /// Converts an LSP range to a byte range, swapping the ends if they are reversed.
     pub(super) fn bytes(&self, text: &str, range: LspRange) -> Range<usize> {
-        let (one, other) = (self.offset(text, range.start), self.offset(text, range.end));
+        let one = self.offset(text, range.start);
+        let other = self.offset(text, range.end);
         one.min(other)..one.max(other)
     }
 }

@@ -27,7 +27,8 @@ pub(super) fn answer(
 ) -> Value {
     let Some((services, preview)) = visible_services(server, path) else { return json!([]) };
     let Some(document) = server.documents.get(path) else { return json!([]) };
-    let (lines, text) = (&document.lines, &document.text);
+    let lines = &document.lines;
+    let text = &document.text;
     let unseen = (!preview.is_refused).then_some("new service");
     let lens = |(name, span): (String, Range<usize>)| {
         // Give a service that is still being typed a lens too, so that the text below it moves only
@@ -78,8 +79,8 @@ fn visible_services(
         && let Some(old) = cached.previewed.analysis.stack.files.iter().find(|it| it.source == id)
     {
         let text = &cached.previewed.sources.get(id).text;
-        let (before, now) =
-            (Lines::of(text, Encoding::Utf8), Lines::of(&tree.text, Encoding::Utf8));
+        let before = Lines::of(text, Encoding::Utf8);
+        let now = Lines::of(&tree.text, Encoding::Utf8);
         let changed = ChangedLines::between(text, &tree.text);
         let old = services(&old.document.root);
         // A broken line can make the keys below it parse as services. Keep only names that were

@@ -146,9 +146,11 @@ pub(super) fn folds(server: &mut Server, params: &FoldingRangeParams) -> Vec<Fol
     let Some((document, tree)) = open(server, &path) else { return Vec::new() };
     let mut found = Vec::new();
     let mut fold = |start: usize, end: usize, kind: Option<FoldingRangeKind>| {
-        let (first, last) = (document.lines.line_of(start), document.lines.line_of(end));
+        let first = document.lines.line_of(start);
+        let last = document.lines.line_of(end);
         if last > first {
-            let (start_line, end_line) = (first as u32, last as u32);
+            let start_line = first as u32;
+            let end_line = last as u32;
             found.push(FoldingRange { start_line, end_line, kind, ..FoldingRange::default() });
         }
     };

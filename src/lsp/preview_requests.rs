@@ -204,7 +204,8 @@ impl Server {
         }
         if !self.previews.is_computing {
             self.previews.is_computing = true;
-            let (projects, environment) = (self.projects.clone(), self.environment.clone());
+            let projects = self.projects.clone();
+            let environment = self.environment.clone();
             let swarm = Arc::clone(&self.previews.swarm);
             self.worker.compute_preview(PreviewRequest {
                 snapshot,
@@ -273,7 +274,8 @@ impl PreviewState {
             (cached.latest, cached.others, cached.running) = (snapshot, others, running);
             return;
         }
-        let (latest, previewed) = (Arc::clone(&snapshot), snapshot);
+        let latest = Arc::clone(&snapshot);
+        let previewed = snapshot;
         let preview = Arc::new(preview.unwrap_or_default());
         self.cache.insert(key, CachedPreview { latest, others, previewed, preview, running });
     }

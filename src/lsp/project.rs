@@ -225,7 +225,9 @@ impl Projects {
         if let Some(it) = cache.get(&root) {
             return Arc::clone(it);
         }
-        let (started, head, disk) = (Instant::now(), Head::of(&root), SeenDisk::default());
+        let started = Instant::now();
+        let head = Head::of(&root);
+        let disk = SeenDisk::default();
         let files = &files.over(&disk);
         // Recurse only in a repository or a workspace folder. Any other root could contain the
         // whole disk.

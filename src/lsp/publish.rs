@@ -52,7 +52,8 @@ impl Server {
         let jobs: Vec<Job> = jobs.into_values().filter(is_due).collect();
         if self.client.wants("diagnostics") && !jobs.is_empty() {
             self.published.checking.extend(jobs.iter().map(|it| it.key.clone()));
-            let (projects, environment) = (self.projects.clone(), self.environment.clone());
+            let projects = self.projects.clone();
+            let environment = self.environment.clone();
             self.worker.check(CheckRequest {
                 round: self.round,
                 jobs,

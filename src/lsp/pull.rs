@@ -25,7 +25,8 @@ pub(super) fn document(server: &mut Server, params: &DocumentDiagnosticParams) -
 
 /// Checks the stacks that use a file, or that did at their last check, and the settings.
 fn check_users(server: &mut Server, path: &Path) {
-    let (files, projects) = (server.files(), &server.projects);
+    let files = server.files();
+    let projects = &server.projects;
     let mut jobs = match server.documents.get(path) {
         Some(document) => projects.jobs(document, &files),
         None => projects.stacks_with(path, &files),

@@ -46,10 +46,11 @@ impl Server {
     pub(super) fn store_snapshot(&mut self, snapshot: SharedSnapshot) -> Option<SharedSnapshot> {
         // Reuse the parsed files for other requests.
         for file in &snapshot.analysis.stack.files {
-            let (path, text) =
-                (snapshot.path(file.source), &snapshot.sources.get(file.source).text);
+            let path = snapshot.path(file.source);
+            let text = &snapshot.sources.get(file.source).text;
             if let Some(document) = self.documents.get(&path).filter(|it| *it.text == *text) {
-                let (text, document) = (document.text.clone(), file.document.clone());
+                let text = document.text.clone();
+                let document = file.document.clone();
                 self.tree_cache.put(Tree { path, text, document });
             }
         }

@@ -220,7 +220,8 @@ impl SymbolCollector<'_> {
         // Skip names whose source text differs from their value, for example because of escapes.
         // They cannot be renamed by replacing the range.
         if self.tree.text.get(range.clone()) == Some(name) {
-            let (name, path) = (name.to_owned(), self.tree.path.clone());
+            let name = name.to_owned();
+            let path = self.tree.path.clone();
             self.found.push(Symbol { kind, name, path, range, is_declaration });
         }
     }

@@ -65,14 +65,16 @@ pub(super) fn delta(server: &mut Server, params: &SemanticTokensDeltaParams) -> 
     let new = data(server, &path, None)?;
     let sent = server.sent_tokens.entry(path).or_default();
     let old = std::mem::replace(sent, SentTokens { id: sent.id + 1, data: new });
-    let (id, new) = (sent.id.to_string(), &sent.data);
+    let id = sent.id.to_string();
+    let new = &sent.data;
     if old.id.to_string() != params.previous_result_id {
         return Some(json!({ "resultId": id, "data": new }));
     }
     let same = |a: &mut dyn Iterator<Item = (&u32, &u32)>| a.take_while(|it| it.0 == it.1).count();
     let start = same(&mut old.data.iter().zip(new));
     let end = same(&mut old.data[start..].iter().rev().zip(new[start..].iter().rev()));
-    let (removed, added) = (old.data.len() - start - end, &new[start..new.len() - end]);
+    let removed = old.data.len() - start - end;
+    let added = &new[start..new.len() - end];
     let edit = json!({ "start": start, "deleteCount": removed, "data": added });
     let is_same = removed == 0 && added.is_empty();
     Some(json!({ "resultId": id, "edits": if is_same { vec![] } else { vec![edit] } }))
@@ -99,7 +101,8 @@ fn data(
 
 fn encode(document: &Document, tokens: &[Token], encoding: Encoding) -> Vec<u32> {
     let mut data = Vec::with_capacity(tokens.len() * 5);
-    let (mut line, mut column) = (0, 0);
+    let mut line = 0;
+    let mut column = 0;
     for (range, kind) in tokens {
         let text = document.text.get(range.clone()).unwrap_or_default();
         let at = document.lines.position(&document.text, range.start);
@@ -182,7 +185,8 @@ impl<'a> TokenCollector<'a> {
 
     fn variables(&mut self, start: usize, text: &str) {
         for it in interpolation::substitute(text, &|_| None).uses {
-            let (name, whole) = (it.name_range, it.range);
+            let name = it.name_range;
+            let whole = it.range;
             self.found.push((start + name.start..start + name.end, Kind::Variable));
             if let Some(operator) = it.operator {
                 let sign = start + name.end..start + name.end + operator.as_str().len();
@@ -195,7 +199,8 @@ impl<'a> TokenCollector<'a> {
 
     fn constraint(&mut self, start: usize, text: &str) {
         let Ok(it) = constraint::read(text) else { return };
-        let (key, value) = (it.key_part.range, it.value.range);
+        let key = it.key_part.range;
+        let value = it.value.range;
         let between = text.get(key.end..value.start).unwrap_or_default();
         let sign = key.end + between.len() - between.trim_start().len();
         let sign = start + sign..start + sign + it.operator.as_str().len();

@@ -46,7 +46,8 @@ impl<'t> Setting<'t> {
         });
         let (start, path, key, is_option) = starts.find_map(|start| {
             let prefix = ["traefik.", "--"].into_iter().find(|it| text[start..].starts_with(it))?;
-            let (start, is_option) = (start + prefix.len(), prefix == "--");
+            let start = start + prefix.len();
+            let is_option = prefix == "--";
             let mut is_in_variable = false;
             let mut parts = text[start..].split(|it: char| {
                 is_in_variable = it == '{' || is_in_variable && it != '}';
@@ -114,7 +115,8 @@ impl<'t> Setting<'t> {
     }
 
     fn names(&self, meaning: Meaning, view: &View) -> Vec<Choice> {
-        let (protocol, proxy) = (self.protocol(), view.proxy());
+        let protocol = self.protocol();
+        let proxy = view.proxy();
         let choice = |name: &str, noun| Choice { name: name.to_owned(), noun, values: 0 };
         match (meaning, Section::of(meaning)) {
             (_, Some(section)) => {
@@ -198,7 +200,8 @@ pub(super) fn definitions(
 ) -> Option<Vec<(PathBuf, Range<usize>)>> {
     let text = &server.documents.get(path)?.text;
     let setting = Setting::at(text, offset).filter(|it| it.typed.is_some())?;
-    let (stacks, name) = (Stacks::of(server, path), &text[setting.word.clone()]);
+    let stacks = Stacks::of(server, path);
+    let name = &text[setting.word.clone()];
     let locate = |at: &Location, file_of: &dyn Fn(Span) -> PathBuf| match at.file() {
         Some(file) => (PathBuf::from(&*file.path), file.range.clone()),
         None => (file_of(at.place.span), at.place.span.range()),

@@ -127,7 +127,9 @@ fn isolate_entry(text: &str, offset: usize) -> Option<String> {
     let indent = |line: &str| line.len() - line.trim_start_matches(' ').len();
     let has_content = |line: &str| !matches!(line.trim_start().bytes().next(), None | Some(b'#'));
     // Scan upwards to the top-level key. The least indented line on the way starts the entry.
-    let (mut at, mut entry, mut nearest) = (start, start, usize::MAX);
+    let mut at = start;
+    let mut entry = start;
+    let mut nearest = usize::MAX;
     let own = text.get(start..)?.lines().next().unwrap_or_default();
     if has_content(own) {
         nearest = indent(own);

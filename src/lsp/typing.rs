@@ -45,7 +45,8 @@ pub(super) fn hides_services(previous: &Snapshot, now: &Snapshot) -> bool {
         let old = previous.source(&now.path(file.source));
         let old = previous.analysis.stack.files.iter().find(|it| Some(it.source) == old);
         old.is_some_and(|old| {
-            let (before, text) = (previous.sources.get(old.source), now.sources.get(file.source));
+            let before = previous.sources.get(old.source);
+            let text = now.sources.get(file.source);
             let changed = ChangedLines::between(&before.text, &text.text);
             let names = services(&file.document.root);
             let is_there = |name: &str| names.iter().any(|it| it.0 == name);

@@ -48,7 +48,8 @@ impl Server {
         if !self.watching.is_started || is_busy || !self.is_running() {
             return Ok(());
         }
-        let (mut new, covered) = (Vec::new(), &mut self.watching.covered);
+        let mut new = Vec::new();
+        let covered = &mut self.watching.covered;
         self.projects.for_each_question(|question, path| {
             if question != Question::Names && !covered.contains(path.as_os_str()) {
                 covered.insert(path.into());
@@ -58,7 +59,8 @@ impl Server {
         if new.is_empty() {
             return Ok(());
         }
-        let (roots, mut patterns) = (self.projects.repositories(), Vec::new());
+        let roots = self.projects.repositories();
+        let mut patterns = Vec::new();
         for root in &roots {
             new.extend(Head::files_to_watch(root));
             new.extend([".gitignore", ".ignore"].map(|it| root.join(it)));

@@ -96,7 +96,8 @@ impl Server {
             return Ok(());
         };
         let Some(job) = jobs.pop() else { return self.end(request) };
-        let (left, key) = (jobs.len(), job.key.clone());
+        let left = jobs.len();
+        let key = job.key.clone();
         let files = self.files();
         // The panic hook has already printed any error. Continue with the other stacks.
         let _ = self.catch_panic(|server| {

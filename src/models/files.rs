@@ -47,7 +47,8 @@ pub(crate) fn is_same_secret(one: &str, other: &str) -> bool {
     let words = |name: &str| -> Vec<String> {
         name.split(|it: char| !it.is_alphanumeric()).map(str::to_lowercase).collect()
     };
-    let (one, other) = (words(one), words(other));
+    let one = words(one);
+    let other = words(other);
     let is_close = |(one, other): (&String, &String)| {
         let shorter = one.len().min(other.len());
         let is_numbered = |it: &str| it.ends_with(|it: char| it.is_ascii_digit());

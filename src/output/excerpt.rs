@@ -86,7 +86,8 @@ fn window(text: &str, line: &Range<usize>, at: usize, most: usize) -> Range<usiz
     }
     // Reserve a column for `…` at each end.
     let room = most.saturating_sub(2);
-    let (before, after) = (&text[line.start..at], &text[at..line.end]);
+    let before = &text[line.start..at];
+    let after = &text[at..line.end];
     let (_, used) = fitting(after.chars(), room - room / 3);
     let (back, used) = fitting(before.chars().rev(), room - used);
     let (on, _) = fitting(after.chars(), room - used);
@@ -95,7 +96,9 @@ fn window(text: &str, line: &Range<usize>, at: usize, most: usize) -> Range<usiz
 
 /// Returns the length in bytes and the width of the longest prefix that fits in `most` columns.
 fn fitting(chars: impl Iterator<Item = char>, most: usize) -> (usize, usize) {
-    let (mut bytes, mut columns, mut shown) = (0, 0, String::new());
+    let mut bytes = 0;
+    let mut columns = 0;
+    let mut shown = String::new();
     for c in chars {
         shown.clear();
         let width = push(&mut shown, c);

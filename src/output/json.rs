@@ -220,7 +220,8 @@ fn finding<'a>(
     (fingerprint, key): (String, String),
     mark: Option<&'a Mark>,
 ) -> JsonFinding<'a> {
-    let (sources, is_masked) = (stack.sources, stack.is_hidden(diagnostic.span));
+    let sources = stack.sources;
+    let is_masked = stack.is_hidden(diagnostic.span);
     // No baseline accepts a refusal, and text that Docker cannot read may have secrets that were not found.
     let identified = mark.filter(|_| !rules::is_refusal(diagnostic.rule, diagnostic.severity));
     let subjects = identified.and_then(|mark| {

@@ -155,7 +155,8 @@ impl<'a> Checked<'a> {
         let text = &self.sources.get(place.source).text;
         let reason = text.get(place.range())?.trim();
         // A comment that explains a secret can repeat it.
-        let (start, end) = (place.start().saturating_sub(NEAR), place.end().saturating_add(NEAR));
+        let start = place.start().saturating_sub(NEAR);
+        let end = place.end().saturating_add(NEAR);
         let spans = &self.hidden.spans;
         let first = spans.partition_point(|it| (it.source, it.end()) < (place.source, start));
         let near = spans[first..].iter();

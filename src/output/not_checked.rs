@@ -236,7 +236,8 @@ pub(super) fn human_with_all_names(
     width: usize,
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
-    let (lines, width) = (unusual_lines(not_checked), width.min(WIDEST));
+    let lines = unusual_lines(not_checked);
+    let width = width.min(WIDEST);
     if !lines.is_empty() {
         writeln!(out, "\nNot checked:")?;
     }
@@ -306,7 +307,8 @@ fn section(lines: &[Line], width: usize, out: &mut dyn Write) -> io::Result<()> 
     let column = subjects.iter().flatten().map(|it| columns(it)).max().unwrap_or_default();
     writeln!(out, "\nNot checked:")?;
     for (line, subject) in lines.iter().zip(subjects) {
-        let (remedy, room) = (&line.remedy, room_beside(&line.remedy));
+        let remedy = &line.remedy;
+        let room = room_beside(&line.remedy);
         if let Some(subject) = subject.or_else(|| line.subject_within(room)) {
             writeln!(out, "  {}  {remedy}", padded(&subject, column.min(room)))?;
         } else {

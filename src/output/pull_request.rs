@@ -34,7 +34,8 @@ pub(super) fn write(
     let all = ranked(report, extras).into_iter().map(|it| (it.stack, it.finding));
     let (reported, mild): (Vec<StackFinding>, Vec<_>) =
         all.partition(|it| it.1.severity >= report.least);
-    let (reported, mild) = (&reported[..], &mild[..]);
+    let reported = &reported[..];
+    let mild = &mild[..];
     let (sign, verdict) = extras.and_then(|it| it.novelty).map_or_else(
         || {
             let sign = match reported.iter().map(|it| it.1.severity).max() {
@@ -122,7 +123,8 @@ fn rows_with(
     links: Links,
 ) -> Vec<String> {
     let row = |(stack, it): &StackFinding| {
-        let (severity, message) = (it.severity, with_code(it.message()));
+        let severity = it.severity;
+        let message = with_code(it.message());
         let help = it.advice().filter(|_| have_help).map(|it| format!("<br>{}", with_code(it)));
         let (number, _) = place(stack.sources, it.span, it.span.start());
         format!(

@@ -20,8 +20,9 @@ pub(super) fn write(
             let labels = only_in.map(|it| format!("; in {}", escaped(it))).unwrap_or_default();
             let name = escaped(&stack.sources.get(finding.span.source).name);
             let (line, column) = place(stack.sources, finding.span, finding.span.start());
-            let (severity, message, rule) =
-                (finding.severity, escaped(finding.message()), finding.rule);
+            let severity = finding.severity;
+            let message = escaped(finding.message());
+            let rule = finding.rule;
             writeln!(out, "{name}:{line}:{column}: {severity}: {message}{labels} [{rule}]")?;
         }
     }

@@ -5,7 +5,9 @@ pub(crate) use swarm_plan_core::plural::{few, in_column, shortened};
 
 /// Splits text at spaces. A code span counts as one word, because it can be a command to copy.
 fn words(text: &str) -> Vec<&str> {
-    let (mut words, mut start, mut at) = (Vec::new(), 0, 0);
+    let mut words = Vec::new();
+    let mut start = 0;
+    let mut at = 0;
     while let Some(found) = text[at..].find([' ', '`']) {
         let rest = &text[at + found..];
         let mark = &rest[..rest.len() - rest.trim_start_matches('`').len()];

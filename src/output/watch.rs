@@ -446,7 +446,8 @@ impl WatchView {
         out: &mut dyn WriteColor,
     ) -> io::Result<()> {
         let page = &mut Page { out, width };
-        let (name, took) = (&self.name, time(now / 1000 * 1000));
+        let name = &self.name;
+        let took = time(now / 1000 * 1000);
         let has_ended = evidence.details.values().any(|it| it.completed > 0);
         let is_partial = !evidence.release.untouched.is_empty()
             && evidence.progress.iter().all(|it| !evidence.release.untouched.contains(&it.service));

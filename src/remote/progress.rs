@@ -60,7 +60,8 @@ impl Bar {
 }
 
 fn drawn(label: &str, state: &ProgressState) -> String {
-    let (done, of) = (state.pos(), state.len().unwrap_or_default());
+    let done = state.pos();
+    let of = state.len().unwrap_or_default();
     let seconds = state.elapsed().as_secs();
     if of == 0 {
         return format!("{label} … {seconds} s");

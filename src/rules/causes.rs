@@ -6,7 +6,9 @@ use crate::rules::list::LIST;
 macro_rules! ids_with {
     ($field:ident $(, $other:expr)?) => {{
         const ALL: ([&str; LIST.len()], usize) = {
-            let (mut ids, mut count, mut at) = ([""; LIST.len()], 0, 0);
+            let mut ids = [""; LIST.len()];
+            let mut count = 0;
+            let mut at = 0;
             while at < LIST.len() {
                 if LIST[at].traits.$field {
                     ids[count] = LIST[at].rule.id;

@@ -7,7 +7,8 @@ use crate::rules::list::LIST;
 pub const COVERED: &[(&str, &str)] = &pairs();
 
 const COUNT: usize = {
-    let (mut count, mut at) = (0, 0);
+    let mut count = 0;
+    let mut at = 0;
     while at < LIST.len() {
         count += LIST[at].rule.covered_by.len();
         at += 1;
@@ -17,7 +18,8 @@ const COUNT: usize = {
 
 const fn pairs() -> [(&'static str, &'static str); COUNT] {
     let mut pairs = [("", ""); COUNT];
-    let (mut count, mut at) = (0, 0);
+    let mut count = 0;
+    let mut at = 0;
     while at < LIST.len() {
         let rule = LIST[at].rule;
         let mut by = 0;

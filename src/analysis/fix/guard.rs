@@ -25,7 +25,8 @@ pub(super) fn check(
     fixes: &[Candidate],
 ) -> Result<(), String> {
     check_syntax(before, after)?;
-    let (mut subjects, mut is_repaired) = (BTreeSet::new(), false);
+    let mut subjects = BTreeSet::new();
+    let mut is_repaired = false;
     for (old, new) in before.stack.files.iter().zip(&after.stack.files) {
         // If the fix repaired a syntax error or a duplicate key, the old tree is unreliable and
         // cannot be compared.
@@ -77,7 +78,8 @@ fn adds_refusal(before: &Analysis, after: &Analysis) -> bool {
         let reason = |it: &Refusal| it.text.replace(|it: char| it.is_ascii_digit(), "");
         refusals.filter(is_of_form).map(reason).collect()
     };
-    let (old, new) = (reasons(before), reasons(after));
+    let old = reasons(before);
+    let new = reasons(after);
     !new.is_subset(&old)
 }
 
@@ -114,7 +116,8 @@ fn covers(change: &Change, kind: Kind) -> bool {
         Kind::Removed(key) => change.adds.is_none() && change.span == key,
         Kind::Added(mapping, key) => change.span == mapping && change.adds.as_deref() == Some(key),
         Kind::Changed(value) => {
-            let (part, whole) = (change.span, value);
+            let part = change.span;
+            let whole = value;
             change.adds.is_none()
                 && part.source == whole.source
                 && whole.start() <= part.start()
@@ -173,7 +176,8 @@ fn check_resolved(before: &Analysis, after: &Analysis, fixes: &[Candidate]) -> R
         return Ok(());
     }
     let mut paths = Paths::without_texts(&before.stack.files);
-    let (resolved, old) = (count_by_key(resolved, &mut paths), count(before, &mut paths));
+    let resolved = count_by_key(resolved, &mut paths);
+    let old = count(before, &mut paths);
     let stays = |(key, least): (_, &usize)| {
         new.get(key).is_some_and(|left| left + least > old.get(key).copied().unwrap_or_default())
     };

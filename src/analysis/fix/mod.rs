@@ -73,7 +73,8 @@ pub fn fix(
 ) -> Fixed {
     let mut fixer = Fixer { files, analyze, tries: MAX_TRIES };
     let mut now = fixer.state(sources.clone());
-    let (mut applied, mut refused) = (Vec::new(), Vec::new());
+    let mut applied = Vec::new();
+    let mut refused = Vec::new();
     for _ in 0..MAX_ROUNDS {
         let mut rejected = Vec::new();
         let mut next = None;
@@ -124,7 +125,8 @@ pub(crate) fn sound(
     let bytes: usize = files.iter().map(|it| sources.get(*it).text.len()).sum();
     let mut fixer =
         Fixer { files, analyze, tries: (SEARCHED_BYTES / bytes.max(1)).clamp(4, MAX_TRIES) };
-    let (mut untried, mut sound) = (analysis.diagnostics.clone(), BTreeSet::new());
+    let mut untried = analysis.diagnostics.clone();
+    let mut sound = BTreeSet::new();
     let base = AnalyzedSources { texts: sources.clone(), loaded: Sources::default(), analysis };
     for _ in 0..MAX_ROUNDS {
         let Some(batch) = batches(&untried, files, Safety::Unsafe).next() else { break };

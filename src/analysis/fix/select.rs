@@ -123,7 +123,9 @@ impl ClaimedRanges {
     }
 
     fn is_free(&self, edit: &Edit) -> bool {
-        let (source, start, end) = (edit.span.source, edit.span.start(), edit.span.end());
+        let source = edit.span.source;
+        let start = edit.span.start();
+        let end = edit.span.end();
         let inserts = start == end;
         // Claimed ranges do not overlap, so the search can stop at the first that ends before
         // `start`.

@@ -203,7 +203,8 @@ pub(crate) fn check(
     let views: Vec<_> = services
         .filter_map(|it| Some((it, knowledge.view(it, configs.get_mut(&it.name.value)?.take())?)))
         .collect();
-    let (mut budget, mut found) = (Budget::default(), Collected::default());
+    let mut budget = Budget::default();
+    let mut found = Collected::default();
     for policy in policies {
         let first = found.listed.len();
         for (service, view) in &views {

@@ -275,7 +275,8 @@ fn size(value: &Json) -> usize {
 /// Whether a pattern is decided by the part of an image before its tag, because each of its alternatives
 /// ends with a slash.
 fn ends_before_tag(pattern: &str) -> bool {
-    let (mut depth, mut is_escaped) = (0, false);
+    let mut depth = 0;
+    let mut is_escaped = false;
     let mut alternatives = pattern.split(|c| {
         let is_syntax = !std::mem::take(&mut is_escaped);
         is_escaped = is_syntax && c == '\\';

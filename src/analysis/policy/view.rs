@@ -176,7 +176,8 @@ impl Knowledge<'_> {
     }
 
     fn hides(&self, variable: &Variable) -> bool {
-        let (name, value) = (&variable.name, variable.value.as_ref().map_or("", |it| &it.value));
+        let name = &variable.name;
+        let value = variable.value.as_ref().map_or("", |it| &it.value);
         self.gap(variable.place, value).is_some()
             || self.gap(name.place, name).is_some()
             || variable.from_shell && self.confidential.has_variable(name)
@@ -223,7 +224,8 @@ impl View {
 
     /// Records a gap at `path`. The keys are added if they are missing, since an empty value is not printed.
     fn open(&mut self, path: &[String], mut gap: Gap) {
-        let (mut value, mut pointer) = (&mut self.config, String::new());
+        let mut value = &mut self.config;
+        let mut pointer = String::new();
         for key in path {
             if self.gaps.get(&pointer) == Some(&Gap::Value) {
                 return;

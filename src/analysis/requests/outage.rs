@@ -66,7 +66,8 @@ fn lives(update: &Update, unready: u64, closing: u64) -> Vec<Life> {
     let first = |what: Happens| -> BTreeMap<_, _> {
         update.steps.iter().rev().filter(|it| it.what == what).map(|it| (it.place, it.at)).collect()
     };
-    let (stops, stopped) = (first(Happens::Stops), first(Happens::Stopped));
+    let stops = first(Happens::Stops);
+    let stopped = first(Happens::Stopped);
     let runs =
         update.tracks.iter().flat_map(|track| track.runs.iter().map(|it| (track.place, *it)));
     // All times are shifted, so that a proxy can read the tasks before the first event.
@@ -115,7 +116,9 @@ fn sweep(lives: &[Life], noticed: impl Fn(u64) -> u64) -> Outage {
         }
     }
     changes.remove(&NEVER);
-    let (mut outage, mut used, mut working) = (Outage::default(), 0, 0);
+    let mut outage = Outage::default();
+    let mut used = 0;
+    let mut working = 0;
     for ((from, change), until) in changes.iter().zip(changes.keys().skip(1)) {
         (used, working) = (used + change[0], working + change[1]);
         outage.all += if working == 0 { until - from } else { 0 };

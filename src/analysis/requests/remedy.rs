@@ -41,7 +41,8 @@ impl Entrances {
     ) -> Remedy<'a> {
         let mut remedy = Remedy::default();
         for spec in services.into_iter().filter(|it| !it.mode.is_job()) {
-            let (entrance, has_gap) = (self.of(spec), stops_all_tasks(spec));
+            let entrance = self.of(spec);
+            let has_gap = stops_all_tasks(spec);
             let mut edits = match &entrance.way {
                 Way::Traefik { edit, .. } if entrance.lag().is_some() => vec![edit.clone()],
                 Way::Traefik { .. } | Way::VirtualAddress
@@ -77,7 +78,8 @@ fn stops_all_tasks(spec: &ServiceSpec) -> bool {
 
 /// Whether nothing suggests that a second task would damage data, or find no room.
 fn can_overlap(spec: &ServiceSpec) -> bool {
-    let (task, container) = (&spec.task_template, &spec.task_template.container_spec);
+    let task = &spec.task_template;
+    let container = &spec.task_template.container_spec;
     container.mounts.iter().all(|it| it.read_only)
         && !image::known(&container.image).is_some_and(|it| it.is_keeper())
         && spec.endpoint_spec.iter().flat_map(|it| &it.ports).all(PortConfig::is_ingress)

@@ -36,7 +36,8 @@ fn insertion(text: &str, names: &str) -> Option<(usize, String)> {
     let line = format!("given = [{names}]{line_break}");
     let mut at = 0;
     // Insert after the example that `swarm-plan init` writes, or else after the last top-level key.
-    let (mut example, mut last) = (None, None);
+    let mut example = None;
+    let mut last = None;
     for it in text.split_inclusive('\n') {
         if it.starts_with('[') {
             break;

@@ -139,7 +139,8 @@ impl Settings {
     /// precedence.
     pub fn levels(&self, files: &[impl AsRef<Path>]) -> Levels {
         let preset = self.preset.unwrap_or_default();
-        let (policy, docker) = (self.plan.clone(), self.docker);
+        let policy = self.plan.clone();
+        let docker = self.docker;
         let object_names = self.object_names.clone();
         let mut levels = Levels { preset, policy, docker, object_names, ..Levels::default() };
         levels.take(&self.rules);

@@ -233,7 +233,8 @@ impl Reader {
             self.mistake(span, "the stack has no `files`", None);
         }
         let env_files = table.get("env-files").map(|it| self.texts(it)).unwrap_or_default();
-        let (name, deploy) = (name.unwrap_or_default(), self.stack_deploy(table));
+        let name = name.unwrap_or_default();
+        let deploy = self.stack_deploy(table);
         self.deploys.stacks.push(deploy);
         if name.contains(WILDCARD) {
             self.check_patterns(&name, &files);

@@ -257,7 +257,8 @@ impl StackInSwarm {
 
     /// The simulation in which every failure of this stack is certain, given its own values.
     pub(super) fn simulation(&self) -> &Simulation {
-        let (swarm, own) = (&self.swarm, self.index);
+        let swarm = &self.swarm;
+        let own = self.index;
         if self.entry().is_weak {
             self.own.get_or_init(|| swarm.simulate([(own, true)].into_iter()))
         } else if self.member().uncertain.is_empty() {
@@ -277,7 +278,9 @@ impl StackInSwarm {
     /// Returns the simulation in which this stack is deployed after those whose order is not known, if that
     /// can take room from it. The flag says whether a failure in it is certain.
     pub(super) fn deployed_last(&self) -> Option<(Simulation, bool)> {
-        let (swarm, own, entry) = (&self.swarm, self.index, self.entry());
+        let swarm = &self.swarm;
+        let own = self.index;
+        let entry = self.entry();
         let needs_room = |member: &Member| member.specs.services.values().any(plan::reserves);
         if swarm.entries.len() < 2 || !needs_room(&entry.member) {
             return None;

@@ -34,8 +34,10 @@ pub(super) struct CheckedStack {
 impl CheckedStack {
     /// Takes the report of one of the `chosen` stacks.
     pub(super) fn new(mut report: StackReport, chosen: &[StackDeploy]) -> Self {
-        let (mut diagnostics, mut marks, mut unshown, mut accepted) =
-            (Vec::new(), Vec::new(), Vec::new(), 0);
+        let mut diagnostics = Vec::new();
+        let mut marks = Vec::new();
+        let mut unshown = Vec::new();
+        let mut accepted = 0;
         for finding in std::mem::take(&mut report.findings) {
             if finding.is_listed() {
                 let (diagnostic, mark) = Mark::split(finding);
@@ -57,7 +59,9 @@ impl CheckedStack {
         {
             worst.note(NAMED_FILE);
         }
-        let (about, tool, evidence) = (deploy.about(), deploy.method.tool(), deploy.evidence);
+        let about = deploy.about();
+        let tool = deploy.method.tool();
+        let evidence = deploy.evidence;
         let open_questions = OpenQuestions::about(deploy, chosen.len());
         Self {
             report,

@@ -122,7 +122,8 @@ impl Fixer {
         let files = stacks.chosen.iter().chain(&stacks.others).flat_map(|it| &it.files);
         let shared: BTreeSet<_> =
             files.filter(|it| !seen.insert(*it)).map(|it| it.display().to_string()).collect();
-        let (mut report, mut errors) = (Report::default(), Vec::new());
+        let mut report = Report::default();
+        let mut errors = Vec::new();
         for (index, deploy) in
             stacks.chosen.iter().enumerate().filter(|it| is_wanted(it.0, change.as_deref(), args))
         {
@@ -180,8 +181,8 @@ impl Fixer {
         let clues = self.clues(&inputs, &fixed.analysis.stack);
         if fixed.applied.iter().any(|it| it.safety == Safety::Unsafe) {
             inputs.sources = before.clone();
-            let (old, new) =
-                (external_secrets(&inputs.load()), external_secrets(&fixed.analysis.stack));
+            let old = external_secrets(&inputs.load());
+            let new = external_secrets(&fixed.analysis.stack);
             self.secrets.extend(new.difference(&old).cloned());
         }
         if self.diff {
@@ -228,7 +229,8 @@ impl Fixer {
         terminal: &mut Terminal,
     ) -> Result<(), Error> {
         for (path, file) in paths.iter().zip(files) {
-            let (old, new) = (text(before, *file), text(&fixed.sources, *file));
+            let old = text(before, *file);
+            let new = text(&fixed.sources, *file);
             if deploy::is_stdin(path) {
                 // This is the user's own file, which redaction would corrupt.
                 terminal.finish()?;

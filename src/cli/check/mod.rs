@@ -84,7 +84,8 @@ pub(super) fn run(
     for error in &errors {
         terminal::complain(&error.to_string());
     }
-    let (failed, refused) = (failed || !errors.is_empty(), found.refused_in_baseline);
+    let failed = failed || !errors.is_empty();
+    let refused = found.refused_in_baseline;
     let mut checked: Vec<_> =
         found.stacks.into_iter().map(|it| CheckedStack::new(it, &stacks.chosen)).collect();
     let loose = change.iter_mut().flat_map(|it| std::mem::take(&mut it.loose));

@@ -54,7 +54,8 @@ impl Patch {
     pub(super) fn write(&self, out: &mut dyn WriteColor) -> io::Result<bool> {
         let mut is_masked = false;
         for (path, [old, new]) in &self.0 {
-            let (name, texts) = (shown(path), [&*old.text, &*new.text]);
+            let name = shown(path);
+            let texts = [&*old.text, &*new.text];
             let starred = [&*old.starred, &*new.starred];
             let plain = |shown: [&str; 2]| {
                 let mut out = NoColor::new(Vec::new());

@@ -216,7 +216,8 @@ pub(super) fn report_of(
 
 /// Prints the stacks, with their inventories and settings.
 fn describe(deploys: &[StackDeploy]) {
-    let (mut settings_files, mut inventories) = (BTreeSet::new(), BTreeSet::new());
+    let mut settings_files = BTreeSet::new();
+    let mut inventories = BTreeSet::new();
     for deploy in deploys {
         terminal::complain(&left_out::describe_checked(&About {
             name: deploy.label(),

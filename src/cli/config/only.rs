@@ -111,7 +111,8 @@ fn altered(whole: &Prepared, text: &str, keys: &[&str]) -> Option<String> {
     let plain = Context::plain(request, &neighbors);
     let part =
         prepare(&mut sources, Context { contents: Contents::Read, depth: Depth::Specs, ..plain });
-    let (own, all) = (&part.specs, &whole.specs);
+    let own = &part.specs;
+    let all = &whole.specs;
     let has_same_objects = (&own.secrets, &own.configs) == (&all.secrets, &all.configs)
         && own.networks.iter().all(|(name, it)| all.networks.get(name) == Some(it));
     let is_sound = has_same_objects && part.verdict.iter().all(|it| it.step >= Step::Manager);

@@ -146,7 +146,8 @@ fn compared(
 
 /// Returns the differences from the files, and adds the rest of the outcome to `extras`.
 fn differences(outcome: &Reviewed, extras: &mut DriftExtras) -> Differences {
-    let (diff, review) = (outcome.diff, outcome.review);
+    let diff = outcome.diff;
+    let review = outcome.review;
     let mut differences = drift::differences(diff);
     let before = extras.troubles.len();
     // The registry, and not the file, is the cause of these.

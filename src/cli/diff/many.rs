@@ -113,7 +113,8 @@ pub(super) fn compare_all(
             clean &= args.accepts(it);
             let about = about.clone();
             if is_saved {
-                let (how, out) = ((PlanFormat::Json, View::default()), Buffer::no_color());
+                let how = (PlanFormat::Json, View::default());
+                let out = Buffer::no_color();
                 as_json.push(StackChange::reviewed(about.clone(), is_new, it, how, out)?);
             }
             Ok(StackChange::reviewed(about, is_new, it, (format, view), out)?

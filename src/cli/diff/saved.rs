@@ -63,7 +63,8 @@ fn differences(path: &Path, document: &str) -> Result<Vec<String>, Error> {
         let stacks = document["stacks"].as_array().into_iter().flatten();
         stacks.map(|it| (format!("{} {}", it["name"], it["files"]), it.clone())).collect()
     };
-    let (saved, now) = (by_name(&saved), by_name(&now));
+    let saved = by_name(&saved);
+    let now = by_name(&now);
     if saved.keys().ne(now.keys()) {
         return Ok(vec!["the saved changes are for other stacks".to_owned()]);
     }
@@ -82,7 +83,8 @@ fn differences_of_stack(saved: &Value, now: &Value) -> Vec<String> {
         it["versions"].as_object().into_iter().flatten().map(|it| it.0.clone()).collect()
     };
     for name in names(saved).union(&names(now)) {
-        let (was, is) = (&saved["versions"][name], &now["versions"][name]);
+        let was = &saved["versions"][name];
+        let is = &now["versions"][name];
         let text = match (was.as_u64(), is.as_u64()) {
             (was, is) if was == is => continue,
             (Some(was), Some(is)) => {

@@ -57,7 +57,9 @@ pub(super) fn follow(
     let start = Instant::now();
     manager.session.set_deadline(timeout.and_then(|it| start.checked_add(it + LAST_POLL)));
     let mut latest: Vec<Progress> = Vec::new();
-    let (mut answered_at, mut failed_at, mut has_warned) = (start, None, false);
+    let mut answered_at = start;
+    let mut failed_at = None;
+    let mut has_warned = false;
     loop {
         let answers = manager.poll(&ids);
         let now = start.elapsed();
@@ -130,7 +132,8 @@ pub(super) struct Manager<'a> {
 impl<'a> Manager<'a> {
     /// Fails if the Engine cannot be reached or is not a manager.
     pub(super) fn connect(target: &'a Target) -> Result<Self, Error> {
-        let (session, context) = (Session::open(target)?, Context::default());
+        let session = Session::open(target)?;
+        let context = Context::default();
         Ok(Self {
             session,
             context,
@@ -247,7 +250,8 @@ impl<'a> Manager<'a> {
                 (Ok(log), _) => log.error.as_ref().map(|it| format!("the manager says \"{it}\"")),
                 (Err(error), _) => Some(error.to_string()),
             };
-            let (service, task) = (progress.service.clone(), cause.task.clone());
+            let service = progress.service.clone();
+            let task = cause.task.clone();
             TaskLog { service, task, lines: log.unwrap_or_default().lines, problem }
         });
         logs.collect()

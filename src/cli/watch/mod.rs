@@ -242,7 +242,9 @@ fn compare(
         return Ok((WatchEnd::Converged, false));
     }
     let quiet = Global { quiet: true, ..global.clone() };
-    let (mut differences, mut with_networks, mut is_exact) = (BTreeMap::new(), true, true);
+    let mut differences = BTreeMap::new();
+    let mut with_networks = true;
+    let mut is_exact = true;
     for deploy in deploys {
         let Some(found) = DeclaredState::read(deploy, engine, &quiet)?.and_then(|it| it.compare())
         else {

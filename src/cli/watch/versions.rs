@@ -19,7 +19,8 @@ struct Version {
 impl Versions {
     /// Reads the items of `GET /services`.
     pub(super) fn read(values: &[Value]) -> Self {
-        let (mut services, mut by_id) = (Vec::new(), FxHashMap::default());
+        let mut services = Vec::new();
+        let mut by_id = FxHashMap::default();
         for value in values {
             let Some(service) = Service::read(value) else { continue };
             let update_started_at = value["UpdateStatus"]["StartedAt"].as_str().map(str::to_owned);

@@ -53,7 +53,8 @@ impl Base {
         today: &mut Stacks,
         mut project: Option<&mut Project>,
     ) -> Result<Self, Error> {
-        let (mut olds, mut pasts) = (earlier.deploys()?, Vec::new());
+        let mut olds = earlier.deploys()?;
+        let mut pasts = Vec::new();
         for (own, new) in earlier.pair(&today.chosen).into_iter().zip(&mut today.chosen) {
             let loose = (own.is_none() && request.directory.is_none()).then(|| earlier.loose(new));
             let own = own.or(loose.transpose()?.flatten().map(|it| {
@@ -68,7 +69,8 @@ impl Base {
             pasts.push(own.map_or_else(of_file, Past::Own));
         }
         earlier.pair(&today.others);
-        let (mut missing, mut removed) = (Vec::new(), Vec::new());
+        let mut missing = Vec::new();
+        let mut removed = Vec::new();
         for index in request.directory.iter().flat_map(|it| earlier.unmatched_below(it)) {
             if let Some(mut kept) = project.as_mut().and_then(|it| kept(&olds[index], today, it)) {
                 (request.apply_options)(&mut kept);
@@ -84,7 +86,9 @@ impl Base {
         }
 
         let wanted: BTreeSet<_> = pasts.iter().filter_map(|it| it.index()).chain(missing).collect();
-        let (mut chosen, mut others, mut indexes) = (Vec::new(), Vec::new(), BTreeMap::new());
+        let mut chosen = Vec::new();
+        let mut others = Vec::new();
+        let mut indexes = BTreeMap::new();
         for (at, old) in olds.into_iter().enumerate() {
             let mut old = shown(old);
             old.nodes = request.nodes.clone().or(old.nodes);

@@ -158,7 +158,8 @@ impl Base {
         let mut conflicts: BTreeMap<&str, BTreeSet<&'static str>> = BTreeMap::new();
         for stack in report.stacks.iter().filter(|it| relations[it.index] < Relation::Named) {
             let Some(index) = self.pasts[stack.index].index() else { continue };
-            let (old, new) = (&mut self.stacks.chosen[index], &today.chosen[stack.index]);
+            let old = &mut self.stacks.chosen[index];
+            let new = &today.chosen[stack.index];
             (old.lookups, old.images) = (new.lookups.clone(), new.images);
             whole.extend((relations[stack.index] > Relation::Bystander).then_some(index));
             for finding in stack.findings.iter().filter(|it| it.is_new) {
@@ -195,8 +196,10 @@ impl Base {
         report: &mut Report,
         relations: &[Relation],
     ) -> Vec<Entry<'static>> {
-        let (mut listed, mut accepted) = (Tally::default(), Tally::default());
-        let (mut used, mut secrets) = (BTreeSet::new(), FxHashSet::default());
+        let mut listed = Tally::default();
+        let mut accepted = Tally::default();
+        let mut used = BTreeSet::new();
+        let mut secrets = FxHashSet::default();
         let mut add = |home: u64, index: usize, is_own: bool| {
             for finding in earlier.stack(index).into_iter().flat_map(|it| &it.findings) {
                 let can_leave = is_own && (whole.contains(&index) || finding.conflict().is_some());
@@ -220,7 +223,8 @@ impl Base {
             let stacks = report.stacks.iter();
             stacks.flat_map(|stack| stack.findings.iter().map(|it| (stack.index as u64, it)))
         };
-        let (listed, accepted) = (listed.matches(findings()), accepted.matches(findings()));
+        let listed = listed.matches(findings());
+        let accepted = accepted.matches(findings());
         let mut verdicts = listed.are_new.into_iter().zip(accepted.are_new);
         for stack in &mut report.stacks {
             let home = stack.index as u64;
@@ -303,8 +307,8 @@ impl Base {
         for (old, new) in self.pairs(&earlier, report) {
             out.old_gaps.insert(new.index, old.not_checked.clone());
             if let Some(deploy) = self.version(new.index) {
-                let (facts, now) =
-                    (out.facts.entry(new.index).or_default(), &today.chosen[new.index]);
+                let facts = out.facts.entry(new.index).or_default();
+                let now = &today.chosen[new.index];
                 facts.lost = lost::inputs(
                     (deploy, old),
                     (now, new),

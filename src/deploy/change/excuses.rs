@@ -31,7 +31,8 @@ pub(super) fn keep_swarms(base: &mut Base, today: &mut Stacks, relations: &[Rela
         let old = before(at)?;
         (!new.is_subset(&old)).then_some((at, old, new))
     });
-    let (mut published, mut tied) = (None, Vec::new());
+    let mut published = None;
+    let mut tied = Vec::new();
     for (at, old, new) in gains.into_iter().flatten() {
         let published = published
             .get_or_insert_with(|| in_parallel(all.clone(), |it| ports(it, &today.workspace)));

@@ -119,7 +119,8 @@ fn neighbors(removed: &StackDeploy, remaining: &[(&StackDeploy, Specs)]) -> Spec
 impl Draft {
     /// Applies the settings and the comments of its file.
     fn decide(mut self, request: &Request, project: &mut Project) -> Option<LooseFinding> {
-        let (name, path) = (self.file.display().to_string(), full_path(&self.file));
+        let name = self.file.display().to_string();
+        let path = full_path(&self.file);
         let label = self.stack.unwrap_or_else(|| name.clone());
         let files = &request.searched.checkout;
         let text = files.read(&path).ok().and_then(|it| decode(it).ok()).unwrap_or_default();

@@ -199,7 +199,8 @@ impl Change {
 
     /// Adds the relations that follow from what the stacks read, for those that have none yet.
     fn relate(&mut self, today: &Stacks) {
-        let (open, paths) = (today.chosen[self.relations.len()..].iter().collect(), &self.paths);
+        let open = today.chosen[self.relations.len()..].iter().collect();
+        let paths = &self.paths;
         self.relations.extend(in_parallel(open, |it| paths.relation(it, &today.workspace)));
     }
 

@@ -38,7 +38,8 @@ impl Inputs {
     fn passed_variables(&self, stack: &Stack) -> Vec<VariableUse> {
         let entries = stack.services.iter().flat_map(|it| &it.environment);
         let passed = entries.filter_map(|entry| {
-            let (value, span) = (entry.value.as_ref()?, entry.name.span());
+            let value = entry.value.as_ref()?;
+            let span = entry.name.span();
             let is_passed = self.environment.get(&entry.name.value) == Some(&value.value)
                 && !written(&self.sources, value.span())?
                     .replacen(&entry.name.value, "", 1)
@@ -100,7 +101,8 @@ impl Inputs {
         if uses.is_empty() {
             return uses;
         }
-        let (before, after) = (old.committed_variables(), self.committed_variables());
+        let before = old.committed_variables();
+        let after = self.committed_variables();
         let old_stack = uses.iter().any(|it| it.has_default).then(|| old.clone().load());
         let has_new_default = |new: &VariableUse| {
             let olds = old_stack.iter().flat_map(|it| &it.variables);

@@ -16,7 +16,8 @@ use crate::deploy::export::value::{self, Mapping, literal, number};
 
 impl ServiceWriter<'_, '_> {
     pub(super) fn deploy(&mut self) -> Item {
-        let (spec, task) = (self.spec, &self.spec.task_template);
+        let spec = self.spec;
+        let task = &self.spec.task_template;
         let (mode, replicas) = match &spec.mode {
             Mode::Replicated(mode) => ("", mode.replicas),
             Mode::Global(_) => ("global", None),

@@ -54,7 +54,8 @@ impl Keys {
         let is_valid = |c: char| c.is_ascii_alphanumeric() || "._-".contains(c);
         let words: Vec<&str> = name.split(|c| !is_valid(c)).filter(|it| !it.is_empty()).collect();
         let base = if words.is_empty() { "unnamed".to_owned() } else { words.join("_") };
-        let (mut key, mut number) = (base.clone(), 1);
+        let mut key = base.clone();
+        let mut number = 1;
         while !self.0.insert(key.clone()) {
             number += 1;
             key = format!("{base}_{number}");

@@ -92,7 +92,8 @@ fn resolves_to(written: &str, running: &str) -> bool {
 }
 
 fn port(port: &PortConfig) -> Item {
-    let (target, published) = (port.target_port, port.published_port);
+    let target = port.target_port;
+    let published = port.published_port;
     if port.is_ingress() && (1..=65535).contains(&target) && published <= 65535 {
         let published = if published == 0 { String::new() } else { format!("{published}:") };
         let protocol = match port.transport() {

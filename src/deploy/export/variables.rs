@@ -42,7 +42,8 @@ impl Variables {
 
     /// Leaves all passwords in the file.
     pub(super) fn disabled() -> Self {
-        let (names, taken) = (BTreeMap::new(), BTreeSet::new());
+        let names = BTreeMap::new();
+        let taken = BTreeSet::new();
         Self { is_enabled: false, names, taken, service: String::new(), finder: None }
     }
 
@@ -126,7 +127,8 @@ impl Variables {
         ranges.extend(self.finder.iter().flat_map(|it| it.find_iter(value)).map(|it| it.range()));
         ranges.retain(|it| !it.is_empty() && value.get(it.clone()).is_some());
         ranges.sort_unstable_by_key(|it| it.start);
-        let (mut text, mut done) = (String::new(), 0);
+        let mut text = String::new();
+        let mut done = 0;
         let mut ranges = ranges.into_iter().peekable();
         while let Some(mut range) = ranges.next() {
             while let Some(next) = ranges.next_if(|it| it.start < range.end) {
@@ -149,7 +151,8 @@ impl Variables {
         if let Some(name) = self.names.get(password) {
             return name.clone();
         }
-        let (plain, service) = (identifier(suggestion), identifier(&self.service));
+        let plain = identifier(suggestion);
+        let service = identifier(&self.service);
         let scoped =
             if plain.starts_with(&service) { plain.clone() } else { format!("{service}_{plain}") };
         let mut name = if self.taken.contains(&plain) { scoped.clone() } else { plain };

@@ -94,7 +94,8 @@ impl<'a> Trace<'a> {
         if station.is_start {
             return false;
         }
-        let (reach, name) = (self.reach, path::name(file));
+        let reach = self.reach;
+        let name = path::name(file);
         // A loop names the file of each stack, of which only its own matters.
         let has_own = || {
             let folder = self.unknowns.stack_files.first().map_or("", |it| path::folder(it));
@@ -170,7 +171,8 @@ impl<'a> Trace<'a> {
             return false;
         }
 
-        let (mut is_set, mut versions) = (false, [Vec::new(), Vec::new()]);
+        let mut is_set = false;
+        let mut versions = [Vec::new(), Vec::new()];
         for (outline, deciding) in file.outlines().iter().zip(&mut versions) {
             is_set = false;
             for statement in candidates(need, outline).into_iter().filter(|it| station.has(it)) {
@@ -248,7 +250,8 @@ impl<'a> Trace<'a> {
         statement: &Statement,
         stations: &[(Arc<Versions>, &Station)],
     ) {
-        let (reach, text) = (self.reach, &statement.text);
+        let reach = self.reach;
+        let text = &statement.text;
         let runs = ["(", "`", "sh:", "!="].iter().any(|it| text.contains(it))
             || text.strip_prefix(" = ").is_some_and(|it| it.contains(' '));
         let is_value = match need {

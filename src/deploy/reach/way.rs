@@ -63,10 +63,12 @@ impl Station {
 
     /// Adds the parts that `call` names, and those that they need. Returns the new ones.
     fn enter(&mut self, versions: &Versions, call: &str) -> BTreeSet<Arc<str>> {
-        let (old, new) = (&versions.outlines()[0], versions.outline());
+        let old = &versions.outlines()[0];
+        let new = versions.outline();
         let lacks =
             |outline: &Outline, name: &str| outline.parts_in(name).all(|it| *it.name != *name);
-        let (mut added, mut pending) = (BTreeSet::new(), vec![call]);
+        let mut added = BTreeSet::new();
+        let mut pending = vec![call];
         let mut removed = old.parts.iter().filter(|it| lacks(new, &it.name));
         while let Some(call) = pending.pop() {
             let parts = versions.outlines().iter().flat_map(|it| it.parts_in(call));
@@ -109,7 +111,8 @@ impl Reach {
 
     /// Returns the parts of a script that name `callee`, except the runs of known deploys.
     fn calls_of(&self, script: &str, callee: &str) -> Vec<Call> {
-        let (versions, name) = (self.versions(script), path::name(callee));
+        let versions = self.versions(script);
+        let name = path::name(callee);
         if !versions.is_script
             || self.runs.contains(script)
             || !versions.text().contains(name)
@@ -132,7 +135,8 @@ impl Reach {
     /// Follows the names in both versions of the scripts.
     pub(super) fn way(&self, starts: &BTreeSet<Call>) -> Arc<Way> {
         remembered(&self.ways, starts, || {
-            let (mut way, mut pending) = (Way::default(), Vec::from_iter(starts.clone()));
+            let mut way = Way::default();
+            let mut pending = Vec::from_iter(starts.clone());
             for (file, _) in starts {
                 way.stations.entry(file.clone()).or_default().is_start = true;
             }

@@ -42,7 +42,9 @@ pub(super) fn check(
     stacks: &Stacks,
     options: Options,
 ) -> Report {
-    let (mut report, mut all, count) = (Report::default(), Vec::new(), jobs.len());
+    let mut report = Report::default();
+    let mut all = Vec::new();
+    let count = jobs.len();
     for (index, loaded) in jobs {
         let read = || stacks.chosen[index].clone().read_from(&stacks.workspace);
         let (inputs, parsed) = match loaded {

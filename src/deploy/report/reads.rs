@@ -26,7 +26,8 @@ impl Reads {
         let deploy = StackDeploy { lookups: Lookups::default(), ..deploy.clone() };
         let loaded = Loaded::read(deploy, &workspace.with_files(files.clone())).ok();
         let stack = loaded.map(|Loaded { inputs, mut sources, stack }| {
-            let (stack, depth) = (Mutex::new(Some(stack)), Depth::Surroundings);
+            let stack = Mutex::new(Some(stack));
+            let depth = Depth::Surroundings;
             let context = Context { loaded: Some(&stack), depth, ..inputs.context() };
             let stack = prepare(&mut sources, context).stack;
             (inputs, stack)

@@ -4,7 +4,9 @@ use crate::deployers::compose::variables::closing_brace;
 
 /// Returns a line that Docker splits into the same words as Compose splits `line`, and whether its end is cut.
 pub(super) fn as_compose_splits(line: &str) -> (String, bool) {
-    let (mut kept, mut quote, mut rest) = (String::new(), None, line);
+    let mut kept = String::new();
+    let mut quote = None;
+    let mut rest = line;
     while let Some(character) = rest.chars().next() {
         let mut length = character.len_utf8();
         match (character, quote) {

@@ -138,7 +138,9 @@ impl<'a> Printer<'a> {
     fn ports(&mut self, service: &mut Node, path: &str) {
         for (index, port) in tree::items_mut(service, "ports").iter_mut().enumerate() {
             let path = format!("{path}.ports.{index}");
-            let (mut address, mut published, mut range) = (None, None, None);
+            let mut address = None;
+            let mut published = None;
+            let mut range = None;
             if let Some(text) = port.as_text() {
                 let parts: Vec<&str> = text.rsplitn(3, ':').collect();
                 published = parts

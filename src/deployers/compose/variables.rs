@@ -24,7 +24,8 @@ pub(super) fn simplify(root: &mut Node, environment: &Environment) -> bool {
 }
 
 fn simplify_text(text: &str, environment: &Environment, depth: usize) -> String {
-    let (mut simple, mut rest) = (String::new(), text);
+    let mut simple = String::new();
+    let mut rest = text;
     while let Some((before, after)) = rest.split_once('$') {
         simple.push_str(before);
         rest = after;

@@ -157,7 +157,8 @@ fn difference(written: &str, real: &str) -> Option<Misreading> {
 /// Returns the edits after which a shell reads a line as it is meant. They repeat nothing of the value.
 fn repair(line: &Line, text: &str) -> Vec<(Range<usize>, String)> {
     let value = text[line.value.clone()].trim_start();
-    let (start, end) = (line.value.end - value.len(), line.value.end);
+    let start = line.value.end - value.len();
+    let end = line.value.end;
     let equals = line.name.start + text[line.name.clone()].trim_end().len();
     if line.misreading == Some(Misreading::SpaceAtEquals)
         && lines(&format!("A={value}")).flatten().all(|it| it.misreading.is_none())
@@ -176,8 +177,8 @@ fn repair(line: &Line, text: &str) -> Vec<(Range<usize>, String)> {
 
 /// Whether a value has a credential. A misread password can look like a reference or a command, so its name suffices.
 fn may_be_secret(line: &Line, text: &str) -> bool {
-    let (name, value) =
-        (text[line.name.clone()].trim_end(), unquoted(text[line.value.clone()].trim_start()));
+    let name = text[line.name.clone()].trim_end();
+    let value = unquoted(text[line.value.clone()].trim_start());
     let mut keys = value
         .split([';', '&', '?', ' ', ','])
         .filter_map(|it| it.split_once(['=', ':']))

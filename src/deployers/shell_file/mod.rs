@@ -31,7 +31,10 @@ pub(crate) struct Line {
 pub(crate) fn lines(text: &str) -> impl Iterator<Item = Result<Line, GivenUp>> {
     let newline = if text.trim_end().contains('\n') || !text.contains('\r') { '\n' } else { '\r' };
     let line_end = move |at: usize| text[at..].find(newline).map_or(text.len(), |it| at + it);
-    let (mut next, mut counted, mut number, mut has_open_quote) = (0, 0, 1, false);
+    let mut next = 0;
+    let mut counted = 0;
+    let mut number = 1;
+    let mut has_open_quote = false;
     std::iter::from_fn(move || {
         loop {
             let start =
@@ -57,7 +60,8 @@ pub(crate) fn lines(text: &str) -> impl Iterator<Item = Result<Line, GivenUp>> {
             let limit = if has_open_quote { next } else { text.len() };
             let array = array_length(&text[from..limit]);
             let end = from + array.unwrap_or_else(|| quote::word(&text[from..limit]));
-            let (word, after) = (&text[from..end], without_comment(&text[end..line_end(end)]));
+            let word = &text[from..end];
+            let after = without_comment(&text[end..line_end(end)]);
             let is_stray = end > next
                 && !word.starts_with(['"', '\'', '$', '(', '`'])
                 && !line.trim_end().ends_with('\\');
@@ -169,7 +173,8 @@ pub(crate) fn as_meant(text: &str) -> EnvFile {
 
 impl Line {
     fn assignment(self, text: &str) -> Result<Assignment, GivenUp> {
-        let (name, written) = (&text[self.name.clone()], &text[self.value.clone()]);
+        let name = &text[self.name.clone()];
+        let written = &text[self.value.clone()];
         check_name(name).map_err(|reason| GivenUp {
             range: self.name.start..self.value.end,
             line: self.number,

@@ -71,7 +71,8 @@ pub(super) fn all(context: &ActionContext) -> Option<Action> {
     let fixed = fix::fix(&texts, &snapshot.files, Safety::Safe, &mut analyze);
     let mut edits = Vec::new();
     for &file in &snapshot.files {
-        let (old, new) = (&texts.get(file).text, &fixed.sources.get(file).text);
+        let old = &texts.get(file).text;
+        let new = &fixed.sources.get(file).text;
         edits.extend(between(Span::new(file, 0, old.len()), old, new));
     }
     (!edits.is_empty()).then(|| Action {
@@ -86,7 +87,8 @@ pub(super) fn all(context: &ActionContext) -> Option<Action> {
 
 /// Returns the line-based edits that turn `old` into `new`.
 pub(in crate::lsp) fn between(whole: Span, old: &str, new: &str) -> Vec<Edit> {
-    let (before, after) = (lines(old), lines(new));
+    let before = lines(old);
+    let after = lines(new);
     let length = |lines: &[&str]| lines.iter().map(|it| it.len()).sum::<usize>();
     let mut edits = Vec::new();
     // The current byte offset in `old`.

@@ -35,7 +35,8 @@ pub(super) fn of(context: &ActionContext, projects: &Projects) -> Vec<Action> {
             && (is_here(it.span) || it.related.iter().any(|it| is_here(it.span)))
     };
     let Some(here) = findings.iter().find(is_about) else { return Vec::new() };
-    let (all, one) = (names.all(findings), names.all([here]));
+    let all = names.all(findings);
+    let one = names.all([here]);
     let mut found = Vec::new();
     if all.len() > 1 {
         let title = format!("Declare all {} variables as given by the deploy", all.len());

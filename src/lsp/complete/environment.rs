@@ -125,7 +125,8 @@ fn hosts(context: &Context, variable: &str, value: &str) -> Vec<Item> {
         let scheme = SCHEMES.iter().find(|own| product.is_some_and(|it| it.speaks == own.0));
         let scheme = scheme.filter(|_| is_url && value.is_empty()).map(|it| format!("{}://", it.1));
         let port = port.map(|it| format!(":{it}")).unwrap_or_default();
-        let (before, name) = (&value[..start], &service.key.text);
+        let before = &value[..start];
+        let name = &service.key.text;
         let text = format!("{before}{}{name}{port}", scheme.unwrap_or_default());
         if found.iter().all(|own| own.label != text) {
             let item = Item::word(&text).of_kind(CompletionItemKind::Reference);

@@ -61,7 +61,8 @@ fn items(context: &Context) -> Vec<Item> {
     let mut path = context.place.path.clone();
     path.push("0".to_owned());
     let place = crate::lsp::cursor::Place { path, slot: Slot::Item, ..context.place.clone() };
-    let (folder, found_here) = (context.folder.clone(), Vec::new());
+    let folder = context.folder.clone();
+    let found_here = Vec::new();
     let inner = Context { place: &place, folder, found_here, ..*context };
     let mut found = super::values(&inner);
     found.extend(of(&inner));

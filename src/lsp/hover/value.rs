@@ -62,7 +62,8 @@ pub(in crate::lsp) fn nodes_that_meet(text: &str, cluster: &Cluster) -> Option<S
         .filter(|it| constraint.matches(&it.facts()))
         .map(|it| it.name.value.as_str())
         .collect();
-    let (count, all) = (meeting.len(), cluster.nodes.len());
+    let count = meeting.len();
+    let all = cluster.nodes.len();
     Some(match count {
         0 => format!("none of {all} nodes"),
         _ if count == all => format!("all {all} nodes"),

@@ -16,7 +16,8 @@ impl Rename<'_> {
     /// Adds `name:` to an external object, a volume, or an object whose full name something uses, such as a label of
     /// Traefik or another stack. Fails with advice if that is not possible.
     pub(super) fn keep_real_name(&mut self, server: &Server) -> Result<(), String> {
-        let (kind, old) = (self.symbol.kind, self.symbol.name.clone());
+        let kind = self.symbol.kind;
+        let old = self.symbol.name.clone();
         let Some(section) = kind.section().filter(|_| kind != Kind::Service) else { return Ok(()) };
         let advice = || {
             format!(
@@ -24,7 +25,8 @@ impl Rename<'_> {
                 kind.word()
             )
         };
-        let (files, mut texts) = (server.files(), self.texts(server));
+        let files = server.files();
+        let mut texts = self.texts(server);
         let all = server.projects.all(&self.symbol.path, &files);
         texts.extend(all.iter().flat_map(|it| &it.key.files).filter_map(|it| files.text(it)));
         for tree in self.trees.clone() {
@@ -60,16 +62,19 @@ impl Rename<'_> {
     /// Adds `target:` to the uses of a secret or config that have none, unless each service learns the new path from
     /// a variable and nothing else has the old one. Fails with advice if that is not possible.
     pub(super) fn keep_paths(&mut self, server: &Server) -> Result<(), String> {
-        let (kind, old) = (self.symbol.kind, self.symbol.name.clone());
+        let kind = self.symbol.kind;
+        let old = self.symbol.name.clone();
         let Some(section) = kind.section().filter(|_| matches!(kind, Kind::Secret | Kind::Config))
         else {
             return Ok(());
         };
-        let (trees, path) = (self.trees.clone(), format!("{SECRETS}{old}"));
+        let trees = self.trees.clone();
+        let path = format!("{SECRETS}{old}");
         let is_use = |it: &&Node| {
             it.get("source").unwrap_or(it).as_text() == Some(&*old) && it.get("target").is_none()
         };
-        let (mut uses, mut are_all_told) = (Vec::new(), kind == Kind::Secret);
+        let mut uses = Vec::new();
+        let mut are_all_told = kind == Kind::Secret;
         for tree in &trees {
             for service in entries(tree.document.root.get("services")) {
                 for item in items(service.node.get(section)).filter(is_use) {
@@ -115,7 +120,8 @@ impl Rename<'_> {
 
     /// Returns the texts of the stack files, env files and configs of the stacks.
     fn texts(&self, server: &Server) -> Vec<Arc<String>> {
-        let (files, mut paths) = (server.files(), BTreeSet::new());
+        let files = server.files();
+        let mut paths = BTreeSet::new();
         for job in &self.jobs {
             let Ok(mut inputs) = job
                 .deploy

@@ -36,8 +36,10 @@ struct Rename<'a> {
 impl<'a> Rename<'a> {
     /// Finds the stacks of the symbol's file, and those that share with them a file that has the name.
     fn new(server: &mut Server, symbol: Symbol, new: &'a str) -> Self {
-        let (files, mut open) = (server.files(), vec![symbol.path.clone()]);
-        let (mut jobs, mut trees) = (BTreeMap::new(), Vec::<Tree>::new());
+        let files = server.files();
+        let mut open = vec![symbol.path.clone()];
+        let mut jobs = BTreeMap::new();
+        let mut trees = Vec::<Tree>::new();
         while let Some(path) = open.pop() {
             for job in server.projects.stacks_of(&path, &files) {
                 for file in &job.key.files {
@@ -128,7 +130,8 @@ pub(super) fn rename(server: &mut Server, params: &RenameParams) -> Result<Value
         let params = json!({ "type": MessageType::Warning, "message": warnings.join(". ") });
         server.notify("window/showMessage", params).ok();
     }
-    let (mut by_file, mut locator) = (BTreeMap::new(), Locator::new(server));
+    let mut by_file = BTreeMap::new();
+    let mut locator = Locator::new(server);
     for ((path, start, end), text) in rename.edits {
         if let Some(place) = locator.locate(&path, &(start..end)) {
             let edits: &mut Vec<TextEdit> = by_file.entry(path).or_default();
@@ -148,7 +151,8 @@ fn add_hosts(
 ) -> Option<String> {
     let stacks = Stacks::of(server, &service.path);
     let own = stacks.own_hosts();
-    let (mut left, mut locator) = (Vec::new(), Locator::new(server));
+    let mut left = Vec::new();
+    let mut locator = Locator::new(server);
     for host in stacks.callers(&stacks.services_named(&service.name), own.clone()) {
         let is_in_stack_file = trees.iter().any(|it| it.path == host.path);
         if let Some(range) =

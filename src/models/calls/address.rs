@@ -129,7 +129,8 @@ struct Scanner<'a> {
 impl Scanner<'_> {
     fn add(&mut self, scheme: &str, host: &str, port: Option<u16>, is_guess: bool) {
         if is_host(host) && self.found.len() < MAX_ADDRESSES {
-            let (scheme, host) = (range_in(self.text, scheme), range_in(self.text, host));
+            let scheme = range_in(self.text, scheme);
+            let host = range_in(self.text, host);
             self.found.push(Address { scheme, host, port, is_guess });
         }
     }
@@ -172,7 +173,8 @@ impl Scanner<'_> {
             let address = value.rsplit('@').next().unwrap_or(value);
             let authority = address.split('/').next().unwrap_or(address);
             let mut parts = authority.split(':');
-            let (host, port) = (parts.next().unwrap_or(authority), parts.next());
+            let host = parts.next().unwrap_or(authority);
+            let port = parts.next();
             let number = port.and_then(|it| it.parse().ok());
             let is_plain = !has_user && authority.len() == item.len() && parts.next().is_none();
             let may_be_host = HOST_KEYS.iter().any(|it| it.eq_ignore_ascii_case(key))

@@ -46,7 +46,8 @@ impl LostName<'_> {
         if call.role != Role::Connect || !is_unanswered {
             return false;
         }
-        let (host, network) = (call.host.to_ascii_lowercase(), [Joined::named(self.network)]);
+        let host = call.host.to_ascii_lowercase();
+        let network = [Joined::named(self.network)];
         if !Query::parse(&host, &network).name.eq_ignore_ascii_case(self.name) {
             return false;
         }

@@ -15,20 +15,22 @@ pub(super) fn span(
     place: Place,
     sources: &Sources,
 ) -> Option<Span> {
-    let (file, name) = (&sources.get(place.span.source).text, &value[host.clone()]);
+    let file = &sources.get(place.span.source).text;
+    let name = &value[host.clone()];
     let verbatim = place.part(host.start, host.end);
     if file.get(verbatim.range()) == Some(name) {
         return Some(verbatim);
     }
     let written =
         file.get(place.span.range()).filter(|it| it.len().max(value.len()) <= MAX_SEARCHED)?;
-    let (mut in_file, in_value) = (occurrences(written, name), occurrences(value, name));
+    let mut in_file = occurrences(written, name);
+    let in_value = occurrences(value, name);
     let start = if in_file.len() == in_value.len() {
         in_file[in_value.iter().position(|it| *it == host.start)?]
     } else {
         // The words of a command that is one string share its place.
-        let (before, after) =
-            (value[..host.start].chars().last(), value[host.end..].chars().next());
+        let before = value[..host.start].chars().last();
+        let after = value[host.end..].chars().next();
         in_file.retain(|at| {
             before.is_none_or(|it| written[..*at].ends_with(it))
                 && after.is_none_or(|it| written[at + name.len()..].starts_with(it))

@@ -48,11 +48,13 @@ pub(crate) struct Calls {
 impl Calls {
     /// Finds and resolves the calls of a stack whose surroundings and neighbors are set.
     pub(crate) fn new(stack: &Stack, sources: &Sources) -> Self {
-        let (mut table, dns) = (Self::default(), Dns::new(stack));
+        let mut table = Self::default();
+        let dns = Dns::new(stack);
         let hidden = HiddenPlaces::new(stack, sources);
         let shared = settings::shared_env_files(stack);
         for service in &stack.services {
-            let (caller, start) = (Member::own(service, stack), table.calls.len());
+            let caller = Member::own(service, stack);
+            let start = table.calls.len();
             if start > MAX_CALLS {
                 break;
             }

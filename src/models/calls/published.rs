@@ -104,7 +104,8 @@ impl PublishedPort<'_> {
         let keys =
             if self.nodes.is_empty() { vec![key(true)] } else { vec![key(true), key(false)] };
         let others = stack.neighborhood().services_with_any(keys).into_iter().map(Member::from);
-        let (mut users, mut outside) = (BTreeSet::new(), Vec::new());
+        let mut users = BTreeSet::new();
+        let mut outside = Vec::new();
         others.clone().for_each(|it| settings::read(it, None, &mut outside));
         for member in stack.services.iter().map(|it| Member::own(it, stack)).chain(others) {
             let purpose = self.use_by_engine(member.service);

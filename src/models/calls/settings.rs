@@ -128,7 +128,8 @@ impl Reader<'_> {
         for variable in all.iter().filter(|it| !it.from_shell) {
             let Some(text) = &variable.value else { continue };
             let source = variable.env_file.map_or(Source::Variable, |_| Source::EnvFile);
-            let (name, first) = (variable.name.as_str(), self.calls.len());
+            let name = variable.name.as_str();
+            let first = self.calls.len();
             self.setting(name, text, 0, source);
             // `DB_PORT` belongs to `DB_HOST`.
             if let ([call], Some(prefix)) = (&mut self.calls[first..], name.strip_suffix("HOST")) {

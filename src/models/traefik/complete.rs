@@ -83,7 +83,8 @@ pub(super) fn check_ports(entry: &Entry, version: Version, stack: &Stack) -> Opt
 
 /// Returns the fault of containers that define one router, each with a Traefik service of its own name.
 pub(super) fn check_replicas(entry: &Entry, stack: &Stack) -> Option<Fault> {
-    let (labels, service) = (&entry.labels, stack.service(&entry.service)?);
+    let labels = &entry.labels;
+    let service = stack.service(&entry.service)?;
     if replicas(service)? < 2 || may_have_one_per_node(service) || !entry.is_active() {
         return None;
     }

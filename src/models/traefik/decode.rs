@@ -149,7 +149,8 @@ impl Decoder {
         let is_item = |it: &Node| it.name.starts_with('[');
         if !node.children.iter().all(is_item) || !node.is_unknown() && !node.items().is_empty() {
             let message = format!("Traefik needs a list of sections for {}", code(&node.name));
-            let (name, first) = (&node.name, key.names.first().unwrap_or(&""));
+            let name = &node.name;
+            let first = key.names.first().unwrap_or(&"");
             let help = match node.name_at.file() {
                 Some(_) => format!("make each item a section with a key such as `{first}`"),
                 None => format!("write `{name}[0].{first}`"),

@@ -41,7 +41,8 @@ impl Form {
 
     /// Returns a noun phrase for an option with its value. An empty value turns a section on.
     pub(crate) fn option(self, path: &str, value: &str) -> String {
-        let (name, plain) = (self.spell(path), if value.is_empty() { "true" } else { value });
+        let name = self.spell(path);
+        let plain = if value.is_empty() { "true" } else { value };
         match self {
             Self::Flag => format!("the flag `{name}={plain}`"),
             Self::Variable => format!("the variable `{name}={plain}`"),

@@ -44,7 +44,9 @@ pub(super) fn check(definition: Definition, view: &View, stack: &Stack) -> Vec<F
 
 /// Returns the faults in the labels of the stack, and then those in the options and files of its own proxy.
 fn of_view(view: &View, stack: &Stack) -> (Vec<Fault>, Vec<Fault>) {
-    let (mut of_labels, mut of_proxy, mut used) = (Vec::new(), Vec::new(), None);
+    let mut of_labels = Vec::new();
+    let mut of_proxy = Vec::new();
+    let mut used = None;
     // Each proxy of the stack has a view of services, which reports on its files.
     let own_proxy =
         if view.has_own_proxy() && view.level == Level::Service { view.proxy() } else { None };

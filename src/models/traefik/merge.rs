@@ -29,7 +29,8 @@ impl Entry {
 }
 
 fn has_same_value(one: &Node, other: &Node) -> bool {
-    let (own, others) = (one.written(), other.written());
+    let own = one.written();
+    let others = other.written();
     match one.key.map(|it| it.kind) {
         _ if one.is_unknown() || other.is_unknown() => true,
         Some(Type::Switch | Type::Section) => true,
@@ -71,7 +72,8 @@ fn is_mix(one: &Entry, other: &Entry, name: &str) -> bool {
     let routers = |it: &'_ Entry| {
         it.labels.objects(Section::Routers).map(|it| it.name().to_owned()).collect::<Vec<_>>()
     };
-    let (own, others) = (routers(one), routers(other));
+    let own = routers(one);
+    let others = routers(other);
     let are_versions =
         own.is_empty() || others.is_empty() || own.iter().any(|it| others.contains(it));
     [one, other].iter().any(|it| it.labels.balancers().any(|it| it.name() == name))
@@ -81,7 +83,8 @@ fn is_mix(one: &Entry, other: &Entry, name: &str) -> bool {
 /// Returns the conflict of a definition with another of its name. With `is_report`, the services of its stack
 /// that come after it are left out, because they report it themselves.
 pub(super) fn check(own: Definition, view: &View, stack: &Stack, is_report: bool) -> Option<Fault> {
-    let (entry, object) = (own.entry?, own.object);
+    let entry = own.entry?;
+    let object = own.object;
     let counts = |it: &Definition| {
         !it.object.is_open
             && it.entry.is_some_and(|entry| {
@@ -105,7 +108,9 @@ pub(super) fn check(own: Definition, view: &View, stack: &Stack, is_report: bool
 }
 
 fn conflict(own: Definition, entry: &Entry, other: Definition, stack: &Stack) -> Option<Fault> {
-    let (object, holder, key) = (own.object, other.entry?, difference(own, other));
+    let object = own.object;
+    let holder = other.entry?;
+    let key = difference(own, other);
     let effect = match (&key, object.section) {
         (Some(_), _) => Effect::DisablesRouter,
         (None, Section::Services) if is_mix(entry, holder, object.name()) => {

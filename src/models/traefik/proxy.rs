@@ -291,10 +291,12 @@ impl Proxy {
         else {
             return;
         };
-        let (path, before) = (self.absolute(option.written()), self.unread.len());
+        let path = self.absolute(option.written());
+        let before = self.unread.len();
         let is_visible = self.is_stock && !option.is_unknown();
         let mut paths = vec![path.clone()];
-        let (mut faults, mut note) = (Vec::new(), None);
+        let mut faults = Vec::new();
+        let mut note = None;
         if directory.is_some() {
             let listing = container.list(&path);
             paths = Vec::from_iter(listing.paths);

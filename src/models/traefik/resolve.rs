@@ -137,7 +137,8 @@ impl View {
 
     /// Follows the names that a definition uses. A router also has the middlewares of its entry points.
     pub(crate) fn parts<'v>(&'v self, start: Definition<'v>) -> Parts<'v> {
-        let (mut parts, mut next) = (Parts { known: vec![start], ..Parts::default() }, 0);
+        let mut parts = Parts { known: vec![start], ..Parts::default() };
+        let mut next = 0;
         let mut seen = FxHashSet::from_iter([start.id()]);
         while let Some(&Definition { object, entry }) =
             parts.known.get(next).filter(|_| next < MAX_VISITED)
@@ -230,8 +231,9 @@ impl Resolver<'_> {
     }
 
     fn entry_points(&self, node: &Node, proxy: &Proxy) -> Vec<Fault> {
-        let (all, is_udp, items) =
-            (proxy.entry_points(), self.protocol() == Protocol::Udp, node.items());
+        let all = proxy.entry_points();
+        let is_udp = self.protocol() == Protocol::Udp;
+        let items = node.items();
         let usable = all.iter().filter(|it| it.address.is_none_or(|it| it.is_udp == is_udp));
         let names: Vec<_> = usable.map(|it| it.name).collect();
         // A redirection can also name a port.
@@ -361,14 +363,16 @@ impl Resolver<'_> {
                 listed(INTERNAL.map(|it| it.0))
             )));
         };
-        let (option, proxy) = ((*option)?, self.view.proxy()?);
+        let option = (*option)?;
+        let proxy = self.view.proxy()?;
         let help = format!("give Traefik {}", proxy.option(option, ""));
         (!proxy.is_open && !proxy.options.has(option))
             .then(|| fault.help(help).only(Certainty::ForThisProxy))
     }
 
     fn in_files(&self, reference: Reference, fault: Fault) -> Option<Fault> {
-        let (proxy, name) = (self.view.proxy()?, reference.bare_name());
+        let proxy = self.view.proxy()?;
+        let name = reference.bare_name();
         let fault = fault.only(Certainty::ForThisProxy);
         let nodes = proxy.routes.iter().flat_map(|it| reference.section.nodes(self.protocol(), it));
         let names = nodes.map(|it| it.name.as_str());
@@ -420,7 +424,9 @@ impl Resolver<'_> {
     }
 
     fn in_labels(&self, reference: Reference, mut fault: Fault) -> Option<Fault> {
-        let (section, name, protocol) = (reference.section, reference.bare_name(), self.protocol());
+        let section = reference.section;
+        let name = reference.bare_name();
+        let protocol = self.protocol();
         if !Section::OF_LABELS.contains(&section) {
             return Some(
                 fault.help("labels cannot define it; use a file of routes, and write `NAME@file`"),

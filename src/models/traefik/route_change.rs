@@ -200,8 +200,8 @@ pub(crate) fn between<'a>(
 /// Returns a port under which the proxy has published a route, and that nothing publishes any more.
 fn closed_port(route: &Route, old: &Side, new: &Side) -> Option<u32> {
     let proxy = route.proxy.as_ref()?;
-    let (before, after) =
-        (old.services.get(proxy)?.ports.as_ref()?, new.services.get(proxy)?.ports.as_ref()?);
+    let before = old.services.get(proxy)?.ports.as_ref()?;
+    let after = new.services.get(proxy)?.ports.as_ref()?;
     let targets = if route.ports.is_empty() { &[80, 443] } else { &route.ports[..] };
     let used =
         before.iter().filter(|(_, target)| targets.iter().any(|it| u32::from(*it) == **target));

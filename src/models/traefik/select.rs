@@ -26,7 +26,8 @@ pub(crate) enum Selection {
 
 impl Selection {
     pub(super) fn of(labels: &Labels, written: &[Named<Text>], view: &View) -> Self {
-        let (proxy, provider) = (view.proxy(), view.provider());
+        let proxy = view.proxy();
+        let provider = view.provider();
         let is_enabled = match labels.tree.child("enable") {
             Some(label) if labels.is_off() || matches!(label.written(), "no" | "off") => {
                 return Self::Off;

@@ -28,7 +28,8 @@ struct Router<'a> {
 
 impl<'a> Router<'a> {
     fn of(definition: Definition<'a>, stack: &Stack) -> Option<Self> {
-        let (object, entry) = (definition.object, definition.entry?);
+        let object = definition.object;
+        let entry = definition.entry?;
         let mut keys = ["rule", "entrypoints", "priority", "tls"]
             .into_iter()
             .filter_map(|it| object.node.child(it));
@@ -58,7 +59,8 @@ impl<'a> Router<'a> {
 
     /// Whether it matches every request of a router for another service.
     fn covers(&self, other: &Self) -> bool {
-        let (own, others) = (self.definition.object, other.definition.object);
+        let own = self.definition.object;
+        let others = other.definition.object;
         let has = |wanted: &Requests| {
             let path = wanted.path.as_deref().unwrap_or_default();
             self.requests.iter().any(|it| {
@@ -117,8 +119,8 @@ fn fault(own: &Router, other: &Router, is_second: bool, stack: &Stack) -> Option
         // The priorities say which of them is the fallback.
         return None;
     } else {
-        let (winner, loser) =
-            (code(other.definition.object.name()), code(own.definition.object.name()));
+        let winner = code(other.definition.object.name());
+        let loser = code(own.definition.object.name());
         new(
             "Without a `priority`, that of a router is the length of its rule.",
             format!("Traefik gives all requests of the router {loser} to {winner}"),

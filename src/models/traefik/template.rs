@@ -37,7 +37,9 @@ pub(super) struct Mistake {
 ///
 /// Returns the first certain mistake. Of the types and numbers of arguments, only those of `env` are checked.
 pub(super) fn check(content: &str) -> Result<Reach, Mistake> {
-    let (mut reach, mut blocks, mut rest) = (Reach::Values, Vec::new(), content);
+    let mut reach = Reach::Values;
+    let mut blocks = Vec::new();
+    let mut rest = content;
     let has_variables = content.contains(":=");
     while let Some((_, after)) = rest.split_once("{{") {
         let offset = content.len() - after.len() - "{{".len();

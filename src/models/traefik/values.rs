@@ -24,7 +24,9 @@ pub(super) fn is_range(text: &str) -> bool {
 
 /// Says why Go certainly cannot compile a regular expression. The `regex` crate refuses some that Go accepts.
 pub(super) fn regex_problem(text: &str) -> Option<&'static str> {
-    let (mut rest, mut depth, mut is_at_start) = (text.as_bytes(), 0_usize, true);
+    let mut rest = text.as_bytes();
+    let mut depth = 0_usize;
+    let mut is_at_start = true;
     while let [first, after @ ..] = rest {
         rest = match (first, after) {
             (b'\\', [b'Q', ..]) => return None,
@@ -229,7 +231,8 @@ fn check_users(login: &Node, proxy: Option<&Proxy>) -> Option<Fault> {
         );
         return Some(fault.help(format!("write each user as `{form}`, with commas between them")));
     }
-    let (file, proxy) = (login.filled("usersfile")?, proxy.filter(|it| it.is_stock)?);
+    let file = login.filled("usersfile")?;
+    let proxy = proxy.filter(|it| it.is_stock)?;
     let path = proxy.absolute(file.text()?).replace("/var/run/", "/run/");
     let is_there =
         may_exist(&proxy.service, &path) || may_exist(&proxy.service, &format!("/var{path}"));

@@ -66,7 +66,8 @@ pub(super) struct Member<'a> {
 
 impl<'a> Member<'a> {
     pub(super) fn of(service: &'a Named<Service>, stack: Option<&'a str>) -> Self {
-        let (labels, has_tasks) = (labels::written(service), replicas(service) != Some(0));
+        let labels = labels::written(service);
+        let has_tasks = replicas(service) != Some(0);
         Self { service: &service.name, stack, labels, has_tasks, is_tied: true }
     }
 }
@@ -231,7 +232,8 @@ impl View {
                 // Any user of a name is enough.
                 let most = if matches!(link, Link::Uses(..)) { 1 } else { MAX_HOLDERS };
                 for other in neighbors.services(link).take(most) {
-                    let (name, service) = (other.stack.name.as_str(), &other.service.service);
+                    let name = other.stack.name.as_str();
+                    let service = &other.service.service;
                     // A stack without a name is told apart by its file.
                     let id = if name.is_empty() { other.stack.file.as_str() } else { name };
                     if taken.insert((id, service.name.as_str())) {

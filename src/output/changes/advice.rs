@@ -39,7 +39,9 @@ impl fmt::Display for Advice {
 /// Returns how to avoid the refusal of a change, or `None` if no fix is known. `message` is Docker's
 /// error, with secrets masked.
 pub(super) fn advice(it: &Reviewed, change: &Change, message: Option<&str>) -> Option<Advice> {
-    let (diff, swarm, shares_files) = (it.diff, &*it.review.swarm, it.review.shares_files);
+    let diff = it.diff;
+    let swarm = &*it.review.swarm;
+    let shares_files = it.review.shares_files;
     let has = |path: &str| change.fields.iter().any(|it| it.path == path);
 
     let guessed_stack = it.review.is_name_guessed.then_some(diff.name);

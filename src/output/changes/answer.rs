@@ -146,7 +146,8 @@ impl Content {
     }
 
     fn of(reviewed: &Reviewed, document: &Document, mask: &Mask) -> Self {
-        let (diff, review) = (reviewed.diff, reviewed.review);
+        let diff = reviewed.diff;
+        let review = reviewed.review;
         // After a refused version, everything only seems to be new.
         let lists_new = !review.is_old_refused;
         let mut content = Self {

@@ -373,7 +373,8 @@ impl<'a> StepBuilder<'_, 'a> {
                 _ => self.mask.value(&it.path, key, value),
             })
         };
-        let (old, new) = (shown(&it.old), shown(&it.new));
+        let old = shown(&it.old);
+        let new = shown(&it.new);
         let hidden = match it.unit {
             Unit::Content => change.object == Object::Secret,
             _ => old != it.old || new != it.new,

@@ -16,7 +16,8 @@ pub(crate) struct DraftEdits(pub(super) Vec<Row>);
 impl DraftEdits {
     /// Takes the comparison of as much of both versions as can be converted.
     pub(in crate::output) fn of(comparison: Comparison) -> Self {
-        let (review, diff) = (&Review::default(), comparison.diff);
+        let review = &Review::default();
+        let diff = comparison.diff;
         let document = Document::of(&Reviewed { comparison, review }, &Mask::of(comparison.hidden));
         let row = |name: &str, effect: &str| {
             Row::new((Sign::Update, "edit"), name.to_owned(), effect.to_owned())

@@ -115,7 +115,8 @@ fn lines(field: &document::Field) -> Vec<String> {
         (Some(old), None) => return whole("removed", field, old, &text(old)),
         (None, None) => return vec!["changed".to_owned()],
     };
-    let (before, after) = (text(old), text(new));
+    let before = text(old);
+    let after = text(new);
     let is_image = field.path == IMAGE;
     let line = match (old, new) {
         _ if field.hidden && is_starred(&before) && is_starred(&after) => {
@@ -171,7 +172,8 @@ pub(super) fn operations(old: &[&str], new: &[&str]) -> Vec<DiffOp> {
     let start = old.iter().zip(new).take_while(|it| it.0 == it.1).count();
     let rests = old[start..].iter().rev().zip(new[start..].iter().rev());
     let same = start + rests.take_while(|it| it.0 == it.1).count();
-    let (old_len, new_len) = (old.len() - same, new.len() - same);
+    let old_len = old.len() - same;
+    let new_len = new.len() - same;
     vec![DiffOp::Replace { old_index: start, old_len, new_index: start, new_len }]
 }
 
@@ -265,7 +267,8 @@ pub(super) fn sizes(field: &document::Field) -> String {
 
 /// Returns `name:old → new` if two images differ only in their tag or digest.
 fn tags(old: &str, new: &str) -> Option<String> {
-    let (before, after) = (image::read(old).ok()?, image::read(new).ok()?);
+    let before = image::read(old).ok()?;
+    let after = image::read(new).ok()?;
     if before.name() != after.name() {
         return None;
     }
@@ -275,7 +278,8 @@ fn tags(old: &str, new: &str) -> Option<String> {
         let digest = it.digest.as_ref()?;
         Some(format!("{}…", digest.text.chars().take(DIGEST).collect::<String>()))
     };
-    let (old, new) = (tag(&before), tag(&after));
+    let old = tag(&before);
+    let new = tag(&after);
     if old != new {
         return Some(format!("{name}:{old} → {new}"));
     }
@@ -321,7 +325,8 @@ mod tests {
 
     #[test]
     fn a_script_in_a_list_shows_its_changed_lines() {
-        let (old, new) = (["sh", "a\nb\nc\n"], ["sh", "a\nc\nd\n"]);
+        let old = ["sh", "a\nb\nc\n"];
+        let new = ["sh", "a\nc\nd\n"];
         assert_eq!(changed_items(&old, &new), ["- b", "+ d"]);
     }
 }

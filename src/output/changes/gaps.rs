@@ -54,7 +54,8 @@ impl Gaps {
     /// Takes the gaps of a comparison. If its deploy `moves_tasks`, an old gap in their placement bears on it.
     pub(super) fn of(reviewed: &Reviewed, moves_tasks: bool) -> Self {
         let review = reviewed.review;
-        let (mut relevant, mut old) = (review.not_checked.clone(), NotChecked::default());
+        let mut relevant = review.not_checked.clone();
+        let mut old = NotChecked::default();
         for (kind, gaps) in review.old_gaps.iter().flat_map(NotChecked::iter) {
             let is_relevant = match kind {
                 Kind::Placement => moves_tasks,

@@ -110,8 +110,10 @@ fn names<'a>(effects: impl IntoIterator<Item = &'a &'a Effect>) -> Vec<&'a str> 
 
 /// Describes the objects with one kind of event.
 fn clause(event: Event, effects: &[&Effect]) -> String {
-    let (all, first) = (names(effects), effects[0]);
-    let (subject, verb) = (few(&all), event.verb(all.len() == 1));
+    let all = names(effects);
+    let first = effects[0];
+    let subject = few(&all);
+    let verb = event.verb(all.len() == 1);
     let is_alike = are_alike(effects);
     let text = match (event, first.tasks) {
         (Event::Scales, Some((old, new))) if is_alike => {

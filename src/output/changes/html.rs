@@ -138,8 +138,9 @@ fn fill(body: &Body, remark: &str, has_plan: bool, page: &mut String) -> std::fm
     body.problems.iter().take(1).try_for_each(|it| details(it, page))?;
     writeln!(page, "<p class=\"soft\">{}</p></div></header>", prose(remark))?;
     for problem in body.problems.iter().skip(1) {
-        let (class, sign, text) =
-            (class(problem.sign), problem.sign.sign(), prose(&problem.sentence(body.has_several)));
+        let class = class(problem.sign);
+        let sign = problem.sign.sign();
+        let text = prose(&problem.sentence(body.has_several));
         writeln!(
             page,
             "<div class=\"card problem\"><b class=\"{class}\">{sign}</b><div><b>{text}</b>"
@@ -218,8 +219,11 @@ fn details(problem: &ListedProblem, page: &mut String) -> std::fmt::Result {
 
 fn block(block: &Block, page: &mut String) -> std::fmt::Result {
     let target = |it: &Target| {
-        let (class, sign, word) = (class(it.sign), it.sign.sign(), it.word);
-        let (names, effect) = (shown(&it.names.join(", ")), prose(&it.effect));
+        let class = class(it.sign);
+        let sign = it.sign.sign();
+        let word = it.word;
+        let names = shown(&it.names.join(", "));
+        let effect = prose(&it.effect);
         let place = it.place.text().as_deref().map(shown).unwrap_or_default();
         format!(
             "<b class=\"{class}\">{sign} {word}</b> <b>{names}</b> {effect} <span class=\"soft\">{place}</span>"
@@ -239,7 +243,8 @@ fn block(block: &Block, page: &mut String) -> std::fmt::Result {
         writeln!(page, "<div class=\"scroll\"><table><tbody>")?;
         for (edit, place) in &block.edits {
             let lines: Vec<_> = edit.styled_lines().iter().map(|it| marked(it)).collect();
-            let (name, value) = (shown(&edit.name), lines.join("<br>"));
+            let name = shown(&edit.name);
+            let value = lines.join("<br>");
             let place = place.text().as_deref().map(shown).unwrap_or_default();
             writeln!(page, "<tr><th scope=\"row\">{name}</th><td class=\"mono\">{value}</td>")?;
             writeln!(page, "<td class=\"soft\">{place}</td></tr>")?;

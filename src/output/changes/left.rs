@@ -26,7 +26,8 @@ const KINDS: [Object; 4] = [Object::Service, Object::Network, Object::Secret, Ob
 pub(super) fn groups(diff: &Diff, swarm: &SwarmSelection) -> Vec<Group> {
     let mut groups: Vec<Group> = Vec::new();
     for leftover in &diff.left {
-        let (users, former_users) = (diff.users(leftover), diff.former_users(leftover));
+        let users = diff.users(leftover);
+        let former_users = diff.former_users(leftover);
         let is_same = |group: &&mut Group| {
             group.object == Some(leftover.object)
                 && group.users == users
@@ -99,7 +100,8 @@ fn fate(
     unused: &str,
 ) -> String {
     let verb = |one: &'static str, more: &'static str| if names.len() == 1 { one } else { more };
-    let (stays, it) = (verb("stays", "stay"), verb("it", "them"));
+    let stays = verb("stays", "stay");
+    let it = verb("it", "them");
     if object == Object::Service {
         return format!("{} running", verb("keeps", "keep"));
     }

@@ -52,7 +52,8 @@ impl Reviewed<'_> {
     ) -> BTreeMap<String, String> {
         let mask = OnceCell::new();
         let shown = |text: &str| mask.get_or_init(|| Mask::of(self.hidden)).text(text);
-        let (diff, plan) = (self.diff, self.plan);
+        let diff = self.diff;
+        let plan = self.plan;
         let entry = |change: &Change| {
             let key = change.key.as_ref()?;
             let fails = || {
@@ -132,7 +133,8 @@ fn line(
         return summary;
     }
     let what = what(change);
-    let (time, why) = (downtime.or_else(|| duration(plan?, change)), why(change));
+    let time = downtime.or_else(|| duration(plan?, change));
+    let why = why(change);
     let time = time.map(|it| format!(", {it}")).unwrap_or_default();
     format!("{what}{time}{}", why.map(|it| format!(": {}", shown(&it))).unwrap_or_default())
 }
@@ -181,7 +183,8 @@ fn what(change: &Change) -> String {
 fn scaled(change: &Change) -> Option<String> {
     let field = change.fields.iter().find(|it| it.outcome == Outcome::Scale)?;
     let number = |it: &Option<serde_json::Value>| it.as_ref()?.as_u64();
-    let (old, new) = (number(&field.old)?, number(&field.new)?);
+    let old = number(&field.old)?;
+    let new = number(&field.new)?;
     Some(if new > old {
         format!("starts {}, no restart", count(new - old, "more task"))
     } else {

@@ -177,7 +177,8 @@ fn rows(block: &Block, links: Links) -> Vec<String> {
     };
     let target = |(it, names): (&Target, &[&str])| {
         let colon = if it.effect.is_empty() { "" } else { ": " };
-        let (sign, names) = (plain(it.sign.sign()), code(&names.join(", ")));
+        let sign = plain(it.sign.sign());
+        let names = code(&names.join(", "));
         format!("{sign} {} {names}{colon}{}{}", it.word, with_code(&it.effect), at(&it.place))
     };
     let targets = block

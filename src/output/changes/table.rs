@@ -215,7 +215,8 @@ impl Table {
         place: Option<&str>,
         above: Option<usize>,
     ) {
-        let (name, beside) = (self.lines.len() - 1, beside.max(self.end() + GAP));
+        let name = self.lines.len() - 1;
+        let beside = beside.max(self.end() + GAP);
         let longest = texts.iter().map(|it| columns(&it.text)).max().unwrap_or(0);
         let is_beside = beside + longest <= self.width || beside <= self.width / 3;
         let start = if is_beside { beside } else { below };

@@ -246,7 +246,8 @@ pub(super) fn halt(diff: &Diff, halt: Halt) -> Vec<String> {
         lines.push(format!("{} {is} already {what}.", few(names)));
     }
     if !others.is_empty() {
-        let (names, step) = (few(&others), halt.stage.word());
+        let names = few(&others);
+        let step = halt.stage.word();
         lines.push(format!(
             "Docker deploys the {step} in random order, so {names} might already be updated."
         ));

@@ -26,7 +26,8 @@ pub(super) struct Input {
 
 impl Input {
     pub(super) fn new(original: &str) -> Self {
-        let (mut text, mut starts) = (String::new(), Vec::new());
+        let mut text = String::new();
+        let mut starts = Vec::new();
         for line in original.lines().filter(|it| !it.trim().is_empty()) {
             starts.push(text.len());
             text.extend(line.split_whitespace().flat_map(|word| [word, " "]));

@@ -38,7 +38,8 @@ pub(super) type Captures<'a> = Vec<(&'a str, &'a str)>;
 impl Pattern {
     pub(super) fn new(text: &str) -> Self {
         let text = text.split_whitespace().collect::<Vec<_>>().join(" ");
-        let (mut regex, mut names) = (String::new(), Vec::new());
+        let mut regex = String::new();
+        let mut names = Vec::new();
         let mut rest = text.as_str();
         // Accept either case for the first letter: it is often lowercase if one error wraps
         // another.
@@ -90,7 +91,8 @@ impl Pattern {
 /// Counts the letters of a template outside its placeholders.
 pub(super) fn letters(template: &str) -> usize {
     let count = |text: &str| text.chars().filter(char::is_ascii_alphabetic).count();
-    let (mut sum, mut rest) = (0, template);
+    let mut sum = 0;
+    let mut rest = template;
     while let Some((before, _, after)) = placeholder(rest) {
         sum += count(before);
         rest = after;

@@ -36,7 +36,8 @@ const COUNTS: usize = "  ERRORS  WARNINGS  INFO".len();
 
 /// Returns whether the report has too many findings to show each one.
 pub(super) fn needs_summary(report: CheckView) -> bool {
-    let (mut stacks, mut findings) = (0, 0);
+    let mut stacks = 0;
+    let mut findings = 0;
     shortens(report)
         && counts(report).any(|it| {
             stacks += 1;
@@ -227,7 +228,8 @@ const PLACES_IN_FILE: usize = 3;
 /// The first lines with a finding in each file, which a terminal or an editor can open.
 fn locations(report: CheckView, found: &[(usize, &Diagnostic)]) -> String {
     let location = |(index, finding): &(usize, &Diagnostic)| {
-        let (sources, span) = (report.stacks[*index].sources, finding.span);
+        let sources = report.stacks[*index].sources;
+        let span = finding.span;
         (sources.get(span.source).name.as_str(), place(sources, span, span.start()).0)
     };
     let mut locations: Vec<_> = found.iter().map(location).collect();

@@ -37,7 +37,8 @@ pub(super) fn write(
         writeln!(out, "\nIf {}:\n", plain(&words::lost(plan, &failure.lost)))?;
         let dependents = PlanExtras::dependents(extras);
         for hit in &failure.hits {
-            let (name, text) = (plan.services[hit.service].name, words::hit(plan, failure, hit));
+            let name = plan.services[hit.service].name;
+            let text = words::hit(plan, failure, hit);
             writeln!(out, "- {}: {}", plain(name), rich(&text))?;
             let address = words::dead_address(plan, failure.moves_of(hit.service));
             for text in address.into_iter().chain(words::affected(plan, hit, &dependents)) {

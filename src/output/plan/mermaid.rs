@@ -29,7 +29,8 @@ pub(super) fn nodes(plan: &Plan, out: &mut dyn Write) -> io::Result<()> {
             writeln!(out, "  subgraph Z{number}[\"zone {}\"]", text(zone))?;
         }
         for &index in nodes {
-            let (name, load) = (&plan.cluster.nodes[index].name, &plan.loads[index]);
+            let name = &plan.cluster.nodes[index].name;
+            let load = &plan.loads[index];
             let mut label = text(name);
             if let Some(total) = load.cpus.total {
                 let share = [cpus(load.cpus.reserved), cpus(total)].join(" of ");
@@ -113,10 +114,14 @@ const HOUR: u64 = 3_600_000;
 /// Formats milliseconds as a date and time without an offset, which looks the same in every time
 /// zone.
 fn clock(at: u64) -> String {
-    let (hours, rest) = (at / HOUR, at % HOUR);
+    let hours = at / HOUR;
+    let rest = at % HOUR;
     // Cap the date at four weeks to keep it valid. No useful chart is that long.
-    let (day, hour) = (1 + (hours / 24).min(27), hours % 24);
-    let (minute, second, milli) = (rest / 60_000, rest / 1000 % 60, rest % 1000);
+    let day = 1 + (hours / 24).min(27);
+    let hour = hours % 24;
+    let minute = rest / 60_000;
+    let second = rest / 1000 % 60;
+    let milli = rest % 1000;
     format!("2001-01-{day:02} {hour:02}:{minute:02}:{second:02}.{milli:03}")
 }
 

@@ -97,7 +97,8 @@ impl Page<'_> {
         let width = widths.filter(|it| *it <= most).max().unwrap_or(0);
         for (name, text) in items {
             let name = padded(&escaped(name), width);
-            let (column, below) = (indent + name.chars().count() + 2, indent + width + 2);
+            let column = indent + name.chars().count() + 2;
+            let below = indent + width + 2;
             let text = wrap_to(&escaped(text), column, below, self.prose());
             self.bold(&(" ".repeat(indent) + &name))?;
             writeln!(self.out, "  {text}")?;

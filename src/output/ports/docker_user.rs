@@ -38,7 +38,8 @@ pub(super) fn write(
             rules(row, &[], out)?;
         }
         for row in &rows {
-            let (to, name) = (words::to(matrix, row), words::plain(&row.purpose));
+            let to = words::to(matrix, row);
+            let name = words::plain(&row.purpose);
             writeln!(out, "# {}: {name}, on {}", row.ports, escaped(&to))?;
             if !clients.is_everybody() {
                 rules(row, networks, out)?;

@@ -16,7 +16,8 @@ impl Peers {
     /// Collects the addresses of the nodes. If some have no valid address, returns their names as
     /// the error.
     pub fn of(cluster: &Cluster) -> Result<Self, Vec<&str>> {
-        let (mut peers, mut without) = (Self::default(), Vec::new());
+        let mut peers = Self::default();
+        let mut without = Vec::new();
         for node in &cluster.nodes {
             match node.address.value.parse::<IpAddr>().map(|it| it.to_canonical()) {
                 Ok(IpAddr::V4(it)) => peers.v4.push(it),

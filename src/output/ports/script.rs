@@ -31,7 +31,8 @@ pub(super) fn published(matrix: &Matrix, tool: &str, out: &mut dyn Write) -> io:
          # To limit who can use them, use `--as docker-user --clients NETWORK`."
     )?;
     for row in outer {
-        let (to, name) = (words::to(matrix, row), words::plain(&row.purpose));
+        let to = words::to(matrix, row);
+        let name = words::plain(&row.purpose);
         writeln!(out, "#   {}  {}  {name}", row.ports, escaped(&to))?;
     }
     Ok(())

@@ -50,7 +50,8 @@ pub(crate) fn compare<T>(
             secrets.push(Checked { hidden: &old.hidden, ..Checked::new(&old.sources, &[]) });
         }
         let is_masked = !options.show_secrets;
-        let (plan, secrets) = (outcome.plan.as_ref(), is_masked.then_some(secrets.as_slice()));
+        let plan = outcome.plan.as_ref();
+        let secrets = is_masked.then_some(secrets.as_slice());
         let mut named = sources.clone();
         if !inputs.in_editor {
             make_names_relative(&mut named);
@@ -191,7 +192,8 @@ pub(crate) fn unchanged<T>(
         let is_masked = !options.show_secrets && (has_concern || with_calls);
         let hidden = is_masked.then(|| inputs.secrets(sources, &prepared.stack));
         // No value is shown, so there is nothing to mask.
-        let (diff, plan) = (outcome.diff.as_ref()?, outcome.plan.as_ref());
+        let diff = outcome.diff.as_ref()?;
+        let plan = outcome.plan.as_ref();
         let comparison = Comparison { diff, plan, sources, hidden: Some(&[]) };
         let concerns = concerns::describe(outcome, sources, hidden.as_ref(), inputs);
         let label = Some(inputs.deploy.label());

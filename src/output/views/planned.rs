@@ -74,7 +74,8 @@ impl Planned {
         mut inspect: impl FnMut(&JudgedStack),
     ) -> Result<Self, Error> {
         let names: Vec<String> = deploys.chosen().map(StackDeploy::stack_name).collect();
-        let (mut accepted, mut connections) = (Vec::new(), Connections::default());
+        let mut accepted = Vec::new();
+        let mut connections = Connections::default();
         let (swarm, rejected) = deploys.judge(cluster, are_assumed, |it| {
             inspect(&it);
             let JudgedStack { inputs, sources, prepared, concerns, member, index, sign } = it;

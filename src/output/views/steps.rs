@@ -158,7 +158,8 @@ fn remove_part(deploy: &StackDeploy, names: &[&str], guessed_stack: Option<&str>
 
 /// Returns the reason why plain commands would not do what the real deploy does.
 fn obstacle(deploy: &StackDeploy, stack: &Stack) -> Option<String> {
-    let (method, script) = (&deploy.method, deploy.script());
+    let method = &deploy.method;
+    let script = deploy.script();
     let mut variables = stack.services.iter().flat_map(|it| &it.environment);
     let takes_values =
         !stack.variables.is_empty() || variables.any(|it| it.from_shell || it.value.is_none());

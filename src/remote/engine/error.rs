@@ -124,7 +124,8 @@ pub(super) fn quoted(words: &str) -> String {
     // In `command: error`, the colon is not part of the last argument.
     secrets.extend(secret::in_commands(&line.replace(": ", "  ")));
     secrets.sort_unstable_by_key(|it| it.start);
-    let (mut shown, mut at) = (String::new(), 0);
+    let mut shown = String::new();
+    let mut at = 0;
     for it in secrets.into_iter().filter(|it| !it.is_empty()) {
         if it.start >= at {
             shown.push_str(&line[at..it.start]);

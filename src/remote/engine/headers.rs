@@ -36,7 +36,9 @@ impl Headers {
     /// Parses `DOCKER_CUSTOM_HEADERS`: one line of CSV whose fields are `name=value`.
     pub(super) fn parse(text: &str) -> Result<Self, Error> {
         const PLACE: &str = "DOCKER_CUSTOM_HEADERS";
-        let (mut fields, mut field, mut is_quoted) = (Vec::new(), String::new(), false);
+        let mut fields = Vec::new();
+        let mut field = String::new();
+        let mut is_quoted = false;
         let mut characters = text.trim_end_matches(['\r', '\n']).chars().peekable();
         while let Some(character) = characters.next() {
             match character {

@@ -64,7 +64,8 @@ impl<'a> Http<'a> {
     /// Like [`Self::get`], but with further header lines, each ending in CR LF.
     pub(super) fn get_with(&mut self, path: &str, headers: &str) -> Result<Answer, Error> {
         let Target { authority, base_path, .. } = self.target;
-        let (version, custom) = (env!("CARGO_PKG_VERSION"), self.target.headers.lines());
+        let version = env!("CARGO_PKG_VERSION");
+        let custom = self.target.headers.lines();
         let request = format!(
             "GET {base_path}{path} HTTP/1.1\r\nHost: {authority}\r\n\
              User-Agent: swarm-plan/{version}\r\nAccept: application/json\r\n{custom}{headers}\r\n"

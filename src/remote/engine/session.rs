@@ -65,7 +65,8 @@ impl<'a> Session<'a> {
     pub(crate) fn cluster_volumes(&mut self) -> Result<Option<Vec<Value>>, Error> {
         static VOLUMES: Keep = Keep::Of(&[("Volumes", Keep::Of(&[("ClusterVolume", Keep::All)]))]);
         self.engine.http.renew(Clock::start());
-        let (answer, http) = (self.engine.get("/volumes")?, &self.engine.http);
+        let answer = self.engine.get("/volumes")?;
+        let http = &self.engine.http;
         match answer.status {
             200 => {
                 let list = answer.pruned("/volumes", &VOLUMES, http)?;

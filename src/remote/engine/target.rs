@@ -134,7 +134,8 @@ impl Target {
     }
 
     fn new(transport: Transport, name: String) -> Self {
-        let (authority, base_path) = ("docker".to_owned(), String::new());
+        let authority = "docker".to_owned();
+        let base_path = String::new();
         Self { transport, name, authority, base_path, headers: Headers::default() }
     }
 

@@ -32,10 +32,12 @@ impl Results {
         let mut known = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         let new: Vec<&String> = names.iter().filter(|it| !known.contains_key(*it)).collect();
         let bar = Bar::new("reading images", new.len(), quiet || new.is_empty());
-        let (queue, start) = (Mutex::new(new.iter()), Instant::now());
+        let queue = Mutex::new(new.iter());
+        let start = Instant::now();
         let next = || queue.lock().unwrap_or_else(PoisonError::into_inner).next();
         let work = || {
-            let (mut state, mut done) = (S::default(), Vec::new());
+            let mut state = S::default();
+            let mut done = Vec::new();
             while let Some(name) = next().filter(|_| start.elapsed() < BATCH_TIME) {
                 done.push(((*name).clone(), look_up(&mut state, name)));
                 bar.step(1);

@@ -123,7 +123,8 @@ impl Transport {
     /// Sends a request and follows redirects. Credentials never go to another scheme, host or port.
     pub(super) fn send(&self, first: Uri, mut request: Request) -> Result<Response, Failure> {
         let origin = (first.scheme().cloned(), first.authority().cloned());
-        let (mut url, mut has_left_origin) = (first, false);
+        let mut url = first;
+        let mut has_left_origin = false;
         for _ in 0..=MAX_REDIRECTS {
             let response = self.host(&url).send(&url, request)?;
             match (response.status, &response.location) {
@@ -209,7 +210,8 @@ fn exchange(agent: &Agent, url: &Uri, request: Request) -> Result<Response, Fail
         let all = response.headers().get_all(name).iter();
         all.filter_map(|it| it.to_str().ok()).map(str::to_owned).collect()
     };
-    let (digest, location) = (values("Docker-Content-Digest").pop(), values("Location").pop());
+    let digest = values("Docker-Content-Digest").pop();
+    let location = values("Location").pop();
     let challenges = values("WWW-Authenticate");
     let body = response.body_mut().with_config().limit(MAX_BODY).read_to_vec();
     let body = body.map_err(|it| failure(&it))?;

@@ -154,7 +154,8 @@ fn run_helper(name: &str, server: &str) -> Option<String> {
         .stderr(Stdio::null())
         .spawn()
         .ok()?;
-    let (mut stdin, stdout) = (child.stdin.take()?, child.stdout.take()?);
+    let mut stdin = child.stdin.take()?;
+    let stdout = child.stdout.take()?;
     let (sender, receiver) = mpsc::channel();
     let server = server.to_owned();
     let reader = thread::Builder::new().spawn(move || {

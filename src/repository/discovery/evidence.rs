@@ -73,7 +73,8 @@ fn drop_failing_alternatives(world: &World, commands: &mut Vec<Discovered>) {
         let mut files = it.stack.files.iter().map(|it| world.stack_files.get(it));
         files.all(|it| it.is_some_and(|it| it.lacks_images))
     };
-    let (mut ways, mut whole) = (FxHashSet::default(), FxHashSet::default());
+    let mut ways = FxHashSet::default();
+    let mut whole = FxHashSet::default();
     for it in commands.iter().filter(|it| is_described(it) && !lacks_images(it)) {
         ways.insert((it.stack.files.clone(), is_rendered(it)));
         whole.extend(it.stack.files.iter().cloned());
@@ -134,7 +135,8 @@ fn supply(chosen: &mut [Discovered], weaker: &Deployment, explained: &mut Explai
 
 /// Returns whether two commands deploy the same stack, although one may show less of the deploy.
 fn is_same(world: &World, one: &Discovered, other: &Discovered) -> bool {
-    let (a, b) = (&one.stack, &other.stack);
+    let a = &one.stack;
+    let b = &other.stack;
     let is_subset = |a: &[String], b: &[String]| a.iter().all(|it| b.contains(it));
     let target = |it: &Discovered| {
         let mut targets = it.facts.routes.iter().map(|it| &it.target);

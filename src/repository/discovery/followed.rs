@@ -48,7 +48,8 @@ impl Search {
     /// Returns the scripts that would find the same in `world`, by their paths, and drops the outdated answers.
     fn unaffected(&mut self, world: &World) -> FxHashMap<String, Rc<Followed>> {
         let tree = Tree::new(self.root.clone(), std::mem::take(&mut self.files), world.tree.texts);
-        let (stack_files, callable) = (&mut self.stack_files, &mut self.callable);
+        let stack_files = &mut self.stack_files;
+        let callable = &mut self.callable;
         let old = World::new(&tree, std::mem::take(stack_files), std::mem::take(callable));
         let without_files = |(path, it): (&'_ String, &StackFile)| {
             (path.clone(), StackFile { files: Vec::new(), ..it.clone() })
@@ -113,7 +114,8 @@ pub(super) fn follow(
     let tree = Tree::new(world.tree.root.clone(), world.tree.files.clone(), &recording);
     let mut own = World::new(&tree, outlines(world), world.scripts.clone());
 
-    let (mut parsed, mut spent) = (ParsedScripts::default(), 0);
+    let mut parsed = ParsedScripts::default();
+    let mut spent = 0;
     let mut all = Vec::with_capacity(scripts.len());
     for &script in scripts {
         let share = Budget::share_after(spent);

@@ -92,7 +92,8 @@ pub(super) fn collections(world: &World) -> BTreeSet<String> {
 
 /// Returns whether the path of a file shows that it is a sample, a test or a copy.
 pub(super) fn is_sample(file: &str, stack_file: &StackFile, context: &RepositoryContext) -> bool {
-    let (folder, name) = (path::folder(file), path::name(file).to_ascii_lowercase());
+    let folder = path::folder(file);
+    let name = path::name(file).to_ascii_lowercase();
     let is_near = context.folders.contains(folder);
     let is_among_stacks = folder.split('/').any(|it| it == "stacks");
     // Under `stacks`, these are names of stacks.

@@ -40,7 +40,8 @@ pub(super) fn started_with_compose(
 /// Returns the stack files that the commands in the text of `document` start.
 fn started_by(world: &World, document: &str, text: &str) -> Vec<String> {
     let own = path::folder(document);
-    let (mut folder, mut found) = (own.to_owned(), Vec::new());
+    let mut folder = own.to_owned();
+    let mut found = Vec::new();
     for command in text.split(['\n', '`', ';', '&']) {
         if let Some(entered) = command.trim().trim_start_matches("$ ").strip_prefix("cd ") {
             // After `git clone`, the path starts with the name of the repository.

@@ -76,7 +76,8 @@ pub struct Inventories(FxHashMap<OsString, Nearest>);
 impl Inventories {
     /// Splits the arguments of a command into those for stacks, and the inventories. Drops a file that only has the name of one.
     pub(crate) fn split(words: &[PathBuf], files: &dyn Files) -> (Vec<PathBuf>, Vec<PathBuf>) {
-        let (mut stacks, mut inventories) = (Vec::new(), Vec::new());
+        let mut stacks = Vec::new();
+        let mut inventories = Vec::new();
         for word in words {
             let is_data = is_yaml(word) || word.extension().is_some_and(|it| it == "json");
             let path = is_data.then(|| absolute(word).ok()).flatten();
@@ -216,7 +217,8 @@ mod tests {
     #[test]
     fn the_nearest_inventory_is_found() {
         let top = tempfile::TempDir::new().unwrap();
-        let (root, below) = (top.path().join("shop"), top.path().join("shop/stacks"));
+        let root = top.path().join("shop");
+        let below = top.path().join("shop/stacks");
         fs::create_dir_all(root.join(".git")).unwrap();
         fs::create_dir_all(&below).unwrap();
         let found = || Inventories::default().of(&below, None, &Disk);

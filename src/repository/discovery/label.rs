@@ -120,7 +120,8 @@ pub(crate) fn label(name: &str, qualifier: Option<&str>) -> String {
 
 /// Returns whether the words of `text` follow each other in a label, in any spelling.
 pub(crate) fn is_in_label(text: &str, label: &str) -> bool {
-    let (wanted, all) = (words(text), words(label));
+    let wanted = words(text);
+    let all = words(label);
     let is_same = |(one, other): (&String, &String)| spelled_out(one) == spelled_out(other);
     !wanted.is_empty() && all.windows(wanted.len()).any(|it| it.iter().zip(&wanted).all(is_same))
 }

@@ -54,7 +54,9 @@ pub(super) fn describe(
     for Discovered { stack, .. } in entries {
         *counts.entry((&stack.name, &stack.files)).or_default() += 1;
     }
-    let (mut deploys, mut namesakes, mut meant) = (Vec::new(), BTreeSet::new(), BTreeSet::new());
+    let mut deploys = Vec::new();
+    let mut namesakes = BTreeSet::new();
+    let mut meant = BTreeSet::new();
     for entry in entries {
         let of_files = by_files.get(&entry.stack.files[..]).map_or(&[][..], Vec::as_slice);
         let has_name = |at: &usize| {
@@ -87,7 +89,8 @@ fn best_matches(
     let own = surroundings(entry);
     let variables = entry.facts.entry.iter().flat_map(|it| &it.deploy.variables);
     let scores = candidates.iter().filter_map(|at| {
-        let (command, words) = (&found[*at], surroundings(&found[*at]));
+        let command = &found[*at];
+        let words = surroundings(&found[*at]);
         let is_other = command.facts.evidence == Evidence::Deployed
             && (name_other_environments(&own, &words) || has_rival_env_file(tree, entry, command));
         let known = &command.facts.method.variables;

@@ -80,7 +80,8 @@ fn within_value(line: &str, part: Range<usize>) -> &str {
     let item = line.trim_start_matches([' ', '-']);
     let key = item.find(": ").filter(|it| !item[..*it].contains([' ', '"', '\'']));
     let value = key.map_or(item, |it| item[it + 1..].trim_start());
-    let (start, end) = (line.len() - value.len(), line.find(" #").unwrap_or(line.len()));
+    let start = line.len() - value.len();
+    let end = line.find(" #").unwrap_or(line.len());
     let is_in_key = part.start >= line.len() - item.len()
         && marks(&line[part.clone()]).next().is_some()
         && part.end < start;

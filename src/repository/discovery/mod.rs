@@ -259,7 +259,8 @@ fn resolve_deploys<'f>(
     steps: &steps::UnreadSteps,
 ) -> (Vec<Discovered>, MissingBases, Vec<GivenUp>, Vec<&'f DeployCommand>) {
     let mut gaps = Vec::new();
-    let (mut stacks, mut missing_bases) = (Vec::new(), MissingBases::new());
+    let mut stacks = Vec::new();
+    let mut missing_bases = MissingBases::new();
     // A command can be reached in several ways.
     let mut is_lost = BTreeMap::new();
     for deploy in &facts.deploys {

@@ -43,7 +43,8 @@ impl DeployGap {
         facts: &ScriptFacts,
         deploys: &[&DeployCommand],
     ) -> Vec<Self> {
-        let (mut gaps, mut made) = (IndexMap::new(), MadeByName::new());
+        let mut gaps = IndexMap::new();
+        let mut made = MadeByName::new();
         for it in &facts.made {
             made.entry(path::name(&it.file.path)).or_default().push(it);
         }
@@ -56,7 +57,9 @@ impl DeployGap {
 
     /// Follows the files of a command back through the commands that write them.
     fn of(world: &World, made: &MadeByName, deploy: &DeployCommand) -> Self {
-        let (mut reads, mut products, mut pending) = (BTreeSet::new(), BTreeSet::new(), Vec::new());
+        let mut reads = BTreeSet::new();
+        let mut products = BTreeSet::new();
+        let mut pending = Vec::new();
         for wanted in &deploy.files {
             match wanted {
                 Wanted::File(source) => pending.push(source),

@@ -64,7 +64,8 @@ pub(super) fn is_known(text: &str) -> bool {
 
 /// Splits a string into its known and unknown parts.
 pub(super) fn parts(text: &str) -> Vec<Part<'_>> {
-    let (mut parts, mut rest) = (Vec::new(), text);
+    let mut parts = Vec::new();
+    let mut rest = text;
     while let Some(start) = rest.find([VARIABLE, CONTENT, STREAM]) {
         if start > 0 {
             parts.push(Part::Known(&rest[..start]));

@@ -187,7 +187,8 @@ impl Resolver<'_, '_> {
     /// sibling of the directory that the command names, and the script does not copy it there.
     fn is_of_other_stack(&self, source: &Source, wanted: &str, file: &str) -> bool {
         let full = path::join(source.folders.first().map_or("", |it| it), wanted);
-        let (named, own) = (path::folder(&full), path::folder(file));
+        let named = path::folder(&full);
+        let own = path::folder(file);
         let is_literal = source.folders.iter().any(|it| path::join(it, wanted) == file);
         if is_literal
             || !placeholder::is_known(&full)
@@ -247,7 +248,8 @@ impl Resolver<'_, '_> {
     fn made(&self, source: &Source, wanted: &str, is_same: bool) -> Option<&Made> {
         let from =
             |it: &Source, path: &str| path::join(it.folders.first().map_or("", |it| it), path);
-        let (target, name) = (from(source, wanted), path::name(wanted));
+        let target = from(source, wanted);
+        let name = path::name(wanted);
         let mut all = self.facts.made.iter().rev();
         let found = if is_same {
             // Joining paths is slow, and changes the last component only if that is empty, `.` or `..`.
@@ -447,7 +449,9 @@ impl Resolver<'_, '_> {
         for it in [&mut trail.host, &mut trail.environment].into_iter().flatten() {
             *it = placeholder::bind(it, &reading.values);
         }
-        let (target, run, position) = (trail.target(), deploy.run.clone(), deploy.position);
+        let target = trail.target();
+        let run = deploy.run.clone();
+        let position = deploy.position;
         facts.routes.push(Route {
             target,
             environment: trail.environment.clone().filter(|it| placeholder::is_known(it)),

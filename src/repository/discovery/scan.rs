@@ -232,7 +232,8 @@ mod tests {
     /// The scanner must agree with the YAML parser on every fixture that it accepts.
     #[test]
     fn scanner_agrees_with_the_yaml_parser() {
-        let (mut folders, mut read) = (vec![Path::new("fixtures").to_owned()], 0);
+        let mut folders = vec![Path::new("fixtures").to_owned()];
+        let mut read = 0;
         while let Some(folder) = folders.pop() {
             for entry in std::fs::read_dir(folder).unwrap() {
                 let path = entry.unwrap().path();

@@ -340,7 +340,8 @@ impl ScriptFacts {
         // A script that leads to no deploy has no step before one.
         let counts = !self.is_example && !self.is_auxiliary;
         if is_path && counts && !path.contains(' ') && self.budget.spend(256 + path.len()) {
-            let (file, moment) = (state.source(path), self.moment(state));
+            let file = state.source(path);
+            let moment = self.moment(state);
             self.steps.push(UnreadStep { program: program.to_owned(), file, moment });
         }
     }

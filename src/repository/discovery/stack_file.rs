@@ -238,7 +238,8 @@ impl StackFile {
     fn of(root: &Map, services: &Map) -> Self {
         let mut stack_file = Self { has_services: true, lacks_images: true, ..Self::default() };
         for it in services.entries.iter().filter_map(|it| it.node.as_map()) {
-            let (image, build) = (it.get("image").is_some(), it.get("build").is_some());
+            let image = it.get("image").is_some();
+            let build = it.get("build").is_some();
             stack_file.builds |= build && !image;
             stack_file.is_partial |= !image && !build && it.get("extends").is_none();
             stack_file.lacks_images &= !image && !build;

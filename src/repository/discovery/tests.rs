@@ -91,7 +91,8 @@ fn finds_the_removal_in_a_script() {
 
 #[test]
 fn finds_the_removal_in_other_runs() {
-    let (rm, up) = ("run: docker stack rm a", "run: @A");
+    let rm = "run: docker stack rm a";
+    let up = "run: @A";
     let komodo = "[[stack]]\nname = 'a'\n[stack.config]\nswarm = 'main'\nfile_paths = ['a.yml']\n\
                   destroy_before_deploy = true\n";
     for (path, text, expected) in [

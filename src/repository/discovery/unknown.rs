@@ -43,7 +43,8 @@ pub(super) fn record(
     let (candidates, count) = candidates(world, left_out);
     let shared = shared_files(stacks, left_out);
     record_namesakes(stacks);
-    let (anchors, rewrites) = (OnceCell::new(), Rewrites::of(world, script_facts));
+    let anchors = OnceCell::new();
+    let rewrites = Rewrites::of(world, script_facts);
     let mut downloads = Downloads::default();
     for found in stacks {
         found.facts.unknown.marks = replaced_marks(world, &rewrites, &programs, found);

@@ -77,7 +77,9 @@ impl<'t> World<'t> {
         stack_files: BTreeMap<String, StackFile>,
         scripts: BTreeMap<String, String>,
     ) -> Self {
-        let (folders, by_name, cache) = (OnceLock::new(), OnceLock::new(), Mutex::default());
+        let folders = OnceLock::new();
+        let by_name = OnceLock::new();
+        let cache = Mutex::default();
         let commands = scripts.keys().map(|it| command_name(it).to_owned()).collect();
         Self {
             tree,
@@ -425,7 +427,8 @@ fn beginning<'p>(paths: &'p [String], start: &str) -> impl Iterator<Item = &'p S
 fn ends<'w>(wanted: &'w str) -> (&'w str, &'w str) {
     let parts = placeholder::parts(wanted);
     let known = |it: Option<&Part<'w>>| if let Some(Part::Known(it)) = it { *it } else { "" };
-    let (first, last) = (known(parts.first()), known(parts.last()));
+    let first = known(parts.first());
+    let last = known(parts.last());
     let start = first.find(['*', '?', '[']).map_or(first, |it| &first[..it]);
     let end = last.rfind(['*', '?', ']']).map_or(last, |it| &last[it + 1..]);
     (start, end)
@@ -474,7 +477,8 @@ pub(crate) fn is_specific(path: &str) -> bool {
 
 /// Compiles a path to a regular expression. Also returns the variable of each capture group.
 fn compile(wanted: &str) -> Option<(Arc<Regex>, Vec<String>)> {
-    let (mut pattern, mut names) = ("^".to_owned(), Vec::new());
+    let mut pattern = "^".to_owned();
+    let mut names = Vec::new();
     for part in placeholder::parts(wanted) {
         match part {
             Part::Known(it) => glob(it, &mut pattern),

@@ -139,7 +139,8 @@ fn committed_but_ignored(root: &Path, listed: &[String]) -> Vec<String> {
 /// Like [`files`], but without subdirectories, for a directory outside any repository. Ignore files
 /// in parent directories do not apply.
 pub fn beside(folder: &Path) -> (Vec<String>, Vec<String>) {
-    let (mut found, mut unreadable) = (Vec::new(), Vec::new());
+    let mut found = Vec::new();
+    let mut unreadable = Vec::new();
     let mut add = |it: io::Result<DirEntry>| match it {
         Ok(it) if it.file_type().is_ok_and(|it| it.is_file()) => {
             found.extend(slashed(Path::new(&it.file_name())));

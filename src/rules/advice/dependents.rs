@@ -39,8 +39,10 @@ impl<'a> Dependents<'a> {
     /// Returns who depends on the service with this name in the swarm.
     pub(crate) fn of(&self, service: &str) -> Affected<'a> {
         let calls = |name: &str| self.callers.get(name).into_iter().flatten().copied();
-        let (mut reached, mut seen) = (vec![service], BTreeSet::from([service]));
-        let (mut routes, mut addresses) = (Vec::new(), BTreeSet::new());
+        let mut reached = vec![service];
+        let mut seen = BTreeSet::from([service]);
+        let mut routes = Vec::new();
+        let mut addresses = BTreeSet::new();
         let mut next = 0;
         while let Some(&name) = reached.get(next).filter(|_| !self.routes.is_empty()) {
             // A proxy serves its other routes without the services that it calls.

@@ -32,7 +32,8 @@ impl NodeChange<'_> {
         let (chosen, others): (Vec<_>, Vec<_>) = all.partition(|(_, index)| nodes.contains(index));
         let changed: Vec<_> =
             chosen.iter().map(|(node, _)| (&node.value, self.applied_to(node))).collect();
-        let (mut stopped, mut data) = (Vec::new(), None);
+        let mut stopped = Vec::new();
+        let mut data = None;
         for spec in services {
             let constraints = constraints(spec);
             let fits = |node: &Node| constraints.iter().all(|it| it.matches(&node.facts()));

@@ -13,7 +13,8 @@ pub(crate) fn new_name(change: &Change, diff: &Diff, shares_files: bool) -> Stri
     let exists = |name: &str| {
         diff.running.secrets.contains_key(name) || diff.running.configs.contains_key(name)
     };
-    let (word, name) = (change.object.word(), next_name(&change.name, &exists));
+    let word = change.object.word();
+    let name = next_name(&change.name, &exists);
     let prefix = format!("{}_", diff.name);
     let is_key = change.name.strip_prefix(&prefix) == change.key.as_deref();
     match name.strip_prefix(&prefix) {

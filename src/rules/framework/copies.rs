@@ -27,8 +27,9 @@ pub(crate) fn first_holders<'a>(
     let mut findings: Vec<_> = findings.enumerate().collect();
     findings.sort_by_key(|(_, (_, _, is_other_side))| *is_other_side);
     let mut holders = vec![0; findings.len()];
-    let (mut counts, mut in_file, mut conflicts) =
-        (FxHashMap::default(), FxHashMap::default(), FxHashMap::default());
+    let mut counts = FxHashMap::default();
+    let mut in_file = FxHashMap::default();
+    let mut conflicts = FxHashMap::default();
     for (at, (stack, copies, _)) in findings {
         let count: &mut usize = counts.entry((stack, &copies.in_file)).or_default();
         *count += 1;

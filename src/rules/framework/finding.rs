@@ -146,7 +146,8 @@ impl Finding {
 
     /// Returns what its copies in other stacks have in common with it. `sources` are those of its stack.
     pub(crate) fn copies(&self, sources: &Sources) -> Copies {
-        let (rule, severity) = (self.rule, self.severity);
+        let rule = self.rule;
+        let severity = self.severity;
         let conflict = self.conflict().map(|it| (rule, severity, it.clone()));
         let subject = self.subjects.first().map(Subject::without_stacks);
         let file = sources.get(self.span.source).name.clone();

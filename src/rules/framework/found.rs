@@ -52,7 +52,9 @@ impl Unlisted {
 
 impl From<&Diagnostic> for Unlisted {
     fn from(diagnostic: &Diagnostic) -> Self {
-        let (rule, span, severity) = (diagnostic.rule, diagnostic.span, diagnostic.severity);
+        let rule = diagnostic.rule;
+        let span = diagnostic.span;
+        let severity = diagnostic.severity;
         Self { rule, span, message: digest(diagnostic.message()), severity, count: 1 }
     }
 }

@@ -28,7 +28,8 @@ impl Invisible {
         let line = Some(&source.text[range.clone()]).filter(|it| it.len() <= MAX_LINE_LENGTH)?;
         let mut all = line.char_indices().filter(|it| is_space(it.1) || has_no_width(it.1));
         all.find_map(|(at, character)| {
-            let (before, after) = (line[..at].trim(), line[at..].trim());
+            let before = line[..at].trim();
+            let after = line[at..].trim();
             let separates = before.ends_with([':', '-', ',', '='])
                 || after.is_empty()
                 || after.starts_with([':', '=', '#']);

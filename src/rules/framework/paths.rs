@@ -113,7 +113,9 @@ impl<'a> Paths<'a> {
     /// Returns the part of a stack file around a span. Within `service`, its path starts at the service and leads
     /// through aliases, so that it stays the same if a value moves to an anchor.
     fn part(&mut self, file: &'a File, span: Span, service: Option<&str>) -> Option<Part<'a>> {
-        let (root, texts, wanted) = (&file.document.root, &self.texts, self.wanted.as_deref());
+        let root = &file.document.root;
+        let texts = &self.texts;
+        let wanted = self.wanted.as_deref();
         let services = self.services.entry(span.source).or_insert_with(|| {
             let entries = file.tree().get("services").and_then(Node::as_map).into_iter();
             let entries = entries.flat_map(|it| &it.entries);
@@ -220,7 +222,8 @@ impl<'a> Outline<'a> {
     /// Takes a service with its `key`, or the root of a file. Only a part in which a span starts can contain it, so
     /// the others are left out if the `wanted` starts are known.
     fn of(root: &'a Node, key: Option<Span>, texts: &Texts<'a>, wanted: Option<&[usize]>) -> Self {
-        let (mut parts, mut ways) = (Vec::new(), Ways(Vec::new()));
+        let mut parts = Vec::new();
+        let mut ways = Ways(Vec::new());
         let mut add = |ways: &mut Ways<'a>, way, span: Span, node, kind| {
             let next =
                 |all: &[usize]| all.get(all.partition_point(|it| *it < span.start())).copied();

@@ -233,7 +233,9 @@ fn split<T>(
     mut findings: Vec<T>,
     place: impl Fn(&T) -> (&'static str, Span),
 ) -> (Vec<(T, Span)>, Vec<T>) {
-    let (mut sweeps, mut silenced, mut others) = (sweeps(directives), Vec::new(), Vec::new());
+    let mut sweeps = sweeps(directives);
+    let mut silenced = Vec::new();
+    let mut others = Vec::new();
     if sweeps.is_empty() {
         return (silenced, findings);
     }

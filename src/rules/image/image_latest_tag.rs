@@ -84,7 +84,8 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     if is_built(service, stack) {
         return;
     }
-    let (shown, with) = (code(&written.value), |tag: &str| code(&format!("{name}:{tag}")));
+    let shown = code(&written.value);
+    let with = |tag: &str| code(&format!("{name}:{tag}"));
     let finding = match &image.tag {
         None => found
             .report(written, format!("{shown} has no tag, so Docker uses {}", with("latest")))

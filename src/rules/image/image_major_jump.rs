@@ -148,7 +148,8 @@ fn can_start(spec: &ServiceSpec) -> bool {
 
 /// Returns why the image `new` does not start with the data of the image `old`.
 fn jump(old: &str, new: &str) -> Option<Jump> {
-    let (was, is) = (image::known(old)?, image::known(new)?);
+    let was = image::known(old)?;
+    let is = image::known(new)?;
     if was.program().origin() != is.program().origin() {
         return None;
     }

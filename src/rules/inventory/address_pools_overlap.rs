@@ -65,7 +65,8 @@ fn check(deployment: &Deployment, found: &mut Findings) {
     let subnets: Vec<Subnet> = known.iter().map(|it| it.1).collect();
     let help = "use address pools that only the swarm uses";
     for (one, other) in overlaps(&subnets) {
-        let (at, with) = (known[one.max(other)].0, known[one.min(other)].0);
+        let at = known[one.max(other)].0;
+        let with = known[one.min(other)].0;
         found
             .report(at, format!("address pool {} overlaps {}", code(&at.value), code(&with.value)))
             .related(with.place.span, "the other pool")

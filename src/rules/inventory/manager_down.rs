@@ -54,7 +54,8 @@ fn check(deployment: &Deployment, found: &mut Findings) {
     if !quorum.is_kept() {
         return;
     }
-    let (all, here) = (quorum.managers.len(), quorum.reachable.len());
+    let all = quorum.managers.len();
+    let here = quorum.reachable.len();
     let managers = managers(deployment.cluster).into_iter();
     for manager in managers.filter(|it| !it.has_vote() || it.state.value == NodeStatus::Down) {
         found

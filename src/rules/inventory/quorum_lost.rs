@@ -52,7 +52,8 @@ fn check(deployment: &Deployment, found: &mut Findings) {
     let managers = managers(deployment.cluster);
     let away = managers.iter().find(|it| !it.has_vote());
     let Some(away) = away.filter(|_| !quorum.is_kept()) else { return };
-    let (all, here) = (quorum.managers.len(), quorum.reachable.len());
+    let all = quorum.managers.len();
+    let here = quorum.reachable.len();
     let verb = if here == 1 { "is" } else { "are" };
     found
         .report(away.state.place, format!("only {here} of {all} managers {verb} reachable"))

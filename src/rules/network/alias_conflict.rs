@@ -127,7 +127,8 @@ fn at_calls(stack: &Stack, found: &mut Findings) {
         let shown =
             |it: &&ServiceId| if is_in_one_stack { it.service.clone() } else { it.full_name() };
         let shown: Vec<String> = owners.iter().map(shown).collect();
-        let (host, reached) = (code(&calls[0].host), together(shown.iter().map(String::as_str)));
+        let host = code(&calls[0].host);
+        let reached = together(shown.iter().map(String::as_str));
         let message = match &target.passed_over {
             Some(own) => format!("{host} leads to {reached}, not to {}", code(&own.full_name())),
             None => format!("{host} is the name of {reached}, so calls reach any of them"),

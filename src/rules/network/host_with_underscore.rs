@@ -70,7 +70,8 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             sends_host && image(server).is_some_and(|it| has_role(&it.value, Role::StrictServer))
         });
         let Some(refuser) = is_strict.then_some(service).or(server) else { continue };
-        let (name, host) = (named(refuser), code(&call.host));
+        let name = named(refuser);
+        let host = code(&call.host);
         found
             .report(call, format!("{name} refuses the host {host}, because it has an underscore"))
             .help("use a network alias without `_`, or the short name of the service if no other stack on the network has it");

@@ -64,7 +64,8 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         if call.own_service().is_some_and(|it| it.answer == Answer::VirtualAddress)
             && (call.role == Role::Listen || is_own_entry())
         {
-            let (name, host) = (named(service), code(&call.host));
+            let name = named(service);
+            let host = code(&call.host);
             found
                 .report(
                     call,

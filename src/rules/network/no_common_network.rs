@@ -73,7 +73,8 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         let Some(target) = call.target().filter(|it| it.shares_network == Some(false)) else {
             continue;
         };
-        let (name, host) = (code(&service.name.value), code(&call.host));
+        let name = code(&service.name.value);
+        let host = code(&call.host);
         let reason = if target.name == NameKind::Alias {
             "that is an alias on another network"
         } else {

@@ -73,7 +73,8 @@ fn check(stack: &Stack, found: &mut Findings) {
             continue;
         };
         if kind.as_ref().is_none_or(|it| it.eq_ignore_ascii_case("SRV")) {
-            let (caller, host) = (code(&call.caller.service), code(&call.host));
+            let caller = code(&call.caller.service);
+            let host = code(&call.host);
             found
                 .report_call(call, format!("{caller} finds no targets under {host}"))
                 .note("It asks for SRV records, and Docker has none.")

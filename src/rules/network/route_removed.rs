@@ -72,7 +72,8 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits { can_be_planned: true, ..Traits::BREAKS };
 
 fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
-    let (change, stack) = (found.change(), deployment.stack);
+    let change = found.change();
+    let stack = deployment.stack;
     for routes in unexplained(&change.routes, |it| it == RouteEvent::Goes) {
         let first = routes[0];
         let Some(span) = first.span(diff, stack) else { continue };

@@ -140,7 +140,8 @@ fn fault(
     stack: &Stack,
 ) -> Option<Fault> {
     let router = labels.router()?.name_at.place;
-    let (name, keys) = (named(service), networks(service));
+    let name = named(service);
+    let keys = networks(service);
     let shared: Vec<_> = keys.iter().filter(|it| proxy.may_be_on(it, stack)).collect();
     if shared.is_empty() {
         // On any other network than the one that Traefik is told to use, it has to guess.

@@ -175,7 +175,9 @@ fn check_socket_proxy(proxy: &Proxy, endpoint: &Node, stack: &Stack, found: &mut
                 .and_then(|it| it.value.as_ref())
                 .is_some_and(|it| !is_certain(it.place, stack))
         });
-    let (place, name, denied) = (endpoint.value_at.narrowed(found), named(guard), listed(denied));
+    let place = endpoint.value_at.narrowed(found);
+    let name = named(guard);
+    let denied = listed(denied);
     let finding = found
         .draft()
         .stopping(Stops::Nothing)

@@ -98,7 +98,8 @@ fn check(stack: &Stack, found: &mut Findings) {
             Answer::Tasks | Answer::Unknown => continue,
         };
         let name = call.host.strip_prefix(TASKS).unwrap_or(&call.host);
-        let (caller, host) = (code(&call.caller.service), code(name));
+        let caller = code(&call.caller.service);
+        let host = code(name);
         let is_of_agent = || {
             call.is_connection()
                 && call.own_service().is_none()

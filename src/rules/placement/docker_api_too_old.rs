@@ -95,8 +95,8 @@ impl Request {
         if let Some((known, api)) = fixed.filter(|it| !it.1.is_default || !may_be_set()) {
             let help = match &api.before {
                 Some(release) => {
-                    let (title, major) =
-                        (known.title(), release.split('.').next().unwrap_or_default());
+                    let title = known.title();
+                    let major = release.split('.').next().unwrap_or_default();
                     let is_jump = known.major().is_some_and(|it| major.parse() != Ok(it));
                     let cost = if is_jump {
                         ", and migrate its settings and labels to that major version"

@@ -78,7 +78,8 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
         && let Some((node, version)) = older(managers(), PLACES_NESTED).first()
     {
         let place = second.as_ref().map_or(head(service), |it| it.place);
-        let (node, version) = (code(&node.name), code(version));
+        let node = code(&node.name);
+        let version = code(version);
         found
             .report(
                 place,

@@ -87,7 +87,8 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
     let has_task = |name: &str| is_on_all && nodes.iter().any(|it| it.name.value == name);
     let mut of_proxy = eligible(proxy, deployment.cluster).into_iter();
     if let Some(node) = of_proxy.find(|it| !nodes.is_empty() && !has_task(&it.name.value)) {
-        let (node, name) = (code(&node.name.value), named(service));
+        let node = code(&node.name.value);
+        let name = named(service);
         found
             .report(
                 &host.name,

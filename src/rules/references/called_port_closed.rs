@@ -95,7 +95,8 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
             if service.into_iter().chain(&stack.services).any(|it| may_publish(it, port)) {
                 continue;
             }
-            let (published, nodes) = (port.published_port, &deployment.cluster.nodes);
+            let published = port.published_port;
+            let nodes = &deployment.cluster.nodes;
             let users = PublishedPort { published, target: port.target_port, nodes }
                 .users(stack, found.calls());
             let Some(purpose) = users.first().map(|it| it.purpose) else { continue };
@@ -110,10 +111,8 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
                 .filter(|it| it.purpose == purpose)
                 .map(|it| it.service.full_name())
                 .collect();
-            let (callers, s) = (
-                together(names.iter().map(String::as_str)),
-                if names.len() == 1 { "s" } else { "" },
-            );
+            let callers = together(names.iter().map(String::as_str));
+            let s = if names.len() == 1 { "s" } else { "" };
             let (usage, help) = match purpose {
                 Purpose::Logs => (
                     format!("the logs of {callers} go there"),

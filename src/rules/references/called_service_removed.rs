@@ -82,7 +82,8 @@ pub(crate) const TRAITS: Traits =
     Traits { needs_all_files: true, can_be_planned: true, ..Traits::BREAKS };
 
 fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
-    let (names, stack) = (lost_names(diff), deployment.stack);
+    let names = lost_names(diff);
+    let stack = deployment.stack;
     check_stopped(diff, stack, found);
     if names.is_empty() {
         return;
@@ -96,7 +97,8 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
             continue;
         };
         let Some(loss) = Loss::of(name, diff, stack) else { continue };
-        let (host, caller) = (code(&call.host), code(&call.caller.full_name()));
+        let host = code(&call.host);
+        let caller = code(&call.caller.full_name());
         let message = format!("{caller} still calls {host}{}, but {}", origin(call), loss.clause);
         let is_kept = diff.specs.services.values().any(|it| it.name == name.service);
         let draft =
@@ -132,7 +134,8 @@ fn check_stopped(diff: &Diff, stack: &Stack, found: &mut Findings) {
         };
         let outside: Vec<_> = incoming::to_service(stack, service).collect();
         let Some(call) = found.calls().iter().chain(&outside).find(needs_it) else { continue };
-        let (name, caller) = (code(key), code(&call.caller.full_name()));
+        let name = code(key);
+        let caller = code(&call.caller.full_name());
         let message = format!("{name} stops, but {caller} still calls it{}", origin(call));
         let finding = found
             .draft()
@@ -181,8 +184,8 @@ impl Loss {
             let is_deleted =
                 changes().any(|it| it.name == name.service && it.outcome == Outcome::Delete);
             let fate = if runs_on { "has left the file" } else { "is removed" };
-            let (clause, help) =
-                (format!("{service} {fate}"), "change the caller, or keep the service");
+            let clause = format!("{service} {fate}");
+            let help = "change the caller, or keep the service";
             return (runs_on || is_deleted).then_some(Self { clause, help, span: None, runs_on });
         };
         let (clause, help) =

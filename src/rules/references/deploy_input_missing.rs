@@ -70,7 +70,9 @@ pub(crate) const TRAITS: Traits =
     Traits { can_rise_to: Some(Severity::Error), is_of_repository: true, ..Traits::BREAKS };
 
 fn check(_: &Diff, deployment: &Deployment, found: &mut Findings) {
-    let (change, stack, mut variables) = (found.change(), deployment.stack, Vec::new());
+    let change = found.change();
+    let stack = deployment.stack;
+    let mut variables = Vec::new();
     for input in &change.lost {
         let (file, message, help) = match input {
             LostInput::Variable(name) => {

@@ -81,7 +81,8 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             continue;
         }
         let Some(server) = stack.services.iter().find(|it| is_server(it)) else { continue };
-        let (host, name) = (code(&call.host), named(server));
+        let host = code(&call.host);
+        let name = named(server);
         let mut help = format!("replace {host} with {name}");
         if !networks(service).iter().any(|it| networks(server).contains(it)) {
             help.push_str(", and give both a common network");

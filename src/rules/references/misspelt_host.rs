@@ -101,7 +101,8 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 /// `docker compose` gives to its container.
 fn is_other_spelling(host: &str, service: &Named<Service>, stack: &Stack) -> bool {
     let plain = |name: &str| name.replace(['-', '_'], "").to_ascii_lowercase();
-    let (host_letters, name) = (plain(host), plain(&service.name.value));
+    let host_letters = plain(host);
+    let name = plain(&service.name.value);
     let full_name = plain(&stack.surroundings.stack_name) + &name;
     host_letters == name
         || host_letters == full_name

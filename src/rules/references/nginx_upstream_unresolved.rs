@@ -86,7 +86,8 @@ pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let runs = |role| image(service).is_some_and(|it| has_role(it, role));
-    let (is_nginx, is_haproxy) = (runs(Role::Nginx), runs(Role::Haproxy));
+    let is_nginx = runs(Role::Nginx);
+    let is_haproxy = runs(Role::Haproxy);
     if !is_nginx && !is_haproxy {
         return;
     }
@@ -104,7 +105,8 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let stops =
         |it: &&Call| if is_nginx { it.stops_nginx() } else { stops_haproxy(it, service, stack) };
     for call in found.calls_of(service).iter().filter(stops) {
-        let (name, host) = (named(service), code(&call.host));
+        let name = named(service);
+        let host = code(&call.host);
         let because = |reason| format!("{name} cannot start, because its upstream {host} {reason}");
         let own = call.target().filter(|it| !it.is_in_other_stack && it.others.is_empty());
         let (message, help) = match &call.resolution {

@@ -103,7 +103,8 @@ pub(super) fn undeclared(
             format!("write the name of a declared {object}; in a mapping, its key is `source`");
         return words(format!("this entry names no {object}"), help);
     }
-    let (section, meant) = (format!("{}s", object.word()), nearest_object(name, known));
+    let section = format!("{}s", object.word());
+    let meant = nearest_object(name, known);
     let meant = meant.filter(|it| object != Object::Secret || is_same_secret(name, it));
     let fix = if found.text(span).contains('$') {
         // The name comes from a variable, which can have another value in the next deploy.
@@ -135,8 +136,8 @@ pub(super) fn absent(
     known: &[String],
 ) -> Words {
     let content = if matches!(object, Object::Config | Object::Secret) { "FILE" } else { "" };
-    let (how, object) =
-        (Command::create(swarm, object).argument(name).text(content), object.word());
+    let how = Command::create(swarm, object).argument(name).text(content);
+    let object = object.word();
     let help = did_you_mean_of_swarm(name, known).unwrap_or_else(|| format!("run `{how}`").into());
     words(format!("{object} {} does not exist in the swarm", code(name)), help)
 }

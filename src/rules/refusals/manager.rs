@@ -234,7 +234,8 @@ fn has_quoted_value(constraint: &str) -> bool {
 /// makes it valid.
 fn meant(text: &str) -> Option<String> {
     let at = text.find('=')?;
-    let (key, rest) = (text.get(..at)?, text.get(at + 1..)?);
+    let key = text.get(..at)?;
+    let rest = text.get(at + 1..)?;
     let (key, operator) = match key.strip_suffix('!') {
         Some(key) => (key, "!="),
         None => (key, "=="),

@@ -139,7 +139,8 @@ struct Words {
 }
 
 fn words(message: impl Into<Sentence>, help: impl Into<Sentence>) -> Words {
-    let (message, help) = (message.into(), help.into());
+    let message = message.into();
+    let help = help.into();
     Words {
         message,
         help,

@@ -28,13 +28,15 @@ fn uneven(text: &str) -> Option<(u32, u32)> {
     let ports = text.split_once('/').map_or(text, |it| it.0);
     let (before, targets) = ports.rsplit_once(':')?;
     let published = before.rsplit_once(':').map_or(before, |it| it.1);
-    let (published, targets) = (length(published)?, length(targets)?);
+    let published = length(published)?;
+    let targets = length(targets)?;
     (published != targets && targets > 1).then_some((published, targets))
 }
 
 /// The number of ports in a range.
 fn length(range: &str) -> Option<u32> {
     let (first, last) = range.split_once('-').unwrap_or((range, range));
-    let (first, last) = (first.parse::<u16>().ok()?, last.parse::<u16>().ok()?);
+    let first = first.parse::<u16>().ok()?;
+    let last = last.parse::<u16>().ok()?;
     last.checked_sub(first).map(|it| u32::from(it) + 1)
 }

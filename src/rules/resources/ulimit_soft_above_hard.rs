@@ -55,7 +55,8 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         if limit.soft.cast_unsigned() > limit.hard.cast_unsigned() {
             let words =
                 |it: i64| if it == -1 { "unlimited (-1)".to_owned() } else { it.to_string() };
-            let (soft, hard) = (words(limit.soft), words(limit.hard));
+            let soft = words(limit.soft);
+            let hard = words(limit.hard);
             found
                 .report(
                     limit.name.place,

@@ -119,7 +119,8 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
             .filter(calls)
             .filter_map(|it| Some((it.service, lasting_harm(it, stack)?)));
         let Some((caller, harm)) = harmed.next() else { continue };
-        let (name, database) = (named(caller), named(database.service));
+        let name = named(caller);
+        let database = named(database.service);
         let finding = found.report(
             &caller.name,
             format!("{name} restarts while {database} is down; if it exits then, {harm}"),

@@ -84,7 +84,8 @@ const HAVE_CHANGED: &str = " have changed, and were not checked";
 const MAX_NAMED: usize = 3;
 
 fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
-    let (change, stack) = (found.change(), deployment.stack);
+    let change = found.change();
+    let stack = deployment.stack;
     let top = services_key(stack).or_else(|| diff.changes().find_map(|it| it.span));
     let (Some(top), true) = (top, change.is_asked) else { return };
     if let [first, ..] = &change.unfollowed[..] {

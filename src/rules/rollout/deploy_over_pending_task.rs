@@ -91,7 +91,8 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         if may_be_job(service) || replicas(service).is_none_or(|it| it <= up && it < slots) {
             continue;
         }
-        let (name, swarm) = (named(service), found.swarm());
+        let name = named(service);
+        let swarm = found.swarm();
         let (message, when) = if up == slots {
             (
                 format!(

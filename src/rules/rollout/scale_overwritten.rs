@@ -86,7 +86,8 @@ fn check(diff: &Diff, _: &Deployment, found: &mut Findings) {
             let number = |it: &Option<serde_json::Value>| {
                 it.as_ref().and_then(serde_json::Value::as_u64).unwrap_or_default()
             };
-            let (old, new) = (number(&field.old), number(&field.new));
+            let old = number(&field.old);
+            let new = number(&field.new);
             let message =
                 format!("this deploy changes {} from {old} to {new} replicas", code(&it.name));
             let finding = found.report(span, message);

@@ -124,7 +124,8 @@ fn check_renamed(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
             !is_other_program && container.mounts.iter().any(is_same)
         };
         let Some(old) = left.iter().find(writes) else { continue };
-        let (name, volume) = (code(&service.name.value), code(&data.source));
+        let name = code(&service.name.value);
+        let volume = code(&data.source);
         let removal = Action::RemoveOrphan { spec: old, others: deployment.all, diff, found };
         let help = removal.advise(format!(
             "run `{}` before the deploy",

@@ -68,8 +68,8 @@ fn check_downtime(diff: &Diff, _: &Deployment, found: &mut Findings) {
     let stopped: Vec<_> =
         diff.changes().filter(|it| it.service_notes.contains(&ServiceNote::RemovedFirst)).collect();
     let Some(span) = stopped.iter().find_map(|it| it.span) else { return };
-    let (is_old, names) =
-        (!found.change().adds_removal, together(stopped.iter().map(|it| it.name.as_str())));
+    let is_old = !found.change().adds_removal;
+    let names = together(stopped.iter().map(|it| it.name.as_str()));
     found
         .draft()
         .of_every_restart_if(is_old)

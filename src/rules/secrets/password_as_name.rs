@@ -73,7 +73,8 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
             PASSWORDS.iter().any(|it| it.eq_ignore_ascii_case(last))
         };
         if let Some(origin) = origin.filter(is_password) {
-            let (name, origin) = (code(name), code(origin));
+            let name = code(name);
+            let origin = code(origin);
             found
                 .report(&variable.name, format!("{name} is a name, but gets the password {origin}"))
                 .help("use the variable or the secret that contains the name");

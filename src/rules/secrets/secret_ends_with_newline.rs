@@ -82,7 +82,8 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
                 && keeps_newline(&image.value, &variable.name.value)
         });
         if is_read_whole {
-            let (name, key) = (named(service), code(key));
+            let name = named(service);
+            let key = code(key);
             found
                 .report(reference.place, format!("{name} reads the final newline as a part of the secret {key}"))
                 .help(Action::EditContent(Object::Secret).advise("write the file without a newline, such as with `printf '%s' \"$VALUE\" > FILE`"));

@@ -69,7 +69,8 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         if !is_secret(variable, found) || is_reported(variable, stack, found) {
             continue;
         }
-        let (name, image) = (variable.name.as_str(), text(service.image.as_ref()));
+        let name = variable.name.as_str();
+        let image = text(service.image.as_ref());
         let help = match file_variable(image, name).and_then(|it| it.name) {
             Some(file) => {
                 let value = secret_reference(image, &file, &name.to_lowercase());
@@ -96,7 +97,8 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 
 /// Whether the deploy puts a credential into a variable, as all of its value or as the password of a URL.
 fn is_secret(variable: &Variable, found: &Findings) -> bool {
-    let (name, written) = (variable.name.as_str(), found.text(variable.place.span));
+    let name = variable.name.as_str();
+    let written = found.text(variable.place.span);
     let is_passed = variable.from_shell || variable.value.is_none();
     if !is_passed && !written.contains('$') {
         return false;
@@ -115,7 +117,8 @@ fn is_secret(variable: &Variable, found: &Findings) -> bool {
     let written = written.trim_matches(['"', '\'']);
     let written = written.strip_prefix(name).and_then(|it| it.strip_prefix('=')).unwrap_or(written);
     let uses = substitute(written, &|_| None).uses;
-    let (mut sample, mut end) = (String::new(), 0);
+    let mut sample = String::new();
+    let mut end = 0;
     for it in &uses {
         let before = written.get(end..it.range.start).unwrap_or_default();
         // Only a number can follow the host of a URL.

@@ -91,7 +91,8 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
 /// drops `ALL`, because any others were then added deliberately.
 fn kept(service: &Service) -> Option<usize> {
     let names = |all: &[Text]| all.iter().map(|it| normalize(&it.value)).collect::<Vec<_>>();
-    let (add, drop) = (names(&service.cap_add), names(&service.cap_drop));
+    let add = names(&service.cap_add);
+    let drop = names(&service.cap_drop);
     let is_all = |it: &String| matches!(it.as_str(), "ALL" | "CAP_ALL");
     if drop.iter().any(is_all) {
         return Some(0);

@@ -294,7 +294,8 @@ impl<'a> Graph<'a> {
 
 /// Returns the unseen nodes that can be reached from `start`, in postorder, and marks them as seen.
 fn visit(edges: &[Vec<usize>], start: usize, seen: &mut [bool]) -> Vec<usize> {
-    let (mut finished, mut open) = (Vec::new(), vec![(start, false)]);
+    let mut finished = Vec::new();
+    let mut open = vec![(start, false)];
     while let Some((node, is_finished)) = open.pop() {
         if is_finished {
             finished.push(node);

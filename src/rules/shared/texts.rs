@@ -82,7 +82,8 @@ pub(crate) fn each_variable(
 /// Returns the location of one word of a command. Words that were split from a string all have the
 /// string's span, so this narrows it if the word occurs exactly once.
 pub(crate) fn word(word: &Text, found: &Findings) -> Place {
-    let (written, text) = (found.text(word.place.span), word.value.trim());
+    let written = found.text(word.place.span);
+    let text = word.value.trim();
     let is_edge = |it: Option<char>| it.is_none_or(|c| c.is_whitespace() || "\"'\\".contains(c));
     let mut all = written.match_indices(text).filter(|(at, _)| {
         let (before, rest) = written.split_at(*at);

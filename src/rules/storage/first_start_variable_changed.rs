@@ -90,8 +90,8 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         let Some(known) = known_or_base(service, deployment.stack) else { continue };
         let old = diff.running.services.get(&change.name);
         let Some((old, new)) = old.zip(deployment.spec(service)) else { continue };
-        let (old, new) =
-            (&old.spec.task_template.container_spec, &new.task_template.container_spec);
+        let old = &old.spec.task_template.container_spec;
+        let new = &new.task_template.container_spec;
         // On another volume, the program starts from nothing.
         let target = data_mount(service, &known).map(|it| text(it.target.as_ref()));
         let data = new.mounts.iter().find(|it| Some(it.target.as_str()) == target);

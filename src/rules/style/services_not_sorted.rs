@@ -56,7 +56,8 @@ fn check(stack: &Stack, found: &mut Findings) {
     }
     for pair in stack.services.windows(2) {
         if pair[0].name.value > pair[1].name.value {
-            let (before, after) = (code(&pair[0].name.value), code(&pair[1].name.value));
+            let before = code(&pair[0].name.value);
+            let after = code(&pair[1].name.value);
             let services = found.site(pair[1].name.span()).and_then(|it| it.up());
             let patch = services.and_then(|it| it.sort_entries());
             found

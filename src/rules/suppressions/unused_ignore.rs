@@ -78,7 +78,8 @@ fn without(name: &Name, directive: &Directive, text: &str) -> Option<Patch> {
     if directive.names.iter().all(is_idle) {
         return Some(Patch::comment(text, directive.span));
     }
-    let (start, end) = (name.span.start(), name.span.end());
+    let start = name.span.start();
+    let end = name.span.end();
     let behind = text.get(end..)?;
     let before = text.get(..start)?.trim_end();
     let range = match behind.trim_start().strip_prefix(',') {

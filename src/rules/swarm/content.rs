@@ -12,7 +12,8 @@ pub(super) fn report(kind: Object, diff: &Diff, deployment: &Deployment, found: 
     let is_other = |it: &Field| it.path == "Data" && it.outcome == Outcome::Fails;
     for it in diff.changes().filter(|it| it.object == kind) {
         let Some(span) = it.span.filter(|_| it.fields.iter().any(is_other)) else { continue };
-        let (kind, name) = (kind.word(), code(&it.name));
+        let kind = kind.word();
+        let name = code(&it.name);
         let finding = found
             .report(span, format!("the content of {kind} {name} changed, but its name did not"));
         finding.help(new_name(it, diff, deployment.stack.may_share_files()));

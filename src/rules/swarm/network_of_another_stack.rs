@@ -121,7 +121,8 @@ fn check_prefixes(stack: &Stack, found: &mut Findings) {
         if first(Use::Joins(name.value.clone())).is_some() {
             continue;
         }
-        let (file, real) = (code(&other.file), format!("{}_{}", other.name, name.value));
+        let file = code(&other.file);
+        let real = format!("{}_{}", other.name, name.value);
         found.draft().stopping(Stops::Deploy).assuming(Assumption::Likely).report(network.name.place, format!("{file} creates {}, not {}", code(&real), code(name)))
             .note("Docker puts the name of the stack before the name of each network that it creates.")
             .help(format!("add `name: {real}`"));

@@ -90,7 +90,8 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         let word = |it: &Option<serde_json::Value>| {
             it.as_ref().and_then(|it| it.as_str()).unwrap_or_default().to_owned()
         };
-        let (old, new) = (word(&field.old), word(&field.new));
+        let old = word(&field.old);
+        let new = word(&field.new);
         let message = format!("Swarm cannot change {} from {old} to {new}", code(&it.name));
         let swarm = found.swarm();
         let finding = found.report(span, message);

@@ -110,7 +110,8 @@ fn check(stack: &Stack, found: &mut Findings) {
         {
             continue;
         }
-        let (file, real) = (code(&other.file), format!("{}_{name}", other.name));
+        let file = code(&other.file);
+        let real = format!("{}_{name}", other.name);
         found
             .report(
                 volume.name.place,

@@ -93,7 +93,8 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
 /// Whether a value ends with a comment. In `Room #5` and `red #ff0000`, `#` belongs to the value.
 fn has_comment(value: &str) -> bool {
     value.match_indices('#').any(|(at, _)| {
-        let (before, after) = (&value[..at], &value[at + 1..]);
+        let before = &value[..at];
+        let after = &value[at + 1..];
         let word = after.split_whitespace().next().unwrap_or_default();
         let is_prose = !before.trim().contains(' ')
             && after.contains(' ')

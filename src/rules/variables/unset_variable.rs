@@ -113,7 +113,8 @@ fn check(stack: &Stack, found: &mut Findings) {
         for other in others.into_iter().filter(|it| *it != shown.span) {
             finding.related(other, ALSO_HERE);
         }
-        let (set, default) = (format!("export {name}=VALUE"), format!("${{{name}:-VALUE}}"));
+        let set = format!("export {name}=VALUE");
+        let default = format!("${{{name}:-VALUE}}");
         let both = || {
             let or_default =
                 if is_secret { String::new() } else { format!(", or write {}", code(&default)) };

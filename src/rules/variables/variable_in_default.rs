@@ -66,7 +66,8 @@ fn look(it: &VariableUse, text: &str, place: Place, found: &mut Findings) {
     if !is_default || !is_variable || !it.braced {
         return;
     }
-    let (span, name) = (found.part(text, &it.range, place), code(&it.written));
+    let span = found.part(text, &it.range, place);
+    let name = code(&it.written);
     let finding = found
         .report(span, format!("Docker does not replace the variable in the default of {name}"));
     if it.argument.contains("${") {

@@ -69,7 +69,8 @@ fn check(stack: &Stack, found: &mut Findings) {
             continue;
         }
         let Some(used) = stack.variables.iter().find(|it| it.name == lost.name) else { continue };
-        let (name, command) = (code(&lost.name), code(&format!("{}:{}", lost.path, lost.line)));
+        let name = code(&lost.name);
+        let command = code(&format!("{}:{}", lost.path, lost.line));
         let (message, help) = match lost.cause {
             Loss::NotExported => (
                 format!("variable {name} is set but not exported, so Docker does not see it"),
@@ -114,7 +115,8 @@ fn not_loaded(stack: &Stack, reported: &BTreeSet<&str>, found: &mut Findings) {
     }
     for (first, others, commands) in by_variable.into_values() {
         let verb = if commands.len() == 1 { "deploys" } else { "deploy" };
-        let (commands, name) = (listed(commands.iter().map(String::as_str)), code(&first.name));
+        let commands = listed(commands.iter().map(String::as_str));
+        let name = code(&first.name);
         let more = match others {
             0 => String::new(),
             others => format!(" and {}", count(others, "more variable")),

@@ -55,7 +55,8 @@ impl Outline {
 /// Returns each name that a line sets, as in `NAME=1`, `NAME ?= 1`, `"NAME": 1` or `name: NAME`, with the text after it.
 fn assignments(line: &str) -> impl Iterator<Item = (&str, &str)> {
     let found = words(line).filter_map(|(at, name)| {
-        let (before, after) = (&line[..at], &line[at + name.len()..]);
+        let before = &line[..at];
+        let after = &line[at + name.len()..];
         let lead = before.trim_end_matches([' ', '\t', '-', '"', '\'']);
         let sign = after.trim_start_matches(['"', '\'', ']', ' ']);
         let is_named =
@@ -92,7 +93,8 @@ fn continued(value: &str, depth: usize, following: &[&str]) -> String {
             && !opens(line)
             && text.len() < 8192
             && quote::word(&format!("{text} ")) > text.len();
-        let (own, line) = (indentation(line), line.trim_start());
+        let own = indentation(line);
+        let line = line.trim_start();
         let is_item =
             own == depth && (line.starts_with("- ") && value == ":" || line.starts_with("value"));
         if !(is_open || is_item || own > depth || text.ends_with('\\')) {

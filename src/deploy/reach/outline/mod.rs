@@ -169,7 +169,8 @@ impl Outline {
         let mut others: Vec<_> = text.lines().collect();
         let mut scopes = FxHashMap::default();
         for recipe in recipes(kind, text) {
-            let (mut script, mut needs) = (String::new(), recipe.needs.clone());
+            let mut script = String::new();
+            let mut needs = recipe.needs.clone();
             for (line, command) in &recipe.commands {
                 others
                     .iter_mut()
@@ -260,7 +261,8 @@ impl Outline {
 
     fn push(&mut self, text: String, paths: Vec<String>, effect: Effect, scope: &Scope) {
         self.size += text.len() + size_of::<Statement>();
-        let (scope, named) = (scope.clone(), OnceLock::new());
+        let scope = scope.clone();
+        let named = OnceLock::new();
         self.statements.push(Statement { scope, effect, text, paths, named });
     }
 }

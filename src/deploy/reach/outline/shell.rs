@@ -104,7 +104,8 @@ impl Outline {
 
     /// Adds a pipeline, and the values and scripts among its words.
     fn stages(&mut self, stages: &[&Simple], scope: &Scope) {
-        let (mut effect, mut own) = (Effect::Reads, Vec::new());
+        let mut effect = Effect::Reads;
+        let mut own = Vec::new();
         let text = written(stages) + &scope.redirections;
         let is_exported = scope.is_exported || text.contains("GITHUB_ENV") && !text.contains('=');
         for stage in stages {
@@ -141,7 +142,8 @@ impl Outline {
         let prints = only_reads(program, &[""]);
         let is_script =
             |it: &str| it.contains(' ') && (has_shell || !prints && it.contains("docker "));
-        let (mut rest, mut previous) = (Simple::default(), "");
+        let mut rest = Simple::default();
+        let mut previous = "";
         for word in &command.words {
             let text = unquoted(word);
             let output = text

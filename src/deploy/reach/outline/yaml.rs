@@ -29,7 +29,9 @@ const RUNNING: [&str; 8] = ["cmds", "extends", "jobs", "run", "script", "steps",
 
 impl Outline {
     pub(super) fn pipeline(&mut self, file: &str, text: &str) {
-        let (mut rest, mut first_line, all) = (text, 1, Scope::default());
+        let mut rest = text;
+        let mut first_line = 1;
+        let all = Scope::default();
         // A pipeline of GitLab can have a header.
         for _ in 0..2 {
             self.document_start = text.len() - rest.len();

@@ -53,7 +53,8 @@ impl Converter<'_, '_> {
     pub(super) fn env_files(&mut self, service: &mut Node) -> Result<(), Invalid> {
         let mut kept = Vec::new();
         // The values so far, for which later lines can ask, and those that no env file can hold.
-        let (mut known, mut moved) = (Variables::new(), Vec::<Line>::new());
+        let mut known = Variables::new();
+        let mut moved = Vec::<Line>::new();
         for item in tree::items(service.get("env_file")) {
             let mut written = item.get("path").unwrap_or(item).clone();
             let path = self.resolve(&self.value(Some(&written)));
@@ -178,7 +179,8 @@ impl Converter<'_, '_> {
 
     pub(super) fn labels(&mut self, service: &mut Node) -> Result<(), Invalid> {
         let files = tree::remove(service, "label_file").map(|it| it.node);
-        let (mut known, mut lines) = (Variables::new(), Vec::new());
+        let mut known = Variables::new();
+        let mut lines = Vec::new();
         for item in tree::items(files.as_ref()) {
             let path = self.resolve(&self.value(Some(item)));
             if self.request.disk.is_ignored(&path) {

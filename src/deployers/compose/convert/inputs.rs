@@ -61,7 +61,8 @@ impl Converter<'_, '_> {
     /// Returns the tree of the whole project, with paths that start at the stack file.
     pub(super) fn merge_project(&mut self, project: &Project) -> Result<Node, Invalid> {
         self.enter(&[]);
-        let (mut roots, nothing) = (Vec::new(), nodes::mapping([], Span::default()));
+        let mut roots = Vec::new();
+        let nothing = nodes::mapping([], Span::default());
         for (source, document) in &project.documents {
             let is_kept = self.may_copy(*source)?;
             roots.push(if is_kept { &document.root } else { &nothing });
@@ -106,7 +107,8 @@ impl Converter<'_, '_> {
     /// Returns whether the text of a Compose file may move into the stack file. Fails if it may not, and
     /// the project cannot do without it.
     fn may_copy(&mut self, source: SourceId) -> Result<bool, Invalid> {
-        let (name, disk) = (&self.sources.get(source).name, self.request.disk);
+        let name = &self.sources.get(source).name;
+        let disk = self.request.disk;
         if !disk.is_ignored(&clean(&self.request.directory.join(name))) {
             return Ok(true);
         }

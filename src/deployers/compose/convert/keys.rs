@@ -119,7 +119,8 @@ impl Converter<'_, '_> {
         parent: &[&str],
         shapes: &[&Shape],
     ) -> Result<bool, Invalid> {
-        let (name, span) = (entry.key.text.clone(), nodes::extent(entry));
+        let name = entry.key.text.clone();
+        let span = nodes::extent(entry);
         let path = [parent, &[&name]].concat();
         let key = self.locate(&path);
         // Docker refuses a key such as `8080` unless it is in quotes.

@@ -73,7 +73,8 @@ impl Converter<'_, '_> {
         let list = service.get("volumes").and_then(Node::as_list).map(<[_]>::to_vec);
         let mut targets = Vec::new();
         for mut item in list.clone().unwrap_or_default() {
-            let (mount, span) = (self.read_mount(&item), item.span());
+            let mount = self.read_mount(&item);
+            let span = item.span();
             let source = self.expand(&mount.source);
             targets.push(self.expand(&mount.target));
             if mount.kind == "bind" && self.as_config(&mount, span, service, root) {
@@ -144,8 +145,8 @@ impl Converter<'_, '_> {
     fn read_mount(&self, item: &Node) -> Mount {
         let Some(text) = item.as_text() else {
             let written = |key| item.get(key).and_then(tree::scalar_text).unwrap_or_default();
-            let (kind, is_read_only) =
-                (self.value(item.get("type")), self.value(item.get("read_only")) == "true");
+            let kind = self.value(item.get("type"));
+            let is_read_only = self.value(item.get("read_only")) == "true";
             return Mount {
                 kind,
                 source: written("source"),
@@ -282,7 +283,8 @@ impl Converter<'_, '_> {
         for item in tree::items(tmpfs.as_ref()) {
             let text =
                 item.as_text().ok_or_else(|| Invalid::at(item.span(), "this must be a path"))?;
-            let (target, mut size) = (fields(text)[0], None);
+            let target = fields(text)[0];
+            let mut size = None;
             for option in text[target.len()..].trim_start_matches(':').split(',') {
                 match option.strip_prefix("size=") {
                     Some(value) if !value.ends_with('%') => {
@@ -305,7 +307,8 @@ impl Converter<'_, '_> {
             ));
         }
         for (target, size) in wanted {
-            let (path, span) = (self.value(Some(&target)), target.span());
+            let path = self.value(Some(&target));
+            let span = target.span();
             if !targets.contains(&path) {
                 let mut mount = nodes::mapping(
                     [("type", nodes::text("tmpfs", span)), ("target", target)],

@@ -85,7 +85,8 @@ impl Converter<'_, '_> {
         let mut renamed = Vec::new();
         for index in 0..tree::entries(objects).len() {
             let object = &tree::entries(objects)[index];
-            let (old, span) = (object.key.text.clone(), object.key.span);
+            let old = object.key.text.clone();
+            let span = object.key.span;
             if old.contains('.')
                 && object.node.get("name").is_none()
                 && !self.is_external(&object.node)
@@ -168,7 +169,8 @@ impl Converter<'_, '_> {
     /// Returns whether the mode leaves the service without names.
     fn network_mode(&mut self, service: &mut Node, root: &mut Node) -> Result<bool, Invalid> {
         let Some(entry) = tree::remove(service, "network_mode") else { return Ok(false) };
-        let (mode, span) = (self.fixed("network_mode", &entry.node), nodes::extent(&entry));
+        let mode = self.fixed("network_mode", &entry.node);
+        let span = nodes::extent(&entry);
         if !mode.is_empty() && service.get("networks").is_some_and(|it| !nodes::is_blank(it)) {
             return Err(Invalid::at(
                 span,

@@ -93,7 +93,8 @@ pub(super) fn add_pair(service: &mut Node, key: &str, name: &str, value: &str, s
 
 /// Returns the span from the key to the end of the value, or of the one that says more if they are apart.
 pub(super) fn extent(entry: &Entry) -> Span {
-    let (key, value) = (entry.key.span, entry.node.span());
+    let key = entry.key.span;
+    let value = entry.node.span();
     if key.source != value.source {
         value
     } else if key.end() <= value.start() {
@@ -116,7 +117,8 @@ pub(super) fn is_blank(node: &Node) -> bool {
 
 /// Returns `wanted`, or the first of `wanted-2`, `wanted-3` and so on that is not taken.
 pub(super) fn free_name(wanted: &str, is_taken: impl Fn(&str) -> bool) -> String {
-    let (mut name, mut number) = (wanted.to_owned(), 1);
+    let mut name = wanted.to_owned();
+    let mut number = 1;
     while is_taken(&name) {
         number += 1;
         name = format!("{wanted}-{number}");

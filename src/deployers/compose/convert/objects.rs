@@ -112,7 +112,8 @@ impl Converter<'_, '_> {
     fn content(&mut self, word: &str, object: &mut Entry) -> Option<(Span, Topic)> {
         let entry = tree::remove(&mut object.node, "content")
             .or_else(|| tree::remove(&mut object.node, "environment"))?;
-        let (span, text) = (entry.key.span, tree::scalar_text(&entry.node).unwrap_or_default());
+        let span = entry.key.span;
+        let text = tree::scalar_text(&entry.node).unwrap_or_default();
         let names = template::names_in(&text);
         let is_set =
             |it: &&str| *it != template::PROJECT && self.request.variables.contains_key(*it);

@@ -42,9 +42,12 @@ impl Converter<'_, '_> {
     pub(super) fn ports(&mut self, service: &mut Node) -> Result<(), Invalid> {
         let Some(list) = service.get("ports").and_then(Node::as_list) else { return Ok(()) };
         let is_on_host = self.value(service.get("network_mode")) == "host";
-        let (mut kept, mut seen) = (Vec::new(), BTreeSet::new());
+        let mut kept = Vec::new();
+        let mut seen = BTreeSet::new();
         for item in list {
-            let (port, span, shown) = (self.read_port(item), item.span(), shown(item));
+            let port = self.read_port(item);
+            let span = item.span();
+            let shown = shown(item);
             if !port.target.starts_with(|it: char| it.is_ascii_digit()) {
                 return Err(Invalid::at(span, "this port has no number for the container"));
             }

@@ -53,7 +53,8 @@ impl Converter<'_, '_> {
         let start = root.span().part(0, 0);
         let mut services =
             tree::get_mut(root, &["services"]).map(std::mem::take).unwrap_or_default();
-        let (mut left_out, mut offered) = (Vec::new(), BTreeSet::from(["*".to_owned()]));
+        let mut left_out = Vec::new();
+        let mut offered = BTreeSet::from(["*".to_owned()]);
         tree::retain(&mut services, |service| {
             self.enter(&["services", &service.key.text]);
             let Some(entry) = tree::remove(&mut service.node, "profiles") else { return true };
@@ -98,7 +99,8 @@ impl Converter<'_, '_> {
     fn check_dependencies(&self, services: &Node) -> Result<(), Invalid> {
         let mut waiting = BTreeMap::new();
         for service in tree::entries(services) {
-            let (dependencies, mut needed) = (service.node.get("depends_on"), Vec::new());
+            let dependencies = service.node.get("depends_on");
+            let mut needed = Vec::new();
             for (written, span) in nodes::names(dependencies) {
                 let name = self.expand(written);
                 let required = dependencies.and_then(|it| nodes::get(it, &[written, "required"]));
@@ -194,8 +196,8 @@ impl Converter<'_, '_> {
     /// Keeps Swarm from restarting a service that Compose does not restart.
     pub(super) fn restart(&mut self, service: &mut Node, is_awaited: bool) {
         let path = ["deploy", "restart_policy", "condition"];
-        let (restart, written) =
-            (self.value(service.get("restart")), self.value(nodes::get(service, &path)));
+        let restart = self.value(service.get("restart"));
+        let written = self.value(nodes::get(service, &path));
         let is_job = self.value(nodes::get(service, &["deploy", "mode"])).ends_with("-job");
         let is_open = written.is_empty() || is_awaited && written == "any";
         if is_job || !is_open {

@@ -123,7 +123,8 @@ impl Reader<'_> {
 
     /// Reads the file at `path`, which the node `written` leads to.
     fn read(&mut self, path: &Path, written: &Node) -> Option<SourceId> {
-        let (name, span) = ((self.request.shown)(path), written.span());
+        let name = (self.request.shown)(path);
+        let span = written.span();
         let source = if self.request.root.is_some_and(|it| !path.starts_with(it)) {
             Err(Invalid::at(span, format!("{name} is outside the repository")))
         } else {
@@ -229,7 +230,8 @@ impl Reader<'_> {
             item.get("project_directory").map_or_else(|| parent(&resolve(first)), resolve);
         let mut env_files: Vec<_> =
             tree::items(item.get("env_file")).iter().map(|it| (resolve(it), it)).collect();
-        let (disk, default) = (self.request.disk, directory.join(".env"));
+        let disk = self.request.disk;
+        let default = directory.join(".env");
         if env_files.is_empty() && self.request.root.is_none_or(|it| default.starts_with(it)) {
             if disk.size(&default).is_ok() {
                 env_files.push((default, first));
@@ -261,7 +263,8 @@ impl Reader<'_> {
         let mut scope = Rc::clone(outer);
         for (path, written) in env_files {
             let Some(source) = self.read(path, written) else { continue };
-            let (own, is_open) = (Rc::make_mut(&mut scope), environment.unknown().variables);
+            let own = Rc::make_mut(&mut scope);
+            let is_open = environment.unknown().variables;
             if let Err(reason) = variables::assign(self.sources, source, own, &is_set, is_open) {
                 self.give_up(reason);
             }
@@ -276,7 +279,8 @@ impl Reader<'_> {
         mut file: Located,
         included: &BTreeSet<String>,
     ) -> Vec<Base> {
-        let (mut bases, scope) = (Vec::new(), Rc::clone(&self.scopes[file.document]));
+        let mut bases = Vec::new();
+        let scope = Rc::clone(&self.scopes[file.document]);
         while bases.len() < MAX_EXTENDS {
             let other = extends.node.get("file");
             if let Some(written) = other {

@@ -84,7 +84,8 @@ pub(super) fn join(project: &mut Project, outer: &Variables, scopes: &[Rc<Variab
         let mut names = Variables::new();
         for (old, span) in used.iter().filter(|it| !outer.contains_key(it.0)) {
             let Some(value) = scope.get(old) else { continue };
-            let (mut new, mut number) = (old.clone(), 1);
+            let mut new = old.clone();
+            let mut number = 1;
             while *values.entry(new.clone()).or_insert(Some(value)) != Some(value) {
                 number += 1;
                 new = format!("{old}_{number}");

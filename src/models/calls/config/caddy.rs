@@ -14,7 +14,8 @@ const MAX_ARGUMENTS: usize = 16;
 pub(super) fn read(content: &str) -> Reading<'_> {
     let mut reading = Reading::default();
     // The first upstream of the current directive, and whether that is sticky.
-    let (mut start, mut is_sticky) = (0, false);
+    let mut start = 0;
+    let mut is_sticky = false;
     // The words that start each open block.
     let mut blocks: Vec<&[&str]> = Vec::new();
     // The directives of each snippet that call one of its arguments, with the index of that argument.

@@ -44,7 +44,8 @@ pub(super) struct Mounted {
 /// Returns the configuration files that a service gets as configs, or mounts from the repository.
 /// `list` returns the names of the files in a directory.
 fn find(service: &Service, stack: &Stack, list: &dyn Fn(&str) -> Vec<String>) -> Vec<Mounted> {
-    let (mounts, mut found) = (Mounts::of(service, stack), Vec::<Mounted>::new());
+    let mounts = Mounts::of(service, stack);
+    let mut found = Vec::<Mounted>::new();
     if mounts.all.iter().all(|it| it.source.is_none()) {
         return found;
     }
@@ -88,7 +89,9 @@ pub(super) fn mounted<'s>(service: &Service, stack: &'s Stack) -> Vec<(Mounted, 
 /// Returns the contents of the configuration files of a stack, the paths of those that exist but cannot
 /// be read, and the paths of those that start with a byte order mark.
 pub(crate) fn contents(stack: &Stack, disk: &dyn Files) -> (Contents, Vec<String>, Vec<String>) {
-    let (mut found, mut unread, mut marked) = (Contents::new(), Vec::new(), Vec::new());
+    let mut found = Contents::new();
+    let mut unread = Vec::new();
+    let mut marked = Vec::new();
     for service in &stack.services {
         for Mounted { path, .. } in find(service, stack, &|it| disk.file_names(Path::new(it))) {
             if found.contains_key(&path)

@@ -6,7 +6,8 @@ use crate::models::calls::config::tokens::{Syntax, directives};
 pub(super) fn read(content: &str) -> Reading<'_> {
     let mut reading = Reading::default();
     // The first server of the current section, and whether that is sticky.
-    let (mut start, mut is_sticky) = (0, false);
+    let mut start = 0;
+    let mut is_sticky = false;
     let lines = directives(content, Syntax::HaProxy, &mut reading).into_iter().map(|it| it.words);
     for words in lines.chain([vec!["backend"]]) {
         match words[..] {

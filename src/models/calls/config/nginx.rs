@@ -29,12 +29,15 @@ pub(super) fn read<'a>(content: &'a str, groups: &FxHashSet<String>) -> Reading<
         let all = directives.iter().filter(|it| it.words.first().is_some_and(|it| test(it)));
         all.filter_map(|it| host(it.words.get(1)?).strip_prefix('$')).collect()
     };
-    let (passed, set) = (variables(&is_pass), variables(&|it| it == "set"));
+    let passed = variables(&is_pass);
+    let set = variables(&|it| it == "set");
     let is_host = |address: &str| {
         !address.contains("unix:") && !groups.contains(&host(address).to_ascii_lowercase())
     };
     let is_set = |address: &str| host(address).strip_prefix('$').is_some_and(|it| set.contains(it));
-    let (mut block_start, mut is_sticky, mut is_table) = (0, false, false);
+    let mut block_start = 0;
+    let mut is_sticky = false;
+    let mut is_table = false;
     for Directive { words, end } in &directives {
         match (&words[..], end) {
             (_, End::Open | End::Close) => {

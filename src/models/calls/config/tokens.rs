@@ -34,7 +34,8 @@ pub(super) fn directives<'a>(
     syntax: Syntax,
     reading: &mut Reading<'a>,
 ) -> Vec<Directive<'a>> {
-    let (mut found, mut words) = (Vec::new(), Vec::new());
+    let mut found = Vec::new();
+    let mut words = Vec::new();
     let mut rest = content.trim_start_matches('\u{feff}');
     while let Some(first) = rest.bytes().next() {
         let stands_alone = rest.as_bytes().get(1).is_none_or(u8::is_ascii_whitespace);

@@ -49,7 +49,8 @@ fn directives(content: &str, program: Program) -> Vec<Directive<'_>> {
         // YAML and TOML have the same lines and comments.
         Program::HaProxy | Program::Prometheus | Program::Traefik => Syntax::HaProxy,
     };
-    let (line_of, mut found) = (lines(content), Vec::new());
+    let line_of = lines(content);
+    let mut found = Vec::new();
     for tokens::Directive { mut words, end } in
         tokens::directives(content, syntax, &mut Reading::default())
     {

@@ -143,10 +143,8 @@ impl GateReport {
         let levels = findings.iter().flatten().map(|it| it.severity);
         let failing: Vec<_> = levels.clone().filter(|it| *it >= self.fail_on).collect();
 
-        let (overview, view) = (
-            Overview { stacks: &self.stacks },
-            View { width: Some(check.width), ..View::default() },
-        );
+        let overview = Overview { stacks: &self.stacks };
+        let view = View { width: Some(check.width), ..View::default() };
         let mut body = overview.body(view);
         body.links = Links { top: self.files_url.as_deref(), below: check.below };
         self.add_verdict(&mut body, &failing);

@@ -115,7 +115,8 @@ impl Overview<'_> {
     }
 
     fn markdown(&self, body: &Body, view: View) -> Comment {
-        let (mut comment, mut end) = (Comment::default(), self.gaps().markdown(view));
+        let mut comment = Comment::default();
+        let mut end = self.gaps().markdown(view);
         if let Some(text) = self.untouched(view) {
             end.extend(["\n", &plain(Sign::Fails.sign()), " ", &with_code(&text), "\n"]);
         }

@@ -99,8 +99,8 @@ impl Map {
         }
         for call in &connections.calls {
             if call.is_missing() {
-                let (from, to) =
-                    (builder.service(&call.caller), builder.index(Kind::Missing, &call.host));
+                let from = builder.service(&call.caller);
+                let to = builder.index(Kind::Missing, &call.host);
                 builder.connect(from, to, Link::Broken);
             }
             let link = match call.shares_network {
@@ -109,7 +109,8 @@ impl Map {
                 _ => Link::Needed,
             };
             for name in call.services.iter().filter(|it| **it != call.caller) {
-                let (from, to) = (builder.service(&call.caller), builder.service(name));
+                let from = builder.service(&call.caller);
+                let to = builder.service(name);
                 builder.connect(from, to, link);
             }
         }
@@ -150,7 +151,8 @@ impl<'a> Builder<'a> {
 
     /// Adds a route or a published port of a service. It leads through the `proxy`, if there is one.
     fn entrance(&mut self, kind: Kind, service: &'a str, line: String, proxy: Option<&'a str>) {
-        let (from, to) = (self.index(kind, service), self.service(service));
+        let from = self.index(kind, service);
+        let to = self.service(service);
         if !self.boxes[from].lines.contains(&line) {
             self.boxes[from].lines.push(line);
         }

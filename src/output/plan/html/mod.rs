@@ -71,7 +71,8 @@ impl SwarmPage {
         swarm: &SwarmSelection,
         extras: Option<PlanExtras>,
     ) -> io::Result<Self> {
-        let (mut data, mut text) = (NoColor::new(Vec::new()), NoColor::new(Vec::new()));
+        let mut data = NoColor::new(Vec::new());
+        let mut text = NoColor::new(Vec::new());
         json::write(plan, swarm, extras, &mut data)?;
         human::write(plan, swarm, extras, &PlanView::whole(), &mut text)?;
         Ok(Self {
@@ -111,7 +112,8 @@ pub(in crate::output) fn write_pages(
         json!({ "name": name, "verdict": verdict, "answer": page.as_ref().map(|it| &it.answer) })
     });
     let answers = answers.collect::<Value>().to_string();
-    let (mut gaps, mut text) = (Vec::new(), Vec::new());
+    let mut gaps = Vec::new();
+    let mut text = Vec::new();
     for (name, page) in pages {
         gaps.push(format!("<div class=\"gaps\">{}</div>", page.gaps));
         text.extend((!is_one).then(|| format!("The swarm of {name}:\n")));

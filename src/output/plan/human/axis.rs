@@ -161,7 +161,8 @@ fn drawn_task(track: &Track, done: u64, end: u64, room: u64) -> String {
 /// Draws an update in `room` columns that span `end` milliseconds. Even a short outage gets a column.
 fn drawn(update: &Update, end: u64, room: u64) -> String {
     let last_start = update.steps.iter().rfind(|it| it.what == Happens::Runs).map(|it| it.at);
-    let (mut steps, mut running) = (update.steps.iter().peekable(), update.course.initial_running);
+    let mut steps = update.steps.iter().peekable();
+    let mut running = update.course.initial_running;
     let column = |column: u64| {
         let until = end.saturating_mul(column) / room;
         let mut least = running;

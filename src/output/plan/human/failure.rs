@@ -159,7 +159,8 @@ fn explain(listed_failures: &[&Failure], page: &mut Page) -> io::Result<()> {
     let Some((hit, back)) = hits.find_map(|it| Some((it, it.back_after?))) else {
         return Ok(());
     };
-    let (now, after) = (hit.at_once, hit.after);
+    let now = hit.at_once;
+    let after = hit.after;
     let verb = if now == 1 { "runs" } else { "run" };
     let text = format!(
         "{now} → {after}: {} {verb} after the failure, {after} after the recovery (about {}).",

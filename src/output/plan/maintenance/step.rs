@@ -99,8 +99,8 @@ impl<'a> Step<'a> {
         let is_manager = plan.quorum.managers.contains(&step.node);
         let loss = advice::Action::Reboot(step.node, &plan.quorum).losses().pop();
         let has_quorum = loss.is_none();
-        let (left, all) =
-            (plan.quorum.without(&[step.node]), count(plan.quorum.managers.len(), "manager"));
+        let left = plan.quorum.without(&[step.node]);
+        let all = count(plan.quorum.managers.len(), "manager");
         let is_only_node = plan.cluster.nodes.len() == 1;
         let quorum = match (has_quorum, plan.quorum.is_kept()) {
             (false, true) if is_only_node => {
@@ -119,7 +119,8 @@ impl<'a> Step<'a> {
         };
         let actions =
             actions(plan, swarm, step, managers, &services, &without_callee(&services, dependents));
-        let (node, is_awaited) = (plan.node(step.node), !step.awaited_by.is_empty());
+        let node = plan.node(step.node);
+        let is_awaited = !step.awaited_by.is_empty();
         Self { node, role, has_quorum, quorum, services, actions, is_awaited, is_only_node }
     }
 
@@ -174,8 +175,8 @@ fn actions(
     services: &[Effect],
     blocked: &BTreeSet<&str>,
 ) -> Vec<Action> {
-    let (name, availability) =
-        (plan.node(step.node), plan.cluster.nodes[step.node as usize].availability.value);
+    let name = plan.node(step.node);
+    let availability = plan.cluster.nodes[step.node as usize].availability.value;
     let set = |to: Availability| Action::Run(set_availability(plan, swarm, step.node, to).into());
     let shows = |counts: Vec<(&str, usize)>| {
         let counts: Vec<String> =
@@ -228,8 +229,8 @@ impl<'a> Effect<'a> {
     /// `was_spread` is whether the service ran on several nodes before the first step.
     fn new(plan: &'a Plan, drain: Drain, swarm: &SwarmSelection, was_spread: bool) -> Self {
         let Drain { hit, moves, restored, .. } = drain;
-        let (service, losses) =
-            (&plan.services[hit.service], advice::Action::Drain(drain).losses());
+        let service = &plan.services[hit.service];
+        let losses = advice::Action::Drain(drain).losses();
         let mut effect = Self {
             service: service.name,
             before: hit.before,
@@ -283,8 +284,8 @@ impl<'a> Effect<'a> {
         };
         let mut parts = Vec::new();
         if let Some(duration) = self.back_after_ms {
-            let (tasks, nodes) =
-                (self.drained - self.at_once, self.moves_to.keys().collect::<Vec<_>>());
+            let tasks = self.drained - self.at_once;
+            let nodes = self.moves_to.keys().collect::<Vec<_>>();
             let verb = if tasks == 1 { "moves" } else { "move" };
             parts.push(format!("{} {verb} to {}", count(tasks, "task"), few(&nodes)));
             parts.push(format!("{} for about {}", running(self.at_once), time(duration)));

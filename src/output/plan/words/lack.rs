@@ -18,7 +18,8 @@ pub(in crate::output::plan) fn lack(lack: &Lack) -> String {
 /// port.
 fn words(lack: &Lack, is_one: bool, users: &[String]) -> String {
     let verb = |one: &'static str, many: &'static str| if is_one { one } else { many };
-    let (is, has) = (verb("is", "are"), verb("has", "have"));
+    let is = verb("is", "are");
+    let has = verb("has", "have");
     match lack {
         Lack::Ready { state } => format!("{is} {state}"),
         Lack::Active { availability: "drain" } => format!("{is} drained"),

@@ -41,7 +41,8 @@ pub(super) fn starts_with_empty_volume(task: &Move) -> bool {
 /// matches …`. Returns `None` if it recovers, or if the quorum is lost. The text is about a number of `services`.
 pub(in crate::output::plan) fn reason(plan: &Plan, it: &Move, services: usize) -> Option<String> {
     let (its, them) = if services == 1 { ("its", "it") } else { ("their", "them") };
-    let (from, home) = (plan.node(it.from), plan.node(node_with_data(plan, it)));
+    let from = plan.node(it.from);
+    let home = plan.node(node_with_data(plan, it));
     let volumes: Vec<String> = it.left_behind.iter().map(|it| format!("`{it}`")).collect();
     match &it.outcome {
         Outcome::To(_) if volumes.is_empty() => None,

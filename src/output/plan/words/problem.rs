@@ -113,7 +113,8 @@ fn text(text: String) -> Advice {
 
 fn no_quorum(plan: &Plan) -> ProblemText {
     let quorum = &plan.quorum;
-    let (all, here) = (quorum.managers.len(), quorum.reachable.len());
+    let all = quorum.managers.len();
+    let here = quorum.reachable.len();
     let away = quorum.managers.iter().filter(|it| !quorum.reachable.contains(it));
     let away: Vec<&str> = away.map(|it| plan.node(*it)).collect();
     let missing = quorum.needed() - here;
@@ -332,7 +333,9 @@ fn free(plan: &Plan, reason: &Reason) -> String {
 }
 
 fn addresses(network: &Addresses) -> ProblemText {
-    let (name, size, used) = (&network.name, network.size.unwrap_or_default(), network.used());
+    let name = &network.name;
+    let size = network.size.unwrap_or_default();
+    let used = network.used();
     let lead = if network.is_exhausted() {
         format!(
             "Network {name} has {size} addresses and needs {used}. Tasks without an address stay in \

@@ -11,7 +11,8 @@ use crate::output::text::{few, listed};
 /// Returns a line such as `3 managers, quorum 2: tolerates 1 failure`, or `None` if no manager is
 /// known.
 pub(in crate::output) fn quorum(quorum: &Quorum) -> Option<String> {
-    let (all, here) = (quorum.managers.len(), quorum.reachable.len());
+    let all = quorum.managers.len();
+    let here = quorum.reachable.len();
     let reachable = if all == here { String::new() } else { format!(", {here} reachable") };
     let tolerates = match quorum.spare() {
         _ if !quorum.is_kept() => "Swarm refuses every change".to_owned(),
@@ -52,7 +53,8 @@ const NO_QUORUM: &str =
 
 /// Says what is left of the quorum after a failure. Returns `None` if no manager is lost.
 fn quorum_after(quorum: &Quorum, failure: &Failure) -> Option<String> {
-    let (left, needed) = (failure.managers, quorum.needed());
+    let left = failure.managers;
+    let needed = quorum.needed();
     let result = match left.checked_sub(needed) {
         _ if left == quorum.reachable.len() => return None,
         None => format!(". {NO_QUORUM}"),

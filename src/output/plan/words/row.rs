@@ -43,7 +43,8 @@ pub(in crate::output::plan) fn replaces(plan: &Plan) -> bool {
 /// The rows of the stack's services, those with a problem first.
 pub(in crate::output::plan) fn rows(plan: &Plan, extras: Option<PlanExtras>) -> Vec<Row> {
     let own = (0..plan.services.len()).filter(|it| plan.services[*it].key.is_some());
-    let (is_deploy, worst) = (replaces(plan), worst(plan));
+    let is_deploy = replaces(plan);
+    let worst = worst(plan);
     let mut rows: Vec<Row> = own.map(|it| row(plan, extras, it, is_deploy, worst[it])).collect();
     rows.sort_by_key(|it| !it.is_bad);
     rows
@@ -120,7 +121,8 @@ pub(in crate::output::plan) fn rows_after(
 ) -> Vec<RowAfter> {
     let fault = PlanExtras::fault(extras);
     let row = |(at, service): (usize, &Service)| {
-        let (before, moves) = (task_count(plan, extras, at), failure.moves_of(at));
+        let before = task_count(plan, extras, at);
+        let moves = failure.moves_of(at);
         let kept = nodes_of(service).filter(|node| !moves.iter().any(|it| it.from == *node));
         let started = moves.iter().filter(|_| !service.is_rejected());
         let started = started.filter_map(|it| match it.outcome {

@@ -37,7 +37,8 @@ pub(in crate::output::plan) fn availability(
         return downtime.to_string();
     }
 
-    let (before, least) = (update.course.initial_running, update.course.min_running);
+    let before = update.course.initial_running;
+    let least = update.course.min_running;
     // Tasks that the deploy removes by scaling down do not count as downtime.
     let wanted = plan.services.get(update.service).filter(|_| update.is_deploy);
     let before = wanted.map_or(before, |it| it.wanted().min(before));
@@ -56,7 +57,8 @@ const MONITOR: u64 = 5_000;
 pub(in crate::output::plan) fn delay(spec: &ServiceSpec) -> Option<String> {
     let config = spec.update_config.as_ref()?;
     let millis = |nanos: i64| u64::try_from(nanos).unwrap_or_default() / 1_000_000;
-    let (delay, monitor) = (millis(config.delay), millis(config.monitor));
+    let delay = millis(config.delay);
+    let monitor = millis(config.monitor);
     let monitor = if monitor == 0 { MONITOR } else { monitor };
     let watched = if delay >= monitor { delay.saturating_add(1_000) } else { monitor };
     (delay > 0 || monitor != MONITOR).then(|| {

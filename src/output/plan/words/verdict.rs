@@ -53,7 +53,8 @@ pub(in crate::output::plan) fn verdict_with(
     let mut causes: Vec<_> =
         blockers.chain(causes(plan)).chain(closed).chain(concerns).chain(assumed).collect();
     if extras.is_some_and(|it| !it.is_certain) {
-        let (first, count) = (extras.map_or(0, |it| it.blockers.len()), self::causes(plan).len());
+        let first = extras.map_or(0, |it| it.blockers.len());
+        let count = self::causes(plan).len();
         // What fails only because of a guess is a risk like any other.
         for (cause, _) in causes.iter_mut().skip(first).take(count).filter(|it| it.0.is_fatal()) {
             *cause = Cause::OrderMatters;
@@ -192,7 +193,8 @@ fn clause(plan: &Plan, cause: Cause, them: &[Problem]) -> String {
     };
     let services = || few(&them.iter().map(service).collect::<Vec<_>>());
     let networks = || few(&them.iter().map(|it| &plan.addresses[it.at].name).collect::<Vec<_>>());
-    let (update, network) = (plural(them.len(), "update"), plural(them.len(), "network"));
+    let update = plural(them.len(), "update");
+    let network = plural(them.len(), "network");
     let verb = |one: &'static str, many: &'static str| if them.len() == 1 { one } else { many };
     match cause {
         Cause::NoQuorum => "the managers have no quorum, so Swarm refuses the deploy".to_owned(),

@@ -199,7 +199,8 @@ impl Ties {
         if !self.have_bond(own, at) {
             return None;
         }
-        let (one, other) = (&self.members[own], &self.members[at]);
+        let one = &self.members[own];
+        let other = &self.members[at];
         let tie = one.tie(other)?;
         let is_copy = self.are_variants(own, at, tie);
         if is_copy && !self.traits[own].as_ref()?.is_copy_of(self.traits[at].as_ref()?) {
@@ -220,7 +221,8 @@ impl Ties {
 
     /// Whether two members are planned on one swarm.
     fn can_meet(&self, own: usize, at: usize) -> bool {
-        let (one, other) = (&self.members[own], &self.members[at]);
+        let one = &self.members[own];
+        let other = &self.members[at];
         let traits = self.traits[own].as_ref().zip(self.traits[at].as_ref());
         let is_other_environment = || traits.is_some_and(|it| it.0.is_other_environment(it.1));
         let replaces = || traits.is_some_and(|it| it.0.replaces(it.1));
@@ -285,7 +287,8 @@ fn swarms(members: &[Member], can_meet: impl Fn(usize, usize) -> bool) -> Vec<Ve
             &home.name,
         )
     });
-    let (mut swarms, runs) = (Vec::<Vec<usize>>::new(), plain_runs(members));
+    let mut swarms = Vec::<Vec<usize>>::new();
+    let runs = plain_runs(members);
     for own in order {
         let fits = |at: &usize| {
             runs[own] == runs[*at]
@@ -302,7 +305,8 @@ fn swarms(members: &[Member], can_meet: impl Fn(usize, usize) -> bool) -> Vec<Ve
 /// Returns a number for each member. Members have the same if one run always deploys them to the same target and
 /// nodes, under different names. Such stacks share a swarm, so a thousand of them need not be compared in pairs.
 fn plain_runs(members: &[Member]) -> Vec<usize> {
-    let (mut firsts, mut names) = (FxHashMap::default(), FxHashSet::default());
+    let mut firsts = FxHashMap::default();
+    let mut names = FxHashSet::default();
     let numbers =
         members.iter().enumerate().map(|(at, Member { home, routes, .. })| match &routes[..] {
             [route] if route.branches.is_empty() && home.by.is_some() => {
@@ -350,7 +354,8 @@ impl Member {
 
     /// Returns how sure it is that two stacks with a common bond share a swarm. `None` if they do not.
     pub(crate) fn tie(&self, other: &Self) -> Option<Tie> {
-        let (own, others) = (&self.home, &other.home);
+        let own = &self.home;
+        let others = &other.home;
         // If a condition or an argument chooses between them, nothing shows that both are ever chosen.
         let are_choices = || {
             let mut meetings = self.site().meetings(other.site()).peekable();

@@ -70,7 +70,8 @@ fn claims(NeighborService { service, .. }: &NeighborService) -> Option<String> {
         service.ports.iter().flat_map(|it| &it.published).map(|it| it.value).collect();
     let labels = service.deploy.iter().flat_map(|it| &it.labels);
     let labels: Vec<_> = labels.flat_map(|it| [it.name.as_str(), it.value.as_str()]).collect();
-    let (name, image) = (&service.name.value, image::repository(text(service.image.as_ref())));
+    let name = &service.name.value;
+    let image = image::repository(text(service.image.as_ref()));
     (!ports.is_empty() || !labels.is_empty())
         .then(|| format!("{name} {image} {ports:?} {}", labels.join(" ")))
 }
@@ -174,7 +175,8 @@ impl StackTraits {
     /// Every service of the smaller stack must match by name and image. With a shared inventory, there must
     /// be several of them. Otherwise, they must be most of the larger stack too.
     fn is_like(&self, other: &Self, tie: Tie) -> bool {
-        let (own, others) = (&self.services, &other.services);
+        let own = &self.services;
+        let others = &other.services;
         let same = own.iter().filter(|it| others.binary_search(it).is_ok()).count();
         same == own.len().min(others.len())
             && if tie == Tie::Nodes { same > 1 } else { 2 * same > own.len().max(others.len()) }
@@ -210,8 +212,10 @@ mod tests {
             (("shop-prod", "a.yml"), ("shop-staging", "b.yml"), true),
             (("a", "production/web.yml"), ("b", "test/proxy.yml"), true),
         ] {
-            let (first, second) = (home(one.0, one.1), home(other.0, other.1));
-            let (stack, folder) = (NeighborStack::default(), Path::new("/srv/live"));
+            let first = home(one.0, one.1);
+            let second = home(other.0, other.1);
+            let stack = NeighborStack::default();
+            let folder = Path::new("/srv/live");
             let mut numbers = Numbering::default();
             let mut traits = |it| StackTraits::of(it, &stack, folder, &mut numbers);
             let found = traits(&first).is_variant_of(&traits(&second), Tie::Nodes);

@@ -48,7 +48,8 @@ pub(super) fn task(
     let index = entries.iter().position(|it| it.key.text == "compose")?;
     let compose = &entries[index].node;
     let items = compose.as_list().unwrap_or(std::slice::from_ref(compose));
-    let (mut files, mut mappings) = (Vec::new(), Vec::new());
+    let mut files = Vec::new();
+    let mut mappings = Vec::new();
     for (position, item) in items.iter().enumerate() {
         if item.as_map().is_some() {
             let within = compose.as_list().map(|_| position);

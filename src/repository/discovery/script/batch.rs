@@ -14,7 +14,8 @@ pub(super) fn translate(script: &str) -> String {
     let mut translated = String::new();
     let mut lines = script.lines();
     while let Some(line) = lines.next() {
-        let (mut command, mut line_count) = (line.trim_end().to_owned(), 1);
+        let mut command = line.trim_end().to_owned();
+        let mut line_count = 1;
         while command.ends_with('^')
             && let Some(next) = lines.next()
         {
@@ -167,7 +168,8 @@ impl Translator {
 
     /// Translates variables and paths, and removes the meaning that characters have only in the shell.
     fn words(&mut self, text: &str) -> String {
-        let (mut words, mut rest) = (String::new(), text);
+        let mut words = String::new();
+        let mut rest = text;
         while let Some(character) = rest.chars().next() {
             rest = &rest[character.len_utf8()..];
             match character {
@@ -194,7 +196,8 @@ impl Translator {
             return parameter(text.strip_prefix('%').unwrap_or(text));
         }
         let end = text.bytes().take(MAX_NAME).position(|it| char::from(it) == sign)?;
-        let (name, rest) = (&text[..end], &text[end + 1..]);
+        let name = &text[..end];
+        let rest = &text[end + 1..];
         if name.is_empty() || name.contains(' ') {
             return None;
         }

@@ -111,7 +111,8 @@ fn gathered(lines: &[&str]) -> (String, usize) {
     let at = text.find("docker").or_else(|| text.find("stack")).unwrap_or_default();
     let open = text[..at].rfind(['"', '\'', '`']);
     let code = open.map_or(text.as_str(), |open| {
-        let (quote, rest) = (&text[open..=open], &text[open + 1..]);
+        let quote = &text[open..=open];
+        let rest = &text[open + 1..];
         rest.find(quote).map_or(rest, |end| &rest[..end])
     });
     (filled(code), used)
@@ -121,7 +122,10 @@ fn gathered(lines: &[&str]) -> (String, usize) {
 fn listed(lines: &[&str]) -> (String, usize) {
     let before = lines[0].split("stack").next().unwrap_or_default();
     let start = before.char_indices().next_back().map_or(0, |it| it.0);
-    let (mut words, mut word, mut quote, mut depth) = (Vec::new(), String::new(), None, 0_i32);
+    let mut words = Vec::new();
+    let mut word = String::new();
+    let mut quote = None;
+    let mut depth = 0_i32;
     let mut used = 0;
     'lines: for line in lines.iter().take(30) {
         used += 1;
@@ -157,7 +161,8 @@ fn listed(lines: &[&str]) -> (String, usize) {
 /// Replaces the interpolations `{name}`, `#{name}` and `${name}` with placeholders for unknown
 /// values.
 pub(super) fn filled(code: &str) -> String {
-    let (mut text, mut rest) = (String::new(), code);
+    let mut text = String::new();
+    let mut rest = code;
     while let Some(start) = rest.find('{') {
         let Some(end) = rest[start..].find('}').map(|it| start + it) else { break };
         text.push_str(rest[..start].trim_end_matches(['$', '#']));

@@ -32,7 +32,8 @@ struct Deployment {
 }
 
 fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
-    let (mut found, mut line) = (Vec::new(), 1);
+    let mut found = Vec::new();
+    let mut line = 1;
     for text in script.text.split("\n---") {
         let start = text.trim_start_matches(['-', '\r', '\n']);
         let document = yaml::parse(SourceId::default(), start);

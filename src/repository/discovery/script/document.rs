@@ -74,7 +74,8 @@ fn blocks(text: &str) -> Vec<Block> {
 
 /// Replaces `<name>` and `[name]`, which the reader is expected to fill in, with unknown values.
 fn placeholders(line: &str) -> String {
-    let (mut filled, mut rest) = (String::with_capacity(line.len()), line);
+    let mut filled = String::with_capacity(line.len());
+    let mut rest = line;
     while let Some(start) = rest.find(['<', '[']) {
         let close = if rest[start..].starts_with('<') { '>' } else { ']' };
         let inner = &rest[start + 1..];

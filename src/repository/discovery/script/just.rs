@@ -160,7 +160,8 @@ fn parse(text: &str) -> Justfile<'_> {
 
 /// Splits a text at each of the `separators` that is outside quotes and brackets.
 fn split_unquoted<'t>(text: &'t str, separators: &str) -> Vec<&'t str> {
-    let (mut quote, mut depth) = (None, 0_usize);
+    let mut quote = None;
+    let mut depth = 0_usize;
     let parts = text.split(|character| {
         match (quote, character) {
             (None, '"' | '\'' | '`') => quote = Some(character),
@@ -215,7 +216,8 @@ impl Scope<'_> {
 
     /// Replaces each `{{ expression }}` with its value.
     fn interpolate(&self, line: &str) -> String {
-        let (mut text, mut rest) = (String::new(), line);
+        let mut text = String::new();
+        let mut rest = line;
         while let Some((before, after)) = rest.split_once("{{")
             && let Some((expression, after)) = after.split_once("}}")
         {

@@ -75,8 +75,8 @@ pub(in crate::repository::discovery) struct Call<'c> {
 
 pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
     let budget = facts.budget.clone();
-    let (make, arguments) =
-        (read(world, &script.path, &script.text, &budget), Variables::default());
+    let make = read(world, &script.path, &script.text, &budget);
+    let arguments = Variables::default();
     let mut scope =
         Scope::new(world, &budget, &make, &script.path, &arguments, start(&script.path));
     let trail = scope.base.trail.clone();
@@ -98,7 +98,8 @@ pub(in crate::repository::discovery) fn call(
     facts: &mut ScriptFacts,
 ) -> State {
     let budget = facts.budget.clone();
-    let (make, mut arguments) = (read(world, path, text, &budget), Variables::default());
+    let make = read(world, path, text, &budget);
+    let mut arguments = Variables::default();
     let mut goals: Vec<String> = call.words.iter().map(|it| (*it).clone()).collect();
     goals.retain(|it| {
         !it.contains('=') || !arguments.define(&format!("export {it}"), false, None, &budget)
@@ -257,7 +258,8 @@ impl<'s, 't> Scope<'s, 't> {
 
     /// Reads the env files that the Makefile includes.
     fn include(&mut self) {
-        let (make, mut is_missing) = (self.make, false);
+        let make = self.make;
+        let mut is_missing = false;
         for (file, is_conditional) in &make.env_files {
             if !self.budget.spend(SEARCH + 64 * file.len()) {
                 return;
@@ -401,7 +403,8 @@ impl<'s, 't> Scope<'s, 't> {
         if !self.budget.spend(64 + 8 * text.len()) {
             return placeholder::unknown();
         }
-        let (mut done, mut rest) = (String::with_capacity(text.len()), text);
+        let mut done = String::with_capacity(text.len());
+        let mut rest = text;
         while let Some(at) = rest.find('$') {
             if done.len() > MAX_VALUE {
                 self.budget.exceed();
@@ -518,23 +521,30 @@ impl<'s, 't> Scope<'s, 't> {
                     .join(" ")
             }
             ("addsuffix", 2) => {
-                let (more, list) = (part(0), part(1));
+                let more = part(0);
+                let list = part(1);
                 each(&list, &|it| format!("{it}{more}"))
             }
             ("addprefix", 2) => {
-                let (more, list) = (part(0), part(1));
+                let more = part(0);
+                let list = part(1);
                 each(&list, &|it| format!("{more}{it}"))
             }
             ("patsubst", 3) => {
-                let (from, to, list) = (part(0), part(1), part(2));
+                let from = part(0);
+                let to = part(1);
+                let list = part(2);
                 each(&list, &|it| substitute(it, &from, &to))
             }
             ("subst", 3) => {
-                let (from, to, list) = (part(0), part(1), part(2));
+                let from = part(0);
+                let to = part(1);
+                let list = part(2);
                 if from.is_empty() { list } else { budget.replace(&list, &from, &to) }
             }
             ("foreach", 3) => {
-                let (name, list) = (part(0), part(1));
+                let name = part(0);
+                let list = part(1);
                 let before = self.automatic.get(name.trim()).cloned();
                 let mut found = Vec::new();
                 for it in list
@@ -633,7 +643,8 @@ fn read_into(
     included: &dyn Fn(&str) -> Option<String>,
     budget: &Budget,
 ) {
-    let (mut is_defining, mut conditionals) = (false, 0_usize);
+    let mut is_defining = false;
+    let mut conditionals = 0_usize;
     for (line, text) in joined(text) {
         if let Some(command) = text.strip_prefix('\t') {
             if let Some(rule) = make.rules.last_mut().filter(|_| !is_defining) {

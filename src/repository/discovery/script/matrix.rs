@@ -79,7 +79,8 @@ pub(super) fn rows(matrix: &Node) -> Vec<Row> {
     let originals = rows.clone();
     let has_computed_axis = entries(Some(matrix)).iter().any(|it| it.node.as_list().is_none());
     for node in list("include").filter(|_| !has_computed_axis) {
-        let (values, mut is_used) = (flatten("matrix", node), false);
+        let values = flatten("matrix", node);
+        let mut is_used = false;
         for (row, original) in rows.iter_mut().zip(&originals) {
             if values
                 .iter()

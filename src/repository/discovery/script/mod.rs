@@ -168,7 +168,8 @@ pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFac
 fn find_plain_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
     facts.budget.renew();
     facts.is_auxiliary = false;
-    let (first, mut state) = (facts.deploys.len(), start(&script.path));
+    let first = facts.deploys.len();
+    let mut state = start(&script.path);
     state.others = true;
     let lines = script.text.lines().zip(1..).filter(|it| it.0.len() < 4000);
     let commands = lines.filter(|(it, _)| {

@@ -315,7 +315,8 @@ pub(super) fn turns(scope: &Scope, budget: &Budget) -> Vec<State> {
 
 /// Replaces `${{ name }}` and `{{ name }}` with placeholders for their values.
 pub(super) fn expressions(text: &str) -> String {
-    let (mut done, mut rest) = (String::new(), text);
+    let mut done = String::new();
+    let mut rest = text;
     while let Some(start) = rest.find("{{") {
         let Some(end) = rest[start..].find("}}").map(|it| start + it) else { break };
         done.push_str(rest[..start].trim_end_matches('$'));

@@ -43,8 +43,8 @@ fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
         {
             let values_file = locate(values_file).map_or(values_file.to_owned(), |it| it.path);
             let read = |path: &str| world.has_file(path).then(|| world.tree.text(path)).flatten();
-            let (template, values) =
-                (read(&file).unwrap_or_default(), read(&values_file).unwrap_or_default());
+            let template = read(&file).unwrap_or_default();
+            let values = read(&values_file).unwrap_or_default();
             if !facts.budget.spend(8 * (template.len() + values.len())) {
                 return;
             }
@@ -59,7 +59,8 @@ fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
                 wanted = Wanted::Exact(file);
             }
         }
-        let (place, name) = (Place::line_of(&script.path, line + 1), Some(stack.key.text.clone()));
+        let place = Place::line_of(&script.path, line + 1);
+        let name = Some(stack.key.text.clone());
         if let Some(deploy) = facts.deploy(&place, 0, &state, name, vec![wanted], method) {
             deploy.partial = partial;
         }

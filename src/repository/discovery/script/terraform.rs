@@ -54,7 +54,8 @@ fn portainer_stack(
     place: &Place,
     facts: &mut ScriptFacts,
 ) {
-    let (mut arguments, mut depth) = (BTreeMap::new(), 0_usize);
+    let mut arguments = BTreeMap::new();
+    let mut depth = 0_usize;
     for line in block.lines().skip(1) {
         if let Some((name, value)) = line.split_once('=').filter(|_| depth == 0) {
             arguments.insert(name.trim(), value.trim());

@@ -132,7 +132,8 @@ impl<'r, 't> Reader<'r, 't> {
         facts: &'r mut ScriptFacts,
     ) -> Self {
         let mentions_missing = sources.all().any(|it| world.mentions_missing(&it.1.text));
-        let (route, trail) = (Vec::new(), Trail::default());
+        let route = Vec::new();
+        let trail = Trail::default();
         Self { world, path, sources, route, trail, steps: 0, mentions_missing, facts }
     }
 
@@ -189,8 +190,9 @@ impl<'r, 't> Reader<'r, 't> {
                 }
                 let mut scope = scope.clone();
                 for (index, item) in items.iter().enumerate() {
-                    let (before, steps, conditions) =
-                        (self.trail.clone(), self.steps, self.facts.conditions);
+                    let before = self.trail.clone();
+                    let steps = self.steps;
+                    let conditions = self.facts.conditions;
                     self.child(index, item, &scope, key);
                     if steps == self.steps {
                         self.trail.wait();
@@ -281,7 +283,8 @@ impl<'r, 't> Reader<'r, 't> {
 
     /// Interprets the strings in `nodes` as consecutive lines of one shell script.
     fn script(&mut self, nodes: &[&Node], scope: &Scope) {
-        let (mut text, mut lines) = (String::new(), Vec::new());
+        let mut text = String::new();
+        let mut lines = Vec::new();
         let mut all: Vec<(&Node, &str)> = Vec::new();
         for it in nodes {
             flat(it, &mut all);
@@ -404,8 +407,9 @@ impl<'r, 't> Reader<'r, 't> {
                 it.contains(".y") && (action.contains("replace") || action.contains("jinja"))
             };
             for file in value.split([',', '\n', ' ', '"', '[', ']']).filter(fills_in) {
-                let (run, file, words) =
-                    (self.facts.run.clone(), state.source(file), vec![action.to_owned()]);
+                let run = self.facts.run.clone();
+                let file = state.source(file);
+                let words = vec![action.to_owned()];
                 self.facts.edits.push(FileEdit { run, file, is_in_place: true, words });
             }
         }

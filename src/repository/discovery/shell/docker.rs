@@ -29,8 +29,8 @@ impl Runner<'_, '_> {
             return Some(vec![self.deploy(state, words, at)]);
         }
         if let Some(at) = subcommand(words, &["stack"], &["rm", "remove", "down"]) {
-            let (target, mut state) =
-                (Client::read(state, &words[..at]).aimed().trail.target(), state.clone());
+            let target = Client::read(state, &words[..at]).aimed().trail.target();
+            let mut state = state.clone();
             self.facts.budget.spend(SEARCH + self.at / 16);
             self.facts.builds.update(&self.facts.run, "*");
             let removal = self.place.removal(self.at, false);
@@ -162,7 +162,8 @@ impl Runner<'_, '_> {
         if names.len() == 0 || !self.facts.budget.spend(self.at / 16 + 128 * names.len()) {
             return Vec::new();
         }
-        let (path, line) = (&self.place.path, self.place.line(self.at));
+        let path = &self.place.path;
+        let line = self.place.line(self.at);
         let lost = names.iter().filter(|it| !is_passed(it));
         lost.map(|it| LostVariable { name: it.to_owned(), path: path.clone(), line, cause })
             .collect()
@@ -193,7 +194,8 @@ impl Runner<'_, '_> {
         if !matches!(words[at].as_str(), "config" | "convert") {
             state.wait();
         }
-        let (before, command) = (&words[..at], words[at].as_str());
+        let before = &words[..at];
+        let command = words[at].as_str();
         let mut files = options(before, &["-f", "--file"]);
         if files.is_empty() {
             files = self.defaults(&state);
@@ -337,7 +339,8 @@ pub(super) fn subcommand(words: &[String], first: &[&str], second: &[&str]) -> O
 
 /// Returns all values of the option that has one of `names`, in order.
 pub(in crate::repository::discovery) fn options(words: &[String], names: &[&str]) -> Vec<String> {
-    let (mut found, mut rest) = (Vec::new(), words.iter());
+    let mut found = Vec::new();
+    let mut rest = words.iter();
     while let Some(word) = rest.next() {
         if names.contains(&word.as_str()) {
             found.extend(rest.next().cloned());
@@ -408,7 +411,8 @@ pub(in crate::repository::discovery) fn positionals<'w>(
     words: &'w [String],
     with_value: &[&str],
 ) -> Vec<&'w String> {
-    let (mut found, mut rest) = (Vec::new(), words.iter());
+    let mut found = Vec::new();
+    let mut rest = words.iter();
     while let Some(word) = rest.next() {
         if with_value.contains(&word.as_str()) {
             rest.next();

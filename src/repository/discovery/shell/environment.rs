@@ -20,7 +20,8 @@ impl Runner<'_, '_> {
     /// Runs `NAME=value`, `NAME+=value` or `NAME=(a b)`. Returns the name, or `None` for any other word.
     pub(super) fn assign(&mut self, state: &mut State, word: &str) -> Option<String> {
         let end = word.find('=')?;
-        let (left, right) = (&word[..end], &word[end + 1..]);
+        let left = &word[..end];
+        let right = &word[end + 1..];
         let adds = left.ends_with('+');
         let left = left.trim_end_matches('+');
         let (name, key) = match left.split_once('[') {
@@ -54,7 +55,8 @@ impl Runner<'_, '_> {
             return Some(name.to_owned());
         }
         if let Some(key) = key {
-            let (key, value) = (self.string(state, key), self.string(state, right));
+            let key = self.string(state, key);
+            let value = self.string(state, right);
             entry(state, name, &key, &value, &self.facts.budget);
             return Some(name.to_owned());
         }
@@ -124,7 +126,8 @@ impl Runner<'_, '_> {
             let (word, after) = rest.split_at(length);
             rest = after;
             if let Some((key, value)) = word.strip_prefix('[').and_then(|it| it.split_once("]=")) {
-                let (key, value) = (self.string(state, key), self.string(state, value));
+                let key = self.string(state, key);
+                let value = self.string(state, value);
                 entry(state, name, &key, &value, &self.facts.budget);
                 elements.push(value);
             } else {

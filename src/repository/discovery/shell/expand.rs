@@ -270,7 +270,8 @@ impl Runner<'_, '_> {
             }
             b'/' => {
                 let (from, to) = word.split_once('/').unwrap_or((&word, ""));
-                let (from, to) = (self.string(state, from), self.string(state, to));
+                let from = self.string(state, from);
+                let to = self.string(state, to);
                 match (from.is_empty(), doubled) {
                     (true, _) => value,
                     (_, true) => self.facts.budget.replace(&value, &from, &to),
@@ -350,7 +351,8 @@ fn cut(value: &str, pattern: &str, is_longest: bool, at_end: bool) -> String {
         let cut = if at_end { value.strip_suffix(pattern) } else { value.strip_prefix(pattern) };
         return cut.unwrap_or(value).to_owned();
     };
-    let (before, after) = (&pattern[..star], pattern[star + 1..].trim_start_matches('*'));
+    let before = &pattern[..star];
+    let after = pattern[star + 1..].trim_start_matches('*');
     let kept = match (at_end, before.is_empty(), after.is_empty()) {
         // The suffix operators, as in `%.*` and `%%.*`.
         (true, false, true) if is_longest => value.find(before).map(|it| &value[..it]),

@@ -178,7 +178,8 @@ impl Runner<'_, '_> {
                 if is_in_place && !is_understood(&words) {
                     self.facts.unread_step(state, program, file);
                 }
-                let (run, file) = (self.facts.run.clone(), state.source(file));
+                let run = self.facts.run.clone();
+                let file = state.source(file);
                 self.facts.edits.push(FileEdit { run, file, words: words.clone(), is_in_place });
             }
         }

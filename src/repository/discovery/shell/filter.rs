@@ -68,7 +68,8 @@ pub(super) fn filtered(program: &str, words: &[String], text: &str) -> Option<St
                     .filter(|it| !it.is_empty())
                     .or_else(|| words.get(at + 1).map(String::as_str))
             };
-            let (sign, field) = (option("-d")?, option("-f")?.parse::<usize>().ok()?);
+            let sign = option("-d")?;
+            let field = option("-f")?.parse::<usize>().ok()?;
             let line = |it: &str| it.split(sign).nth(field.checked_sub(1)?).map(str::to_owned);
             text.lines().map(line).collect::<Option<Vec<_>>>().map(|it| it.join("\n"))
         }
@@ -85,7 +86,8 @@ pub(super) fn xargs(arguments: &[String], text: &str) -> Option<String> {
         "" | "-L1" | "-n1" => {}
         _ => return None,
     }
-    let (mut words, mut rest) = (String::new(), text.chars());
+    let mut words = String::new();
+    let mut rest = text.chars();
     while let Some(character) = rest.next() {
         match character {
             '"' | '\'' => {
@@ -259,7 +261,8 @@ pub(in crate::repository::discovery) fn substitutions(
 
 /// Converts a basic regular expression to an extended one, in which brackets need no backslash.
 fn extended(pattern: &str) -> String {
-    let (mut done, mut rest) = (String::new(), pattern.chars());
+    let mut done = String::new();
+    let mut rest = pattern.chars();
     while let Some(it) = rest.next() {
         match it {
             '\\' => match rest.next() {

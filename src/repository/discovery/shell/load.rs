@@ -107,7 +107,8 @@ impl Runner<'_, '_> {
         parsed.mentions.add_to(&mut self.relevant);
         let outer = std::mem::replace(&mut self.env_file, is_env_file.then(|| file.path.clone()));
         (self.depth, self.inner) = (self.depth + 1, self.inner + 1);
-        let (exports, was_opaque) = (state.exports_all, std::mem::take(&mut state.is_opaque));
+        let exports = state.exports_all;
+        let was_opaque = std::mem::take(&mut state.is_opaque);
         let own = state.value("BASH_SOURCE");
         state.variables.insert("BASH_SOURCE", &path::rooted(&file.path));
         let mut states = vec![state];

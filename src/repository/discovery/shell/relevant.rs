@@ -32,7 +32,8 @@ impl Mentions {
         static MARK: LazyLock<Option<AhoCorasick>> =
             LazyLock::new(|| AhoCorasick::new(MARKS.into_iter().chain(renderers())).ok());
         let has_mark = |line: &str| MARK.as_ref().is_none_or(|it| it.is_match(line));
-        let (mut found, mut functions) = (Self::default(), BTreeSet::new());
+        let mut found = Self::default();
+        let mut functions = BTreeSet::new();
         let mut is_open = false;
         for line in text.lines().map(str::trim_start).filter(|it| !it.starts_with('#')) {
             if let Some((name, _)) = line.split_once("()") {
@@ -45,7 +46,8 @@ impl Mentions {
             }
             is_open = is_marked && line.ends_with('\\');
             for (at, _) in line.match_indices('=').take(MAX_PER_LINE) {
-                let (left, value) = (line[..at].trim_end_matches('+'), &line[at + 1..]);
+                let left = line[..at].trim_end_matches('+');
+                let value = &line[at + 1..];
                 let before =
                     left.trim_end_matches(|it: char| it.is_ascii_alphanumeric() || it == '_');
                 let name = &left[before.len()..];

@@ -326,18 +326,20 @@ impl<'w, 't> Runner<'w, 't> {
         arms: &[(Vec<Command>, Vec<Command>)],
         otherwise: &[Command],
     ) -> Vec<State> {
-        let (mut ways, mut ends) = (vec![state], Vec::new());
+        let mut ways = vec![state];
+        let mut ends = Vec::new();
         for (head, body) in arms {
             self.facts.budget.spend(ways.iter().map(|it| it.copied_size(it.addresses())).sum());
-            let (mut taken, mut passed) = (Vec::new(), Vec::new());
+            let mut taken = Vec::new();
+            let mut passed = Vec::new();
             for mut it in ways {
                 match self.holds(&mut it, head) {
                     Some(true) => taken.push(it),
                     Some(false) => passed.push(it),
                     None => {
                         let values = self.condition(&mut it, head);
-                        let (mut way, condition) =
-                            (it.bound(&values, &self.facts.budget), self.facts.next_condition());
+                        let mut way = it.bound(&values, &self.facts.budget);
+                        let condition = self.facts.next_condition();
                         way.trail.take(condition, true);
                         it.trail.take(condition, false);
                         taken.push(way);
@@ -430,7 +432,8 @@ impl<'w, 't> Runner<'w, 't> {
 
     fn run_function(&mut self, state: State, body: &[Command], arguments: &[String]) -> Vec<State> {
         self.depth += 1;
-        let (at, outer) = (self.at, state.variables.clone());
+        let at = self.at;
+        let outer = state.variables.clone();
         let mut inner = state;
         let all = arguments.join(" ");
         let numbers: Vec<String> = (1..=arguments.len()).map(|it| it.to_string()).collect();

@@ -25,7 +25,8 @@ pub(super) fn check(stack: &Stack, found: &mut Findings) {
 /// Reports ports that are replaced by a port with the same number and a different protocol.
 fn ports(service: &Service, theirs: &Node, ours: &Node, found: &mut Findings) {
     let kept: FxHashSet<Span> = service.ports.iter().map(|it| it.place.span).collect();
-    let (before, after) = (items(theirs, "ports"), items(ours, "ports"));
+    let before = items(theirs, "ports");
+    let after = items(ours, "ports");
     let protocol = |it: &str| {
         let it = it.trim_matches(['"', '\'']);
         it.split_once('/').map_or_else(|| "tcp".to_owned(), |it| it.1.to_ascii_lowercase())

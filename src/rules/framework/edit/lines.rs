@@ -14,7 +14,8 @@ pub fn lines(text: &str) -> Vec<&str> {
 pub fn steps(old: &[&str], new: &[&str]) -> Vec<DiffOp> {
     // Calling Myers' algorithm directly on line ids compiles in a tenth of the time of `TextDiff`.
     let ids = IdentifyDistinct::<u32>::new(old, 0..old.len(), new, 0..new.len());
-    let (before, after) = (ids.old_lookup(), ids.new_lookup());
+    let before = ids.old_lookup();
+    let after = ids.new_lookup();
     let mut steps = Compact::new(Replace::new(Capture::new()), before, after);
     let result = myers::diff(&mut steps, before, ids.old_range(), after, ids.new_range());
     result.unwrap_or_else(|it: Infallible| match it {});

@@ -51,7 +51,8 @@ impl Patch {
 
     fn fix(self, title: String, safety: Safety) -> Fix {
         let Self { edits, changes } = self;
-        let (effect, services) = (Effect::Changed, [].into());
+        let effect = Effect::Changed;
+        let services = [].into();
         Fix { title, safety, edits, changes, effect, services }
     }
 

@@ -75,7 +75,8 @@ impl Site<'_> {
 
     /// Returns the span to remove from a flow collection, including one adjacent comma.
     fn flow_part(&self) -> Option<Span> {
-        let (start, end) = (self.start(), self.end());
+        let start = self.start();
+        let end = self.end();
         let before = self.text.get(..start)?;
         let after = self.text.get(end..)?;
         let lead = before.trim_end();
@@ -111,7 +112,8 @@ impl Site<'_> {
         // For the first key of a list item, as in `- target: 80`, move the next key up to the dash.
         let container = self.container()?;
         let [first, next, ..] = own_entries(container) else { return None };
-        let (start, next) = (self.key()?.span.start(), next.key.span.start());
+        let start = self.key()?.span.start();
+        let next = next.key.span.start();
         let dashes = layout::before(self.text, start);
         let in_item = first.key.span.start() == start
             && dashes.contains('-')
@@ -123,7 +125,8 @@ impl Site<'_> {
 
     /// Returns the lines of the entry or item, or `None` if it shares a line with something else.
     fn block_lines(&self) -> Option<Range<usize>> {
-        let (start, end) = (self.start(), self.end());
+        let start = self.start();
+        let end = self.end();
         let before = layout::before(self.text, start);
         let column = match self.key() {
             Some(_) => before.len(),

@@ -51,7 +51,8 @@ fn is_name_char(c: char) -> bool {
 /// occurrence at the start counts, such as the source in `data:/data`.
 fn find_word(text: &str, word: &str) -> Option<usize> {
     let is_whole = |at: &usize| {
-        let (before, after) = (&text[..*at], &text[at + word.len()..]);
+        let before = &text[..*at];
+        let after = &text[at + word.len()..];
         !before.ends_with(is_name_char) && !after.starts_with(is_name_char)
     };
     let mut places = text.match_indices(word).map(|it| it.0).filter(is_whole);

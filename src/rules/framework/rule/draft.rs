@@ -125,7 +125,8 @@ impl<'f> Draft<'f, '_> {
         at: impl Into<Spot>,
         message: impl Into<String>,
     ) -> &'f mut Diagnostic {
-        let (at, message) = (at.into(), Sentence::new(message));
+        let at = at.into();
+        let message = Sentence::new(message);
         // The loader keeps only the problems that no value resolves.
         if self.found.problem.is_none() && self.found.unknown.is_some_and(|it| it.touches(at.span))
         {

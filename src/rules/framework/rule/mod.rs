@@ -223,7 +223,9 @@ impl<'a> Findings<'a> {
 
     fn new(rule: &'static Rule, sources: &'a Sources, options: &'a Options, out: Sink<'a>) -> Self {
         let before = out.len();
-        let (files, service, problem) = (&[][..], None, None);
+        let files = &[][..];
+        let service = None;
+        let problem = None;
         Self {
             rule,
             sources,

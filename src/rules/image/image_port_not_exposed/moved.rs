@@ -39,7 +39,8 @@ pub(super) fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) 
         };
         let old = diff.running.services.get(&change.name);
         let Some((old, new)) = old.zip(deployment.spec(service)) else { continue };
-        let (before, after) = (own_ports(&old.spec), own_ports(new));
+        let before = own_ports(&old.spec);
+        let after = own_ports(new);
         let Some(next) = after.difference(&before).next() else { continue };
         let routed = routed_ports(service, deployment.stack)
             .into_iter()

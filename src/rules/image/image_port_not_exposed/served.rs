@@ -33,7 +33,8 @@ fn advice(program: &Program) -> String {
 /// Checks the routes and the published ports of a service.
 pub(super) fn check_own(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(program) = stock(service, stack).map(|it| it.program()) else { return };
-    let (name, routed) = (named(service), routed_ports(service, stack));
+    let name = named(service);
+    let routed = routed_ports(service, stack);
     for (label, port) in routed.iter().filter(|it| lacks_port(service, program, it.1)) {
         found
             .report(*label, format!("Traefik uses port {port}, on which {name} does not listen"))
@@ -67,7 +68,8 @@ pub(super) fn check_calls(service: &Named<Service>, stack: &Stack, found: &mut F
         let (Some(port), Some(known)) = (call.port.map(u32::from), stock(server, stack)) else {
             continue;
         };
-        let (name, program) = (named(server), known.program());
+        let name = named(server);
+        let program = known.program();
         let is_default = !may_name_port(server, port);
         let (message, help) = match (call.scheme.as_str(), program.protocol(port)) {
             ("http", Some(Protocol::Https)) if is_default => {

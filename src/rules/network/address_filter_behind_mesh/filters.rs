@@ -51,7 +51,8 @@ fn matches<'a>(words: impl IntoIterator<Item = &'a str>) -> Option<Matches> {
             return Some(Matches::Everyone);
         }
         let (address, bits) = word.split_once('/').unwrap_or((word, "32"));
-        let (address, bits) = (address.parse::<IpAddr>().ok()?, bits.parse::<u32>().ok()?);
+        let address = address.parse::<IpAddr>().ok()?;
+        let bits = bits.parse::<u32>().ok()?;
         match address {
             _ if bits == 0 || address.is_loopback() => None,
             IpAddr::V4(it) if (it.to_bits() ^ MESH.to_bits()).leading_zeros() >= bits => {

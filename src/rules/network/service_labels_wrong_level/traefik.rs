@@ -16,7 +16,8 @@ use crate::rules::shared::fixes::labels_to_deploy;
 
 pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(first) = service.labels.iter().find(|it| is_label(&it.name)) else { return };
-    let (table, labels) = (table(stack), Labels::read(&service.labels, Version::default()));
+    let table = table(stack);
+    let labels = Labels::read(&service.labels, Version::default());
     let may_be_off = labels.is_off() || labels.tree.child("enable").is_some_and(Node::is_unknown);
     let deployed = table.views.iter().find_map(|it| it.entry(&service.name)).map(|it| &*it.labels);
     let is_enough = |it: &Labels| {

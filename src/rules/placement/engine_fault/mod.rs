@@ -104,8 +104,8 @@ fn check(deployment: &Deployment, found: &mut Findings) {
             continue;
         }
         for (place, nodes) in uses(fault.feature, deployment, &ready, found) {
-            let (faulty, others) =
-                (running(&nodes, is_faulty), running(&nodes, |it| !is_faulty(it)));
+            let faulty = running(&nodes, is_faulty);
+            let others = running(&nodes, |it| !is_faulty(it));
             let peer = match (fault.feature, others.first()) {
                 (Feature::MixedEncryption, None) => continue,
                 (Feature::MixedEncryption, Some(other)) => format!(" with {}", described(other)),

@@ -14,7 +14,8 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         return;
     };
     if most.value > 0 && count > most.value && has_one_node(service) {
-        let (waiting, name) = (count - most.value, code(&service.name.value));
+        let waiting = count - most.value;
+        let name = code(&service.name.value);
         let stay = if waiting == 1 { "stays" } else { "stay" };
         found
             .report(

@@ -37,7 +37,8 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
 /// Returns a patch that inserts `kind` before the first item of a list.
 fn begun_with(kind: &str, first: Span, found: &Findings) -> Option<Patch> {
     let list = found.site(first)?.up()?.written();
-    let (text, rest) = (found.text(list), found.text(first));
+    let text = found.text(list);
+    let rest = found.text(first);
     let after = text.get(first.start().checked_sub(list.start())?..)?;
     if text.starts_with('[') {
         return Some(Patch::raw(list, format!("[{kind}, {after}")));

@@ -133,7 +133,8 @@ fn without_shell(kind: &Text, program: &Text, arguments: &[Text], found: &mut Fi
     let Some((word, sign)) = shell::sign(program, arguments) else { return };
     let needs_bash = arguments.iter().any(|it| it.value.contains(shell::SOCKETS));
     let fix = if needs_bash { None } else { shell::as_text(kind, program, arguments, found) };
-    let (program, sign) = (code(&program.value), code(sign));
+    let program = code(&program.value);
+    let sign = code(sign);
     found
         .draft()
         .assuming(Assumption::Likely)

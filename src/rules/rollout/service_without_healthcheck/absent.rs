@@ -19,7 +19,8 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Finding
     {
         return;
     }
-    let (order, image) = (start_first(service), image(service));
+    let order = start_first(service);
+    let image = image(service);
     let relies = order.is_some() || rolls_back(service);
     // With a single replica, the old task stops first, so the health of the new one does not
     // matter.

@@ -93,7 +93,8 @@ pub(crate) fn report(topic: Topic, stack: &Stack, found: &mut Findings) {
 
 /// Like [`report`], for some faults of the stack.
 pub(super) fn report_among(faults: &[Fault], topic: Topic, stack: &Stack, found: &mut Findings) {
-    let (table, mut hidden) = (table(stack), None);
+    let table = table(stack);
+    let mut hidden = None;
     for fault in faults.iter().filter(|it| it.topic == topic && !it.is_repeat) {
         let place = fault.at.narrowed(found);
         // Output masks a secret only as a whole, so no piece of it may be quoted.

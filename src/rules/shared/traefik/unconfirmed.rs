@@ -99,7 +99,8 @@ struct NewUse<'a> {
 
 /// Reports the new names in the labels of a stack that replace or resemble one that has worked.
 pub(crate) fn report(diff: &Diff, stack: &Stack, found: &mut Findings) {
-    let (table, neighbors) = (table(stack), stack.neighborhood());
+    let table = table(stack);
+    let neighbors = stack.neighborhood();
     let views = || table.views.iter().chain(&table.container_views);
     let mut new: BTreeMap<Name, Vec<NewUse>> = BTreeMap::new();
     for entry in views().flat_map(View::own_entries).filter(|it| it.selection.may_be_read()) {
@@ -159,8 +160,10 @@ fn check(
     known: &BTreeSet<Name>,
     stack: &Stack,
 ) -> Option<Fault> {
-    let (first, text) = (uses.first()?, name.text.as_str());
-    let (at, replaced) = (&first.node.value_at, replaced(first, old));
+    let first = uses.first()?;
+    let text = name.text.as_str();
+    let at = &first.node.value_at;
+    let replaced = replaced(first, old);
     let is_reported = faults(stack).iter().any(|it| {
         it.at.place.span == at.place.span
             && it.certainty > Certainty::Possible

@@ -165,9 +165,10 @@ fn moved(
     deployment: &Deployment,
     found: &mut Findings,
 ) -> bool {
-    let (stack, knows_tasks) =
-        (deployment.stack, deployment.diff.is_some_and(|it| it.running.is_whole));
-    let (before, after) = (constraints(old), constraints(new));
+    let stack = deployment.stack;
+    let knows_tasks = deployment.diff.is_some_and(|it| it.running.is_whole);
+    let before = constraints(old);
+    let after = constraints(new);
     let Some(added) = after.iter().position(|it| !before.iter().any(|old| is_same(old, it))) else {
         return false;
     };

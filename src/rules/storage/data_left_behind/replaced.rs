@@ -83,8 +83,9 @@ fn span(mount: Option<&Mount>, service: &Named<Service>) -> Span {
 
 /// Finds each volume or directory that is replaced by another one, or by none.
 fn replaced_mounts<'a>(old: &ServiceSpec, new: &'a ServiceSpec) -> Vec<Loss<'a>> {
-    let (mounts, was, is) =
-        (&new.task_template.container_spec.mounts, DataDirectory::of(old), DataDirectory::of(new));
+    let mounts = &new.task_template.container_spec.mounts;
+    let was = DataDirectory::of(old);
+    let is = DataDirectory::of(new);
     let stays =
         was.as_ref().zip(is.as_ref()).is_some_and(|(was, is)| was.location() == is.location());
     let loss = |before: &Mount| {
@@ -100,10 +101,8 @@ fn replaced_mounts<'a>(old: &ServiceSpec, new: &'a ServiceSpec) -> Vec<Loss<'a>>
             return None;
         }
         let successor = if is_main { is.as_ref().and_then(|it| it.mount) } else { None };
-        let (after, source) = (
-            mounts.iter().find(|it| it.target == before.target).or(successor),
-            path(&before.source),
-        );
+        let after = mounts.iter().find(|it| it.target == before.target).or(successor);
+        let source = path(&before.source);
         let reason = match after.filter(|it| !it.source.is_empty()) {
             Some(after) => {
                 format!(", unless you have copied it from {source} to {}", path(&after.source))
@@ -122,7 +121,8 @@ fn replaced_mounts<'a>(old: &ServiceSpec, new: &'a ServiceSpec) -> Vec<Loss<'a>>
 
 /// Finds data that is in the task, or in a part of a mount where the program no longer looks.
 fn moved_directory<'a>(old: &ServiceSpec, new: &'a ServiceSpec) -> Option<Loss<'a>> {
-    let (was, is) = (DataDirectory::of(old)?, DataDirectory::of(new)?);
+    let was = DataDirectory::of(old)?;
+    let is = DataDirectory::of(new)?;
     let [before, after] = [old, new].map(|it| &it.task_template.container_spec);
     // Other rules report what a new version alone does to the data.
     let is_only_image =

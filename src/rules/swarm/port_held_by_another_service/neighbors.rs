@@ -103,7 +103,8 @@ fn users<'a>(
         let service = &service.service;
         let port = published(service).find(|it| it.key() == key)?;
         let user = PortOwner { stack, service, port, tie, order };
-        let (name, running) = (user.name(), cluster.iter().flat_map(|it| &it.services));
+        let name = user.name();
+        let running = cluster.iter().flat_map(|it| &it.services);
         running.flatten().all(|it| it.name.value != name).then_some(user)
     })
 }
@@ -140,7 +141,8 @@ fn refused(
     found: &mut Findings,
 ) {
     let PublishedPort { number, transport, at, .. } = port;
-    let (name, file) = (user.name(), code(&user.stack.file));
+    let name = user.name();
+    let file = code(&user.stack.file);
     let message =
         format!("port {number}/{transport} is also published by {} of {file}", code(&name));
     let finding = second_is_refused(found, subject, is_sure, at, message);
@@ -156,7 +158,8 @@ fn refused(
 /// Returns whether two services with the same host-mode port have more tasks than there are
 /// eligible nodes.
 fn are_crowded(service: &Named<Service>, user: &PortOwner, cluster: &Cluster) -> bool {
-    let (own, others) = (eligible(service, cluster), eligible(user.service, cluster));
+    let own = eligible(service, cluster);
+    let others = eligible(user.service, cluster);
     let tasks = |it: &Service, nodes: usize| match mode(it) {
         "global" => Some(nodes),
         _ => replicas(it).map(|it| usize::try_from(it).map_or(nodes, |it| it.min(nodes))),
@@ -177,7 +180,8 @@ fn pending(
     subject: Subject,
     found: &mut Findings,
 ) {
-    let (name, file) = (code(&user.name()), code(&user.stack.file));
+    let name = code(&user.name());
+    let file = code(&user.stack.file);
     let number = port.number;
     let finding = found
         .draft()

@@ -45,7 +45,8 @@ pub(super) fn add_decisions(text: &str, converter: &Converter) -> String {
 
 /// Inserts comments above the lines that start at the given offsets, with the indentation of those.
 pub(super) fn insert(text: &str, comments: BTreeMap<usize, Vec<String>>) -> String {
-    let (mut marked, mut done) = (String::new(), 0);
+    let mut marked = String::new();
+    let mut done = 0;
     for (start, lines) in comments {
         let rest = &text[start..];
         let indent = &rest[..rest.len() - rest.trim_start_matches(' ').len()];
@@ -58,7 +59,8 @@ pub(super) fn insert(text: &str, comments: BTreeMap<usize, Vec<String>>) -> Stri
 
 /// Returns the start of the line of the key at `path`. If it is gone, the first key of its mapping stands in.
 pub(super) fn line_for(text: &str, root: &Node, path: &[String]) -> Option<usize> {
-    let (mut node, mut found) = (root, None);
+    let mut node = root;
+    let mut found = None;
     for name in path.iter().map(String::as_str).chain(path.is_empty().then_some("")) {
         let own = || {
             tree::entries(node).iter().filter(|it| it.key.via.is_none() && node.place.via.is_none())

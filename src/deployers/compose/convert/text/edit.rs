@@ -45,7 +45,8 @@ impl<'a> Editor<'a> {
         left_out: &'a [&'a str],
         inlined: Vec<usize>,
     ) -> Self {
-        let (edits, orphans) = (Vec::new(), Vec::new());
+        let edits = Vec::new();
+        let orphans = Vec::new();
         Self { text, document, emitter, left_out, inlined, edits, orphans, is_over: false }
     }
 
@@ -53,7 +54,8 @@ impl<'a> Editor<'a> {
     pub(super) fn run(mut self, root: &Node) -> Option<(String, Vec<usize>)> {
         self.mapping(&self.document.root, root, &(0..self.text.len()), &[])?;
         self.edits.sort_by_key(|it| it.0.start);
-        let (mut text, mut done) = (String::new(), 0);
+        let mut text = String::new();
+        let mut done = 0;
         for (range, replacement) in &self.edits {
             text.extend([self.text.get(done..range.start)?, replacement]);
             done = range.end;
@@ -225,7 +227,9 @@ impl<'a> Editor<'a> {
 
     /// Returns the starts of the lines that have `mark` after `column` spaces.
     fn lines_with(&self, region: &Lines, column: usize, mark: &str) -> Vec<usize> {
-        let (prefix, mut at, mut starts) = (" ".repeat(column) + mark, region.start, Vec::new());
+        let prefix = " ".repeat(column) + mark;
+        let mut at = region.start;
+        let mut starts = Vec::new();
         for line in self.text[region.clone()].split_inclusive('\n') {
             starts.extend(line.starts_with(&prefix).then_some(at));
             at += line.len();

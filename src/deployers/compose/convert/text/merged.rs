@@ -79,7 +79,9 @@ impl Finder<'_> {
     /// Adds the keys that are written in `node`, in their order. `parent` is its path in the stack.
     fn collect(&self, node: &Node, parent: Option<&[String]>, keys: &mut Vec<Key>) {
         for entry in tree::entries(node).iter().filter(|it| it.key.via.is_none()) {
-            let (name, start, at) = (&entry.key.text, entry.key.span.start(), keys.len());
+            let name = &entry.key.text;
+            let start = entry.key.span.start();
+            let at = keys.len();
             let is_section = parent.is_some_and(<[_]>::is_empty);
             let is_absent = parent.is_some_and(|it| it == ["services"])
                 && self.root.get("services").and_then(|it| it.get(name)).is_none();

@@ -84,7 +84,8 @@ fn rewritten(text: &str, root: &Node, emitter: &Emitter) -> String {
 /// Returns the text of a file without `!reset` and `!override`, which the merge has applied.
 fn without_tags(text: &str, root: &Node) -> String {
     let mut text = text.to_owned();
-    let (mut ranges, mut open) = (Vec::new(), vec![root]);
+    let mut ranges = Vec::new();
+    let mut open = vec![root];
     while let Some(node) = open.pop() {
         for entry in tree::entries(node).iter().filter(|it| it.key.via.is_none()) {
             let rest = entry.key.tag(&text);

@@ -144,7 +144,8 @@ pub(crate) struct Node {
 impl Node {
     /// Returns the node at a path with dots, and adds it if it is missing.
     pub(crate) fn insert(&mut self, path: &str, at: &Location) -> &mut Self {
-        let (mut node, mut offset) = (self, 0);
+        let mut node = self;
+        let mut offset = 0;
         for word in path.splitn(MAX_DEPTH, '.') {
             let mut at = at.clone();
             if let Origin::Label(start) = &mut at.origin {
@@ -257,7 +258,8 @@ impl Node {
 
     /// Returns this node and all below it, the upper ones first.
     pub(crate) fn all(&self) -> Vec<&Self> {
-        let (mut all, mut next) = (vec![self], 0);
+        let mut all = vec![self];
+        let mut next = 0;
         while let Some(&node) = all.get(next) {
             all.extend(&node.children);
             next += 1;

@@ -93,7 +93,8 @@ impl Files {
 
     /// Returns whether a list has the tag `!reference`, which trees do not keep.
     pub(super) fn is_reference(&self, node: &Node) -> bool {
-        let (text, at) = (&self.sources.get(node.span().source).text, node.span().start());
+        let text = &self.sources.get(node.span().source).text;
+        let at = node.span().start();
         text.split_at_checked(at).is_some_and(|(before, rest)| {
             rest.starts_with("!reference") || before.trim_end().ends_with("!reference")
         })

@@ -16,8 +16,8 @@ pub(super) fn with_inputs(text: &str, inputs: Option<&Node>) -> String {
         return text.to_owned();
     };
     let header = yaml::parse(SourceId::default(), &text[..end]).root;
-    let (mut result, mut rest) =
-        (text[..=end].matches('\n').collect::<String>(), &text[end + "\n---".len()..]);
+    let mut result = text[..=end].matches('\n').collect::<String>();
+    let mut rest = &text[end + "\n---".len()..];
     while let Some((before, after)) = rest.split_once("$[[")
         && let Some((expression, after)) = after.split_once("]]")
     {

@@ -129,7 +129,8 @@ pub(super) fn below(own: &[Variables], trigger: &[Variables], budget: &Budget) -
 
 /// Returns the combinations of `parallel:matrix`, or one that is empty. If they are too many, the values are unknown.
 fn combinations(matrix: Option<&Node>) -> Vec<Vec<(&str, Option<String>)>> {
-    let (rows, mut all) = (flattened(matrix), Vec::new());
+    let rows = flattened(matrix);
+    let mut all = Vec::new();
     for row in &rows {
         let mut partial = vec![Vec::new()];
         for Entry { key, node } in entries(Some(*row)) {
