@@ -154,7 +154,6 @@ mod remote;
 #[doc(inline)]
 pub use remote::engine;
 
-#[expect(clippy::disallowed_methods, reason = "the inputs of a deploy are files and variables")]
 mod deploy;
 
 pub mod output;

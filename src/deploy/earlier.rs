@@ -173,6 +173,7 @@ impl EarlierProject {
     }
 
     /// The paths from the root that the stack files of a deploy had in the revision.
+    #[expect(clippy::disallowed_methods, reason = "paths are relative to where the user is")]
     fn old_paths(&self, deploy: &StackDeploy) -> Vec<String> {
         let absolute = deploy.files.iter().filter_map(|it| std::path::absolute(it).ok());
         let old = |path: String| match self.files.binary_search(&path) {
@@ -226,6 +227,7 @@ impl EarlierProject {
 
     /// Returns the index of the earlier stack for each of today's, and marks these stacks as matched.
     /// Better evidence is used first, so that a new stack cannot take the past of another one.
+    #[expect(clippy::disallowed_methods, reason = "paths are relative to where the user is")]
     pub(super) fn pair(&mut self, deploys: &[StackDeploy]) -> Vec<Option<usize>> {
         let identity = |deploy: &StackDeploy| {
             let files = self.old_paths(deploy);

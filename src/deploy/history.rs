@@ -145,6 +145,7 @@ struct Candidates {
 }
 
 impl Candidates {
+    #[expect(clippy::disallowed_methods, reason = "paths are relative to where the user is")]
     fn of(deploy: &StackDeploy, root: &Path) -> Self {
         let changing = |files: &[PathBuf]| recent(root, files, MAX_REVISIONS).unwrap_or_default();
 

@@ -10,6 +10,7 @@ use crate::repository::disk::{self, Disk};
 
 /// An absolute path as seen from the current directory, if it is below that directory or in the
 /// same repository.
+#[expect(clippy::disallowed_methods, reason = "paths are relative to where the user is")]
 pub(crate) fn relative(path: PathBuf) -> PathBuf {
     static DIRECTORIES: OnceLock<(PathBuf, PathBuf)> = OnceLock::new();
     let (here, root) = DIRECTORIES.get_or_init(|| {

@@ -253,6 +253,7 @@ fn read_from(path: &Path, files: &dyn Files) -> Result<String, Error> {
 }
 
 /// Reads standard input or a pipe. Its content is kept, because both sides of a comparison can need it.
+#[expect(clippy::disallowed_methods, reason = "`-` names the standard input")]
 fn read_stream(path: &Path) -> io::Result<Vec<u8>> {
     static READ: Mutex<BTreeMap<PathBuf, Vec<u8>>> = Mutex::new(BTreeMap::new());
     let mut read = READ.lock().unwrap_or_else(PoisonError::into_inner);

@@ -165,6 +165,7 @@ impl Inputs {
 }
 
 /// The variables of this process.
+#[expect(clippy::disallowed_methods, reason = "a deploy inherits the variables of the process")]
 pub(crate) fn of_process() -> Environment {
     static PROCESS: OnceLock<Environment> = OnceLock::new();
     let text = |it: OsString| it.to_string_lossy().into_owned();

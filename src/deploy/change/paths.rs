@@ -102,6 +102,7 @@ impl ChangedPaths {
 
     /// Tells the deploys which changed files may reach them. Returns the absolute paths of those that reach a deploy
     /// that is no stack.
+    #[expect(clippy::disallowed_methods, reason = "the hook is given paths of the work tree")]
     pub(super) fn trace(
         &mut self,
         project: &Project,
@@ -140,6 +141,7 @@ impl ChangedPaths {
     }
 
     /// Whether a search for stacks can find others in the base than today.
+    #[expect(clippy::disallowed_methods, reason = "the hook is given paths of the work tree")]
     pub(super) fn may_alter_search(&self) -> bool {
         let Some(base) = &self.base else { return false };
         let alters = |it: &PathBuf| {
