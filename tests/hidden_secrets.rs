@@ -24,7 +24,7 @@ fn check_output(path: &Path, args: &[&str]) -> String {
     let mut printed = String::new();
     for format in &formats_of("check") {
         let mut command = Command::new(env!("CARGO_BIN_EXE_swarm-plan"));
-        command.current_dir(path.parent().unwrap()).env_clear();
+        command.current_dir(path.parent().unwrap()).env_clear().env("SWARM_PLAN_LOG", "debug");
         command.arg("check").arg(path).args(["--format", format]).args(args);
         let output = command.output().unwrap();
         assert!(output.status.code().is_some_and(|it| it < 2), "{output:?}");
@@ -300,7 +300,7 @@ fn secrets_are_masked_in_dockers_errors() {
             [("config", false), ("specs", false), ("plan", false), ("specs", true)]
         {
             let mut program = Command::new(env!("CARGO_BIN_EXE_swarm-plan"));
-            program.current_dir(folder.path()).env_clear();
+            program.current_dir(folder.path()).env_clear().env("SWARM_PLAN_LOG", "debug");
             program.args([
                 command,
                 "-c",

@@ -17,6 +17,7 @@ mod gate;
 mod help;
 mod init;
 mod live;
+mod log;
 mod lsp;
 mod maintenance;
 mod nodes;
@@ -48,6 +49,8 @@ use std::process::ExitCode;
 use clap::CommandFactory;
 
 use crate::cli::command::{Arguments, Command};
+use crate::cli::terminal::Terminal;
+use crate::repository::phase::Phase;
 
 pub use crate::repository::disk::Disk;
 pub use error::Error;
@@ -71,39 +74,11 @@ pub fn main() -> ExitCode {
 fn run(arguments: Arguments) -> ExitCode {
     let mut terminal = safety::start(&arguments);
     arguments.invocation().remember();
-    let global = &arguments.global;
-    let done = match arguments.command {
-        Command::Check(args) if args.changes_since.is_some() => {
-            diff::run(args.into(), global, &mut terminal)
-        }
-        Command::Check(args) => {
-            args.with_revision(global).and_then(check::hook::enter).and_then(|it| {
-                let Some(it) = it else { return Ok(Outcome::Clean) };
-                check::run(&it.with_base_of_gate(), global, gate::compare, &mut terminal)
-            })
-        }
-        Command::Config(args) => config::run(&args, global, &mut terminal),
-        Command::Specs(args) => specs::run(&args, global, &mut terminal),
-        Command::Plan(args) => plan::run(&args, global, &mut terminal),
-        Command::Diff(args) => diff::run(args, global, &mut terminal),
-        Command::Nodes(args) => nodes::run(&args, global, &mut terminal),
-        Command::Watch(args) => watch::run(&args, global, &mut terminal),
-        Command::Unused(args) => unused::run(&args, global, &mut terminal),
-        Command::Export(args) => export::run(&args, global, &mut terminal),
-        Command::Snapshot(args) => snapshot::run(&args, global, &mut terminal),
-        Command::Ports(args) => ports::run(&args, global, &mut terminal),
-        Command::Rules(args) => rules::run(&args, global, &mut terminal),
-        Command::Explain(args) => explain::run(&args, global, &mut terminal),
-        Command::Lsp { .. } => lsp::run(global),
-        Command::Init(args) => init::run(&args, global, &mut terminal),
-        Command::Convert(args) => convert::run(&args, global, &mut terminal),
-        Command::Completions(args) => completions::run(&args, &Arguments::command(), &mut terminal),
-        Command::Man(args) => completions::manual(&args, Arguments::command(), &mut terminal),
-        Command::Schema(args) => schema::run(&args, &mut terminal),
-        Command::CiBase(args) => ci_base::run(&args, &mut terminal),
-        Command::Dump(args) => dump::run(&args, global, &mut terminal),
-    };
-    let done = done.and_then(|outcome| terminal.finish().map(|()| outcome));
+    log::start();
+    let _phase = Phase::start("the command");
+
+    let done =
+        dispatch(arguments, &mut terminal).and_then(|outcome| terminal.finish().map(|()| outcome));
     match done {
         Ok(Outcome::Clean) => ExitCode::SUCCESS,
         Ok(Outcome::Findings) => ExitCode::from(1),
@@ -112,5 +87,39 @@ fn run(arguments: Arguments) -> ExitCode {
             terminal::complain(&error.to_string());
             ExitCode::from(FAILED)
         }
+    }
+}
+
+fn dispatch(arguments: Arguments, terminal: &mut Terminal) -> Result<Outcome, Error> {
+    let global = &arguments.global;
+    match arguments.command {
+        Command::Check(args) if args.changes_since.is_some() => {
+            diff::run(args.into(), global, terminal)
+        }
+        Command::Check(args) => {
+            let args = args.with_revision(global)?;
+            let Some(args) = check::hook::enter(args)? else { return Ok(Outcome::Clean) };
+            check::run(&args.with_base_of_gate(), global, gate::compare, terminal)
+        }
+        Command::Config(args) => config::run(&args, global, terminal),
+        Command::Specs(args) => specs::run(&args, global, terminal),
+        Command::Plan(args) => plan::run(&args, global, terminal),
+        Command::Diff(args) => diff::run(args, global, terminal),
+        Command::Nodes(args) => nodes::run(&args, global, terminal),
+        Command::Watch(args) => watch::run(&args, global, terminal),
+        Command::Unused(args) => unused::run(&args, global, terminal),
+        Command::Export(args) => export::run(&args, global, terminal),
+        Command::Snapshot(args) => snapshot::run(&args, global, terminal),
+        Command::Ports(args) => ports::run(&args, global, terminal),
+        Command::Rules(args) => rules::run(&args, global, terminal),
+        Command::Explain(args) => explain::run(&args, global, terminal),
+        Command::Lsp { .. } => lsp::run(global),
+        Command::Init(args) => init::run(&args, global, terminal),
+        Command::Convert(args) => convert::run(&args, global, terminal),
+        Command::Completions(args) => completions::run(&args, &Arguments::command(), terminal),
+        Command::Man(args) => completions::manual(&args, Arguments::command(), terminal),
+        Command::Schema(args) => schema::run(&args, terminal),
+        Command::CiBase(args) => ci_base::run(&args, terminal),
+        Command::Dump(args) => dump::run(&args, global, terminal),
     }
 }

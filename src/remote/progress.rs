@@ -31,6 +31,7 @@ impl Bar {
         let bar = ProgressBar::with_draw_target(Some(total as u64), target)
             .with_finish(ProgressFinish::AndClear);
         let label = Arc::new(Mutex::new(label));
+
         if let (false, Ok(style)) = (bar.is_hidden(), ProgressStyle::with_template("{late}")) {
             let label = Arc::clone(&label);
             let draw = move |state: &ProgressState, out: &mut dyn Write| {
@@ -66,6 +67,7 @@ fn drawn(label: &str, state: &ProgressState) -> String {
     if of == 0 {
         return format!("{label} … {seconds} s");
     }
+
     let filled = (done.min(of) * WIDTH / of) as usize;
     let bar = format!("{}{}", "█".repeat(filled), "░".repeat(WIDTH as usize - filled));
     format!("{bar} {label}, {done} of {of}, {seconds} s")

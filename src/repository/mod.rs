@@ -3,3 +3,4 @@
 pub mod discovery;
 #[expect(clippy::disallowed_methods, reason = "this module reads the disk for the others")]
 pub mod disk;
+pub(crate) mod phase;

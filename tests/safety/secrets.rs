@@ -99,7 +99,10 @@ fn secret(dice: &mut Dice, separator: &str) -> (String, Vec<String>) {
 
 fn run_with_token(repository: &Repository, arguments: &str, token: &str) -> CommandOutput {
     CommandOutput::of(
-        repository.command(&format!("exec swarm-plan {arguments}")).env("TOKEN", token),
+        repository
+            .command(&format!("exec swarm-plan {arguments}"))
+            .env("TOKEN", token)
+            .env("SWARM_PLAN_LOG", "debug"),
     )
 }
 

@@ -38,18 +38,11 @@ impl Answer {
     /// each has an ID and a name, a spec or a service ID.
     pub(super) fn list(&self, path: &str, keep: &Keep, http: &Http) -> Result<Vec<Value>, Error> {
         let foreign = || http.error(Kind::Foreign(path.to_owned()));
-        let has_text = |it: &Value, key: &str| {
-            it.get(key).and_then(Value::as_str).is_some_and(|it| !it.is_empty())
-        };
-        let is_one = |it: &Value| {
-            let is_named = it.get("Spec").is_some_and(Value::is_object) || has_text(it, "Name");
-            (has_text(it, "ID") && (is_named || has_text(it, "ServiceID")))
-                || (has_text(it, "Id") && is_named)
-        };
+
         match pruned(&self.body, keep).map_err(|_| foreign())? {
             // Go serializes a nil slice as `null`.
             Value::Null => Ok(Vec::new()),
-            Value::Array(them) if them.iter().all(is_one) => Ok(them),
+            Value::Array(objects) if objects.iter().all(is_docker_object) => Ok(objects),
             _ => Err(foreign()),
         }
     }
@@ -81,6 +74,15 @@ impl Answer {
         };
         Refused::Error(http.error(kind))
     }
+}
+
+/// Whether a value has the fields of an object of the swarm. Only networks spell their key `Id`.
+fn is_docker_object(value: &Value) -> bool {
+    let has_text =
+        |key: &str| value.get(key).and_then(Value::as_str).is_some_and(|it| !it.is_empty());
+    let is_named = value.get("Spec").is_some_and(Value::is_object) || has_text("Name");
+
+    (has_text("ID") && (is_named || has_text("ServiceID"))) || (has_text("Id") && is_named)
 }
 
 impl Refused {

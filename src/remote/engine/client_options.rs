@@ -28,6 +28,7 @@ impl ClientOptions {
         }
         surroundings.tls |=
             self.tls.iter().any(|it| it == "--tls" || it.starts_with("--tlsverify"));
+
         let mut target = Target::find(host, context, &surroundings)?;
         if let Transport::Client(arguments) = &mut target.transport {
             arguments.extend(self.config.iter().map(|it| format!("--config={}", it.display())));

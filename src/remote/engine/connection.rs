@@ -48,6 +48,7 @@ impl Connection {
             #[cfg(not(unix))]
             Transport::Unix(_) => Err(ErrorKind::Unsupported.into()),
         };
+
         opened.map_err(|error| match (error.kind(), transport) {
             (ErrorKind::NotFound, Transport::Client(_)) => Kind::NoClient,
             (ErrorKind::NotFound, Transport::Unix(_)) => Kind::NoSocket,
@@ -105,7 +106,7 @@ impl Connection {
     pub(super) fn cli_error(&mut self) -> Option<Kind> {
         let Self::Client(it) = self else { return None };
         let words = it.cli_error.recv_timeout(Duration::from_secs(1)).ok()?;
-        Some(Kind::Client(quoted(&words))).filter(|_| !words.trim().is_empty())
+        if words.trim().is_empty() { None } else { Some(Kind::Client(quoted(&words))) }
     }
 }
 
@@ -159,9 +160,11 @@ impl Client {
         else {
             return Err(ErrorKind::BrokenPipe.into());
         };
+
         let (sender, chunks) = mpsc::sync_channel(MAX_CHUNKS);
         let (words, cli_error) = mpsc::sync_channel(1);
         let client = Self { child, input, output: chunks, cli_error };
+
         thread::Builder::new().spawn(move || forward(output, &sender))?;
         thread::Builder::new().spawn(move || {
             let mut text = Vec::new();

@@ -92,12 +92,14 @@ impl<'a> Resolver<'a> {
             Err(error) if matches!(error.kind, Kind::Slow { .. }) => return Ok(Resolution::Slow),
             answer => answer?,
         };
+
         if answer.status == 200 {
             let Inspected { descriptor, platforms } = answer.json(&path, http)?;
             digest::verify(&descriptor.digest).map_err(|_| http.error(Kind::Foreign(path)))?;
             let platforms = platforms.unwrap_or_default();
             return Ok(Resolution::Found { digest: descriptor.digest, platforms });
         }
+
         let message = answer.message().to_lowercase();
         let contains_any = |phrases: &[&str]| phrases.iter().any(|it| message.contains(it));
         Ok(match answer.status {

@@ -117,13 +117,16 @@ pub(super) fn quoted(words: &str) -> String {
     /// The number of characters that are scanned, enough to find the end of a secret that starts in
     /// the shown part.
     const MAX_SCANNED: usize = 20_000;
+
     let words: String = words.chars().take(MAX_SCANNED).collect();
     let line = words.split_whitespace().collect::<Vec<_>>().join(" ");
+
     let mut secrets = secret::suspects(&line);
     secrets.extend(secret::shapes(&line));
     // In `command: error`, the colon is not part of the last argument.
     secrets.extend(secret::in_commands(&line.replace(": ", "  ")));
     secrets.sort_unstable_by_key(|it| it.start);
+
     let mut shown = String::new();
     let mut at = 0;
     for it in secrets.into_iter().filter(|it| !it.is_empty()) {

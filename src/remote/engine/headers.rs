@@ -36,25 +36,14 @@ impl Headers {
     /// Parses `DOCKER_CUSTOM_HEADERS`: one line of CSV whose fields are `name=value`.
     pub(super) fn parse(text: &str) -> Result<Self, Error> {
         const PLACE: &str = "DOCKER_CUSTOM_HEADERS";
-        let mut fields = Vec::new();
-        let mut field = String::new();
-        let mut is_quoted = false;
-        let mut characters = text.trim_end_matches(['\r', '\n']).chars().peekable();
-        while let Some(character) = characters.next() {
-            match character {
-                '"' if is_quoted && characters.next_if_eq(&'"').is_some() => field.push('"'),
-                '"' => is_quoted = !is_quoted,
-                ',' if !is_quoted => fields.push(std::mem::take(&mut field)),
-                other => field.push(other),
-            }
+        let invalid = || Error::at(PLACE, Kind::Header);
+
+        let mut headers = BTreeMap::new();
+        for field in csv_fields(text).ok_or_else(invalid)? {
+            let (name, value) = field.split_once('=').ok_or_else(invalid)?;
+            headers.insert(name.trim().to_owned(), value.to_owned());
         }
-        fields.push(field);
-        let pairs = fields.iter().map(|field| {
-            let (name, value) = field.split_once('=').filter(|_| !is_quoted)?;
-            Some((name.trim().to_owned(), value.to_owned()))
-        });
-        let pairs = pairs.collect::<Option<_>>().ok_or_else(|| Error::at(PLACE, Kind::Header))?;
-        Self::new(PLACE, pairs)
+        Self::new(PLACE, headers)
     }
 
     /// Returns the headers as lines of a request.
@@ -71,4 +60,24 @@ impl Headers {
         let secrets = self.0.values().filter_map(|it| it.split_whitespace().next_back());
         secrets.fold(message.to_owned(), |message, secret| message.replace(secret, "***"))
     }
+}
+
+/// Splits one line of CSV. Returns `None` if a quote stays open.
+fn csv_fields(text: &str) -> Option<Vec<String>> {
+    let mut fields = Vec::new();
+    let mut field = String::new();
+    let mut is_quoted = false;
+
+    let mut characters = text.trim_end_matches(['\r', '\n']).chars().peekable();
+    while let Some(character) = characters.next() {
+        match character {
+            '"' if is_quoted && characters.next_if_eq(&'"').is_some() => field.push('"'),
+            '"' => is_quoted = !is_quoted,
+            ',' if !is_quoted => fields.push(std::mem::take(&mut field)),
+            other => field.push(other),
+        }
+    }
+
+    fields.push(field);
+    if is_quoted { None } else { Some(fields) }
 }

@@ -63,6 +63,17 @@ impl<'a> Http<'a> {
 
     /// Like [`Self::get`], but with further header lines, each ending in CR LF.
     pub(super) fn get_with(&mut self, path: &str, headers: &str) -> Result<Answer, Error> {
+        let answer = self.send(path, headers);
+
+        let (endpoint, _) = path.split_once('?').unwrap_or((path, ""));
+        match &answer {
+            Ok(answer) => log::debug!("Engine: GET {endpoint}: status {}", answer.status),
+            Err(_) => log::debug!("Engine: GET {endpoint}: no usable answer"),
+        }
+        answer
+    }
+
+    fn send(&mut self, path: &str, headers: &str) -> Result<Answer, Error> {
         let Target { authority, base_path, .. } = self.target;
         let version = env!("CARGO_PKG_VERSION");
         let custom = self.target.headers.lines();
@@ -70,23 +81,25 @@ impl<'a> Http<'a> {
             "GET {base_path}{path} HTTP/1.1\r\nHost: {authority}\r\n\
              User-Agent: swarm-plan/{version}\r\nAccept: application/json\r\n{custom}{headers}\r\n"
         );
-        let fault = match self.open.take().map(|it| self.exchange(it, &request)) {
-            Some(Ok(answer)) => return Ok(answer),
-            // The server can close an idle connection, so reconnect once.
-            None | Some(Err(RequestFailure::Early(_))) => {
-                let transport = &self.target.transport;
-                let opened =
-                    Connection::open(transport, self.clock).map_err(|it| self.error(it))?;
-                let opened = BufferedConnection { connection: opened, bytes: Vec::new(), at: 0 };
-                match self.exchange(opened, &request) {
-                    Ok(answer) => return Ok(answer),
-                    Err(fault) => fault,
-                }
+
+        if let Some(open) = self.open.take() {
+            match self.exchange(open, &request) {
+                // The server can close an idle connection, so reconnect once.
+                Err(RequestFailure::Early(_)) => {}
+                answer => return answer.map_err(|failure| self.explain(failure, path)),
             }
-            Some(Err(fault)) => fault,
-        };
+        }
+
+        let connection =
+            Connection::open(&self.target.transport, self.clock).map_err(|it| self.error(it))?;
+        let opened = BufferedConnection { connection, bytes: Vec::new(), at: 0 };
+        self.exchange(opened, &request).map_err(|failure| self.explain(failure, path))
+    }
+
+    /// Returns the error for a failed request of `path`.
+    fn explain(&self, failure: RequestFailure, path: &str) -> Error {
         let path = path.to_owned();
-        Err(self.error(match fault {
+        self.error(match failure {
             RequestFailure::Early(Some(kind)) => kind,
             RequestFailure::Early(None) | RequestFailure::Closed => Kind::Closed(path),
             RequestFailure::Slow => {
@@ -95,7 +108,7 @@ impl<'a> Http<'a> {
             }
             RequestFailure::TooLarge => Kind::TooLarge { path, most: LARGEST },
             RequestFailure::Foreign => Kind::Foreign(path),
-        }))
+        })
     }
 
     fn exchange(
@@ -109,6 +122,7 @@ impl<'a> Http<'a> {
                 _ => RequestFailure::Early(on.connection.cli_error()),
             });
         }
+
         let head = on.head(self.clock)?;
         let body = match head.body {
             Body::None => Vec::new(),
@@ -116,6 +130,7 @@ impl<'a> Http<'a> {
             Body::Chunked => on.chunks(self.clock)?,
             Body::ToTheEnd => on.rest(self.clock)?,
         };
+
         if head.stays_open && head.body != Body::ToTheEnd {
             self.open = Some(on);
         }
@@ -176,6 +191,7 @@ impl BufferedConnection {
                     Err(fault) => return Err(fault),
                 }
             }
+
             let mut headers = [httparse::EMPTY_HEADER; MAX_HEADERS];
             let mut response = httparse::Response::new(&mut headers);
             match response.parse(self.left()) {
@@ -234,6 +250,7 @@ impl BufferedConnection {
             let digits = line.split(|it| b"; \t".contains(it)).next().unwrap_or_default();
             let digits = std::str::from_utf8(digits).unwrap_or_default();
             let size = usize::from_str_radix(digits, 16).map_err(|_| RequestFailure::Foreign)?;
+
             if size == 0 {
                 while !self.line(clock)?.is_empty() {}
                 return Ok(body);
@@ -241,6 +258,7 @@ impl BufferedConnection {
             if size > LARGEST.saturating_sub(body.len()) {
                 return Err(RequestFailure::TooLarge);
             }
+
             self.take(size, &mut body, clock)?;
             if !self.line(clock)?.is_empty() {
                 return Err(RequestFailure::Foreign);
@@ -258,6 +276,7 @@ impl BufferedConnection {
                 self.at += seen + end + 1;
                 return Ok(line);
             }
+
             seen = self.left().len();
             if seen > MAX_HEAD {
                 return Err(RequestFailure::Foreign);
@@ -290,6 +309,7 @@ impl Head {
             let found = response.headers.iter().find(is)?;
             Some(String::from_utf8_lossy(found.value).trim().to_lowercase())
         };
+
         let status = response.code.ok_or(RequestFailure::Foreign)?;
         let length = header("content-length").map(|it| it.parse::<usize>());
         let body = match (status, header("transfer-encoding"), length) {
@@ -300,6 +320,7 @@ impl Head {
             // The length is invalid, or the body has an encoding that was not requested.
             _ => return Err(RequestFailure::Foreign),
         };
+
         let closes = header("connection").is_some_and(|it| it.contains("close"));
         let stays_open = response.version == Some(1) && !closes;
         Ok(Self { status, api_version: header("api-version"), stays_open, body })

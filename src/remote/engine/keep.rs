@@ -188,7 +188,7 @@ impl<'de> Visitor<'de> for Pruned<'_> {
         let Of(keys) = self.0 else { return Ok(Value::Null) };
         let mut kept = Map::new();
         while let Some(key) = entries.next_key::<String>()? {
-            match keys.iter().find(|it| it.0 == key) {
+            match keys.iter().find(|(name, _)| *name == key) {
                 Some((_, keep)) => {
                     let value = entries.next_value_seed(Pruned(keep))?;
                     kept.insert(key, value);

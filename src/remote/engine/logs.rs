@@ -32,18 +32,9 @@ pub(super) fn read(
     let clock = Clock { end: Instant::now() + LOG_TIME };
     let Engine { http, version, .. } = engine;
     let read_all = |http: &mut Http, ids: &[&str]| -> Vec<_> {
-        let read = |id: &&str| {
-            let query = format!("stdout=1&stderr=1&tail={lines}");
-            let path = format!("/v{version}/tasks/{}/logs?{query}", percent_encoded(id));
-            let answer = http.get(&path).map_err(|_| LogError::Absent)?;
-            if answer.status == 200 {
-                Ok(answer.body)
-            } else {
-                Err(LogError::Status(answer.status))
-            }
-        };
-        ids.iter().map(read).collect()
+        ids.iter().map(|id| read_one(http, version, id, lines)).collect()
     };
+
     let target = http.target();
     let mut groups = ids.chunks(ids.len().div_ceil(MAX_CONNECTIONS).max(1));
     let first = groups.next().unwrap_or_default();
@@ -54,12 +45,23 @@ pub(super) fn read(
             (ids, thread::Builder::new().spawn_scoped(scope, work))
         };
         let others: Vec<(&[&str], _)> = groups.map(spawn).collect();
+
+        // This thread reads the first group, on the connection that is already open.
         http.renew(clock);
         let mut logs = read_all(http, first);
+
         for (ids, thread) in others {
             let read = thread.ok().and_then(|it| it.join().ok());
             logs.extend(read.unwrap_or_else(|| vec![Err(LogError::Absent); ids.len()]));
         }
         logs
     })
+}
+
+fn read_one(http: &mut Http, version: &str, id: &str, lines: usize) -> Result<Vec<u8>, LogError> {
+    let query = format!("stdout=1&stderr=1&tail={lines}");
+    let path = format!("/v{version}/tasks/{}/logs?{query}", percent_encoded(id));
+
+    let answer = http.get(&path).map_err(|_| LogError::Absent)?;
+    if answer.status == 200 { Ok(answer.body) } else { Err(LogError::Status(answer.status)) }
 }

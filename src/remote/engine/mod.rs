@@ -111,22 +111,24 @@ pub fn read(target: &Target) -> Result<Found, Error> {
 /// Returns the newest API version that both sides support.
 fn negotiate(http: &mut Http) -> Result<String, Error> {
     let ping = http.get("/_ping")?;
-    let reported = ping.api_version.filter(|_| ping.status == 200);
-    let reported = match reported {
-        Some(it) => it,
-        None => version(http)?,
+    let reported = match ping.api_version {
+        Some(reported) if ping.status == 200 => reported,
+        _ => version(http)?,
     };
-    let number = |it: &str| {
-        let (major, minor) = it.split_once('.')?;
-        Some((major.parse::<u32>().ok()?, minor.parse::<u32>().ok()?))
-    };
-    match number(&reported) {
-        Some(it) if it >= OLDEST && it.0 == NEWEST.0 => {
-            let (major, minor) = it.min(NEWEST);
+
+    let (supported_major, _) = NEWEST;
+    match major_and_minor(&reported) {
+        Some(theirs @ (major, _)) if theirs >= OLDEST && major == supported_major => {
+            let (major, minor) = theirs.min(NEWEST);
             Ok(format!("{major}.{minor}"))
         }
         _ => Err(http.error(error::Kind::Version(reported))),
     }
+}
+
+fn major_and_minor(version: &str) -> Option<(u32, u32)> {
+    let (major, minor) = version.split_once('.')?;
+    Some((major.parse().ok()?, minor.parse().ok()?))
 }
 
 /// Reads the API version from `/version`, for servers whose `/_ping` does not report it.
@@ -162,6 +164,7 @@ impl Engine<'_> {
                 Refused::Error(error) => return Err(error),
             },
         };
+
         let swarm = info.get("Swarm");
         let state = swarm.and_then(|it| it.get("LocalNodeState")).and_then(Value::as_str);
         let is_manager = swarm.and_then(|it| it.get("ControlAvailable")).and_then(Value::as_bool);
@@ -174,6 +177,7 @@ impl Engine<'_> {
         if let Some(kind) = kind {
             return Err(self.http.error(kind));
         }
+
         if let Value::Object(entries) = &mut info {
             entries.insert("ApiVersion".to_owned(), json!(self.version));
         }
@@ -197,6 +201,7 @@ impl Engine<'_> {
         if answer.status == 200 {
             return answer.list(&path, keep, &self.http).map(Some);
         }
+
         match answer.refused(&path, &self.http) {
             Refused::Forbidden(status) => {
                 self.unknown.push(Unknown { list: name, status });
@@ -215,11 +220,13 @@ impl Engine<'_> {
             .flatten()
             .filter_map(|it| it.pointer("/Spec/TaskTemplate/Networks")?.as_array());
         let ids = attachments.flatten().filter_map(|it| it.get("Target")?.as_str());
+
         let is_listed = |id: &str| networks.iter().any(|it| it["Id"] == id || it["Name"] == id);
         let is_id = |it: &&str| it.bytes().all(|it| it.is_ascii_alphanumeric());
         let mut wanted: Vec<&str> = ids.filter(is_id).filter(|it| !is_listed(it)).collect();
         wanted.sort_unstable();
         wanted.dedup();
+
         for id in wanted.into_iter().take(MAX_EXTRA_NETWORKS) {
             let path = format!("/networks/{id}");
             let answer = self.get(&path)?;

@@ -67,6 +67,7 @@ impl<'a> Session<'a> {
         self.engine.http.renew(Clock::start());
         let answer = self.engine.get("/volumes")?;
         let http = &self.engine.http;
+
         match answer.status {
             200 => {
                 let list = answer.pruned("/volumes", &VOLUMES, http)?;

@@ -116,6 +116,7 @@ impl Target {
             Ok(bytes) if !bytes.trim_ascii().is_empty() => serde_json::from_slice(&bytes),
             _ => Ok(ClientConfig::default()),
         };
+
         let target = match (context, host.or(around.host.as_deref()), &around.context, &config) {
             (Some(name), ..) => Self::of_context(name, around),
             (_, Some(host), ..) => Self::of_host(host, around.tls),
@@ -123,6 +124,7 @@ impl Target {
             (.., Ok(config)) => Self::of_context(&config.current_context, around),
             (.., Err(error)) => Err(Error::at(&shown(&path), Kind::Config(position(error)))),
         }?;
+
         let headers = match std::env::var("DOCKER_CUSTOM_HEADERS") {
             Ok(text) if !text.is_empty() => Headers::parse(&text)?,
             _ => {
@@ -147,23 +149,24 @@ impl Target {
                 None => Ok(Self::new(Transport::Client(Vec::new()), "Docker".to_owned())),
             };
         }
-        let is_name = |it: &str| {
-            let fits = |c: char| c.is_ascii_alphanumeric() || "_.+-".contains(c);
-            it.starts_with(|c: char| c.is_ascii_alphanumeric()) && it.chars().all(fits)
-        };
+
+        let error = |kind| Error::at(&format!("context {name}"), kind);
+        if !is_context_name(name) {
+            return Err(error(Kind::NoContext));
+        }
+
         let folder = sha256(name.as_bytes());
         let meta = around.folder.join("contexts/meta").join(&folder).join("meta.json");
-        let bytes = std::fs::read(&meta).ok().filter(|_| is_name(name));
-        let Some(bytes) = bytes else {
-            return Err(Error::at(&format!("context {name}"), Kind::NoContext));
-        };
-        let meta: Meta = serde_json::from_slice(&bytes)
-            .map_err(|it| Error::at(&format!("context {name}"), Kind::Config(it.to_string())))?;
+        let bytes = std::fs::read(&meta).map_err(|_| error(Kind::NoContext))?;
+        let meta: Meta =
+            serde_json::from_slice(&bytes).map_err(|it| error(Kind::Config(it.to_string())))?;
+
         let endpoint = meta.endpoints.docker;
         let keys = around.folder.join("contexts/tls").join(&folder);
         let is_tls = keys.is_dir() || endpoint.skip_tls_verify;
-        let direct = Self::of_host(&endpoint.host, is_tls)
-            .map_err(|it| Error::at(&format!("context {name}"), it.kind))?;
+        let direct = Self::of_host(&endpoint.host, is_tls).map_err(|it| error(it.kind))?;
+
+        // The Docker CLI finds the keys only through the name of the context.
         Ok(match direct.transport {
             Transport::Client(_) => Self {
                 transport: Transport::Client(vec!["--context".to_owned(), name.to_owned()]),
@@ -180,6 +183,7 @@ impl Target {
         let bad = || Error::at(&name, Kind::Address);
         let (scheme, rest) = host.split_once("://").unwrap_or(("tcp", host));
         let client = |address: String| Transport::Client(vec!["--host".to_owned(), address]);
+
         match scheme {
             "unix" if rest.is_empty() => Self::of_host(DEFAULT_HOST, tls),
             "unix" if cfg!(unix) => Ok(Self::new(Transport::Unix(PathBuf::from(rest)), name)),
@@ -206,6 +210,11 @@ impl Target {
     }
 }
 
+fn is_context_name(name: &str) -> bool {
+    let fits = |c: char| c.is_ascii_alphanumeric() || "_.+-".contains(c);
+    name.starts_with(|c: char| c.is_ascii_alphanumeric()) && name.chars().all(fits)
+}
+
 /// Returns whether an address is Portainer's gateway, which hides the services, tasks, networks,
 /// configs and secrets that the user has no right to see.
 pub(crate) fn may_hide_objects(address: &str) -> bool {
@@ -220,7 +229,7 @@ fn position(error: &serde_json::Error) -> String {
 /// Adds Docker's default port to a host that has no port.
 fn with_port(host: &str) -> String {
     let host = if host.is_empty() { "localhost" } else { host };
-    let after = host.rsplit_once(']').map_or(host, |it| it.1);
+    let after = host.rsplit_once(']').map_or(host, |(_, after)| after);
     match after.rsplit_once(':') {
         Some((name, "")) if host == after => format!("{name}:2375"),
         Some((_, port)) if !port.is_empty() => host.to_owned(),

@@ -32,18 +32,22 @@ impl Results {
         let mut known = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         let new: Vec<&String> = names.iter().filter(|it| !known.contains_key(*it)).collect();
         let bar = Bar::new("reading images", new.len(), quiet || new.is_empty());
+
         let queue = Mutex::new(new.iter());
         let start = Instant::now();
         let next = || queue.lock().unwrap_or_else(PoisonError::into_inner).next();
         let work = || {
             let mut state = S::default();
             let mut done = Vec::new();
-            while let Some(name) = next().filter(|_| start.elapsed() < BATCH_TIME) {
+            while let Some(name) = next()
+                && start.elapsed() < BATCH_TIME
+            {
                 done.push(((*name).clone(), look_up(&mut state, name)));
                 bar.step(1);
             }
             done
         };
+
         thread::scope(|scope| {
             let spawn = |_| thread::Builder::new().spawn_scoped(scope, work).ok();
             let threads: Vec<_> = (1..workers.min(new.len())).filter_map(spawn).collect();
@@ -51,6 +55,7 @@ impl Results {
             known.extend(threads.into_iter().flat_map(|it| it.join().unwrap_or_default()));
         });
         drop(bar);
+
         let too_slow = || ImageFacts::unknown("the lookups took too long");
         let entry = |name: String| {
             let facts = known.entry(name.clone()).or_insert_with(too_slow).clone();

@@ -30,6 +30,7 @@ pub(super) fn ask(
     let selected = services.filter(|it| is_resolved(it, request.name, request.flags, running));
     let names = selected.filter_map(|it| public_name(it, request.confidential));
     let names = names.map(str::to_owned).collect();
+
     let sends_login = request.flags.with_registry_auth == Some(true);
     let results = if sends_login { &WITH_LOGIN } else { &WITHOUT_LOGIN };
     let workers = Resolver::max_connections(target);
@@ -54,8 +55,10 @@ fn resolve(resolver: &mut Resolver, image: &Image, sends_login: bool) -> ImageFa
     if slow().contains(&image.domain) {
         return too_slow();
     }
+
     let login = if sends_login { CLIENT.logins.engine_header(&image.domain) } else { None };
     let reference = with_tag(image);
+
     let only = |access| ImageFacts { access, ..ImageFacts::default() };
     match resolver.resolve(&reference, login.as_deref()) {
         Ok(Resolution::Found { digest, platforms }) => {

@@ -59,6 +59,7 @@ pub(crate) fn look_up(request: Request) -> BTreeMap<String, ImageFacts> {
         let names = names(request.stack, request.confidential);
         images = read_registries(names.map(str::to_owned).collect(), request.quiet);
     }
+
     if let Some((target, running)) = request.manager {
         for (name, answer) in manager::ask(target, running, request) {
             let facts = match images.remove(&name) {
@@ -69,6 +70,7 @@ pub(crate) fn look_up(request: Request) -> BTreeMap<String, ImageFacts> {
         }
         exempt_local_images(&mut images, running);
     }
+
     let is_asked = |service: &&Named<Service>| {
         let resolves = |(_, running)| is_resolved(service, request.name, request.flags, running);
         request.reads_registries || request.manager.is_some_and(resolves)

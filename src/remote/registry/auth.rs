@@ -28,8 +28,12 @@ impl Challenge {
         if scheme.eq_ignore_ascii_case("basic") {
             return Some(Self::Basic);
         }
+        if !scheme.eq_ignore_ascii_case("bearer") {
+            return None;
+        }
+
         let mut parameters = parameters(rest);
-        let realm = parameters.remove("realm").filter(|_| scheme.eq_ignore_ascii_case("bearer"))?;
+        let realm = parameters.remove("realm")?;
         Some(Self::Bearer {
             realm: resolve(registry, &realm),
             service: parameters.remove("service"),
@@ -54,9 +58,11 @@ impl Challenge {
             return login.map(Login::basic).ok_or(Failure::LoginRequired);
         };
         let realm = realm.clone()?;
+
         let scope = format!("repository:{repository}:pull");
         let mut fields = vec![("scope", scope.as_str())];
         fields.extend(service.as_deref().map(|it| ("service", it)));
+
         let request =
             Request { is_head: false, accept: "application/json", authorization: None, form: None };
         let response = if let Some(token) = login.and_then(Login::identity_token) {
@@ -70,6 +76,7 @@ impl Challenge {
             let basic = login.map(Login::basic);
             transport.send(url, Request { authorization: basic.as_deref(), ..request })?
         };
+
         match response.status {
             200 => {}
             status if response.is_foreign => return Err(Failure::Status(status)),
@@ -77,6 +84,7 @@ impl Challenge {
             401 | 403 => return Err(Failure::LoginRequired),
             status => return Err(Failure::Status(status)),
         }
+
         let json: Value = serde_json::from_slice(&response.body).unwrap_or_default();
         let mut tokens = ["token", "access_token"].into_iter().filter_map(|it| json[it].as_str());
         let token = tokens.find(|it| !it.is_empty()).ok_or(Failure::Invalid)?;

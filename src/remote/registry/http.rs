@@ -36,6 +36,18 @@ pub(super) struct Request<'a> {
     pub(super) form: Option<&'a str>,
 }
 
+impl Request<'_> {
+    fn method(self) -> &'static str {
+        if self.form.is_some() {
+            "POST"
+        } else if self.is_head {
+            "HEAD"
+        } else {
+            "GET"
+        }
+    }
+}
+
 /// The parts of a response that the client uses.
 pub(super) struct Response {
     /// The address that answered.
@@ -75,9 +87,11 @@ impl Transport {
         let config_home = std::env::var_os("XDG_CONFIG_HOME").filter(|it| !it.is_empty());
         let config_home =
             config_home.map(PathBuf::from).or_else(|| Some(std::env::home_dir()?.join(".config")));
+
         let mut directories = vec![docker_directory.to_owned(), PathBuf::from("/etc/docker")];
         // Rootless Docker has its own directory.
         directories.extend(config_home.map(|it| it.join("docker")));
+
         Self {
             insecure: InsecureRegistries::new(&directories),
             directories,
@@ -104,10 +118,12 @@ impl Transport {
         } else {
             return self.send(secure, request);
         };
+
         let host = self.host(&secure);
         if let Some(scheme) = host.scheme.get() {
             return self.send(url(scheme)?, request);
         }
+
         // This is the first request for an image, so it has no credentials.
         let (scheme, response) = match self.send(url(first)?, request) {
             Ok(Response { status: 400, .. })
@@ -125,14 +141,20 @@ impl Transport {
         let origin = (first.scheme().cloned(), first.authority().cloned());
         let mut url = first;
         let mut has_left_origin = false;
-        for _ in 0..=MAX_REDIRECTS {
-            let response = self.host(&url).send(&url, request)?;
+
+        for redirects in 0..=MAX_REDIRECTS {
+            let response = self.host(&url).send(&url, request);
+            log_request(request, &url, redirects > 0, &response);
+
+            let response = response?;
             match (response.status, &response.location) {
                 (301..=303 | 307 | 308, Some(location)) => url = resolve(&url, location)?,
                 _ => return Ok(Response { is_foreign: has_left_origin, ..response }),
             }
             if (url.scheme().cloned(), url.authority().cloned()) != origin {
-                (request.authorization, request.form, has_left_origin) = (None, None, true);
+                request.authorization = None;
+                request.form = None;
+                has_left_origin = true;
             }
         }
         Err(Failure::Invalid)
@@ -173,6 +195,23 @@ impl Host {
     }
 }
 
+/// Logs a request without its query. The target of a redirect can also have a signature in its path.
+fn log_request(
+    request: Request,
+    url: &Uri,
+    is_redirect: bool,
+    response: &Result<Response, Failure>,
+) {
+    let method = request.method();
+    let host = url.host().unwrap_or_default();
+    let path = if is_redirect { "/…" } else { url.path() };
+
+    match response {
+        Ok(response) => log::debug!("registry {host}: {method} {path}: status {}", response.status),
+        Err(failure) => log::debug!("registry {host}: {method} {path}: {failure}"),
+    }
+}
+
 fn agent(tls: TlsConnector, proxy: Option<Proxy>) -> Agent {
     let config = Agent::config_builder()
         .user_agent(concat!("swarm-plan/", env!("CARGO_PKG_VERSION")))
@@ -189,23 +228,26 @@ fn agent(tls: TlsConnector, proxy: Option<Proxy>) -> Agent {
 }
 
 fn exchange(agent: &Agent, url: &Uri, request: Request) -> Result<Response, Failure> {
-    let mut builder = http::Request::builder().uri(url).header("Accept", request.accept);
+    let mut builder =
+        http::Request::builder().method(request.method()).uri(url).header("Accept", request.accept);
     if let Some(authorization) = request.authorization {
         builder = builder.header("Authorization", authorization);
     }
+
     let invalid = |_| Failure::Invalid;
     let result = if let Some(form) = request.form {
         let builder = builder.header("Content-Type", "application/x-www-form-urlencoded");
-        agent.run(builder.method("POST").body(form).map_err(invalid)?)
+        agent.run(builder.body(form).map_err(invalid)?)
     } else {
-        let method = if request.is_head { "HEAD" } else { "GET" };
-        agent.run(builder.method(method).body(()).map_err(invalid)?)
+        agent.run(builder.body(()).map_err(invalid)?)
     };
+
     let mut response = result.map_err(|it| failure(&it))?;
     let status = response.status().as_u16();
     if status == 429 {
         return Err(Failure::Limited);
     }
+
     let values = |name: &str| -> Vec<String> {
         let all = response.headers().get_all(name).iter();
         all.filter_map(|it| it.to_str().ok()).map(str::to_owned).collect()
@@ -213,6 +255,7 @@ fn exchange(agent: &Agent, url: &Uri, request: Request) -> Result<Response, Fail
     let digest = values("Docker-Content-Digest").pop();
     let location = values("Location").pop();
     let challenges = values("WWW-Authenticate");
+
     let body = response.body_mut().with_config().limit(MAX_BODY).read_to_vec();
     let body = body.map_err(|it| failure(&it))?;
     Ok(Response { url: url.clone(), is_foreign: false, status, digest, challenges, location, body })
@@ -254,6 +297,7 @@ pub(super) fn resolve(base: &Uri, location: &str) -> Result<Uri, Failure> {
         let (directory, _) = base.path().rsplit_once('/').unwrap_or_default();
         format!("{scheme}://{authority}{directory}/{location}")
     };
+
     let url: Uri = absolute.parse().map_err(|_| Failure::Invalid)?;
     let is_same_machine = url.host() == base.host() || (is_loopback(base) && is_loopback(&url));
     match url.scheme_str() {

@@ -113,9 +113,11 @@ fn stored(config: &Value, server: &str) -> Option<Login> {
     let entry = auths.get(server).or_else(by_host)?;
     let field = |name: &str| entry[name].as_str().filter(|it| !it.is_empty());
     let login = |user: &str, secret: &str| Login { user: user.into(), secret: secret.into() };
+
     if let Some(token) = field("identitytoken") {
         return Some(login(TOKEN_USER, token));
     }
+
     let Some(encoded) = field("auth") else {
         return Some(login(field("username")?, field("password")?));
     };
@@ -147,6 +149,7 @@ fn run_helper(name: &str, server: &str) -> Option<String> {
     if name.contains(['/', '\\']) {
         return None;
     }
+
     let mut child = Command::new(format!("docker-credential-{name}"))
         .arg("get")
         .stdin(Stdio::piped())
@@ -154,6 +157,7 @@ fn run_helper(name: &str, server: &str) -> Option<String> {
         .stderr(Stdio::null())
         .spawn()
         .ok()?;
+
     let mut stdin = child.stdin.take()?;
     let stdout = child.stdout.take()?;
     let (sender, receiver) = mpsc::channel();
@@ -165,6 +169,7 @@ fn run_helper(name: &str, server: &str) -> Option<String> {
         let mut output = String::new();
         sender.send(stdout.take(MAX_OUTPUT).read_to_string(&mut output).ok().map(|_| output))
     });
+
     let output = reader.ok().and_then(|_| receiver.recv_timeout(HELPER_TIME).ok()?);
     // The helper has closed its output or used up its time.
     let _ = child.kill();

@@ -57,9 +57,11 @@ pub(super) fn read(
         let digest = &entry.ok_or(Failure::Invalid)?.digest;
         manifest = parse(&repository.content(Content::Manifest, digest)?)?;
     }
+
     let config = manifest.config.ok_or(Failure::Invalid)?;
     let ConfigFile { os, architecture, config } =
         parse(&repository.content(Content::Blob, &config.digest)?)?;
+
     if entries.is_none() {
         facts.platforms = real_platforms([ImagePlatform { os, architecture }]);
         facts.hides_platforms = manifest.media_type != DOCKER_MANIFEST;

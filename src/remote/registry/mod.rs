@@ -87,6 +87,7 @@ impl Client {
         if limited().contains(&image.domain) {
             return ImageFacts::unknown(Failure::Limited.to_string());
         }
+
         let mut repository = Repository::new(self, image);
         let digest = match repository.find(image) {
             Ok(digest) => digest,
@@ -103,6 +104,7 @@ impl Client {
             }
             Err(failure) => return ImageFacts::unknown(failure.to_string()),
         };
+
         let access = if repository.is_private { Access::Private } else { Access::Readable };
         let mut facts = ImageFacts { access, ..ImageFacts::default() };
         if let Err(failure) = manifest::read(&mut repository, &digest, &mut facts) {

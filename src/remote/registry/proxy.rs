@@ -11,11 +11,12 @@ use crate::remote::registry::insecure::in_range;
 ///
 /// Fails if the proxy is not an HTTP proxy, so that no request bypasses it.
 pub(super) fn select(scheme: &str, authority: &str) -> Result<Option<Proxy>, Failure> {
-    let address = variable(&format!("{scheme}_proxy"));
+    let Some(address) = variable(&format!("{scheme}_proxy")) else { return Ok(None) };
     let no_proxy = variable("no_proxy").unwrap_or_default();
-    let Some(address) = address.filter(|_| !is_excluded(&no_proxy, scheme, authority)) else {
+    if is_excluded(&no_proxy, scheme, authority) {
         return Ok(None);
-    };
+    }
+
     let is_http = |it: &Proxy| matches!(it.protocol(), ProxyProtocol::Http | ProxyProtocol::Https);
     Proxy::new(&address).ok().filter(is_http).map(Some).ok_or(Failure::UnsupportedProxy)
 }

@@ -59,10 +59,12 @@ impl<'a> Repository<'a> {
         else {
             return anonymous;
         };
+
         if refusal == Failure::Limited && self.challenge.is_none() {
             // Docker starts with this request. If it fails too, there is no challenge to answer.
             let _ = self.send_to("/v2/", false);
         }
+
         let with_login = match self.log_in() {
             Ok(true) => self.digest(&path),
             Ok(false) if refusal == Failure::NoRepository && self.challenge.is_none() => {
@@ -71,6 +73,7 @@ impl<'a> Repository<'a> {
             Ok(false) => return Err(refusal),
             Err(failure) => Err(failure),
         };
+
         self.is_private = refusal != Failure::Limited;
         with_login.map_err(|failure| match failure {
             Failure::NoRepository => Failure::Missing,
@@ -113,6 +116,7 @@ impl<'a> Repository<'a> {
             (200 | 404 | 405, _) => {}
             (status, _) => return Err(self.failure(status)),
         }
+
         let response = self.send(path, false)?;
         match response.status {
             200 if serde_json::from_slice::<Value>(&response.body).is_ok() => {
@@ -132,10 +136,12 @@ impl<'a> Repository<'a> {
         if let Some(content) = self.client.cache.get(digest) {
             return Ok(content);
         }
+
         if !self.has_tried_login {
             // An account has a higher pull limit. If the login fails, anonymous access remains.
             let _ = self.log_in();
         }
+
         let path = match kind {
             Content::Manifest => format!("manifests/{digest}"),
             Content::Blob => format!("blobs/{digest}"),
@@ -144,6 +150,7 @@ impl<'a> Repository<'a> {
         if response.status != 200 {
             return Err(self.failure(response.status));
         }
+
         if hashed(&response.body) != digest {
             return Err(Failure::Invalid);
         }
@@ -195,8 +202,10 @@ impl<'a> Repository<'a> {
 }
 
 fn challenge(response: &Response) -> Option<Challenge> {
-    let mut headers = response.challenges.iter().filter(|_| response.status == 401);
-    headers.find_map(|it| Challenge::parse(it, &response.url))
+    if response.status != 401 {
+        return None;
+    }
+    response.challenges.iter().find_map(|it| Challenge::parse(it, &response.url))
 }
 
 /// Returns the meaning of a 404. Without the code of a registry, it comes from a web server or a proxy.

@@ -33,12 +33,14 @@ impl TlsConnector {
         let with_extension = |wanted: &'static str| {
             files.iter().filter(move |it| it.extension().is_some_and(|it| it == wanted))
         };
+
         let installed = with_extension("crt").flat_map(|it| certificates(it)).collect();
         let builder = ClientConfig::builder_with_provider(Arc::clone(&PROVIDER))
             .with_safe_default_protocol_versions()
             .map_err(|_| Failure::Tls)?
             .dangerous()
             .with_custom_certificate_verifier(Arc::new(Verifier { installed }));
+
         Ok(Self(Arc::new(match with_extension("cert").find_map(|it| client_certificate(it)) {
             Some(pair) => builder.with_client_cert_resolver(Arc::new(SingleCertAndKey::from(pair))),
             None => builder.with_no_client_auth(),
@@ -71,12 +73,14 @@ impl<In: Transport> Connector<In> for TlsConnector {
         if !details.needs_tls() {
             return Ok(Some(Either::A(plain)));
         }
+
         let host = details.uri.host().unwrap_or_default().trim_matches(['[', ']']);
         let name = ServerName::try_from(host.to_owned()).map_err(|_| ureq::Error::Tls("name"))?;
         let mut connection = ClientConnection::new(Arc::clone(&self.0), name)?;
         let mut socket = TransportAdapter::new(plain.boxed(), Arc::clone(&details.current_time));
         socket.set_timeout(details.timeout);
         connection.complete_io(&mut socket)?;
+
         let config = details.config;
         Ok(Some(Either::B(TlsTransport {
             buffers: LazyBuffers::new(config.input_buffer_size(), config.output_buffer_size()),

@@ -70,8 +70,11 @@ impl Files for ReadAhead {
         if let Some(content) = self.kept().get(path.as_os_str()) {
             return Ok(content.clone());
         }
+
         let content = self.checkout.read(path)?;
         let is_first = self.read.lock().unwrap_or_else(PoisonError::into_inner).insert(path.into());
+
+        // Stack files and inventories are certain to be read again.
         let has = |key: &str| memmem::find(&content, key.as_bytes()).is_some();
         if !is_first || is_yaml(path) && (has("services") || has("nodes")) {
             self.keep(path, &content);

@@ -23,6 +23,7 @@ pub fn base_of(path: &Path) -> Option<PathBuf> {
     if !BASES.contains(&base) {
         return None;
     }
+
     let mut siblings =
         ["yml", "yaml"].map(|it| path.with_file_name(format!("{base}.{it}"))).into_iter();
     let base = siblings.find(|it| it.is_file())?;

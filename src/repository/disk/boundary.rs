@@ -45,6 +45,7 @@ pub(crate) fn enforce(named: fn() -> NamedPaths) {
     let root = repository(Path::new("."))
         .or_else(|| checkout().map(PathBuf::from))
         .or_else(|| repository(named().projects.first()?));
+
     if let Some(root) = root.and_then(|it| fs::canonicalize(it).ok()) {
         BOUNDARY.get_or_init(|| Boundary {
             root,

@@ -38,6 +38,7 @@ fn utf8(bytes: Vec<u8>) -> Result<String, Undecodable> {
             Undecodable::Binary { offset }
         });
     }
+
     String::from_utf8(bytes).map_err(|error| {
         let offset = error.utf8_error().valid_up_to();
         let before = error.as_bytes()[..offset].split(|it| *it == b'\n');

@@ -46,8 +46,10 @@ pub fn discover(folder: &Path) -> Found {
         })
     });
     drop(send);
+
     let mut seen: Vec<Candidate> = receive.into_iter().collect();
     seen.sort();
+
     let mut found = Found::default();
     for it in seen {
         match it {
@@ -72,10 +74,12 @@ fn classify(entry: Result<DirEntry, ignore::Error>) -> Option<Candidate> {
         Ok(entry) => entry,
         Err(error) => return Some(Candidate::Unreadable(super::walk::reason(&error.to_string()))),
     };
+
     let kind = kind_of(entry.file_name())?;
     if !entry.file_type().is_some_and(|it| it.is_file()) {
         return None;
     }
+
     let path = entry.path().strip_prefix("./").unwrap_or(entry.path()).to_owned();
     Some(match reason_to_skip(&path, kind) {
         Some(reason) => Candidate::Skipped(path, reason),
@@ -95,6 +99,7 @@ pub fn kind_of(name: &OsStr) -> Option<Kind> {
     {
         return Some(Kind::Stack);
     }
+
     let compose = stem == "compose"
         || stem == "docker-compose"
         || starts("compose.")

@@ -10,7 +10,7 @@ use std::{env, fs};
 
 use rustc_hash::FxHashMap;
 
-use crate::repository::disk::{absolute, clean, read_regular};
+use crate::repository::disk::{absolute, clean, git_process, read_regular};
 
 /// A part of the files that a repository tracks.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
@@ -99,6 +99,7 @@ fn with_part<T: Default>(root: &Path, part: Part, read: impl FnOnce(&[Vec<u8>]) 
     let Some(index) = index(root) else { return T::default() };
     let stamp = stamp_of(&index);
     let list = || ls_files(root, part, stamp);
+
     let mut repositories = TRACKED.lock().unwrap_or_else(PoisonError::into_inner);
     let tracked = repositories.entry((root.into(), part)).or_insert_with(list);
     if tracked.stamp != stamp {
@@ -188,7 +189,8 @@ pub(super) fn command(root: &Path) -> Command {
 
 /// Returns the output of a Git command without its last line break, or `None` if the command fails.
 pub(crate) fn answer(root: &Path, args: &[&str]) -> Option<String> {
-    let output = command(root).args(args).output().ok().filter(|it| it.status.success())?;
+    let output =
+        git_process::output(command(root).args(args)).ok().filter(|it| it.status.success())?;
     Some(String::from_utf8_lossy(&output.stdout).trim_end_matches('\n').to_owned())
 }
 
@@ -200,7 +202,8 @@ pub(crate) fn answer(root: &Path, args: &[&str]) -> Option<String> {
 pub(crate) fn run(root: &Path, args: &[&str]) -> Result<(), String> {
     let mut git = command(root);
     git.args(args).env("LC_ALL", "C").env("GIT_TERMINAL_PROMPT", "0").stderr(Stdio::piped());
-    let output = git.output().map_err(|error| format!("cannot run git: {error}"))?;
+    let output =
+        git_process::output(&mut git).map_err(|error| format!("cannot run git: {error}"))?;
     if output.status.success() {
         return Ok(());
     }
@@ -275,7 +278,7 @@ fn ls_files(root: &Path, part: Part, stamp: Stamp) -> Tracked {
         Part::Filtered => &UNFILTERED,
         Part::Skipped => &["-t"],
     };
-    let output = command(root).args(["ls-files", "-z"]).args(args).output().ok();
+    let output = git_process::output(command(root).args(["ls-files", "-z"]).args(args)).ok();
 
     let lines = output.iter().flat_map(|it| it.stdout.split(|it| *it == 0));
     let paths = lines.filter_map(|line| match part {

@@ -35,12 +35,14 @@ impl Head {
         let text = read_regular(&folder.join("HEAD")).unwrap_or_default();
         let common = git::common_folder(&folder);
         let branch = str::from_utf8(&text).ok().and_then(|it| it.trim_end().strip_prefix("ref: "));
+
         let mut files = vec![
             folder.join("logs/HEAD"),
             common.join("packed-refs"),
             common.join("reftable/tables.list"),
         ];
         files.extend(branch.map(|it| common.join(it)));
+
         let written = |it: &PathBuf| {
             let metadata = fs::metadata(it).ok()?;
             Some((metadata.modified().ok(), metadata.len()))

@@ -8,7 +8,7 @@ use swarm_plan_core::value::shell;
 
 use crate::repository::disk::git::{answer, command, folder};
 use crate::repository::disk::listing::Staged;
-use crate::repository::disk::read_regular;
+use crate::repository::disk::{git_process, read_regular};
 use crate::rules;
 
 /// The most commits before a base that are searched for a change that was refused.
@@ -55,7 +55,8 @@ pub(crate) fn parents(root: &Path) -> Vec<String> {
     let listed = String::from_utf8(listed.unwrap_or_default()).unwrap_or_default();
     // Git runs the hook `pre-merge-commit` before it writes that file.
     let exported = std::env::vars_os()
-        .filter_map(|it| Some(it.0.to_str()?.strip_prefix("GITHEAD_")?.to_owned()));
+        .filter_map(|(name, _)| Some(name.to_str()?.strip_prefix("GITHEAD_")?.to_owned()));
+
     let merged = listed.lines().map(str::to_owned).chain(exported);
     let merged: BTreeSet<_> = merged.filter_map(|it| commit_of(root, &it)).collect();
     ["HEAD".to_owned()].into_iter().chain(merged).collect()
@@ -86,10 +87,12 @@ pub(crate) fn start_of_range<'a>(root: &Path, name: &'a str) -> Result<&'a str, 
     if end == "HEAD" {
         return Ok(start);
     }
+
     let commit = commit_of(root, end).ok_or_else(|| why_unknown(root, end))?;
     if commit_of(root, "HEAD") == Some(commit) {
         return Ok(start);
     }
+
     Err(format!(
         "`check` reads the work tree, so check out `{end}` first, or run `swarm-plan diff {}`",
         shell::word(name)
@@ -111,6 +114,7 @@ pub(crate) fn similar_branch(root: &Path, name: &str) -> Option<String> {
     const DEFAULTS: [&str; 3] = ["main", "master", "trunk"];
     let branches =
         answer(root, &["for-each-ref", "--format=%(refname:short)", "refs/heads", "refs/remotes"])?;
+
     let is_default = |it: &str| DEFAULTS.contains(&it.trim_start_matches("origin/"));
     let defaults = branches.lines().filter(|it| is_default(name) && is_default(it));
     let default = defaults.min_by_key(|it| it.contains('/') != name.contains('/'));
@@ -125,17 +129,26 @@ pub(crate) fn similar_branch(root: &Path, name: &str) -> Option<String> {
 pub(crate) fn merge_bases(root: &Path, name: &str) -> Result<Vec<String>, String> {
     let name = start_of_range(root, name)?;
     let commit = commit_of(root, name).ok_or_else(|| why_unknown(root, name))?;
-    // A shallow clone hides the parents of `HEAD` from `git merge-base`, even if it has fetched them.
-    let is_parent = || parents_of_head(root).contains(&commit);
     let parents = parents(root);
     if name == "HEAD" {
         return Ok(parents);
     }
+
     let commits: Vec<_> = [&commit].into_iter().chain(&parents).map(String::as_str).collect();
-    let shared = shared_commits(root, &commits);
-    shared.or_else(|| is_parent().then(|| vec![commit.clone()])).ok_or_else(|| {
-        let start = format!("`{name}` and `HEAD` have no commit in common");
-        if is_shallow(root) { format!("{start} in this shallow clone; {UNSHALLOW}") } else { start }
+    if let Some(shared) = shared_commits(root, &commits) {
+        return Ok(shared);
+    }
+
+    // A shallow clone hides the parents of `HEAD` from `git merge-base`, even if it has fetched them.
+    if parents_of_head(root).contains(&commit) {
+        return Ok(vec![commit]);
+    }
+
+    let start = format!("`{name}` and `HEAD` have no commit in common");
+    Err(if is_shallow(root) {
+        format!("{start} in this shallow clone; {UNSHALLOW}")
+    } else {
+        start
     })
 }
 
@@ -160,31 +173,10 @@ pub(crate) fn is_shallow(root: &Path) -> bool {
 /// Returns a message that says why Git cannot read a revision, and what helps.
 pub(crate) fn why_unknown(root: &Path, name: &str) -> String {
     let start = format!("git does not know the revision `{name}`");
-    let mut probe = command(root);
-    let output = match probe
-        .args(["rev-parse", "--git-dir"])
-        .env("LC_ALL", "C")
-        .stderr(Stdio::piped())
-        .output()
-    {
-        Ok(output) => output,
-        Err(error) => return format!("cannot run git: {error}"),
-    };
-    if !output.status.success() {
-        let error = String::from_utf8_lossy(&output.stderr);
-        if error.contains("safe.directory") {
-            let root = root.to_string_lossy();
-            let root = shell::word(&root);
-            return format!(
-                "git refuses the repository, because another user owns it; if you trust it, run \
-                 `git config --global --add safe.directory {root}`"
-            );
-        }
-        return format!(
-            "{start}: {}",
-            error.lines().next().unwrap_or_default().trim_start_matches("fatal: ")
-        );
+    if let Some(message) = why_unusable(root, &start) {
+        return message;
     }
+
     let is_relative = name.contains(['~', '^']);
     let is_hash = name.len() >= 7 && name.bytes().all(|it| it.is_ascii_hexdigit());
     if commit_of(root, "HEAD").is_none() {
@@ -192,7 +184,7 @@ pub(crate) fn why_unknown(root: &Path, name: &str) -> String {
     } else if commit_of(root, &format!("refs/remotes/origin/{name}")).is_some() {
         format!("{start}; only `origin` has that branch, so use `origin/{name}`")
     } else if !is_shallow(root) {
-        let similar = similar_branch(root, name).filter(|_| !is_relative);
+        let similar = if is_relative { None } else { similar_branch(root, name) };
         start + &similar.map(|it| format!("; did you mean `{it}`?")).unwrap_or_default()
     } else if is_relative || is_hash {
         format!("{start} in this shallow clone; {UNSHALLOW}")
@@ -204,4 +196,28 @@ pub(crate) fn why_unknown(root: &Path, name: &str) -> String {
             "{start} in this shallow clone; run `git fetch --unshallow origin {refs}`, and use `origin/{branch}`"
         )
     }
+}
+
+/// Returns a message if Git cannot use the repository at all. `start` introduces an error that has no advice.
+fn why_unusable(root: &Path, start: &str) -> Option<String> {
+    let mut probe = command(root);
+    probe.args(["rev-parse", "--git-dir"]).env("LC_ALL", "C").stderr(Stdio::piped());
+    let output = match git_process::output(&mut probe) {
+        Ok(output) if output.status.success() => return None,
+        Ok(output) => output,
+        Err(error) => return Some(format!("cannot run git: {error}")),
+    };
+
+    let error = String::from_utf8_lossy(&output.stderr);
+    if error.contains("safe.directory") {
+        let root = root.to_string_lossy();
+        let root = shell::word(&root);
+        return Some(format!(
+            "git refuses the repository, because another user owns it; if you trust it, run \
+             `git config --global --add safe.directory {root}`"
+        ));
+    }
+
+    let reason = error.lines().next().unwrap_or_default().trim_start_matches("fatal: ");
+    Some(format!("{start}: {reason}"))
 }

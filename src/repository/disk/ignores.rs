@@ -20,6 +20,7 @@ pub(super) fn walker(directory: &Path) -> WalkBuilder {
     let top = absolute(directory).map(|it| clean(&it)).unwrap_or_default();
     let global = global_list(&top);
     let start = directory.to_owned();
+
     let mut walk = WalkBuilder::new(directory);
     walk.standard_filters(false).follow_links(false).filter_entry(move |entry| {
         let Ok(below) = entry.path().strip_prefix(&start) else { return true };
@@ -47,14 +48,15 @@ pub(super) fn is_ignored_by(path: &Path, content: &dyn Fn(&Path) -> Option<Vec<u
     let Some(root) = path.parent().and_then(git::root_of) else { return false };
     let directories = path.ancestors().skip(1).take_while(|it| it.starts_with(root));
     let lists = directories.map(|it| (it, it.join(".gitignore")));
-    let mut verdicts = lists.chain(git::folder(root).map(|it| (root, exclude_file(&it)))).map(
-        |(directory, list)| {
-            verdict(
-                &compile(directory, &list, content(&list)).matched_path_or_any_parents(path, false),
-            )
-        },
-    );
-    verdicts.find_map(|it| it).unwrap_or(false)
+    let excluded = git::folder(root).map(|it| (root, exclude_file(&it)));
+
+    for (directory, list) in lists.chain(excluded) {
+        let patterns = compile(directory, &list, content(&list));
+        if let Some(is_ignored) = verdict(&patterns.matched_path_or_any_parents(path, false)) {
+            return is_ignored;
+        }
+    }
+    false
 }
 
 /// Keeps the files for which [`is_ignored`] holds, and reads each list only once. The paths are relative to
@@ -83,9 +85,12 @@ fn compile(directory: &Path, list: &Path, content: Option<Vec<u8>>) -> Arc<Gitig
     let Some(bytes) = content else { return Arc::new(Gitignore::empty()) };
     let mut compiled = COMPILED.lock().unwrap_or_else(PoisonError::into_inner);
     let key = (directory.to_owned(), list.to_owned());
-    if let Some((_, patterns)) = compiled.get(&key).filter(|it| it.0 == bytes) {
+    if let Some((last, patterns)) = compiled.get(&key)
+        && *last == bytes
+    {
         return Arc::clone(patterns);
     }
+
     let mut builder = GitignoreBuilder::new(directory);
     for line in String::from_utf8_lossy(&bytes).trim_start_matches('\u{feff}').lines() {
         let _ = builder.add_line(None, line);
@@ -163,6 +168,7 @@ impl Cache {
         if let Some(lists) = self.0.read().unwrap_or_else(PoisonError::into_inner).get(key) {
             return lists.clone();
         }
+
         let inherited = directory.parent().map(|it| self.lists(it)).unwrap_or_default();
         let lists = Arc::new(inherited.enter(directory, |_| true));
         self.0.write().unwrap_or_else(PoisonError::into_inner).insert(key.into(), lists.clone());

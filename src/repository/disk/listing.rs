@@ -6,7 +6,7 @@ use std::path::Path;
 
 use swarm_plan_core::source::Files;
 
-use crate::repository::disk::{git, is_yaml};
+use crate::repository::disk::{git, git_process, is_yaml};
 
 /// The entries of a tree, by their paths from the root. Names that are not UTF-8 are left out.
 pub(super) type Listing = BTreeMap<String, Entry>;
@@ -62,7 +62,8 @@ pub(super) fn of_merged_index(output: &[u8]) -> Option<Listing> {
 }
 
 fn list(root: &Path, args: &[&str], hash_column: usize) -> Option<Listing> {
-    let output = git::command(root).args(args).output().ok().filter(|it| it.status.success())?;
+    let output =
+        git_process::output(git::command(root).args(args)).ok().filter(|it| it.status.success())?;
     Some(parse(&output.stdout, hash_column))
 }
 

@@ -11,6 +11,7 @@ pub mod decode;
 pub mod discover;
 pub mod env_file;
 mod git;
+mod git_process;
 mod head;
 pub(crate) mod history;
 mod ignores;
@@ -68,6 +69,7 @@ impl Files for Disk {
                 entry.path().is_file().then_some(name)
             }
         };
+
         let mut names: Vec<String> = entries.filter_map(name).collect();
         names.sort_unstable();
         names
@@ -169,6 +171,7 @@ pub fn shown(path: &Path) -> String {
         let end = scheme + text[scheme..].rfind('@')?;
         Some(scheme + 2 + text[scheme + 1..end].find(':')?..end)
     });
+
     if let Some(password) = password {
         text.replace_range(password, "***");
     }

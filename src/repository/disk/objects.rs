@@ -9,7 +9,7 @@ use ring::digest::{Context, SHA256};
 use rustc_hash::FxHashMap;
 use sha1::{Digest, Sha1};
 
-use crate::repository::disk::{LARGEST, git, too_large};
+use crate::repository::disk::{LARGEST, git, git_process, too_large};
 
 /// The attributes that decide a [`Conversion`].
 const ATTRIBUTES: [&str; 5] = ["text", "filter", "eol", "ident", "working-tree-encoding"];
@@ -69,11 +69,11 @@ impl Objects {
         if let Some(process) = slot {
             return Ok(process);
         }
-        let mut child = git::command(&self.root)
-            .args(args)
-            .stdin(Stdio::piped())
-            .stdout(Stdio::piped())
-            .spawn()?;
+
+        let mut command = git::command(&self.root);
+        command.args(args).stdin(Stdio::piped()).stdout(Stdio::piped());
+        let mut child = git_process::spawn(&mut command)?;
+
         let requests = child.stdin.take().ok_or(ErrorKind::BrokenPipe)?;
         let responses = BufReader::new(child.stdout.take().ok_or(ErrorKind::BrokenPipe)?);
         Ok(slot.insert(Process { child, requests, responses }))
@@ -194,6 +194,7 @@ pub(super) fn has_hash(content: &[u8], hash: &str) -> bool {
         hasher.update(content);
         hasher.finish().as_ref().to_vec()
     };
+
     let bytes =
         (0..hash.len()).step_by(2).map(|at| u8::from_str_radix(hash.get(at..at + 2)?, 16).ok());
     bytes.eq(digest.into_iter().map(Some))

@@ -20,7 +20,10 @@ pub(crate) fn absolute(path: &Path) -> io::Result<PathBuf> {
 pub(crate) fn below<'a>(path: &'a Path, folder: &Path) -> Option<&'a Path> {
     let quickly = || path.to_str()?.strip_prefix(folder.to_str()?)?.strip_prefix('/');
     let is_plain = is_tidy(path) && !folder.as_os_str().is_empty();
-    is_plain.then(quickly).flatten().map(Path::new).or_else(|| path.strip_prefix(folder).ok())
+    if is_plain && let Some(rest) = quickly() {
+        return Some(Path::new(rest));
+    }
+    path.strip_prefix(folder).ok()
 }
 
 /// Returns true only for absolute Unix paths without `.`, `..`, `//` or a trailing `/`. Can return

@@ -87,40 +87,47 @@ impl Record {
 #[derive(Debug, Default)]
 pub(crate) struct Recorded<F> {
     files: F,
-    /// All answers, and those since the last call of [`Self::take_record`].
-    records: Mutex<(Record, Record)>,
+    records: Mutex<Records>,
+}
+
+#[derive(Debug, Default)]
+struct Records {
+    /// All answers.
+    known: Record,
+    /// Those since the last call of [`Recorded::take_record`].
+    recent: Record,
 }
 
 impl<F: Deref<Target: Files>> Recorded<F> {
     /// Takes the answers that `files` are `known` to give.
     pub(crate) fn new(files: F, known: Record) -> Self {
-        Self { files, records: Mutex::new((known, Record::default())) }
+        Self { files, records: Mutex::new(Records { known, recent: Record::default() }) }
     }
 
     /// Returns what was asked since the last call.
     pub(crate) fn take_record(&self) -> Record {
-        std::mem::take(&mut self.records().1)
+        std::mem::take(&mut self.records().recent)
     }
 
     /// Passes all answers so far to `read`, which must not ask these files.
     pub(crate) fn with_known<T>(&self, read: impl FnOnce(&Record) -> T) -> T {
-        read(&self.records().0)
+        read(&self.records().known)
     }
 
     /// Returns all answers so far.
     pub(crate) fn into_known(self) -> Record {
-        std::mem::take(&mut self.records().0)
+        std::mem::take(&mut self.records().known)
     }
 
-    fn records(&self) -> MutexGuard<'_, (Record, Record)> {
+    fn records(&self) -> MutexGuard<'_, Records> {
         self.records.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     fn ask(&self, question: Question, path: &Path) -> Answer {
-        let (known, recent) = &mut *self.records();
+        let Records { known: Record(known), recent: Record(recent) } = &mut *self.records();
         let key = (question, path.as_os_str().to_owned());
-        let answer = known.0.entry(key.clone()).or_insert_with(|| question.ask(&*self.files, path));
-        recent.0.entry(key).or_insert_with(|| answer.clone()).clone()
+        let answer = known.entry(key.clone()).or_insert_with(|| question.ask(&*self.files, path));
+        recent.entry(key).or_insert_with(|| answer.clone()).clone()
     }
 }
 

@@ -75,10 +75,14 @@ impl Remembered {
 /// Lists a directory. Returns `None` if it has too many entries, or one cannot be read.
 fn entries(folder: &Path) -> Option<Vec<Entry>> {
     let mut found = Vec::new();
-    for it in fs::read_dir(folder).ok()? {
-        let it = it.ok().filter(|_| found.len() < MAX_ENTRIES)?;
-        let is_file = it.file_type().ok()?.is_file();
-        found.push(Entry { name: it.file_name().into_string().ok()?, is_file });
+    for entry in fs::read_dir(folder).ok()? {
+        if found.len() >= MAX_ENTRIES {
+            return None;
+        }
+
+        let entry = entry.ok()?;
+        let is_file = entry.file_type().ok()?.is_file();
+        found.push(Entry { name: entry.file_name().into_string().ok()?, is_file });
     }
     Some(found)
 }
@@ -96,10 +100,12 @@ impl Files for Remembered {
         if self.lacks(path) {
             return Err(ErrorKind::NotFound.into());
         }
+
         let mut known = self.sizes.borrow_mut();
         if let Some(&known) = known.get(path.as_os_str()) {
             return known.map_err(io::Error::from);
         }
+
         let found = self.checkout.size(path);
         let answer = match &found {
             Ok(size) => Ok(*size),

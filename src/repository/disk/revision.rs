@@ -14,7 +14,9 @@ use crate::repository::disk::git::{self, command as git};
 use crate::repository::disk::history::Step;
 use crate::repository::disk::listing::{self, Entry, EntryKind, Listing, Staged};
 use crate::repository::disk::objects::{Conversion, Objects, has_hash, locked};
-use crate::repository::disk::{Checkout, Disk, Overlay, clean, ignores, read_regular, touched};
+use crate::repository::disk::{
+    Checkout, Disk, Overlay, clean, git_process, ignores, read_regular, touched,
+};
 
 /// The most symbolic links that one path can lead through, as on Linux.
 const MAX_LINKS: usize = 40;
@@ -241,8 +243,8 @@ impl Revision {
     ///
     /// Git cannot be run.
     pub fn files(&self) -> io::Result<Vec<String>> {
-        let files = self.entries()?.iter().filter(|it| it.1.kind == EntryKind::File);
-        Ok(files.map(|it| it.0.clone()).collect())
+        let files = self.entries()?.iter().filter(|(_, entry)| entry.kind == EntryKind::File);
+        Ok(files.map(|(path, _)| path.clone()).collect())
     }
 
     /// Like [`Self::files`], for what is checked out: with submodules, and within a sparse checkout.
@@ -251,6 +253,7 @@ impl Revision {
         if git::is_sparse(&self.root) {
             files.retain(|it| !git::is_withheld(&self.root.join(it)));
         }
+
         for (path, submodule) in self.submodules() {
             files
                 .extend(submodule.files_with_submodules()?.iter().map(|it| format!("{path}/{it}")));
@@ -405,7 +408,8 @@ impl Revision {
             let text = inside.to_str().ok_or(ErrorKind::NotFound)?;
             let text = if cfg!(windows) { text.replace('\\', "/") } else { text.to_owned() };
 
-            let mut ends = text.match_indices('/').map(|it| it.0).chain([text.len()]);
+            // The shortest listed start of the path decides, because it can be a link or a submodule.
+            let mut ends = text.match_indices('/').map(|(at, _)| at).chain([text.len()]);
             match ends.find_map(|end| Some((end, entries.get(&text[..end])?.kind))) {
                 Some((end, EntryKind::File)) if end == text.len() => {
                     return Ok(Origin::Commit(text));
@@ -505,28 +509,34 @@ impl Revision {
             return today;
         }
 
-        let (blob, conversion) = match self.stored(path) {
-            Ok(stored) => stored,
-            Err(error) if error.kind() == ErrorKind::FileTooLarge => return Err(error),
+        match self.stored(path) {
+            Ok((blob, conversion)) => self.convert(path, blob, conversion, today),
+            Err(error) if error.kind() == ErrorKind::FileTooLarge => Err(error),
             Err(_) => {
-                if today.is_ok()
-                    || self.is_compared_by_git() && self.staged().changed.contains(path)
-                {
+                let matters = today.is_ok()
+                    || self.is_compared_by_git() && self.staged().changed.contains(path);
+                if matters {
                     self.lost.get_or_init(|| path.to_owned());
                 }
-                return Err(self.lacks(path));
+                Err(self.lacks(path))
             }
-        };
+        }
+    }
+
+    /// Returns what a checkout makes of the stored `blob` of a file, whose content in the later tree is `today`.
+    fn convert(
+        &self,
+        path: &str,
+        blob: Vec<u8>,
+        conversion: Conversion,
+        today: io::Result<Vec<u8>>,
+    ) -> io::Result<Vec<u8>> {
         if self.is_shown && !conversion.is_filtered && !conversion.is_converted {
             return Ok(blob);
         }
 
         let is_normalized = |content: &Vec<u8>| {
-            let kept =
-                content.iter().enumerate().filter(|(at, _)| !content[*at..].starts_with(b"\r\n"));
-            content.contains(&b'\r')
-                && kept.map(|it| it.1).eq(&blob)
-                && self.objects.normalizes(conversion)
+            differs_only_by_crlf(content, &blob) && self.objects.normalizes(conversion)
         };
         if conversion.is_filtered || today.as_ref().is_ok_and(is_normalized) {
             return today;
@@ -538,7 +548,7 @@ impl Revision {
             return Ok(blob);
         }
         let object = self.object_name(path);
-        let output = git(&self.root).args(["cat-file", "--filters", &object]).output()?;
+        let output = git_process::output(git(&self.root).args(["cat-file", "--filters", &object]))?;
         Ok(if output.status.success() { output.stdout } else { blob })
     }
 
@@ -547,11 +557,13 @@ impl Revision {
         if let Some(known) = locked(&self.changed).get(path) {
             return Ok(known.clone());
         }
-        let stored = (self.show(path)?, self.conversion(path)?);
-        if self.can_keep(&stored.0) {
-            locked(&self.changed).insert(path.to_owned(), stored.clone());
+
+        let blob = self.show(path)?;
+        let conversion = self.conversion(path)?;
+        if self.can_keep(&blob) {
+            locked(&self.changed).insert(path.to_owned(), (blob.clone(), conversion));
         }
-        Ok(stored)
+        Ok((blob, conversion))
     }
 
     /// Returns the stored content of a file or link. `path` is relative to the root.
@@ -570,6 +582,12 @@ impl Revision {
     }
 }
 
+/// Whether `content` has a CR, and is `blob` once each CRLF has become LF.
+fn differs_only_by_crlf(content: &[u8], blob: &[u8]) -> bool {
+    let kept = content.iter().enumerate().filter(|(at, _)| !content[*at..].starts_with(b"\r\n"));
+    content.contains(&b'\r') && kept.map(|(_, byte)| byte).eq(blob)
+}
+
 impl Files for Revision {
     fn file_names(&self, directory: &Path) -> Vec<String> {
         let name = |path: &PathBuf| {
@@ -578,6 +596,7 @@ impl Files for Revision {
             Some(if steps.next().is_some() { format!("{first}/") } else { first.to_owned() })
         };
         let mut names: BTreeSet<_> = self.committed(directory).iter().filter_map(name).collect();
+
         // A checkout also has links, and the files that Git ignores.
         let is_there =
             |it: &String| !matches!(self.origin(&directory.join(it)), Ok(Origin::Missing));
@@ -590,9 +609,10 @@ impl Files for Revision {
         let inside = path.strip_prefix(&self.root).ok().and_then(Path::to_str);
         let (Some(inside), Ok(entries)) = (inside, self.entries()) else { return Vec::new() };
         let start = if cfg!(windows) { inside.replace('\\', "/") } else { inside.to_owned() };
-        let below = entries.range(start.clone()..).take_while(|it| it.0.starts_with(&start));
-        let files = below.filter(|it| it.1.kind == EntryKind::File).map(|it| self.root.join(it.0));
-        files.filter(|it| it.starts_with(&path)).collect()
+
+        let below = entries.range(start.clone()..).take_while(|(name, _)| name.starts_with(&start));
+        let files = below.filter(|(_, entry)| entry.kind == EntryKind::File);
+        files.map(|(name, _)| self.root.join(name)).filter(|it| it.starts_with(&path)).collect()
     }
 
     fn read(&self, path: &Path) -> io::Result<Vec<u8>> {
@@ -666,7 +686,8 @@ impl Files for Revision {
 pub fn recent(root: &Path, files: &[PathBuf], most: usize) -> io::Result<Vec<(String, String)>> {
     let most = format!("--max-count={most}");
     let args = ["log", &most, "--format=%h %cs", "--"];
-    let output = git(root).args(args).args(files).output()?;
+    let output = git_process::output(git(root).args(args).args(files))?;
+
     let text = String::from_utf8_lossy(&output.stdout).into_owned();
     let commit = |it: &str| it.split_once(' ').map(|(id, day)| (id.to_owned(), day.to_owned()));
     Ok(text.lines().filter_map(commit).collect())

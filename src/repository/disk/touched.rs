@@ -18,12 +18,14 @@ pub(super) fn below(root: &Path, path: &str, files: &[String]) -> Vec<String> {
     let args = ["--literal-pathspecs", "ls-files", "--debug", "-z", "--", path];
     let listing = git::answer(root, &args).unwrap_or_default();
     let known: FxHashMap<_, _> = git::cached_facts(&listing).collect();
+
     let is_same = |path: &str, facts: &str| {
         let file = root.join(path).symlink_metadata().ok()?;
         let time = file.modified().ok()?.duration_since(UNIX_EPOCH).ok()?;
         let time = format!("mtime: {}:{}\n", time.as_secs(), time.subsec_nanos());
         Some(facts.contains(&time) && facts.contains(&format!("size: {}\t", file.len())))
     };
+
     let written = known.iter().filter(|(path, facts)| is_same(path, facts) != Some(true));
     let added = files.iter().filter(|it| !known.contains_key(it.as_str())).cloned();
     written.map(|(path, _)| (*path).to_owned()).chain(added).collect()
@@ -39,6 +41,7 @@ pub(crate) fn since_head(root: &Path) -> Option<Vec<String>> {
     if attributes.exists() || root.join(".gitmodules").exists() {
         return None;
     }
+
     let status = git::answer(root, &STATUS.split(' ').collect::<Vec<_>>())?;
     Some(status.split('\0').filter_map(|it| Some(it.get(3..)?.to_owned())).collect())
 }

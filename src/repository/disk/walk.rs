@@ -130,6 +130,7 @@ fn committed_but_ignored(root: &Path, listed: &[String]) -> Vec<String> {
             |path: &&str| listed.binary_search_by(|it| it.as_str().cmp(path)).is_err();
         paths.filter(is_unlisted).map(str::to_owned).collect()
     });
+
     paths.dedup();
     ignores::retain_ignored(root, &mut paths);
     paths.retain(|path| fs::symlink_metadata(root.join(path)).is_ok_and(|it| it.is_file()));
@@ -148,6 +149,7 @@ pub fn beside(folder: &Path) -> (Vec<String>, Vec<String>) {
         Ok(_) => {}
         Err(error) => unreadable.push(reason(&format!("{}: {error}", folder.display()))),
     };
+
     match fs::read_dir(folder) {
         Ok(all) => all.for_each(add),
         // The caller reports the missing file, which is clearer than a missing directory.
@@ -180,8 +182,10 @@ pub(super) fn reason(text: &str) -> String {
 
 /// Returns the path from `root` of the file that a path below it leads to, unless that is outside.
 pub(crate) fn link_target(root: &Path, path: &str) -> Option<String> {
-    let link = Some(root.join(path))
-        .filter(|it| !path.starts_with('/') && !path.starts_with("..") && it.is_file())?;
+    let link = root.join(path);
+    if path.starts_with('/') || path.starts_with("..") || !link.is_file() {
+        return None;
+    }
     slashed(link.canonicalize().ok()?.strip_prefix(root.canonicalize().ok()?).ok()?)
 }
 
