@@ -8,6 +8,7 @@ use crate::deploy::full_path;
 use crate::deploy::report::{SavedFinding, StackReport};
 use crate::output::{self, CheckView, Checked, Mark, place};
 use crate::rules;
+use crate::rules::framework::diagnostic::Diagnostic;
 
 /// The fields that must be equal for a saved finding to match a current one.
 #[derive(Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -55,40 +56,58 @@ pub(crate) fn accepted(saved: &[SavedFinding], stacks: &[StackReport], folder: &
     let found = findings(stacks, folder);
     let mut accepted = vec![false; found.len()];
     let (with_key, without): (Vec<_>, Vec<_>) = saved.iter().partition(|it| it.key.is_some());
+
     for (mut saved, matchers) in [(with_key, BY_KEY), (without, BY_LOCATION)] {
         for matcher in matchers {
             let mut left: BTreeMap<MatchKey, Vec<&SavedFinding>> = BTreeMap::new();
             for it in saved.drain(..) {
                 left.entry(matcher(it)).or_default().push(it);
             }
-            for (it, accepted) in found.iter().zip(&mut accepted).filter(|it| !*it.1) {
+
+            for (it, accepted) in
+                found.iter().zip(&mut accepted).filter(|(_, accepted)| !**accepted)
+            {
                 *accepted = left.get_mut(&matcher(it)).and_then(Vec::pop).is_some();
             }
             saved.extend(left.into_values().flatten());
         }
     }
+
     accepted
+}
+
+/// The findings of one stack, divided as a report divides them.
+struct Divided {
+    listed: Vec<Diagnostic>,
+    /// One for each listed finding.
+    marks: Vec<Mark>,
+    /// Those that a copy in another stack stands for.
+    copies: Vec<Diagnostic>,
+}
+
+impl Divided {
+    fn of(stack: &StackReport) -> Self {
+        let (listed, copies): (Vec<_>, Vec<_>) =
+            stack.findings.iter().cloned().partition(|it| it.listing.is_some());
+        let (listed, marks) = listed.into_iter().map(Mark::split).unzip();
+        Self { listed, marks, copies: copies.into_iter().map(|it| it.diagnostic).collect() }
+    }
 }
 
 /// Converts the findings to their saved form, and skips duplicates.
 fn findings(stacks: &[StackReport], folder: &Path) -> Vec<SavedFinding> {
-    let parts = stacks.iter().map(|stack| {
-        let (listed, copies): (Vec<_>, Vec<_>) =
-            stack.findings.iter().cloned().partition(|it| it.listing.is_some());
-        let (listed, marks): (Vec<_>, Vec<_>) = listed.into_iter().map(Mark::split).unzip();
-        (listed, marks, copies.into_iter().map(|it| it.diagnostic).collect::<Vec<_>>())
-    });
-    let parts: Vec<_> = parts.collect();
-    let views = stacks.iter().zip(&parts).map(|(stack, (listed, _, unshown))| Checked {
+    let parts: Vec<_> = stacks.iter().map(Divided::of).collect();
+    let views = stacks.iter().zip(&parts).map(|(stack, part)| Checked {
         hidden: stack.hidden(),
         silenced: &stack.silenced,
-        unshown,
-        ..Checked::new(&stack.sources, listed)
+        unshown: &part.copies,
+        ..Checked::new(&stack.sources, &part.listed)
     });
     let views: Vec<_> = views.collect();
     let prints = output::fingerprints(CheckView { folder, ..CheckView::of(&views) });
+
     let mut all = Vec::new();
-    for ((stack, (listed, marks, _)), prints) in stacks.iter().zip(&parts).zip(prints) {
+    for ((stack, Divided { listed, marks, .. }), prints) in stacks.iter().zip(&parts).zip(prints) {
         let names = prints.diagnostics.into_iter().zip(prints.keys);
         for ((finding, mark), (fingerprint, key)) in listed.iter().zip(marks).zip(names) {
             let mut saved = SavedFinding {

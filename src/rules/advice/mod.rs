@@ -157,26 +157,17 @@ impl Action<'_> {
             Self::Restart(service) => losses.extend(service.data_of_unpinned()),
             Self::Spread(service, moves) => losses = of_spread(service, moves),
             Self::Drain(drain) => losses = drain.losses(),
-            Self::Reboot(node, quorum) => {
-                if !quorum.survives(&[*node]) {
-                    losses.push(Loss::Quorum {
-                        left: quorum.without(&[*node]),
-                        managers: quorum.managers.len(),
-                    });
-                }
-            }
+            Self::Reboot(node, quorum) => losses.extend(of_reboot(*node, quorum)),
             Self::UpdateDocker => losses.push(Loss::TasksOfNode),
             Self::RecreateSwarm => losses.push(Loss::Swarm),
             Self::Upgrade(image) => losses.extend(major_of_data(image).map(Loss::DataOfVersion)),
             Self::RollBack(progress, details) => losses.extend(of_rollback(progress, details)),
             Self::Move(service) => {
-                losses.extend(
-                    service
-                        .data_in_task()
-                        .or_else(|| service.local_data.clone().map(Loss::DataOnNode)),
-                );
+                let on_node = || service.local_data.clone().map(Loss::DataOnNode);
+                losses.extend(service.data_in_task().or_else(on_node));
                 losses.extend(service.host_port.map(Loss::Address));
             }
+
             Self::SwitchVolume => losses.push(Loss::FilesOfOldVolume),
             Self::ScaleDown(service) => losses.extend(service.data_of_replicas()),
             Self::RunOne(service, stack) => {
@@ -184,12 +175,9 @@ impl Action<'_> {
                 losses.extend(Workload::of(service, stack).data_of_replicas());
             }
             Self::JoinNetwork { service, call, stack } => {
-                let called = call.and_then(|it| it.target()?.service.find(stack));
-                let has_none =
-                    service.networks.is_empty() || called.is_some_and(|it| it.networks.is_empty());
-                losses
-                    .extend((has_none && stack.services.len() > 1).then_some(Loss::DefaultNetwork));
+                losses.extend(of_joining(service, *call, stack));
             }
+
             Self::EditNetwork => losses.push(Loss::Name(Object::Network)),
             Self::EditVolume => losses.push(Loss::Name(Object::Volume)),
             Self::EditConfig => losses.push(Loss::Name(Object::Config)),
@@ -199,6 +187,7 @@ impl Action<'_> {
             Self::RunEverywhere(service) => {
                 losses.extend((!may_be_global(service)).then_some(Loss::Mode));
             }
+
             Self::LeaveStack => losses.push(Loss::Orphan),
             Self::LeaveSwarm => losses.extend([Loss::PartsOfStack, Loss::Orphan]),
             Self::UseHostPorts(service) => {
@@ -209,6 +198,7 @@ impl Action<'_> {
             Self::RemoveStack => losses.push(Loss::Stack),
             Self::RemoveOrphanedStack { specs, others } => losses = of_stack(specs, others),
             Self::FreePort => losses.push(Loss::PortUntilDeploy),
+
             Self::AddVolume(service, stack) => {
                 losses.push(Loss::FilesOfTask);
                 losses.extend(needs::of_volume(service, stack));
@@ -217,6 +207,7 @@ impl Action<'_> {
             Self::RecreateVolume(mount, stack) => {
                 losses.extend(workload::owns_files(mount, stack).then_some(Loss::FilesOfMount));
             }
+
             Self::ClosePort(port, found) => {
                 losses.push(Loss::Callers(callers(port, found)));
                 losses.extend(found.stack().and_then(|it| routes::of_port(port, it)));
@@ -231,6 +222,7 @@ impl Action<'_> {
                 losses.extend(change.loss(nodes, cluster, services));
             }
         }
+
         losses
     }
 
@@ -255,11 +247,27 @@ pub(crate) fn try_again(swarm: &SwarmSelection, spec: &ServiceSpec) -> String {
         .advise(format!("once the cause is fixed, run `{command}`"))
 }
 
+/// Returns the loss of the quorum, if the managers cannot do without a node.
+fn of_reboot(node: u32, quorum: &Quorum) -> Option<Loss> {
+    if quorum.survives(&[node]) {
+        return None;
+    }
+    Some(Loss::Quorum { left: quorum.without(&[node]), managers: quorum.managers.len() })
+}
+
+/// Returns the loss of the default network, if a service or the one that it calls lists no network yet.
+fn of_joining(service: &Service, call: Option<&Call>, stack: &Stack) -> Option<Loss> {
+    let called = call.and_then(|it| it.target()?.service.find(stack));
+    let has_none = service.networks.is_empty() || called.is_some_and(|it| it.networks.is_empty());
+    (has_none && stack.services.len() > 1).then_some(Loss::DefaultNetwork)
+}
+
 /// Returns the cost of replacing the tasks of a healthy service.
 fn of_spread(service: &plan::Service, moves: &[plan::Move]) -> Vec<Loss> {
     let workload = Workload::of_spec(service.spec);
     let update = service.spec.update_config.as_ref().filter(|it| it.order != "start-first");
     let at_once = update.map_or(1, |it| it.parallelism);
+
     let losses = [
         (at_once == 0 || service.wanted() <= at_once).then_some(Loss::AllTasks),
         moves.iter().find_map(|it| it.left_behind.first()).cloned().map(Loss::DataOnNode),
@@ -280,6 +288,7 @@ fn callers_of_orphan(spec: &ServiceSpec, diff: &Diff, found: &Findings) -> Optio
             calls.filter(|it| name.breaks(it, stack, diff.running)).map(|it| it.caller.full_name()),
         );
     }
+
     (!callers.is_empty()).then(|| Loss::CallersOfName(callers.into_iter().collect()))
 }
 
@@ -307,11 +316,10 @@ fn of_stack(specs: &Specs, others: &Specs) -> Vec<Loss> {
 
 /// Returns the services that call a published port at a node.
 fn callers(port: &Port, found: &Findings) -> Vec<String> {
-    let (Some(stack), Field::Known(published), Some(target)) =
-        (found.stack(), Field::of(&port.published), &port.target)
-    else {
-        return Vec::new();
-    };
+    let Some(stack) = found.stack() else { return Vec::new() };
+    let Field::Known(published) = Field::of(&port.published) else { return Vec::new() };
+    let Some(target) = &port.target else { return Vec::new() };
+
     let port = PublishedPort { published: published.value, target: target.value, nodes: &[] };
     let names: BTreeSet<_> =
         port.users(stack, found.calls()).iter().map(|it| it.service.full_name()).collect();
@@ -333,16 +341,23 @@ fn of_anchor(place: Place, key: &'static str) -> Option<Loss> {
 
 /// Returns the worst cost of a rollback.
 fn of_rollback(progress: &Progress, details: &Details) -> Option<Loss> {
-    let (service, Earlier::Other(image)) = (progress.service.clone(), &details.earlier) else {
-        return None;
-    };
-    match major_of_data(image).zip(major_of_data(&details.image)) {
-        _ if details.is_one_shot => Some(Loss::RunsAgain(service)),
-        Some((old, new)) if old != new => Some(Loss::ConvertedData { service, old, new }),
-        // A rollback keeps the tasks of the previous spec.
-        _ if progress.done == 0 || !details.rollback.changes_order => None,
-        _ => Some(Loss::StopsFirst { service, is_down: details.rollback.stops_all_tasks }),
+    let Earlier::Other(image) = &details.earlier else { return None };
+    let service = progress.service.clone();
+
+    if details.is_one_shot {
+        return Some(Loss::RunsAgain(service));
     }
+    if let Some((old, new)) = major_of_data(image).zip(major_of_data(&details.image))
+        && old != new
+    {
+        return Some(Loss::ConvertedData { service, old, new });
+    }
+
+    // A rollback keeps the tasks of the previous spec.
+    if progress.done == 0 || !details.rollback.changes_order {
+        return None;
+    }
+    Some(Loss::StopsFirst { service, is_down: details.rollback.stops_all_tasks })
 }
 
 /// Returns the major version of an image, if it is that of a data store.

@@ -32,22 +32,26 @@ impl NodeChange<'_> {
         let (chosen, others): (Vec<_>, Vec<_>) = all.partition(|(_, index)| nodes.contains(index));
         let changed: Vec<_> =
             chosen.iter().map(|(node, _)| (&node.value, self.applied_to(node))).collect();
+
         let mut stopped = Vec::new();
         let mut data = None;
         for spec in services {
             let constraints = constraints(spec);
             let fits = |node: &Node| constraints.iter().all(|it| it.matches(&node.facts()));
-            if !changed.iter().any(|(before, after)| fits(before) && !fits(after)) {
+            let loses_node = changed.iter().any(|(before, after)| fits(before) && !fits(after));
+            if !loses_node {
                 continue;
             }
-            if others.iter().any(|(node, _)| fits(node))
-                || changed.iter().any(|(_, after)| fits(after))
-            {
+
+            let keeps_node = others.iter().any(|(node, _)| fits(node))
+                || changed.iter().any(|(_, after)| fits(after));
+            if keeps_node {
                 data = data.or_else(|| Workload::of_spec(spec).local_data);
             } else if !stopped.contains(&spec.name) {
                 stopped.push(spec.name.clone());
             }
         }
+
         if stopped.is_empty() { data.map(Loss::DataOnNode) } else { Some(Loss::Tasks(stopped)) }
     }
 
@@ -76,6 +80,7 @@ impl Drain<'_> {
     pub(super) fn losses(self) -> Vec<Loss> {
         let Self { plan, hit, moves, restored, dependents } = self;
         let mut losses = Vec::new();
+
         let mut replaced = moves.iter().filter(|it| matches!(it.outcome, Outcome::To(_)));
         if let Some(task) = replaced.find(|it| !it.left_behind.is_empty()) {
             losses.push(Loss::DataOnDrained {
@@ -84,10 +89,12 @@ impl Drain<'_> {
             });
         }
         losses.extend(Workload::of_spec(plan.services[hit.service].spec).data_in_task());
+
         if restored < hit.before {
             losses.push(Loss::TasksForGood(hit.before - restored));
         }
         losses.extend(moves.iter().flat_map(|it| plan.moved_ports(it)).map(Loss::Address));
+
         if hit.at_once == 0 {
             let Affected { callers, routes } = dependents.of(plan.services[hit.service].name);
             if !callers.is_empty() || !routes.is_empty() {
@@ -97,6 +104,7 @@ impl Drain<'_> {
                 });
             }
         }
+
         losses
     }
 }
@@ -131,11 +139,13 @@ pub(crate) fn misspelled_label<'a>(
     if values.iter().any(|it| it.eq_ignore_ascii_case(value)) {
         return None;
     }
+
     if !values.is_empty() {
         return nearest(value, values)
             .filter(|it| letters(it) != letters(value))
             .map(|it| (name, it));
     }
+
     let labels = cluster.nodes.iter().flat_map(|it| &it.labels);
     let names =
         labels.filter(|(_, own)| own.eq_ignore_ascii_case(value)).map(|(name, _)| name.as_str());

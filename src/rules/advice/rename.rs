@@ -17,6 +17,7 @@ pub(crate) fn new_name(change: &Change, diff: &Diff, shares_files: bool) -> Stri
     let name = next_name(&change.name, &exists);
     let prefix = format!("{}_", diff.name);
     let is_key = change.name.strip_prefix(&prefix) == change.key.as_deref();
+
     match name.strip_prefix(&prefix) {
         Some(key) if shares_files && is_key => {
             format!("give the {word} a new key, such as {}, and keep its `target`", advice(key))
@@ -52,6 +53,7 @@ fn next_name(name: &str, exists: &dyn Fn(&str) -> bool) -> String {
         }
         _ => (format!("{name}_v"), 1),
     };
+
     loop {
         number = number.saturating_add(1);
         let next = format!("{stem}{number}");

@@ -27,6 +27,7 @@ pub(super) fn of_removed<'a>(
             others.services.values().filter(|it| it.labels.values().any(|it| it.contains(host)));
         !heirs.flat_map(route::of_spec).any(|it| it.address == lost.address)
     };
+
     loss(specs.into_iter().flat_map(route::of_spec).filter(is_lost).map(|it| it.router))
 }
 

@@ -38,6 +38,8 @@ impl Workload {
     pub(crate) fn of(service: &Named<Service>, stack: &Stack) -> Self {
         let nodes = &stack.surroundings.nodes;
         let mut written = service.volumes.iter().filter(|it| !is_read_only(it, stack));
+        let mut host_ports = service.ports.iter().filter(|it| host_port(it).is_some());
+
         Self {
             name: service.name.value.clone(),
             local_data: written.find_map(|it| local_storage(it, stack)),
@@ -45,11 +47,9 @@ impl Workload {
                 && known(service).as_ref().is_some_and(Known::is_keeper),
             has_several_nodes: nodes.let_move(service) != Holds::No,
             is_global: service.mode().is(|it| it == "global"),
-            host_port: service.ports.iter().filter(|it| host_port(it).is_some()).find_map(|it| {
-                match Field::of(&it.published) {
-                    Field::Known(port) => Some(port.value),
-                    _ => None,
-                }
+            host_port: host_ports.find_map(|port| match Field::of(&port.published) {
+                Field::Known(published) => Some(published.value),
+                _ => None,
             }),
         }
     }
@@ -63,6 +63,7 @@ impl Workload {
         let mut written = spec.task_template.container_spec.mounts.iter().filter(is_local);
         let mut ports = spec.endpoint_spec.iter().flat_map(|it| &it.ports);
         let is_pinned = constraints(spec).iter().any(pins);
+
         Self {
             name: spec.name.clone(),
             local_data: written.find_map(|it| match host_directory(it) {
@@ -117,6 +118,7 @@ fn local_storage(mount: &Mount, stack: &Stack) -> Option<String> {
         // The absolute form of a relative path is that of this machine.
         return is_data.then(|| text(mount.target.as_ref()).to_owned());
     }
+
     let source = volume_source(mount)?;
     let volume = volume(stack, source)?;
     let is_local =

@@ -19,6 +19,7 @@ pub(super) fn fix(
     let text = found.whole_text(span);
     let start = (span.start().saturating_sub(written.len())..=span.start() + 1)
         .find(|it| text.get(*it..).is_some_and(|it| it.starts_with(written)))?;
+
     let quote = usize::from(text[..start].ends_with(['"', '\'']));
     let site = found.site(Span::new(span.source, start - quote, start + written.len() + quote))?;
     Patch::risky(site.replace(&meant), change_to(Some(&meant)))

@@ -36,22 +36,44 @@ pub(crate) fn may_need_compose(text: &str) -> bool {
         "ipam:",
         "host_ip:",
     ];
-    SIGNS.iter().any(|it| text.contains(it))
-        || text.lines().filter_map(|it| it.split_once(':')).any(|(start, _)| {
-            let key = start.trim_start();
-            if key == start {
-                specification::is_compose_key(&[], key)
-            } else {
-                SERVICE.key(key).is_none()
-                    && specification::is_compose_key(&["services", "any"], key)
-            }
-        })
+
+    SIGNS.iter().any(|it| text.contains(it)) || text.lines().any(has_key_of_compose)
+}
+
+/// Whether a line has a key that only Compose knows, at the top level or in a service.
+fn has_key_of_compose(line: &str) -> bool {
+    let Some((start, _)) = line.split_once(':') else { return false };
+    let key = start.trim_start();
+
+    if key == start {
+        specification::is_compose_key(&[], key)
+    } else {
+        SERVICE.key(key).is_none() && specification::is_compose_key(&["services", "any"], key)
+    }
 }
 
 /// Whether Docker refuses a stack, and only for what Compose accepts.
 pub(crate) fn needs_compose(stack: &Stack) -> bool {
-    let is_accepted = |problem: &Problem| {
-        match &problem.fact {
+    let refusals = stack.problems.iter().filter(|it| it.refusal.is_some());
+    let of_text = refusals.filter(|problem| {
+        !problem.lacks_variable && !matches!(problem.fact, Fact::EnvFileMissing { .. })
+    });
+    let (accepted, others): (Vec<_>, Vec<_>) = of_text.partition(|it| compose_accepts(it, stack));
+
+    let has_bridge = stack
+        .networks
+        .iter()
+        .any(|it| text(it.driver.as_ref()) == "bridge" && !is_true(&it.external));
+
+    // Decoding repeats the problems of the schema.
+    let is_repeated = |other: &&Problem| accepted.iter().any(|it| it.span.contains(other.span));
+    (has_bridge || !accepted.is_empty())
+        && others.iter().all(is_repeated)
+        && !stack.has_undeclared_object()
+}
+
+fn compose_accepts(problem: &Problem, stack: &Stack) -> bool {
+    match &problem.fact {
         Fact::ForbiddenKey { .. } => true,
         Fact::ImageMissing => stack.files.iter().any(|file| {
             let service = || file.document.root.get("services")?.get(problem.service.as_ref()?);
@@ -59,27 +81,16 @@ pub(crate) fn needs_compose(stack: &Stack) -> bool {
         }),
         Fact::Shape(violation) => match violation.kind {
             ViolationKind::UnknownKey { needs, .. } => needs.is_some() || is_compose_only(problem),
-            ViolationKind::WrongType { .. } => violation.path.iter().skip(2).any(|it| {
-                matches!(it, Segment::Key(key) if ["depends_on", "cpus", "env_file", "published"].contains(&key.as_str()))
-            }),
+            // The path starts with `services` and the name of the service.
+            ViolationKind::WrongType { .. } => violation.path.iter().skip(2).any(has_further_types),
             _ => false,
         },
         _ => false,
     }
-    };
-    let refusals = stack.problems.iter().filter(|it| {
-        it.refusal.is_some()
-            && !it.lacks_variable
-            && !matches!(it.fact, Fact::EnvFileMissing { .. })
-    });
-    let (accepted, others): (Vec<_>, Vec<_>) = refusals.partition(|it| is_accepted(it));
-    let has_bridge = stack
-        .networks
-        .iter()
-        .any(|it| text(it.driver.as_ref()) == "bridge" && !is_true(&it.external));
-    // Decoding repeats the problems of the schema.
-    let is_repeated = |other: &&Problem| accepted.iter().any(|it| it.span.contains(other.span));
-    (has_bridge || !accepted.is_empty())
-        && others.iter().all(is_repeated)
-        && !stack.has_undeclared_object()
+}
+
+/// Whether Compose accepts more types for a key than Docker does.
+fn has_further_types(segment: &Segment) -> bool {
+    const KEYS: [&str; 4] = ["depends_on", "cpus", "env_file", "published"];
+    matches!(segment, Segment::Key(key) if KEYS.contains(&key.as_str()))
 }

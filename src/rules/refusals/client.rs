@@ -1,5 +1,7 @@
 //! Messages for errors from the Docker client, from reading the file to converting its services.
 
+use std::fmt::Display;
+
 use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::fact::Fact;
 use swarm_plan_core::stack::fault::{Misread, MountFault};
@@ -28,24 +30,21 @@ use crate::rules::shared::fixes::drop_version;
 pub(super) fn word(reporter: &mut ProblemReporter) {
     let problem = reporter.problem;
     let span = problem.span;
+
     match &problem.fact {
-        Fact::Syntax { message, help, related, repair, .. } => reporter.emit_with(&table::YAML_SYNTAX, |_| {
-            let help = help.as_deref().unwrap_or("correct this line, or the line above");
-            let words = words(message, help).fix(repair.as_ref().and_then(repaired));
-            match related {
-                Some((span, label)) => words.related(*span, label),
-                None => words,
-            }
-        }),
+        Fact::Syntax { message, help, related, repair, .. } => {
+            reporter.emit_with(&table::YAML_SYNTAX, |_| {
+                let help = help.as_deref().unwrap_or("correct this line, or the line above");
+                let words = words(message, help).fix(repair.as_ref().and_then(repaired));
+                match related {
+                    Some((span, label)) => words.related(*span, label),
+                    None => words,
+                }
+            })
+        }
         Fact::DuplicateKey { key, first, .. } if key == "<<" => {
             reporter.emit_with(&table::DUPLICATE_MERGE_KEY, |found| {
-                let patch = merge_keys::join(found.whole_text(span), *first, span);
-                words(
-                    "the mapping has 2 merge keys `<<`",
-                    "write 1 merge key with a list: `<<: [*a, *b]`",
-                )
-                .related(*first, "first defined here")
-                .fix(Patch::safe(patch, "use 1 merge key"))
+                second_merge_key(*first, span, found)
             });
         }
         Fact::DuplicateKey { key, first, .. } => reporter.emit_with(&table::DUPLICATE_KEY, |_| {
@@ -73,86 +72,85 @@ pub(super) fn word(reporter: &mut ProblemReporter) {
                 "start the file with `services:`",
             )
         }),
-        Fact::UnsupportedVersion { found: version } => reporter.emit_with(&table::VERSION_UNSUPPORTED, |found| {
-            words(
-                format!("`docker stack deploy` does not support version {}", code(version)),
-                "remove `version`; Docker then uses the latest format",
-            )
-            .fix(Patch::safe(drop_version(found), "remove `version`"))
-        }),
-        Fact::VersionMismatch { first, found: version } => reporter.emit_with(&table::VERSION_MISMATCH, |found| {
-            words(
-                format!(
-                    "the files of the stack have different versions: {} and {}",
-                    code(first),
-                    code(version)
-                ),
-                "remove `version` from all files",
-            )
-            .fix(Patch::safe(drop_version(found), "remove `version` from all files"))
-        }),
+
+        Fact::UnsupportedVersion { found: version } => {
+            reporter.emit_with(&table::VERSION_UNSUPPORTED, |found| {
+                words(
+                    format!("`docker stack deploy` does not support version {}", code(version)),
+                    "remove `version`; Docker then uses the latest format",
+                )
+                .fix(Patch::safe(drop_version(found), "remove `version`"))
+            })
+        }
+        Fact::VersionMismatch { first, found: version } => {
+            reporter.emit_with(&table::VERSION_MISMATCH, |found| {
+                words(
+                    format!(
+                        "the files of the stack have different versions: {} and {}",
+                        code(first),
+                        code(version)
+                    ),
+                    "remove `version` from all files",
+                )
+                .fix(Patch::safe(drop_version(found), "remove `version` from all files"))
+            })
+        }
         Fact::ForbiddenKey { key, advice } => {
-            reporter.emit_with(&table::FORBIDDEN_KEY, |found| keys::forbidden(span, key, advice, found));
+            reporter.emit_with(&table::FORBIDDEN_KEY, |found| {
+                keys::forbidden(span, key, advice, found)
+            });
         }
         Fact::Shape(violation) => schema::word(reporter, violation),
-        Fact::Interpolation { expression, .. } => reporter.emit_with(&table::INVALID_INTERPOLATION, |found| {
-            interpolation::expression(span, expression, found)
-        }),
+
+        Fact::Interpolation { expression, .. } => reporter
+            .emit_with(&table::INVALID_INTERPOLATION, |found| {
+                interpolation::expression(span, expression, found)
+            }),
         Fact::RequiredVariable { name, .. } => {
-            reporter.emit_with(&table::REQUIRED_VARIABLE_MISSING, |_| Words { subject: Some(Subject::named(name)), ..required(name) });
+            reporter.emit_with(&table::REQUIRED_VARIABLE_MISSING, |_| Words {
+                subject: Some(Subject::named(name)),
+                ..required(name)
+            });
         }
-        Fact::Cast { wanted, empty, variable, .. } => reporter.emit_with(&table::VARIABLE_TYPE, |_| {
-            let name = code(variable);
-            let message = if *empty {
-                format!("{name} is empty or not set, but Docker needs {wanted}")
-            } else {
-                format!("the value of {name} is not {wanted}")
-            };
-            words(message, set_or_default(variable))
-        }),
+        Fact::Cast { wanted, empty, variable, .. } => {
+            reporter.emit_with(&table::VARIABLE_TYPE, |_| wrong_variable(variable, wanted, *empty));
+        }
         Fact::Value { text, reason } => misread(reporter, text, reason),
-        Fact::OutOfRange { number, .. } => reporter.emit_with(&table::NUMBER_OUT_OF_RANGE, |_| {
-            if number.starts_with('-') {
-                words(format!("{} is negative", code(number)), "write 0 or a larger number")
-            } else {
-                let message = format!("{} is too large for this key", code(number));
-                words(message, "write a smaller number")
-            }
-        }),
+        Fact::OutOfRange { number, .. } => {
+            reporter.emit_with(&table::NUMBER_OUT_OF_RANGE, |_| out_of_range(number));
+        }
         Fact::Undecodable { found: what, .. } => reporter.emit_with(&table::WRONG_TYPE, |_| {
             words(
                 format!("Docker cannot use {} as the value of this key", types::named(what)),
                 "put the value in quotes, or write a whole number",
             )
         }),
+
         Fact::EnvFileMissing { path, reason, is_ignored } => {
             reporter.emit_with(&table::ENV_FILE_MISSING, |found| {
                 files::env_file(span, path, reason, *is_ignored, found)
             });
         }
-        Fact::EnvFileLine { path, line, reason } => reporter.emit_with(&table::ENV_FILE_FORMAT, |_| {
-            let help = match reason {
-                env_file::Reason::NotUtf8 { .. } => "save the file as UTF-8",
-                _ => "write `NAME=VALUE`, without `export`, spaces and quotes",
-            };
-            words(format!("line {line} of {}: {}", code(path), plain(reason)), help)
-        }),
-        Fact::ExternalConflict { object, key } => reporter.emit_with(&table::EXTERNAL_WITH_OPTIONS, |found| {
-            let object = object.word();
-            let message = if *key == "name" {
-                format!("the {object} has both `name` and the old `external.name`")
-            } else {
-                format!("an external {object} cannot have `{key}`")
-            };
-            let site = found.site(span).filter(|_| *key != "name");
-            words(message, format!("remove `{key}`, or remove `external`"))
-                .fix(Patch::risky(site.and_then(|it| it.remove()), format!("remove `{key}`")))
-        }),
+        Fact::EnvFileLine { path, line, reason } => {
+            reporter.emit_with(&table::ENV_FILE_FORMAT, |_| {
+                let help = match reason {
+                    env_file::Reason::NotUtf8 { .. } => "save the file as UTF-8",
+                    _ => "write `NAME=VALUE`, without `export`, spaces and quotes",
+                };
+                words(format!("line {line} of {}: {}", code(path), plain(reason)), help)
+            })
+        }
+        Fact::ExternalConflict { object, key } => {
+            reporter.emit_with(&table::EXTERNAL_WITH_OPTIONS, |found| {
+                external_with_option(*object, key, span, found)
+            });
+        }
         Fact::DriverAndFile => reporter.emit(
             &table::SECRET_DRIVER_AND_FILE,
             "the secret has both `driver` and `file`",
             "remove `driver` or `file`",
         ),
+
         Fact::BindWithoutSource => reporter.emit_with(&table::MOUNT_OPTION_MISMATCH, |found| {
             let help = "add `source` with a path on the node";
             let is_missing = !keys::has_misspelled_source(span, found);
@@ -160,14 +158,20 @@ pub(super) fn word(reporter: &mut ProblemReporter) {
         }),
         Fact::MountMismatch { reason } => {
             reporter.emit_with(&table::MOUNT_OPTION_MISMATCH, |found| {
-                let is_told = matches!(reason, MountFault::NoSource { .. }) && keys::has_misspelled_source(span, found);
+                let is_told = matches!(reason, MountFault::NoSource { .. })
+                    && keys::has_misspelled_source(span, found);
                 (!is_told).then(|| mount_fault(reason))
             });
         }
-        Fact::ImageMissing => reporter.emit_with(&table::IMAGE_MISSING, |found| keys::no_image(problem, found)),
-        Fact::ImageInvalid { reason } => {
-            reporter.emit_with(&table::IMAGE_REFERENCE_INVALID, |found| images::reference(problem, reason, found));
+        Fact::ImageMissing => {
+            reporter.emit_with(&table::IMAGE_MISSING, |found| keys::no_image(problem, found))
         }
+        Fact::ImageInvalid { reason } => {
+            reporter.emit_with(&table::IMAGE_REFERENCE_INVALID, |found| {
+                images::reference(problem, reason, found)
+            });
+        }
+
         Fact::Undefined { object, name, known } => {
             let id = match object {
                 Object::Config => &table::UNDEFINED_CONFIG,
@@ -179,72 +183,42 @@ pub(super) fn word(reporter: &mut ProblemReporter) {
         }
         Fact::FileUnreadable { object, path, reason, is_ignored } => {
             reporter.emit_with(&table::MISSING_FILE, |found| {
-                files::content(span, (*object, path), reason, *is_ignored, found)
+                files::content(span, *object, path, reason, *is_ignored, found)
             });
         }
-        Fact::FileSize { object, size } => {
-            let (empty, large) = match object {
-                Object::Config => (&table::CONFIG_EMPTY, &table::CONFIG_TOO_LARGE),
-                _ => (&table::SECRET_EMPTY, &table::SECRET_TOO_LARGE),
-            };
-            reporter.emit_with(empty, |_| {
-                let word = object.word();
-                let message =
-                    format!("the {word} file is empty, and Swarm refuses an empty {word}");
-                let help = match object { Object::Config => "add content, at least a line break", _ => "write the secret into the file and keep that out of Git, or remove the secret" };
-(*size == 0).then(|| words(message, Action::EditContent(*object).advise(help)))
-            });
-            reporter.emit_with(large, |_| files::size(*object, *size));
-        }
+        Fact::FileSize { object, size } => file_size(reporter, *object, *size),
+
         Fact::UnknownMode { mode } => {
             reporter.emit_with(&table::INVALID_ENUM, |found| choice(span, mode, MODES, found));
         }
-        Fact::ReplicasWithoutReplicated { mode } => reporter.emit_with(&table::GLOBAL_WITH_REPLICAS, |found| {
-            let patch = found.site(span).and_then(|it| it.remove());
-            words(
-                format!(
-                    "Docker refuses `replicas` together with {}",
-                    code(&format!("mode: {mode}"))
-                ),
-                "remove `replicas`, or use `mode: replicated`",
-            )
-            .fix(Patch::safe(patch, "remove `replicas`"))
-        }),
-        Fact::DuplicateTarget { object, name, .. } => reporter.emit_with(&table::DUPLICATE_FILE_TARGET, |_| {
-            words(
-                format!("a second {} has the same target as {}", object.word(), code(name)),
-                Action::EditContent(*object).advise(
-                    "keep one of them, or use different targets; to replace that of an earlier stack \
-                     file, override its top-level `file`",
-                ),
-            )
-        }),
+        Fact::ReplicasWithoutReplicated { mode } => {
+            reporter.emit_with(&table::GLOBAL_WITH_REPLICAS, |found| {
+                let patch = found.site(span).and_then(|it| it.remove());
+                words(
+                    format!(
+                        "Docker refuses `replicas` together with {}",
+                        code(&format!("mode: {mode}"))
+                    ),
+                    "remove `replicas`, or use `mode: replicated`",
+                )
+                .fix(Patch::safe(patch, "remove `replicas`"))
+            })
+        }
+        Fact::DuplicateTarget { object, name, .. } => {
+            reporter.emit_with(&table::DUPLICATE_FILE_TARGET, |_| same_target(*object, name));
+        }
         Fact::CredentialSpec { .. } => {
             reporter.emit_with(&table::INVALID_CREDENTIAL_SPEC, |_| credentials());
         }
+
         Fact::Refused { reason, other } => manager::word(reporter, reason, other.as_ref()),
         Fact::ExternalMissing { name, scope: Some(scope), .. } => {
             reporter.emit_with(&table::EXTERNAL_NETWORK_SCOPE, |found| {
-let create = Command::create(&found.swarm(), Object::Network);
-                words(
-                    format!(
-                        "network {} has the scope {}, but services need `swarm`",
-                        code(name),
-                        code(scope)
-                    ),
-                    format!("run `{create} NAME`, and use this network"),
-                )
+                local_network(name, scope, found)
             });
         }
         Fact::ExternalMissing { object, name, known, scope: None } => {
-            let id = match object {
-                Object::Config => &table::MISSING_EXTERNAL_CONFIG,
-                Object::Network => &table::MISSING_EXTERNAL_NETWORK,
-                Object::Secret => &table::MISSING_EXTERNAL_SECRET,
-                // Docker does not check that external volumes exist.
-                Object::Volume => return,
-            };
-            reporter.emit_with(id, |found| files::absent(&found.swarm(), *object, name, known));
+            missing_external(reporter, *object, name, known);
         }
         Fact::InvalidStackName { name } => reporter.emit_with(&table::STACK_NAME_INVALID, |_| {
             words(
@@ -252,9 +226,9 @@ let create = Command::create(&found.swarm(), Object::Network);
                 "choose another name with `-s NAME`; use letters, digits, `-` and `_`",
             )
         }),
-        // `healthcheck-misread` reports this.
+
+        // `healthcheck-misread` reports the first. Docker accepts the others, at most with a warning.
         Fact::TestAndDisable
-        // Docker accepts these, at most with a warning.
         | Fact::SecondDocument
         | Fact::Wrapped { .. }
         | Fact::ExternalNameDeprecated { .. }
@@ -265,6 +239,99 @@ let create = Command::create(&found.swarm(), Object::Network);
         | Fact::PortAddressIgnored { .. }
         | Fact::IgnoredOption { .. } => {}
     }
+}
+
+/// Reports a config or a secret whose file, of `size` bytes, is empty or too large.
+fn file_size(reporter: &mut ProblemReporter, object: Object, size: u64) {
+    let (empty, large) = match object {
+        Object::Config => (&table::CONFIG_EMPTY, &table::CONFIG_TOO_LARGE),
+        _ => (&table::SECRET_EMPTY, &table::SECRET_TOO_LARGE),
+    };
+
+    if size == 0 {
+        reporter.emit_with(empty, |_| empty_file(object));
+    }
+    reporter.emit_with(large, |_| files::size(object, size));
+}
+
+fn empty_file(object: Object) -> Words {
+    let word = object.word();
+    let message = format!("the {word} file is empty, and Swarm refuses an empty {word}");
+    let help = match object {
+        Object::Config => "add content, at least a line break",
+        _ => "write the secret into the file and keep that out of Git, or remove the secret",
+    };
+
+    words(message, Action::EditContent(object).advise(help))
+}
+
+/// Reports an external object that is not among those `known` in the swarm.
+fn missing_external(reporter: &mut ProblemReporter, object: Object, name: &str, known: &[String]) {
+    let rule = match object {
+        Object::Config => &table::MISSING_EXTERNAL_CONFIG,
+        Object::Network => &table::MISSING_EXTERNAL_NETWORK,
+        Object::Secret => &table::MISSING_EXTERNAL_SECRET,
+        // Docker does not check that external volumes exist.
+        Object::Volume => return,
+    };
+
+    reporter.emit_with(rule, |found| files::absent(&found.swarm(), object, name, known));
+}
+
+fn second_merge_key(first: Span, second: Span, found: &Findings) -> Words {
+    let patch = merge_keys::join(found.whole_text(second), first, second);
+    words("the mapping has 2 merge keys `<<`", "write 1 merge key with a list: `<<: [*a, *b]`")
+        .related(first, "first defined here")
+        .fix(Patch::safe(patch, "use 1 merge key"))
+}
+
+/// Describes a variable whose value is not of the `wanted` type.
+fn wrong_variable(variable: &str, wanted: impl Display, is_empty: bool) -> Words {
+    let name = code(variable);
+    let message = if is_empty {
+        format!("{name} is empty or not set, but Docker needs {wanted}")
+    } else {
+        format!("the value of {name} is not {wanted}")
+    };
+    words(message, set_or_default(variable))
+}
+
+fn out_of_range(number: &str) -> Words {
+    if number.starts_with('-') {
+        words(format!("{} is negative", code(number)), "write 0 or a larger number")
+    } else {
+        words(format!("{} is too large for this key", code(number)), "write a smaller number")
+    }
+}
+
+fn external_with_option(object: Object, key: &str, span: Span, found: &Findings) -> Words {
+    let object = object.word();
+    let help = format!("remove `{key}`, or remove `external`");
+    if key == "name" {
+        return words(format!("the {object} has both `name` and the old `external.name`"), help);
+    }
+
+    let patch = found.site(span).and_then(|it| it.remove());
+    words(format!("an external {object} cannot have `{key}`"), help)
+        .fix(Patch::risky(patch, format!("remove `{key}`")))
+}
+
+fn same_target(object: Object, name: &str) -> Words {
+    words(
+        format!("a second {} has the same target as {}", object.word(), code(name)),
+        Action::EditContent(object).advise(
+            "keep one of them, or use different targets; to replace that of an earlier stack \
+             file, override its top-level `file`",
+        ),
+    )
+}
+
+fn local_network(name: &str, scope: &str, found: &Findings) -> Words {
+    let create = Command::create(&found.swarm(), Object::Network);
+    words(
+        format!("network {} has the scope {}, but services need `swarm`", code(name), code(scope)),
+        format!("run `{create} NAME`, and use this network"),
+    )
 }
 
 /// The valid values of `deploy.mode`.
@@ -284,67 +351,81 @@ fn misread(reporter: &mut ProblemReporter, text: &str, reason: &Misread) {
             )
             .fix(amounts::fix(span, text, amounts::size(text), found))
         }),
-        Misread::Cpus(reason) => reporter.emit_with(&table::INVALID_CPU_VALUE, |found| {
-            let what = match reason {
-                cpus::Reason::TooPrecise => "has more than 9 decimal places",
-                cpus::Reason::Number { .. } => "is not a valid number of CPUs",
-            };
-            words(
-                format!("{} {what}", code(text)),
-                "write a decimal number in quotes, such as `\"0.5\"`",
-            )
-            .fix(amounts::fix(
-                span,
-                text,
-                amounts::cpus(text).filter(|it| it != text),
-                found,
-            ))
-        }),
-        Misread::Mount(reason) => reporter.emit_with(&table::MOUNT_SYNTAX, |_| {
-            let message = match reason {
-                mount::Reason::Empty => "the mount is empty".to_owned(),
-                mount::Reason::TooManyColons { .. } => {
-                    format!("mount {} has more than 3 parts", code(text))
-                }
-                mount::Reason::EmptySection { .. } => {
-                    format!("mount {} has an empty part between two colons", code(text))
-                }
-            };
-            words(message, "write `SOURCE:TARGET[:OPTIONS]`, or use the long form")
-        }),
-        Misread::Command(reason) => reporter.emit_with(&table::COMMAND_SYNTAX, |found| {
-            let is_list =
-                found.text(span).trim_start_matches(['>', '|']).trim_start().starts_with("- ");
-            let (message, help) = match reason {
-                shlex::Reason::UnclosedQuote if is_list => (
-                    "a quote in the command is not closed",
-                    "close the quote, and remove the `>` or `|` that makes this list one string",
-                ),
-                shlex::Reason::UnfinishedEscape => (
-                    "the command ends with a single backslash",
-                    "remove the backslash, or write the command as a list",
-                ),
-                shlex::Reason::UnclosedQuote => (
-                    "a quote in the command is not closed",
-                    "close the quote, or write the command as a list",
-                ),
-            };
-            words(message, help)
-        }),
-        Misread::Restart(_) => reporter.emit_with(&table::INVALID_RESTART_POLICY, |found| {
-            let name = text.split(':').next().unwrap_or_default();
-            let policies = ["no", "always", "unless-stopped", "on-failure"];
-            let help = did_you_mean(name, policies);
-            let near = nearest(name, policies);
-            let patch =
-                near.and_then(|near| found.site(span)?.replace(&text.replacen(name, near, 1)));
-            words(
-                format!("{} is not a valid restart policy", code(text)),
-                help.unwrap_or_else(|| "use `deploy.restart_policy` instead".into()),
-            )
-            .fix(Patch::risky(patch, change_to(near)))
-        }),
+        Misread::Cpus(reason) => {
+            reporter.emit_with(&table::INVALID_CPU_VALUE, |found| {
+                invalid_cpus(text, reason, span, found)
+            });
+        }
+        Misread::Mount(reason) => {
+            reporter.emit_with(&table::MOUNT_SYNTAX, |_| invalid_mount(text, reason));
+        }
+        Misread::Command(reason) => {
+            reporter.emit_with(&table::COMMAND_SYNTAX, |found| {
+                invalid_command(found.text(span), *reason)
+            });
+        }
+        Misread::Restart(_) => {
+            reporter.emit_with(&table::INVALID_RESTART_POLICY, |found| {
+                invalid_restart(text, span, found)
+            });
+        }
     }
+}
+
+fn invalid_cpus(text: &str, reason: &cpus::Reason, span: Span, found: &Findings) -> Words {
+    let what = match reason {
+        cpus::Reason::TooPrecise => "has more than 9 decimal places",
+        cpus::Reason::Number { .. } => "is not a valid number of CPUs",
+    };
+
+    words(format!("{} {what}", code(text)), "write a decimal number in quotes, such as `\"0.5\"`")
+        .fix(amounts::fix(span, text, amounts::cpus(text).filter(|it| it != text), found))
+}
+
+fn invalid_mount(text: &str, reason: &mount::Reason) -> Words {
+    let message = match reason {
+        mount::Reason::Empty => "the mount is empty".to_owned(),
+        mount::Reason::TooManyColons { .. } => {
+            format!("mount {} has more than 3 parts", code(text))
+        }
+        mount::Reason::EmptySection { .. } => {
+            format!("mount {} has an empty part between two colons", code(text))
+        }
+    };
+    words(message, "write `SOURCE:TARGET[:OPTIONS]`, or use the long form")
+}
+
+fn invalid_command(written: &str, reason: shlex::Reason) -> Words {
+    let is_list = written.trim_start_matches(['>', '|']).trim_start().starts_with("- ");
+    let (message, help) = match reason {
+        shlex::Reason::UnclosedQuote if is_list => (
+            "a quote in the command is not closed",
+            "close the quote, and remove the `>` or `|` that makes this list one string",
+        ),
+        shlex::Reason::UnfinishedEscape => (
+            "the command ends with a single backslash",
+            "remove the backslash, or write the command as a list",
+        ),
+        shlex::Reason::UnclosedQuote => (
+            "a quote in the command is not closed",
+            "close the quote, or write the command as a list",
+        ),
+    };
+    words(message, help)
+}
+
+fn invalid_restart(text: &str, span: Span, found: &Findings) -> Words {
+    let name = text.split(':').next().unwrap_or_default();
+    let policies = ["no", "always", "unless-stopped", "on-failure"];
+    let help = did_you_mean(name, policies);
+    let near = nearest(name, policies);
+    let patch = near.and_then(|near| found.site(span)?.replace(&text.replacen(name, near, 1)));
+
+    words(
+        format!("{} is not a valid restart policy", code(text)),
+        help.unwrap_or_else(|| "use `deploy.restart_policy` instead".into()),
+    )
+    .fix(Patch::risky(patch, change_to(near)))
 }
 
 /// Converts the parser's suggested repair to a fix. It is unsafe because the repair is a guess.

@@ -47,9 +47,10 @@ fn report(stack: &Stack, found: &mut Findings) {
         .builds
         .created
         .iter()
-        .filter(|it| it.0 == object.word())
-        .map(|it| it.1.as_str());
+        .filter(|(kind, _)| *kind == object.word())
+        .map(|(_, name)| name.as_str());
     let is_spare = |name: &str| declared.iter().all(|it| name_in_swarm(it).value != name);
+
     for external in declared.iter().filter(|it| is_true(&it.external)) {
         let wanted = name_in_swarm(external);
         if created.clone().any(|it| may_equal(it, wanted)) {
@@ -58,6 +59,7 @@ fn report(stack: &Stack, found: &mut Findings) {
         let Some(near) = created.clone().find(|it| is_typo(it, wanted) && is_spare(it)) else {
             continue;
         };
+
         let message = format!(
             "a script creates the {} {}, but not {}",
             object.word(),
@@ -79,11 +81,13 @@ fn is_typo(one: &str, other: &str) -> bool {
         letters.sort_unstable();
         letters
     };
+
     if one.len().abs_diff(other.len()) > 1
         || !one.matches(char::is_numeric).eq(other.matches(char::is_numeric))
     {
         return false;
     }
+
     one.replace('-', "_").eq_ignore_ascii_case(&other.replace('-', "_"))
         || (one.len() != other.len() || letters(one) == letters(other))
             && one.len() <= LONGEST_NAME

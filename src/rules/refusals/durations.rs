@@ -26,6 +26,7 @@ fn meant(text: &str) -> Option<String> {
         "msec" | "msecs" | "millisecond" | "milliseconds" | "ms" => "ms",
         _ => return None,
     };
+
     let whole = !number.is_empty() && number.bytes().all(|it| it.is_ascii_digit());
     whole.then(|| format!("{number}{unit}"))
 }
@@ -34,6 +35,7 @@ fn help(text: &str) -> String {
     let unit = text.trim_start_matches(|c: char| c.is_ascii_digit() || c == '.').trim();
     let number = text.len() > unit.len();
     let number_text = text.trim_end_matches(|c: char| !c.is_ascii_digit());
+
     match unit {
         "" if number => format!("add a unit: `{text}s`"),
         "sec" | "secs" | "second" | "seconds" if number => format!("write `{number_text}s`"),

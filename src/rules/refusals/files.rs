@@ -28,6 +28,7 @@ pub(super) fn env_file(
     if path.is_empty() {
         return words("the path of the env file is empty", "write a path, or remove the entry");
     }
+
     let message = format!("env file {} {}", word::path(path), unreadable(reason));
     let words = words(message, correct(found.text(span), is_ignored)).mild(is_ignored);
     if path.trim_start_matches(['.', '/']) == "stack.env" {
@@ -57,18 +58,21 @@ fn only_lacks_file(definition: &Node) -> bool {
 /// mistake in its definition.
 pub(super) fn content(
     span: Span,
-    (object, path): (Object, &str),
+    object: Object,
+    path: &str,
     reason: &Unreadable,
     is_ignored: bool,
     found: &Findings,
 ) -> Option<Words> {
     let object = object.word();
+
     // Without a path, the finding points at the name of the object, and Docker reads the working directory.
     let site = found.seen(span);
     let definition = site.as_ref().filter(|it| it.key().is_some_and(|it| it.span == span));
     if definition.is_some_and(|it| !only_lacks_file(it.node())) {
         return None;
     }
+
     let is_empty = site.as_ref().is_some_and(|it| it.node().as_text() == Some(""));
     if path.is_empty() || definition.is_some() || is_empty {
         return Some(words(
@@ -76,6 +80,7 @@ pub(super) fn content(
             format!("add `file` with a path, or `external: true` if the {object} already exists"),
         ));
     }
+
     // Docker makes the path absolute, but only for the machine that runs this check.
     let written = site.as_ref().and_then(|it| it.node().as_text());
     let path = written.filter(|it| !it.contains('$')).unwrap_or(path);
@@ -103,6 +108,7 @@ pub(super) fn undeclared(
             format!("write the name of a declared {object}; in a mapping, its key is `source`");
         return words(format!("this entry names no {object}"), help);
     }
+
     let section = format!("{}s", object.word());
     let meant = nearest_object(name, known);
     let meant = meant.filter(|it| object != Object::Secret || is_same_secret(name, it));
@@ -115,6 +121,7 @@ pub(super) fn undeclared(
         let patch = declare(found, span.source, &section, name);
         Patch::risky(patch, "declare it at the top level")
     };
+
     let general = || {
         let shared = if object == Object::Network {
             "; one of another stack needs `external: true`"
@@ -137,6 +144,7 @@ pub(super) fn absent(
 ) -> Words {
     let content = if matches!(object, Object::Config | Object::Secret) { "FILE" } else { "" };
     let how = Command::create(swarm, object).argument(name).text(content);
+
     let object = object.word();
     let help = did_you_mean_of_swarm(name, known).unwrap_or_else(|| format!("run `{how}`").into());
     words(format!("{object} {} does not exist in the swarm", code(name)), help)
@@ -154,6 +162,7 @@ pub(super) fn size(object: Object, size: u64) -> Option<Words> {
         _ => (SECRET_LIMIT, "make the file smaller, or split it"),
     };
     let help = || Action::EditContent(object).advise(help);
+
     if size >= limit {
         // Rounded sizes would look equal just above the limit.
         let message = if shown(size) == shown(limit) {
@@ -163,17 +172,18 @@ pub(super) fn size(object: Object, size: u64) -> Option<Words> {
         };
         return Some(words(message, help()));
     }
-    (object == Object::Config && size > DOCUMENTED_LIMIT).then(|| {
-        words(
-            format!(
-                "the config file is {} KB, more than the 500 KB that Docker documents",
-                size.div_ceil(1000)
-            ),
-            help(),
-        )
-        .note("Swarm refuses a config of 1024 KB or more, and up to Docker 20.10.14 one of 512 KB.")
-        .mild(true)
-    })
+
+    // Swarm accepts larger configs than its manual says.
+    if object != Object::Config || size <= DOCUMENTED_LIMIT {
+        return None;
+    }
+    let message = format!(
+        "the config file is {} KB, more than the 500 KB that Docker documents",
+        size.div_ceil(1000)
+    );
+    let note =
+        "Swarm refuses a config of 1024 KB or more, and up to Docker 20.10.14 one of 512 KB.";
+    Some(words(message, help()).note(note).mild(true))
 }
 
 /// The smallest sizes that the manager refuses, in bytes.

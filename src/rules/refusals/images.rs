@@ -14,6 +14,7 @@ pub(super) fn reference(problem: &Problem, reason: &Reason, found: &Findings) ->
         Some(service) => format!("the image of {}", code(service)),
         None => "the image".to_owned(),
     };
+
     match reason {
         Reason::Uppercase { .. } => {
             let site = found.site(span);
@@ -48,6 +49,7 @@ fn lower(image: &str) -> Option<String> {
     let after_host = name.rfind('/').map_or(0, |it| it + 1);
     let tag = name.get(after_host..)?.find(':').map_or(name.len(), |it| after_host + it);
     let (name, rest) = image.split_at_checked(tag)?;
+
     let is_placeholder =
         |part: &str| part.contains(char::is_uppercase) && !part.contains(char::is_lowercase);
     (!image.contains('$') && !name.split(['/', ':']).any(is_placeholder))

@@ -35,6 +35,7 @@ impl<'a> Unindented<'a> {
         let siblings = &container.node().as_map()?.entries;
         let mapping = Mapping::at(&container)?;
 
+        // The parent is the nearest earlier key that belongs here.
         let own_index = siblings.iter().position(|it| it.key.span == own)?;
         let parent_index = (0..=own_index)
             .rev()

@@ -16,6 +16,7 @@ pub(super) fn expression(span: Span, expression: &str, found: &Findings) -> Word
             .at(hash.span)
             .fix(Patch::risky(patch, "double the dollar signs"));
     }
+
     if let Some(name) = unclosed(span, found) {
         let end = span.start() + "${".len() + name.len();
         let end = Span::new(span.source, end, end);
@@ -23,9 +24,11 @@ pub(super) fn expression(span: Span, expression: &str, found: &Findings) -> Word
         return words(message, format!("write {}", advice(&format!("${{{name}}}"))))
             .fix(Patch::risky(Some(Patch::raw(end, "}")), "add the missing `}`"));
     }
+
     if let Some(words) = meant_as_variable(span, expression, found) {
         return words;
     }
+
     // The expression may hold a secret, which an edit must not repeat.
     let start = Span::new(span.source, span.start(), span.start());
     let patch = found.text(span).starts_with('$').then(|| Patch::raw(start, "$"));
@@ -41,16 +44,19 @@ fn meant_as_variable(dollar: Span, expression: &str, found: &Findings) -> Option
     if !name.starts_with(|c: char| c == '_' || c.is_ascii_alphabetic()) {
         return None;
     }
+
     if rest.starts_with('+') || rest.starts_with(":+") {
         let help = "write its result, or set it in a new variable; only Compose has this form";
         return Some(words(wording(expression), help));
     }
+
     let (argument, _) = rest.strip_prefix(':')?.split_once('}')?;
     // A shell has `${NAME:=value}`, and substrings such as `${NAME:0:8}` and `${NAME: -2}`.
     let is_offset = argument.chars().all(|c| c.is_ascii_digit() || ":-".contains(c));
     if argument.starts_with(['=', ' ', '(', '$', ':']) || is_offset && argument.contains(':') {
         return None;
     }
+
     let colon = dollar.start() + "${".len() + name.len();
     let after = Span::new(dollar.source, colon + 1, colon + 1);
     // A short number can be a default or an offset.
@@ -65,6 +71,7 @@ fn unclosed<'a>(dollar: Span, found: &Findings<'a>) -> Option<&'a str> {
     let line = rest.lines().next()?;
     let name =
         &line[..line.find(|c: char| c != '_' && !c.is_ascii_alphanumeric()).unwrap_or(line.len())];
+
     let is_name = name.starts_with(|c: char| c == '_' || c.is_ascii_alphabetic());
     let after = &line[name.len()..];
     // After an operator, we cannot tell where the value ends and the brace belongs.
@@ -79,9 +86,11 @@ fn wording(expression: &str) -> String {
     let Some(inside) = expression.strip_prefix("${") else {
         return "`$` does not start a variable".to_owned();
     };
+
     let is_name = |c: char| c == '_' || c.is_ascii_alphanumeric();
     let name = &inside[..inside.find(|c| !is_name(c)).unwrap_or(inside.len())];
     let operator = inside[name.len()..].trim_start_matches(':').chars().next();
+
     match operator {
         _ if name.is_empty() => "`${` is not followed by the name of a variable".to_owned(),
         _ if name.starts_with(|c: char| c.is_ascii_digit()) => {

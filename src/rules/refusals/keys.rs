@@ -24,6 +24,7 @@ pub(super) fn of_compose(span: Span, key: &str, instead: Instead, found: &Findin
         Instead::Lose(_) if site.node().as_bool() != Some(false) => None,
         _ => Patch::risky(site.remove(), format!("remove {}", code(key))),
     });
+
     let help = match instead {
         Instead::Remove(why) | Instead::Lose(why) => format!("remove {}; {why}", code(key)),
         Instead::Write(what) => what.to_owned(),
@@ -33,8 +34,12 @@ pub(super) fn of_compose(span: Span, key: &str, instead: Instead, found: &Findin
 
 /// Returns a fix that moves the value of a service's key to the path where it means the same.
 fn moved(site: &Site, key: &str) -> Option<Fix> {
-    let site = Some(site).filter(|it| it.depth() == 3 && it.is_single())?;
+    if site.depth() != 3 || !site.is_single() {
+        return None;
+    }
+
     let bare = site.as_written().trim_matches(['"', '\'']);
+
     let (key, value) = match key {
         "pids_limit" | "scale" => (key, New::Inline(bare.to_owned())),
         "cpu_quota" if site.up()?.node().get("cpu_period").is_none() => {
@@ -43,7 +48,8 @@ fn moved(site: &Site, key: &str) -> Option<Fix> {
         }
         _ => (key, New::text(bare)),
     };
-    let (_, path) = MOVED_KEYS.iter().find(|it| it.0 == key)?;
+
+    let (_, path) = MOVED_KEYS.iter().find(|(old, _)| *old == key)?;
     Patch::risky(site.move_as(path, value), format!("use `{}`", path.join(".")))
 }
 
@@ -85,11 +91,13 @@ pub(super) fn unknown(
             specification::last_key(path).map_or(String::new(), |it| format!(" in {}", code(it)))
         }
     };
+
     let meant = nearest(key, record);
     // The version of another format, such as `apiVersion`, is no version of a stack file.
     let site =
         found.site(span).filter(|it| meant != Some("version") || it.as_written().contains('3'));
     let patch = meant.and_then(|meant| site?.rename(meant));
+
     words(format!("unknown key {}{place}", code(key)), help(key, record, violation))
         .fix(Patch::risky(patch, change_to(meant)))
 }
@@ -98,7 +106,7 @@ pub(super) fn unknown(
 pub(super) fn nearest(key: &str, record: &Record) -> Option<&'static str> {
     let here = || record.known(keys::NEWEST).map(|it| it.name);
     let lower = key.to_ascii_lowercase().replace('-', "_");
-    let long = SHORT_KEYS.iter().find(|it| it.0 == lower).map(|it| it.1);
+    let long = SHORT_KEYS.iter().find(|(short, _)| *short == lower).map(|(_, long)| *long);
     here()
         .find(|it| Some(*it) == long)
         .or_else(|| near(key, here()))
@@ -129,6 +137,7 @@ fn help(key: &str, record: &Record, violation: &Violation) -> Sentence {
     if let Some(same) = nearest(key, record) {
         return guess(same);
     }
+
     let depth = violation.path.len();
     let elsewhere = keys::places(key, keys::NEWEST);
     let nearest =
@@ -136,6 +145,7 @@ fn help(key: &str, record: &Record, violation: &Violation) -> Sentence {
     if let Some(place) = nearest {
         return format!("move {} to `{}`", code(key), shown(place)).into();
     }
+
     let here: Vec<_> = here().collect();
     if here.contains(&"template_driver") && ["data", "inline", "text", "value"].contains(&key) {
         return format!("write the content into a file, and replace {} with `file`", code(key))
@@ -144,6 +154,7 @@ fn help(key: &str, record: &Record, violation: &Violation) -> Sentence {
     if here.len() > LISTED {
         return format!("remove {}", code(key)).into();
     }
+
     let are = if here.len() == 1 { "is" } else { "are" };
     format!("remove {}; only {} {are} allowed here", code(key), listed(here)).into()
 }
@@ -165,6 +176,7 @@ pub(super) fn no_image(problem: &Problem, found: &Findings) -> Option<Words> {
     {
         return None;
     }
+
     if is_part(found.tops().map(|it| it.node())) {
         let words = words(
             "no service has an `image`, so another file has to complete this one",
@@ -172,14 +184,17 @@ pub(super) fn no_image(problem: &Problem, found: &Findings) -> Option<Words> {
         );
         return Some(Words { subject: Some(Subject::named("")), ..words });
     }
+
     let service = problem.service.as_deref().unwrap_or_default();
     let message = format!("service {} has no `image`", code(service));
+    // It may be meant to override a service of another file.
     let services = found.tops().filter_map(|it| it.node().get("services")?.as_map());
     let entries = services.flat_map(|it| &it.entries).filter(|it| it.node.get("image").is_some());
     let others = entries.filter(|it| it.key.span.source != problem.span.source);
     if let Some(meant) = near(service, others.map(|it| it.key.text.as_str())) {
         return Some(words(message, guess(meant)));
     }
+
     Some(words(
         message,
         "add `image`; if another file of the stack has it, pass both files with `-c`",

@@ -1,5 +1,6 @@
 //! Messages for errors from the swarm manager and from the Engine's API in front of it.
 
+use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::fact::{Fact, Other};
 use swarm_plan_core::stack::problem::Problem;
 use swarm_plan_core::stack::refused::{
@@ -12,71 +13,45 @@ use swarm_plan_core::value::image;
 use crate::models::constraints::{RESERVE, is_resource};
 use crate::models::words::code;
 use crate::rules::framework::edit::Patch;
+use crate::rules::framework::rule::Findings;
 use crate::rules::refusals::client::credentials;
 use crate::rules::refusals::schema::choice;
 use crate::rules::refusals::table;
 use crate::rules::refusals::{ProblemReporter, Words, images, words};
 
+/// Reports a refusal under the rule for its `reason`. `other` is the second place of a conflict.
 #[expect(clippy::too_many_lines, reason = "a table")]
 pub(super) fn word(reporter: &mut ProblemReporter, reason: &Refused, other: Option<&Other>) {
     let problem = reporter.problem;
     if let Some(stack) = reporter.found.stack().filter(|it| is_from_stack_name(problem, it)) {
-        let first = stack.problems.iter().find(|it| is_from_stack_name(it, stack));
-        return reporter.emit_with(&table::SERVICE_NAME_INVALID, |_| {
-            let name = code(&stack.surroundings.stack_name);
-            first.filter(|it| std::ptr::eq(*it, problem)).map(|_| {
+        return invalid_stack_name(reporter, stack);
+    }
+
+    match reason {
+        Refused::ServiceName(NameFault::TooLong) => {
+            reporter.emit_with(&table::SERVICE_NAME_TOO_LONG, |_| {
+                let name = code(problem.service.as_deref().unwrap_or_default());
                 words(
-                    format!("Swarm refuses the services and networks of a stack called {name}"),
-                    "use only letters, digits, `-` and `_` in the name of the stack",
+                    format!("the service name {name} is too long after the name of the stack"),
+                    "use at most 63 characters for both names together",
                 )
             })
-        });
-    }
-    match reason {
-        Refused::ServiceName(NameFault::TooLong) => reporter.emit_with(&table::SERVICE_NAME_TOO_LONG, |_| {
-            let name = code(problem.service.as_deref().unwrap_or_default());
-            words(
-                format!("the service name {name} is too long after the name of the stack"),
-                "use at most 63 characters for both names together",
-            )
-        }),
+        }
         Refused::ServiceName(NameFault::Missing | NameFault::Characters) => {
             reporter.emit_with(&table::SERVICE_NAME_INVALID, |_| service_name(problem));
         }
-        Refused::ObjectName(object, fault) => reporter.emit_with(&table::OBJECT_NAME_INVALID, |found| {
-            let name = code(found.text(problem.span).trim_matches(['"', '\'']));
-            let what = match fault {
-                NameFault::TooLong => "is too long after the name of the stack",
-                NameFault::Missing | NameFault::Characters => "is not valid",
-            };
-            let allowed = match object {
-                Object::Network => "`-` and `_`, at most 63",
-                _ => "`.`, `-` and `_`, at most 64",
-            };
-            words(
-                format!("the {} name {name} {what}", object.word()),
-                format!("use letters, digits, {allowed} together with the name of the stack"),
-            )
-        }),
-        Refused::NameTaken { .. } => reporter.emit(
-            &table::NAME_CONFLICT,
-            "2 names differ only in upper and lower case",
-            "choose a different name for one of them; if that one is deployed, it stays in the swarm",
-        ),
+        Refused::ObjectName(object, fault) => reporter
+            .emit_with(&table::OBJECT_NAME_INVALID, |found| {
+                object_name(found.text(problem.span), *object, *fault)
+            }),
+        Refused::NameTaken { .. } => reporter.emit_with(&table::NAME_CONFLICT, |_| name_taken()),
+
         Refused::Constraint(reason) => reporter.emit_with(&table::INVALID_CONSTRAINT, |found| {
-            let site = found.site(problem.span);
-            let patch = site.and_then(|it| it.replace(&meant(it.node().as_text()?)?));
-            let text = unquoted(found.text(problem.span));
-            condition(text, reason).fix(Patch::safe(patch, "correct the constraint"))
+            invalid_constraint(problem.span, reason, found)
         }),
+
         Refused::DuplicatePort => reporter.emit_with(&table::PORT_DUPLICATE_IN_SERVICE, |found| {
-            let is_same = |it: &Other| found.text(it.span) == found.text(problem.span);
-            let site = found.site(problem.span).filter(|_| other.is_some_and(is_same));
-            words(
-                "the service publishes the same port twice",
-                "remove one of the ports, or publish a different one",
-            )
-            .fix(Patch::safe(site.and_then(|it| it.remove()), "remove the second port"))
+            duplicate_port(problem.span, other, found)
         }),
         Refused::MeshPortWithDnsrr => reporter.emit(
             &table::DNSRR_WITH_INGRESS_PORT,
@@ -89,8 +64,11 @@ pub(super) fn word(reporter: &mut ProblemReporter, reason: &Refused, other: Opti
                 "publish a different port",
             )
         }),
+
         Refused::Word(key, word) => {
-            reporter.emit_with(&table::INVALID_ENUM, |found| choice(problem.span, word, key.words(), found));
+            reporter.emit_with(&table::INVALID_ENUM, |found| {
+                choice(problem.span, word, key.words(), found)
+            });
         }
         Refused::Cpus { .. } => reporter.emit(
             &table::RESOURCE_BELOW_MINIMUM,
@@ -119,25 +97,33 @@ pub(super) fn word(reporter: &mut ProblemReporter, reason: &Refused, other: Opti
             "`max_failure_ratio` must be between 0 and 1",
             "write a fraction, such as `0.2` for 20%",
         ),
+
         Refused::Image { .. } => reporter.emit_with(&table::IMAGE_REFERENCE_INVALID, |found| {
             images::reference(problem, &image::Reason::Format, found)
         }),
-        Refused::MountTaken { target } => reporter.emit_with(&table::DUPLICATE_MOUNT_TARGET, |_| {
-            words(
-                format!("2 mounts have the target {}", code(target)),
-                "use a different target for each mount",
-            )
-        }),
-        Refused::TargetTaken { object, .. } => reporter.emit_with(&table::DUPLICATE_FILE_TARGET, |_| {
-            words(
-                format!("2 {}s of the service have the same target", object.word()),
-                "use a different `target` for each of them",
-            )
-        }),
-        Refused::Template { fault, .. } => reporter.emit_with(&table::INVALID_TEMPLATE, |_| template(fault)),
+        Refused::MountTaken { target } => {
+            reporter.emit_with(&table::DUPLICATE_MOUNT_TARGET, |_| {
+                words(
+                    format!("2 mounts have the target {}", code(target)),
+                    "use a different target for each mount",
+                )
+            })
+        }
+        Refused::TargetTaken { object, .. } => {
+            reporter.emit_with(&table::DUPLICATE_FILE_TARGET, |_| {
+                words(
+                    format!("2 {}s of the service have the same target", object.word()),
+                    "use a different `target` for each of them",
+                )
+            })
+        }
+        Refused::Template { fault, .. } => {
+            reporter.emit_with(&table::INVALID_TEMPLATE, |_| template(fault))
+        }
         Refused::CredentialSources(_) | Refused::CredentialConfig { .. } => {
             reporter.emit_with(&table::INVALID_CREDENTIAL_SPEC, |_| credentials());
         }
+
         Refused::Subnet { .. } | Refused::Address { .. } => {
             reporter.emit_with(&table::INVALID_SUBNET, |_| subnet(reason));
         }
@@ -151,15 +137,31 @@ pub(super) fn word(reporter: &mut ProblemReporter, reason: &Refused, other: Opti
             "services cannot use `ingress`, the network of the routing mesh",
             "remove the network from the service; published ports use it automatically",
         ),
-        // `healthcheck-misread` reports this.
+
+        // `healthcheck-misread` reports the first. A stack file cannot cause the others.
         Refused::HealthTime(_)
-        // A stack file cannot cause these.
         | Refused::IngressAttachable
         | Refused::Reference(..)
         | Refused::NotFound { .. }
         | Refused::DriverName
         | Refused::Size { .. } => {}
     }
+}
+
+/// Reports the name of the stack once, although Swarm refuses each of its services and networks for it.
+fn invalid_stack_name(reporter: &mut ProblemReporter, stack: &Stack) {
+    let first = stack.problems.iter().find(|it| is_from_stack_name(it, stack));
+    if !first.is_some_and(|it| std::ptr::eq(it, reporter.problem)) {
+        return;
+    }
+
+    reporter.emit_with(&table::SERVICE_NAME_INVALID, |_| {
+        let name = code(&stack.surroundings.stack_name);
+        words(
+            format!("Swarm refuses the services and networks of a stack called {name}"),
+            "use only letters, digits, `-` and `_` in the name of the stack",
+        )
+    });
 }
 
 /// Whether a name is refused for a character in the name of its stack.
@@ -185,8 +187,53 @@ fn service_name(problem: &Problem) -> Words {
     words(message, "use letters, digits, `-` and `_`, and end with a letter or digit")
 }
 
-fn condition(text: &str, reason: &Reason) -> Words {
-    let (what, help) = match reason {
+fn object_name(written: &str, object: Object, fault: NameFault) -> Words {
+    let name = code(written.trim_matches(['"', '\'']));
+    let what = match fault {
+        NameFault::TooLong => "is too long after the name of the stack",
+        NameFault::Missing | NameFault::Characters => "is not valid",
+    };
+    let allowed = match object {
+        Object::Network => "`-` and `_`, at most 63",
+        _ => "`.`, `-` and `_`, at most 64",
+    };
+
+    words(
+        format!("the {} name {name} {what}", object.word()),
+        format!("use letters, digits, {allowed} together with the name of the stack"),
+    )
+}
+
+fn name_taken() -> Words {
+    words(
+        "2 names differ only in upper and lower case",
+        "choose a different name for one of them; if that one is deployed, it stays in the swarm",
+    )
+}
+
+fn duplicate_port(span: Span, first: Option<&Other>, found: &Findings) -> Words {
+    // If the two entries differ, only a person knows which one is meant.
+    let is_repeated = first.is_some_and(|it| found.text(it.span) == found.text(span));
+    let patch = if is_repeated { found.site(span).and_then(|it| it.remove()) } else { None };
+
+    words(
+        "the service publishes the same port twice",
+        "remove one of the ports, or publish a different one",
+    )
+    .fix(Patch::safe(patch, "remove the second port"))
+}
+
+/// Describes a constraint that Swarm cannot parse, with a fix if its meaning is clear.
+fn invalid_constraint(span: Span, reason: &Reason, found: &Findings) -> Words {
+    let text = unquoted(found.text(span));
+    let patch = found.site(span).and_then(|site| site.replace(&meant(site.node().as_text()?)?));
+
+    describe_constraint(text, reason).fix(Patch::safe(patch, "correct the constraint"))
+}
+
+/// Returns what is wrong with a constraint, and the usual help for that.
+fn fault_of_constraint(text: &str, reason: &Reason) -> (&'static str, &'static str) {
+    match reason {
         Reason::Operator => ("has no `==` or `!=`", "write `KEY == VALUE` or `KEY != VALUE`"),
         Reason::Value { .. } if has_quoted_value(text) => {
             ("has a value that Swarm does not accept", "remove the quotes around the value")
@@ -198,7 +245,10 @@ fn condition(text: &str, reason: &Reason) -> Words {
         Reason::Key { .. } => {
             ("has a key that Swarm does not accept", "use a key such as `node.labels.zone`")
         }
-    };
+    }
+}
+
+fn describe_constraint(text: &str, reason: &Reason) -> Words {
     let has = |words: [&str; 3]| words.iter().any(|it| text.to_lowercase().contains(it));
     if has(["|", " or ", " in "]) {
         return words(
@@ -206,14 +256,20 @@ fn condition(text: &str, reason: &Reason) -> Words {
             "give these nodes the same label, and write a constraint such as `node.labels.NAME == true`",
         );
     }
-    let help = match meant(text) {
-        _ if is_resource(text) => RESERVE.to_owned(),
-        _ if has(["&&", " and ", ", node."]) => {
-            "write each condition as an item of its own".to_owned()
-        }
-        Some(meant) if matches!(reason, Reason::Operator) => format!("write {}", code(&meant)),
-        _ => help.to_owned(),
+
+    let (what, usual_help) = fault_of_constraint(text, reason);
+    let help = if is_resource(text) {
+        RESERVE.to_owned()
+    } else if has(["&&", " and ", ", node."]) {
+        "write each condition as an item of its own".to_owned()
+    } else if matches!(reason, Reason::Operator)
+        && let Some(meant) = meant(text)
+    {
+        format!("write {}", code(&meant))
+    } else {
+        usual_help.to_owned()
     };
+
     words(format!("constraint {} {what}", code(text)), help)
 }
 
@@ -240,6 +296,7 @@ fn meant(text: &str) -> Option<String> {
         Some(key) => (key, "!="),
         None => (key, "=="),
     };
+
     let value = rest.strip_prefix('=').unwrap_or(rest).trim();
     let value = unquoted(value);
     let meant = format!("{} {operator} {}", key.trim(), value.trim());
@@ -266,6 +323,7 @@ fn template(fault: &TemplateFault) -> Words {
         };
         return words(format!("Swarm refuses a template placeholder that {what}"), help);
     }
+
     match &fault.kind {
         TemplateFaultKind::NoValue { expression } => words(
             format!("Swarm does not know the template placeholder {}", code(expression)),
@@ -300,5 +358,6 @@ fn subnet(reason: &Refused) -> Words {
         }
         _ => "the subnet is not valid".to_owned(),
     };
+
     words(message, "write the first address and the prefix length, such as `10.1.0.0/24`")
 }

@@ -13,8 +13,11 @@ pub(super) fn join(text: &str, first: Span, again: Span) -> Option<Patch> {
         let end = text.get(span.end()..)?.find('\n').map_or(text.len(), |it| span.end() + it + 1);
         text.get(start..span.start())?.chars().all(|c| c == ' ').then_some(start..end)
     };
-    let (whole, (_, second)) = (line(again)?, aliases(text, again, line(again)?.end)?);
+
+    let whole = line(again)?;
+    let (_, second) = aliases(text, again, whole.end)?;
     let (place, one) = aliases(text, first, line(first)?.end)?;
+
     let list =
         Patch::raw(Span::new(first.source, place.start, place.end), format!("[{one}, {second}]"));
     list.and(Patch::raw(Span::new(again.source, whole.start, whole.end), ""))
@@ -26,6 +29,7 @@ fn aliases(text: &str, key: Span, line_end: usize) -> Option<(Range<usize>, &str
     let rest = text.get(key.end()..line_end)?;
     let value = rest.strip_prefix(':')?.split(" #").next()?.trim();
     let start = key.end() + rest.find(value)?;
+
     let list = value.strip_prefix('[').and_then(|it| it.strip_suffix(']')).unwrap_or(value).trim();
     let is_alias = |it: &str| it.trim().starts_with('*') && !it.contains([' ', '{', '#']);
     let known = list.split(',').map(str::trim).all(is_alias);

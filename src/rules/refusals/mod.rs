@@ -106,6 +106,7 @@ impl ProblemReporter<'_, '_, '_> {
             Some(span) => draft.report(span, words.message),
             None => draft.report(self.problem, words.message),
         };
+
         finding.help(words.help).fix(words.fix);
         if let Some(note) = words.note {
             finding.note(note);
@@ -113,6 +114,7 @@ impl ProblemReporter<'_, '_, '_> {
         if let Some((span, label)) = words.related {
             finding.related(span, label);
         }
+
         let Fact::Refused { other: Some(other), .. } = &self.problem.fact else { return };
         let Other { span, service } = other;
         let label = match service {

@@ -25,9 +25,9 @@ pub(super) fn port(text: &str) -> Words {
 
 /// Returns the numbers of published and target ports if they are ranges of different lengths.
 fn uneven(text: &str) -> Option<(u32, u32)> {
-    let ports = text.split_once('/').map_or(text, |it| it.0);
+    let ports = text.split_once('/').map_or(text, |(ports, _)| ports);
     let (before, targets) = ports.rsplit_once(':')?;
-    let published = before.rsplit_once(':').map_or(before, |it| it.1);
+    let published = before.rsplit_once(':').map_or(before, |(_, published)| published);
     let published = length(published)?;
     let targets = length(targets)?;
     (published != targets && targets > 1).then_some((published, targets))

@@ -3,6 +3,7 @@
 use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::check::{Segment, Violation, ViolationKind};
 use swarm_plan_core::stack::keys::{Names, Type};
+use swarm_plan_core::yaml::Node;
 
 use crate::models::words::{change_to, code, did_you_mean, listed};
 use crate::rules::framework::edit::{Patch, Site};
@@ -88,6 +89,7 @@ fn name(key: &str, names: Names) -> Words {
         Names::Lowercase => "use lower-case letters",
         Names::NotEmpty | Names::OneLine => "use a name in one line, with at least 1 character",
     };
+
     let message = if key.is_empty() {
         "a name is empty".to_owned()
     } else {
@@ -101,6 +103,7 @@ pub(super) fn choice(span: Span, text: &str, allowed: &[&str], found: &Findings)
     let site = found.site(span);
     let meant = near(text, allowed.iter().copied());
     let patch = meant.and_then(|meant| site?.replace(meant));
+
     let help = did_you_mean(text, allowed.iter().copied());
     let help =
         help.unwrap_or_else(|| format!("use one of {}", listed(allowed.iter().copied())).into());
@@ -157,20 +160,23 @@ fn wrong_type(
 fn is_only_order(dependencies: &Site) -> bool {
     let services = dependencies.up().and_then(|it| it.up());
     let ends = |name: &str| {
-        let Some(service) = services.as_ref().and_then(|it| it.node().get(name)) else {
-            return false;
-        };
-        let text = |path: &[&str]| path.iter().try_fold(service, |it, key| it.get(key))?.as_text();
-        let condition =
-            text(&["deploy", "restart_policy", "condition"]).or_else(|| text(&["restart"]));
-        condition.is_some_and(|it| it == "none" || it.starts_with("on-failure"))
-            || text(&["deploy", "mode"]).is_some_and(|it| it.ends_with("-job"))
+        services.as_ref().and_then(|it| it.node().get(name)).is_some_and(is_meant_to_end)
     };
+
     dependencies.node().as_map().into_iter().flat_map(|it| &it.entries).all(|entry| {
         let condition = entry.node.get("condition").and_then(|it| it.as_text());
         entry.node.get("required").is_none_or(|it| it.as_bool() == Some(true))
             && (condition != Some("service_completed_successfully") || ends(&entry.key.text))
     })
+}
+
+/// Whether the restart policy or the mode of a service says that it ends.
+fn is_meant_to_end(service: &Node) -> bool {
+    let text = |path: &[&str]| path.iter().try_fold(service, |it, key| it.get(key))?.as_text();
+    let condition = text(&["deploy", "restart_policy", "condition"]).or_else(|| text(&["restart"]));
+
+    condition.is_some_and(|it| it == "none" || it.starts_with("on-failure"))
+        || text(&["deploy", "mode"]).is_some_and(|it| it.ends_with("-job"))
 }
 
 /// Returns a patch that replaces a long-form `env_file` item with its path.
@@ -180,6 +186,7 @@ fn alone(item: &Site) -> Option<Patch> {
     // Docker needs each file, and reads it in one format.
     let is_required = item.node().get("required").is_none_or(|it| it.as_bool() == Some(true));
     let is_usual = is_required && item.node().get("format").is_none();
+
     let fits = is_usual && path.is_single() && !comments && item.key().is_none();
     fits.then(|| Patch::raw(item.node().span(), path.as_written()))
 }
@@ -199,6 +206,7 @@ fn other_type(
     {
         return words;
     }
+
     let key = match specification::last_key(&violation.path) {
         Some(key) if matches!(violation.path.last(), Some(Segment::Index(_))) => {
             format!("an item of {}", code(key))
@@ -206,12 +214,14 @@ fn other_type(
         Some(key) => code(key),
         None => "the stack file".to_owned(),
     };
+
     let is_number = expected.iter().copied().all(types::is_number);
     let help = if what == Type::Text && text.contains("${") && is_number {
         "write the number itself; Docker does not convert a variable here".to_owned()
     } else {
         help(violation, expected, what, written(span, found))
     };
+
     words(format!("{key} must be {}, not {}", types::listed(expected), types::article(what)), help)
         .fix(types::quoting(span, text, expected, what))
 }
@@ -222,27 +232,29 @@ fn missing_space(span: Span, text: &str, expected: &[Type]) -> Option<Words> {
     if !expected.contains(&if is_list { Type::List } else { Type::Mapping }) {
         return None;
     }
-    let with_space = |line: &str| {
-        let (start, value) = line.split_at(line.find(if is_list { '-' } else { ':' })? + 1);
-        let key = start[..start.len() - 1].trim_start();
-        let is_key = key.starts_with(char::is_alphabetic)
-            && key.chars().all(|it| it.is_alphanumeric() || "_-.".contains(it));
-        let fits = if is_list { key.is_empty() } else { is_key };
-        (fits && !value.starts_with("//"))
-            .then(|| format!("{start} {}", value.trim_start_matches(' ')))
-    };
-    let lines: String = text.split_inclusive('\n').map(with_space).collect::<Option<_>>()?;
+    let lines = text.split_inclusive('\n').map(|line| with_space(line, is_list));
+    let lines: String = lines.collect::<Option<_>>()?;
+
     // The value may be a secret, so it is not repeated.
     let (sign, start) =
         if is_list { ("dash", "-") } else { ("colon", text.split_inclusive(':').next()?) };
     let fix = Patch::risky(Some(Patch::raw(span, lines)), format!("add a space after the {sign}"));
-    Some(
-        words(
-            format!("a space is missing after the {sign}"),
-            format!("write {}", code(&format!("{start} VALUE"))),
-        )
-        .fix(fix),
-    )
+    let help = format!("write {}", code(&format!("{start} VALUE")));
+    Some(words(format!("a space is missing after the {sign}"), help).fix(fix))
+}
+
+/// Adds the space after the dash or the colon of a line. Returns `None` if it looks like no item or key.
+fn with_space(line: &str, is_list: bool) -> Option<String> {
+    let sign = if is_list { '-' } else { ':' };
+    let (start, value) = line.split_once(sign)?;
+
+    let key = start.trim_start();
+    let is_key = key.starts_with(char::is_alphabetic)
+        && key.chars().all(|it| it.is_alphanumeric() || "_-.".contains(it));
+    let fits = if is_list { key.is_empty() } else { is_key };
+    let is_url = value.starts_with("//");
+
+    (fits && !is_url).then(|| format!("{start}{sign} {}", value.trim_start_matches(' ')))
 }
 
 fn help(violation: &Violation, expected: &[Type], found: Type, text: &str) -> String {
@@ -251,6 +263,7 @@ fn help(violation: &Violation, expected: &[Type], found: Type, text: &str) -> St
     let key = specification::last_key(&violation.path);
     let is_port = |it: &str| it.parse::<u16>().is_ok();
     let is_range = text.split_once('-').is_some_and(|(from, to)| is_port(from) && is_port(to));
+
     match found {
         Type::Text if is_range && matches!(key, Some("target" | "published")) => {
             format!("write a range in the short form, such as `\"{text}:{text}\"`")

@@ -141,7 +141,9 @@ const BUILD: Instead = Lose("Swarm does not build images");
 /// Returns the advice for a key, or `None` if the Compose Specification has no such key at `path`.
 pub(super) fn advice(path: &[Segment], key: &str) -> Option<Instead> {
     let level = level(path)?;
-    KEYS.iter().find(|it| it.0 == level && it.1.contains(&key)).map(|it| it.2)
+    let (.., instead) =
+        KEYS.iter().find(|(context, keys, _)| *context == level && keys.contains(&key))?;
+    Some(*instead)
 }
 
 /// Returns whether only the Compose Specification has `key` at a path such as `["services", "web"]`.
@@ -159,6 +161,7 @@ fn level(path: &[Segment]) -> Option<KeyContext> {
             Segment::Index(_) => "[]",
         })
         .collect();
+
     Some(match keys.as_slice() {
         [] => KeyContext::Top,
         ["services", _] => KeyContext::Service,

@@ -94,6 +94,7 @@ pub(super) fn quoting(span: Span, text: &str, expected: &[Type], found: Type) ->
     let plain = |it: &str| {
         !it.is_empty() && it.chars().all(|c| c.is_ascii_alphanumeric() || "+-._".contains(c))
     };
+
     let (title, replacement) = match found {
         Type::Bool | Type::Integer | Type::Number
             if expected.contains(&Type::Text) && plain(text) =>
@@ -119,5 +120,6 @@ pub(super) fn quoting(span: Span, text: &str, expected: &[Type], found: Type) ->
         }
         _ => return None,
     };
+
     Patch::safe(Some(Patch::raw(span, replacement)), title)
 }
