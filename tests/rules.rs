@@ -13,7 +13,7 @@ use swarm_plan::source::{NoFiles, SourceId, Sources};
 use swarm_plan::stack::Fact;
 use swarm_plan::stack::environment::Environment;
 
-use crate::support::{Case, Findings, examples, read, root, rule_fixtures, wording};
+use crate::support::{Case, Findings, Repository, examples, read, root, rule_fixtures, wording};
 
 /// Each fixture with the findings of all rules. Several tests read them.
 static CHECKED: LazyLock<BTreeMap<PathBuf, Findings>> = LazyLock::new(|| {
@@ -33,6 +33,22 @@ fn fixture(path: &Path) -> Case {
 fn is_checked_everywhere(rule: &str) -> bool {
     let rule = rules::find(rule).unwrap().rule;
     rule.preset == Preset::Default && !rule.is_of_absence
+}
+
+#[test]
+fn each_rule_declares_the_levels_of_its_findings() {
+    let listed = Repository::with(&[]).list("rules", "rules");
+    let is_declared = |finding: &Diagnostic| {
+        let rule = listed.iter().find(|it| it["id"] == finding.rule).unwrap();
+        rule["levels"].as_array().unwrap().iter().any(|it| it == finding.severity.word())
+    };
+
+    let undeclared: BTreeSet<_> =
+        all_findings().filter(|it| !is_declared(it)).map(|it| (it.rule, it.severity)).collect();
+    assert!(
+        undeclared.is_empty(),
+        "set `can_be_info` or `can_rise_to` in `TRAITS`: {undeclared:?}"
+    );
 }
 
 #[test]
