@@ -19,21 +19,33 @@ const NETWORK_STORAGE: [&str; 8] =
 /// is compared with the `replicas` that precede it.
 pub fn text_shows_second_node(text: &str) -> bool {
     let mut replicas = None;
-    text.lines().map(str::trim).any(|line| {
+    for line in text.lines().map(str::trim) {
+        if line == "deploy:" {
+            replicas = None;
+        }
         let number = |key: &str| line.strip_prefix(key)?.trim().parse::<u64>().ok();
-        replicas = number("replicas:").or(replicas.filter(|_| line != "deploy:"));
-        number("max_replicas_per_node:").is_some_and(|most| most > 0 && Some(most) < replicas)
-            || line_shows_second_node(line)
-    })
+        replicas = number("replicas:").or(replicas);
+
+        let needs_more_nodes =
+            number("max_replicas_per_node:").is_some_and(|most| most > 0 && Some(most) < replicas);
+        if needs_more_nodes || line_shows_second_node(line) {
+            return true;
+        }
+    }
+    false
 }
 
 fn line_shows_second_node(line: &str) -> bool {
     let line = line.split('#').next().unwrap_or_default().trim_start_matches([' ', '-']);
     let value = |key: &str| {
         // `contains` is much faster than `split_once` for the many lines without the key.
-        let (_, value) = line.contains(key).then(|| line.split_once(key))??;
+        if !line.contains(key) {
+            return None;
+        }
+        let (_, value) = line.split_once(key)?;
         Some(value.trim_start_matches([' ', '"', '\'']))
     };
+
     line.starts_with("spread:")
         || line.contains("node.") && constraint_shows_second_node(line)
         || value("type:").or_else(|| value("driver:")).is_some_and(is_network_storage)
@@ -71,6 +83,7 @@ pub fn shows_second_node(stack: &Stack) -> bool {
         is_network_storage(text(volume.driver.as_ref()))
             || kinds.any(|it| is_network_storage(&it.value))
     };
+
     stack.services.iter().any(|it| of_service(it)) || stack.volumes.iter().any(|it| is_remote(it))
 }
 
@@ -88,7 +101,9 @@ pub(super) fn known_constraints(service: &Service) -> impl Iterator<Item = &Cons
         .deploy
         .iter()
         .flat_map(|it| it.placement.constraints.iter().zip(&it.placement.conditions));
-    written.filter(|it| !Field::of(it.0).is_unknown()).filter_map(|it| it.1.as_ref())
+    written
+        .filter(|&(text, _)| !Field::of(text).is_unknown())
+        .filter_map(|(_, constraint)| constraint.as_ref())
 }
 
 /// Whether the role in the constraints of a service keeps it off the managers.
@@ -120,40 +135,59 @@ impl Node {
     fn value(&self, key: &Key) -> Option<&str> {
         match key {
             Key::Role => Some(if self.is_manager { "manager" } else { "worker" }),
-            _ => self.values.iter().find(|it| it.0 == *key).map(|it| it.1.as_str()),
+            _ => self.values.iter().find(|(own, _)| own == key).map(|(_, value)| value.as_str()),
         }
     }
 
     fn meets(&self, constraints: &[&Constraint]) -> bool {
-        constraints.iter().all(|it| {
-            let is_equal =
-                self.value(&it.key).is_some_and(|own| own.eq_ignore_ascii_case(&it.value.text));
-            it.key != Key::Unknown && is_equal == (it.operator == Operator::Equal)
+        constraints.iter().all(|constraint| {
+            let is_equal = self
+                .value(&constraint.key)
+                .is_some_and(|own| own.eq_ignore_ascii_case(&constraint.value.text));
+            constraint.key != Key::Unknown && is_equal == (constraint.operator == Operator::Equal)
         })
     }
 
     /// Returns the node with the values that the constraints ask for, unless it cannot meet them.
     fn meeting(&self, constraints: &[&Constraint]) -> Option<Self> {
         let mut node = self.clone();
+
         // People number labels to keep services apart, unless a service names the node or wants both.
         let has_sibling = |key: &Key| {
             let mut others =
-                self.values.iter().map(|it| &it.0).filter(|it| are_of_one_series(it, key));
+                self.values.iter().map(|(own, _)| own).filter(|own| are_of_one_series(own, key));
             others.any(|other| constraints.iter().all(|it| it.key != *other))
                 && !has_identity(self, constraints)
         };
-        for it in constraints.iter().filter(|it| it.key != Key::Role) {
-            let pair = (it.key.clone(), it.value.text.clone());
-            if it.operator == Operator::NotEqual {
+
+        for constraint in constraints.iter().filter(|it| it.key != Key::Role) {
+            let pair = (constraint.key.clone(), constraint.value.text.clone());
+            if constraint.operator == Operator::NotEqual {
                 node.excluded.push(pair);
-            } else if node.value(&it.key).is_none()
+            } else if node.value(&constraint.key).is_none()
                 && !node.excluded.contains(&pair)
-                && !has_sibling(&it.key)
+                && !has_sibling(&constraint.key)
             {
                 node.values.push(pair);
             }
         }
+
         node.meets(constraints).then_some(node)
+    }
+
+    /// Returns `labels` and `engine_labels` as an inventory has them, without those that are empty.
+    fn label_fields(&self) -> Vec<String> {
+        let mut labels: BTreeMap<&str, Vec<String>> = BTreeMap::new();
+        for (key, value) in &self.values {
+            let (field, label) = match key {
+                Key::NodeLabel(label) => ("labels", label),
+                Key::EngineLabel(label) => ("engine_labels", label),
+                _ => continue,
+            };
+            labels.entry(field).or_default().push(format!("{}: {}", quoted(label), quoted(value)));
+        }
+
+        labels.iter().map(|(field, all)| format!("{field}: {{{}}}", all.join(", "))).collect()
     }
 }
 
@@ -180,54 +214,69 @@ impl AssumedNodes {
     /// Like [`Self::add`], for a service that works only on a manager. A role in its constraints still wins.
     pub fn add_on_manager(&mut self, service: &Service) {
         let has_role = known_constraints(service).any(|it| it.key == Key::Role);
-        let role = constraint::read("node.role == manager").ok().filter(|_| !has_role);
+        let role = if has_role { None } else { constraint::read("node.role == manager").ok() };
         self.add_with(service, role.as_ref());
     }
 
     fn add_with(&mut self, service: &Service, extra: Option<&Constraint>) {
         let constraints: Vec<_> = known_constraints(service).chain(extra).collect();
+        let names_node = constraints.iter().copied().any(names_one_node);
+        let wanted = if names_node { 1 } else { self.nodes_needed(service) };
+
+        let missing = self.adapt_nodes(&constraints, wanted);
+        if missing == 0 {
+            return;
+        }
+
+        if let Some(named) = self.nodes.iter_mut().find(|node| has_identity(node, &constraints)) {
+            // Only the role can be in the way, and a worker can be promoted.
+            let manager = Node { is_manager: true, ..named.clone() };
+            if let Some(promoted) = manager.meeting(&constraints) {
+                *named = promoted;
+            }
+            return;
+        }
+
+        let new_node = |is_manager| Node { is_manager, ..Node::default() }.meeting(&constraints);
+        if let Some(node) = new_node(false).or_else(|| new_node(true)) {
+            self.nodes.extend(std::iter::repeat_n(node, missing as usize));
+        }
+    }
+
+    /// Returns how many nodes the replicas of a service need.
+    fn nodes_needed(&self, service: &Service) -> u64 {
         let has_host_port = service
             .ports
             .iter()
-            .any(|it| text(it.mode.as_ref()) == "host" && it.published.is_some());
-        let is_unique = constraints.iter().any(|it| {
-            it.operator == Operator::Equal && matches!(it.key, Key::Id | Key::Hostname | Key::Ip)
-        });
-        let wanted = match service.replicas() {
-            _ if is_unique => 1,
+            .any(|port| text(port.mode.as_ref()) == "host" && port.published.is_some());
+        let needed = match service.replicas() {
             Field::Known(replicas) if has_host_port && self.has_second_node => replicas.value,
             _ => nodes_for_replicas(service),
         };
-        let mut missing = wanted.clamp(1, MAX_NODES);
+        needed.clamp(1, MAX_NODES)
+    }
+
+    /// Makes up to `wanted` of the existing nodes meet the constraints. Returns how many are still missing.
+    fn adapt_nodes(&mut self, constraints: &[&Constraint], wanted: u64) -> u64 {
         // Nodes that fit already come first, and then workers.
         let mut order: Vec<usize> = (0..self.nodes.len()).collect();
-        order.sort_by_key(|at| (!self.nodes[*at].meets(&constraints), self.nodes[*at].is_manager));
+        order.sort_by_key(|at| (!self.nodes[*at].meets(constraints), self.nodes[*at].is_manager));
+
+        let names_node = constraints.iter().copied().any(names_one_node);
+        let mut missing = wanted;
         for at in order {
-            let is_taken = is_unique
-                && self
-                    .nodes
-                    .iter()
-                    .enumerate()
-                    .any(|(other, it)| other != at && has_identity(it, &constraints));
-            if let Some(node) =
-                self.nodes[at].meeting(&constraints).filter(|_| missing > 0 && !is_taken)
+            let mut nodes = self.nodes.iter().enumerate();
+            let names_other_node = names_node
+                && nodes.any(|(other, node)| other != at && has_identity(node, constraints));
+            if missing > 0
+                && !names_other_node
+                && let Some(adapted) = self.nodes[at].meeting(constraints)
             {
-                (self.nodes[at], missing) = (node, missing - 1);
+                self.nodes[at] = adapted;
+                missing -= 1;
             }
         }
-        if is_unique && missing > 0 {
-            let mut named = self.nodes.iter_mut().filter(|it| has_identity(it, &constraints));
-            if let Some(node) = named.next() {
-                // Only the role can be in the way, and a worker can be promoted.
-                let promoted = Node { is_manager: true, ..node.clone() }.meeting(&constraints);
-                *node = promoted.unwrap_or_else(|| node.clone());
-                return;
-            }
-        }
-        let new = |is_manager| Node { is_manager, ..Node::default() }.meeting(&constraints);
-        if let Some(node) = new(false).or_else(|| new(true)) {
-            self.nodes.extend(std::iter::repeat_n(node, missing as usize));
-        }
+        missing
     }
 
     /// Adds a worker about which nothing is known.
@@ -250,65 +299,72 @@ impl AssumedNodes {
 
     /// Returns the nodes as the text of an inventory.
     pub fn inventory(&self) -> String {
-        let quoted = |text: &str| serde_json::Value::from(text).to_string();
         let mut text = "nodes:\n".to_owned();
-        let mut numbers = [0, 0];
+        let mut last_manager = 0;
+        let mut last_worker = 0;
+
         for node in &self.nodes {
             let role = node.value(&Key::Role).unwrap_or_default();
-            let number = &mut numbers[usize::from(node.is_manager)];
-            let is_used = |name: &String| {
-                let mut all = self.nodes.iter().flat_map(|it| it.values.iter().chain(&it.excluded));
-                all.any(|it| it.0 == Key::Hostname && it.1.eq_ignore_ascii_case(name))
+            let last_number = if node.is_manager { &mut last_manager } else { &mut last_worker };
+            let name = match node.value(&Key::Hostname) {
+                Some(hostname) => quoted(hostname),
+                None => self.next_free_name(role, last_number),
             };
-            let mut names = std::iter::repeat_with(|| {
-                *number += 1;
-                format!("{role}-{number}")
-            });
-            let name =
-                node.value(&Key::Hostname).map(quoted).or_else(|| names.find(|it| !is_used(it)));
+
             let mut fields = vec![format!("role: {role}")];
-            let mut labels: BTreeMap<&str, Vec<String>> = BTreeMap::new();
-            // The first platform that a service asks for is probably that of all nodes.
-            let usual = |key: &Key| {
-                self.nodes
-                    .iter()
-                    .find_map(|it| it.value(key))
-                    .filter(|it| !node.excluded.contains(&(key.clone(), (*it).to_owned())))
-            };
             for (field, key) in
                 [("id", Key::Id), ("address", Key::Ip), ("os", Key::Os), ("arch", Key::Arch)]
             {
-                let value = node
-                    .value(&key)
-                    .or_else(|| usual(&key).filter(|_| matches!(key, Key::Os | Key::Arch)));
+                let value = node.value(&key).or_else(|| self.usual_platform(node, &key));
                 fields.extend(value.map(|it| format!("{field}: {}", quoted(it))));
             }
-            for (key, value) in &node.values {
-                let (field, label) = match key {
-                    Key::NodeLabel(label) => ("labels", label),
-                    Key::EngineLabel(label) => ("engine_labels", label),
-                    _ => continue,
-                };
-                labels.entry(field).or_default().push(format!(
-                    "{}: {}",
-                    quoted(label),
-                    quoted(value)
-                ));
-            }
-            fields.extend(
-                labels.iter().map(|(field, all)| format!("{field}: {{{}}}", all.join(", "))),
-            );
+            fields.extend(node.label_fields());
+
             // Writing to a string cannot fail.
-            let _ = writeln!(text, "  {}: {{{}}}", name.unwrap_or_default(), fields.join(", "));
+            let _ = writeln!(text, "  {name}: {{{}}}", fields.join(", "));
         }
         text
     }
+
+    /// Counts up to the next name such as `worker-2` that no constraint mentions.
+    fn next_free_name(&self, role: &str, number: &mut u32) -> String {
+        loop {
+            *number += 1;
+            let name = format!("{role}-{number}");
+            let mut mentioned =
+                self.nodes.iter().flat_map(|node| node.values.iter().chain(&node.excluded));
+            if !mentioned
+                .any(|(key, value)| *key == Key::Hostname && value.eq_ignore_ascii_case(&name))
+            {
+                return name;
+            }
+        }
+    }
+
+    /// Returns the operating system or architecture for a node that has none, or `None` for other keys.
+    fn usual_platform(&self, node: &Node, key: &Key) -> Option<&str> {
+        if !matches!(key, Key::Os | Key::Arch) {
+            return None;
+        }
+
+        // The first platform that a service asks for is probably that of all nodes.
+        let usual = self.nodes.iter().find_map(|other| other.value(key))?;
+        let is_excluded = node.excluded.contains(&(key.clone(), usual.to_owned()));
+        if is_excluded { None } else { Some(usual) }
+    }
+}
+
+fn quoted(text: &str) -> String {
+    serde_json::Value::from(text).to_string()
+}
+
+/// Whether a constraint asks for a hostname, an ID or an address.
+fn names_one_node(constraint: &Constraint) -> bool {
+    constraint.operator == Operator::Equal
+        && matches!(constraint.key, Key::Id | Key::Hostname | Key::Ip)
 }
 
 /// Whether a node has the hostname, the ID or the address that one of the constraints names.
 fn has_identity(node: &Node, constraints: &[&Constraint]) -> bool {
-    let named = constraints.iter().filter(|it| {
-        it.operator == Operator::Equal && matches!(it.key, Key::Id | Key::Hostname | Key::Ip)
-    });
-    named.copied().any(|it| node.meets(&[it]))
+    constraints.iter().any(|&constraint| names_one_node(constraint) && node.meets(&[constraint]))
 }

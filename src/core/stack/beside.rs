@@ -85,33 +85,53 @@ pub struct StackContext {
 impl StackContext {
     /// Reads the files of the stack's secrets. Skips those that cannot be read.
     pub fn read(stack: &Stack, stack_name: &str, disk: &dyn Files) -> Self {
-        let content = |object: &Named<FileObject>, largest: u64| {
-            let file = object.file.as_ref().filter(|_| !is_true(&object.external))?;
-            let path = Path::new(&file.value);
-            disk.size(path).ok().filter(|it| *it <= largest)?;
-            String::from_utf8(disk.read(path).ok()?).ok()
-        };
-        let has_newline = |secret: &&Named<FileObject>| {
-            content(secret, LONGEST_TOKEN)
-                .is_some_and(|it| it.ends_with('\n') && it.trim_end().lines().count() == 1)
-        };
-        let readers = stack.services.iter().filter(|service| {
-            let image = text(service.image.as_ref());
-            !service.secrets.is_empty()
-                && service.environment.iter().any(|it| keeps_newline(image, &it.name.value))
-        });
-        let references = readers.flat_map(|it| &it.secrets).filter_map(|it| it.source.as_ref());
-        let read: IndexSet<_> = references.map(|it| &it.value).collect();
-        let secrets =
-            stack.secrets.iter().filter(|it| read.contains(&it.name.value)).filter(has_newline);
         Self {
             stack_name: stack_name.to_owned(),
             config_contents: BTreeMap::new(),
-            secrets_with_newline: secrets.map(|it| it.name.value.clone()).collect(),
+            secrets_with_newline: secrets_with_newline(stack, disk),
             missing_mount_points: missing_mount_points(stack, disk),
             ..Self::default()
         }
     }
+}
+
+/// Returns the keys of the secrets whose final newline a program takes as part of the value.
+fn secrets_with_newline(stack: &Stack, disk: &dyn Files) -> IndexSet<String> {
+    let readers = stack.services.iter().filter(|service| {
+        let image = text(service.image.as_ref());
+        !service.secrets.is_empty()
+            && service.environment.iter().any(|it| keeps_newline(image, &it.name.value))
+    });
+    let references =
+        readers.flat_map(|service| &service.secrets).filter_map(|it| it.source.as_ref());
+    let used: IndexSet<_> = references.map(|source| &source.value).collect();
+
+    let has_newline =
+        |token: String| token.ends_with('\n') && token.trim_end().lines().count() == 1;
+    stack
+        .secrets
+        .iter()
+        .filter(|secret| used.contains(&secret.name.value))
+        .filter(|secret| read_token(secret, disk).is_some_and(has_newline))
+        .map(|secret| secret.name.value.clone())
+        .collect()
+}
+
+/// Reads the file of a secret, if it is text and short enough for a password or a token.
+fn read_token(secret: &Named<FileObject>, disk: &dyn Files) -> Option<String> {
+    if is_true(&secret.external) {
+        return None;
+    }
+    let path = Path::new(&secret.file.as_ref()?.value);
+    String::from_utf8(read_within(LONGEST_TOKEN, path, disk)?).ok()
+}
+
+/// Reads a file unless it has more than `limit` bytes.
+fn read_within(limit: u64, path: &Path, disk: &dyn Files) -> Option<Vec<u8>> {
+    if disk.size(path).ok()? > limit {
+        return None;
+    }
+    disk.read(path).ok()
 }
 
 /// Returns each mount whose target is inside a read-only bind mount, with that mount and the path of the target
@@ -121,16 +141,23 @@ pub fn mounts_in_read_only(service: &Service) -> impl Iterator<Item = (&Mount, &
     fn target(mount: &Mount) -> &Path {
         Path::new(text(mount.target.as_ref()))
     }
+
     let is_read_only = |it: &Mount| text(it.kind.as_ref()) == "bind" && is_true(&it.read_only);
     let is_relevant = service.volumes.len() <= MAX_MOUNTS
         && service.volumes.iter().any(is_read_only)
         && !has_unknown(service.volumes.iter().flat_map(|it| &it.target));
-    service.volumes.iter().filter(move |_| is_relevant).filter_map(move |inner| {
+    let candidates = if is_relevant { service.volumes.as_slice() } else { &[] };
+
+    candidates.iter().filter_map(move |inner| {
         let holds =
             |it: &&Mount| target(it) != target(inner) && target(inner).starts_with(target(it));
         let outer =
             service.volumes.iter().filter(holds).max_by_key(|it| target(it).as_os_str().len())?;
-        let source = known_items(&outer.source).find(|_| is_read_only(outer))?;
+        if !is_read_only(outer) {
+            return None;
+        }
+
+        let source = known_items(&outer.source).next()?;
         let rest = target(inner).strip_prefix(target(outer)).ok()?;
         Some((inner, outer, Path::new(&source.value).join(rest)))
     })
@@ -141,6 +168,7 @@ fn missing_mount_points(stack: &Stack, disk: &dyn Files) -> Vec<PathBuf> {
         !disk.size(path).is_err_and(|it| it.kind() == ErrorKind::NotFound)
             || !disk.committed(path).is_empty()
     };
+
     let all = stack.services.iter().flat_map(|it| mounts_in_read_only(it));
     let missing = all.filter(|(_, outer, point)| {
         let directory = Path::new(text(outer.source.as_ref()));
@@ -149,7 +177,7 @@ fn missing_mount_points(stack: &Stack, disk: &dyn Files) -> Vec<PathBuf> {
             && !exists(point)
             && !disk.is_ignored(point)
     });
-    missing.map(|it| it.2).collect()
+    missing.map(|(_, _, point)| point).collect()
 }
 
 /// The most mounts of one service that are compared with each other.
@@ -179,6 +207,13 @@ const PLACEHOLDERS: &[&str] = &[
     "{{ .Task.",
 ];
 
+/// Whether a config has a placeholder of Swarm outside its comments.
+fn has_placeholders(content: &str) -> bool {
+    let mut settings =
+        content.lines().filter(|line| line.contains("{{") && !line.trim_start().starts_with('#'));
+    content.contains("{{") && settings.any(|line| PLACEHOLDERS.iter().any(|it| line.contains(it)))
+}
+
 /// Returns the `.env` that [`read`] searches for the variables that are not set, if there are any.
 #[doc(hidden)]
 pub fn dotenv_path(stack: &Stack) -> Option<PathBuf> {
@@ -189,40 +224,35 @@ pub fn dotenv_path(stack: &Stack) -> Option<PathBuf> {
 /// checks which secret files Git tracks.
 pub fn read(stack: &Stack, disk: &dyn Files) -> Beside {
     let mut found = Beside::default();
-    let text = |path: &Path| {
-        let fits = disk.size(path).is_ok_and(|it| it <= LARGEST);
-        fits.then(|| disk.read(path).ok()).flatten()
-    };
-    if let Some(bytes) = dotenv_path(stack).and_then(|it| text(&it)) {
+    let content = |path: &Path| read_within(LARGEST, path, disk);
+
+    if let Some(bytes) = dotenv_path(stack).and_then(|path| content(&path)) {
         let lines = env_file::parse(&bytes).unwrap_or_default();
         found.dotenv = lines.into_iter().map(|it| it.name).collect();
     }
-    let own = stack.configs.iter().filter(|it| !is_true(&it.external));
-    for file in own.filter_map(|it| it.file.as_ref()) {
-        let Some(bytes) = text(Path::new(&file.value)) else { continue };
+
+    let configs = stack.configs.iter().filter(|it| !is_true(&it.external));
+    for file in configs.filter_map(|config| config.file.as_ref()) {
+        let Some(bytes) = content(Path::new(&file.value)) else { continue };
         let hash = sha256(&bytes).chars().take(DIGITS).collect();
         found.hashes.insert(file.value.clone(), hash);
         if memchr::memmem::find(&bytes, b"\r\n").is_some() {
             found.with_windows_lines.insert(file.value.clone());
         }
-        let content = String::from_utf8_lossy(&bytes);
-        let mut settings =
-            content.lines().filter(|it| it.contains("{{") && !it.trim_start().starts_with('#'));
-        if content.contains("{{")
-            && settings.any(|line| PLACEHOLDERS.iter().any(|it| line.contains(it)))
-        {
+        if has_placeholders(&String::from_utf8_lossy(&bytes)) {
             found.templates.insert(file.value.clone());
         }
     }
+
     let secrets = stack.secrets.iter().filter(|it| !is_true(&it.external));
     for secret in secrets {
         let Some(file) = secret.file.as_ref().filter(|it| !it.value.is_empty()) else { continue };
         let path = Path::new(&file.value);
-        if disk.is_tracked(path)
-            && !text(path).is_some_and(|it| secret_file::is_harmless(&secret.name, &it, stack))
-        {
+        let is_harmless = |bytes: Vec<u8>| secret_file::is_harmless(&secret.name, &bytes, stack);
+        if disk.is_tracked(path) && !content(path).is_some_and(is_harmless) {
             found.tracked.insert(file.value.clone());
         }
     }
+
     found
 }

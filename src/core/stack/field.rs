@@ -161,7 +161,10 @@ pub fn known_items<'a, T: 'a>(
 /// The words of a command that is one string share its place, so this also tells which of them are
 /// unknown.
 pub fn known_start(text: &Text) -> Option<&str> {
-    text.value.split_once("${").map(|it| it.0).filter(|_| text.place.is_unset())
+    if !text.place.is_unset() {
+        return None;
+    }
+    text.value.split_once("${").map(|(start, _)| start)
 }
 
 /// Whether a text has an unknown part, and some value of it gives the text a prefix, in any case.

@@ -25,6 +25,7 @@ pub(super) fn read(stack: &mut Stack) {
                 Err(reason) => (Fact::ImageInvalid { reason }, text.place),
             },
         };
+
         let problem = Problem::new(kind, place).refused(stack.release, Step::Image);
         stack.problems.push(problem.of_service(name));
     }

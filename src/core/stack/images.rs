@@ -85,6 +85,7 @@ impl StackImages {
             },
             None => HealthCheck::default(),
         };
+
         let check = match self.config(service).and_then(|it| it.healthcheck.as_ref()) {
             Some(inherited) => own.or(inherited),
             None => own,
@@ -106,6 +107,7 @@ fn read_dockerfile(build: &Build, input: &Input) -> Option<ImageConfig> {
         Some(target) => Some(known(target)?.to_owned()),
         None => None,
     };
+
     let dockerfile = source::clean(&input.working_dir.join(Path::new(context)).join(name));
     let arguments = build.args.iter().map(|argument| {
         let value = argument.value.as_ref().and_then(known).map(str::to_owned);

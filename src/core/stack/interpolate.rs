@@ -78,12 +78,12 @@ impl Interpolation<'_> {
             // Docker does not interpolate a mapping with non-string keys, which has a different
             // type in Go.
             Value::Map(map) if map.entries.iter().all(|it| it.key.is_text) => {
-                let entry = |it: &'n Entry| {
-                    self.key(&it.key);
-                    path.push(&it.key.text);
-                    let node = self.node(&it.node, path);
+                let entry = |Entry { key, node }: &'n Entry| {
+                    self.key(key);
+                    path.push(&key.text);
+                    let node = self.node(node, path);
                     path.pop();
-                    Entry { key: it.key.clone(), node }
+                    Entry { key: key.clone(), node }
                 };
                 Value::Map(Map { entries: map.entries.iter().map(entry).collect() })
             }
@@ -92,6 +92,7 @@ impl Interpolation<'_> {
         Node::new(value, node.place)
     }
 
+    /// Interpolates one string.
     fn text(&mut self, text: &str, place: Place, path: &[&str]) -> Node {
         let marks: Vec<_> = self.marks_in(place.span).collect();
         let mut plain = text.to_owned();
@@ -99,45 +100,10 @@ impl Interpolation<'_> {
             plain = plain.replace(mark, &marks::masked(mark));
         }
         let text = plain.as_str();
+
         let (substitution, unknown) = self.substitute(text);
-        // Findings about a whole service point at its image, and rules know its unknown parts.
-        let is_image = matches!(path, ["services", _, "image"]);
-        let mut search = Search::default();
-        for it in
-            substitution.uses.iter().filter(|it| it.braced || !self.stray.contains(&it.written))
-        {
-            let span = search.place(text, &it.range, place, self.source);
-            if unknown.contains(&it.name) && !is_image {
-                self.values.parts.insert(span);
-            }
-            self.uses.push(VariableUse {
-                name: it.name.clone(),
-                place,
-                is_required: matches!(
-                    it.operator,
-                    Some(Operator::RequireSet | Operator::RequireNonEmpty)
-                ),
-                span,
-                is_set: it.set && (!unknown.contains(&it.name) || self.is_declared(&it.name)),
-                has_default: matches!(
-                    it.operator,
-                    Some(Operator::DefaultIfUnset | Operator::DefaultIfEmpty)
-                ),
-                path: path.iter().map(|&it| it.to_owned()).collect(),
-            });
-        }
-        let joined = path.join(".");
+        self.record_uses(&substitution, &unknown, text, place, path);
         let value = match substitution.result {
-            Ok(mut value) if !unknown.is_empty() || !marks.is_empty() => {
-                for mark in marks {
-                    self.values.parts.extend((!is_image).then_some(mark));
-                    value = self.replace_mark(&value, mark);
-                }
-                self.values.names.extend(&unknown);
-                self.unknown.extend(unknown);
-                let is_tag = is_image && has_known_name(&value);
-                return self.unknown_value(value, place, path, is_tag);
-            }
             Ok(value) => value,
             Err(error) => {
                 self.refuse(&error, text, place, path);
@@ -145,24 +111,89 @@ impl Interpolation<'_> {
                 return Node::new(Value::Text(self.known_part(text)), Place { written, ..place });
             }
         };
+
+        if !unknown.is_empty() || !marks.is_empty() {
+            let value = self.replace_marks(value, &marks, path);
+            self.values.names.extend(&unknown);
+            self.unknown.extend(unknown);
+            return self.unknown_value(value, place, path);
+        }
+        // Docker converts only the strings that interpolation changed.
+        if value == text {
+            return Node::new(Value::Text(value), place);
+        }
+
         let written = if substitution.uses.is_empty() {
             Written::Encoded
         } else {
             Written::Interpolated { unset: substitution.unset }
         };
-        let changed = value != text;
-        let place = Place { written: if changed { written } else { place.written }, ..place };
-        let cast = Cast::for_path(&joined).filter(|_| changed);
-        let Some(cast) = cast else { return Node::new(Value::Text(value), place) };
+        self.cast(value, &substitution.uses, Place { written, ..place }, path)
+    }
+
+    /// Records the variables of a string. `unknown` names those whose values only the deploy knows.
+    fn record_uses(
+        &mut self,
+        substitution: &Substitution,
+        unknown: &BTreeSet<String>,
+        text: &str,
+        place: Place,
+        path: &[&str],
+    ) {
+        let mut search = Search::default();
+        for used in &substitution.uses {
+            if !used.braced && self.stray.contains(&used.written) {
+                continue;
+            }
+
+            let span = search.place(text, &used.range, place, self.source);
+            let is_unknown = unknown.contains(&used.name);
+            if is_unknown {
+                self.record_unknown_part(span, path);
+            }
+
+            self.uses.push(VariableUse {
+                name: used.name.clone(),
+                place,
+                span,
+                is_set: used.set && (!is_unknown || self.is_declared(&used.name)),
+                is_required: matches!(
+                    used.operator,
+                    Some(Operator::RequireSet | Operator::RequireNonEmpty)
+                ),
+                has_default: has_default(used),
+                path: path.iter().map(|&it| it.to_owned()).collect(),
+            });
+        }
+    }
+
+    fn record_unknown_part(&mut self, span: Span, path: &[&str]) {
+        // Findings about a whole service point at its image, and rules know its unknown parts.
+        if !is_image(path) {
+            self.values.parts.insert(span);
+        }
+    }
+
+    /// Converts an interpolated string to the type of its key. If that fails, reports it and returns null.
+    fn cast(
+        &mut self,
+        value: String,
+        uses: &[interpolation::VariableUse],
+        place: Place,
+        path: &[&str],
+    ) -> Node {
+        let Some(cast) = Cast::for_path(&path.join(".")) else {
+            return Node::new(Value::Text(value), place);
+        };
+
         match cast.read(&value) {
             Ok(value) => Node::new(value.into(), place),
             Err(reason) => {
-                let from =
-                    substitution.uses.iter().find(|it| !it.set).or(substitution.uses.first());
+                let cause = uses.iter().find(|it| !it.set).or(uses.first());
                 let fact = Fact::Cast {
                     wanted: word(cast),
                     empty: value.is_empty(),
-                    variable: from.map(|it| it.name.clone()).unwrap_or_default(),
+                    variable: cause.map(|it| it.name.clone()).unwrap_or_default(),
                     reason,
                 };
                 self.push(fact, place, path);
@@ -177,15 +208,7 @@ impl Interpolation<'_> {
         let is_open = environment.unknown().variables;
         let unknown = RefCell::new(BTreeSet::new());
         let lookup = |name: &str, is_lacking: bool| match environment.get(name) {
-            // A shell expands these when it sources an env file.
-            Some(value)
-                if !(is_open
-                    && (value.contains("$(")
-                        || value.contains("${")
-                        || is_filled_by_tool(value))) =>
-            {
-                Some(value.clone())
-            }
+            Some(value) if !(is_open && is_computed(value)) => Some(value.clone()),
             None if self.stray.contains(name) => None,
             None if !is_lacking && !environment.given().names.contains(name) => None,
             _ => {
@@ -193,32 +216,38 @@ impl Interpolation<'_> {
                 Some(format!("${{{name}}}"))
             }
         };
+
+        // The first pass finds the variables without a value. If the deploy can set them, a second
+        // pass treats them as unknown.
         let mut substitution = interpolation::substitute(text, &|name| lookup(name, false));
-        if (is_open || environment.given().others) && substitution.uses.iter().any(|it| !it.set) {
+        let can_set_others = is_open || environment.given().others;
+        if can_set_others && substitution.uses.iter().any(|it| !it.set) {
             // A default is the likeliest value, unless it is empty.
-            let has_default = |it: &interpolation::VariableUse| {
-                matches!(it.operator, Some(Operator::DefaultIfEmpty | Operator::DefaultIfUnset))
-                    && !(is_open && it.argument.is_empty())
+            let takes_default = |used: &interpolation::VariableUse| {
+                has_default(used) && !(is_open && used.argument.is_empty())
             };
-            let lacking = substitution.uses.iter().filter(|it| !it.set && !has_default(it));
+            let lacking = substitution.uses.iter().filter(|it| !it.set && !takes_default(it));
             let lacking: BTreeSet<_> = lacking.map(|it| it.name.clone()).collect();
             substitution =
                 interpolation::substitute(text, &|name| lookup(name, lacking.contains(name)));
         }
+
         (substitution, unknown.into_inner())
     }
 
     /// Returns a refused string with `${NAME}` for each required variable, and the values of the others.
     fn known_part(&self, text: &str) -> String {
+        // Each lookup searches the text.
+        if text.len() >= 4096 {
+            return text.to_owned();
+        }
+
         let lookup = |name: &str| {
             let is_required = [":?", "?"].iter().any(|it| text.contains(&format!("${{{name}{it}")));
             let value = self.environment.get(name).filter(|it| !is_required || !it.is_empty());
             value.cloned().or_else(|| is_required.then(|| format!("${{{name}}}")))
         };
-        // Each lookup searches the text.
-        let result =
-            (text.len() < 4096).then(|| interpolation::substitute(text, &lookup).result.ok());
-        result.flatten().unwrap_or_else(|| text.to_owned())
+        interpolation::substitute(text, &lookup).result.unwrap_or_else(|_| text.to_owned())
     }
 
     /// Returns whether there is evidence that the deploy sets a variable.
@@ -234,9 +263,18 @@ impl Interpolation<'_> {
     fn marks_in(&self, span: Span) -> impl Iterator<Item = Span> {
         let first = self.marks.partition_point(|it| it.end <= span.start());
         let marks = self.marks[first..].iter().take_while(move |it| it.start < span.end());
-        marks.map(move |it| {
-            Span::new(span.source, it.start.max(span.start()), it.end.min(span.end()))
+        marks.map(move |mark| {
+            Span::new(span.source, mark.start.max(span.start()), mark.end.min(span.end()))
         })
+    }
+
+    /// Writes `${NAME}` for each mark in a value, and records the marks as unknown.
+    fn replace_marks(&mut self, mut value: String, marks: &[Span], path: &[&str]) -> String {
+        for &mark in marks {
+            self.record_unknown_part(mark, path);
+            value = self.replace_mark(&value, mark);
+        }
+        value
     }
 
     /// Writes `${NAME}` for a mark in a value, or for the whole value if the mark is not found there.
@@ -246,10 +284,13 @@ impl Interpolation<'_> {
         let masked = marks::masked(written);
         let placeholder = format!("${{{name}}}");
         self.values.names.extend([&name]);
-        match value {
-            _ if value.contains(&placeholder) => value.to_owned(),
-            _ if value.contains(&masked) => value.replace(&masked, &placeholder),
-            _ => placeholder,
+
+        if value.contains(&placeholder) {
+            value.to_owned()
+        } else if value.contains(&masked) {
+            value.replace(&masked, &placeholder)
+        } else {
+            placeholder
         }
     }
 
@@ -265,9 +306,11 @@ impl Interpolation<'_> {
 
     /// Returns the node for a string with an unknown part. Rules still judge an image if only its tag is
     /// unknown.
-    fn unknown_value(&mut self, text: String, place: Place, path: &[&str], is_tag: bool) -> Node {
+    fn unknown_value(&mut self, text: String, place: Place, path: &[&str]) -> Node {
+        let is_tag = is_image(path) && has_known_name(&text);
         self.given.push(place.span);
         self.values.texts.insert(place.span, text.clone());
+
         // A stand-in keeps the key present. An external object needs no further keys.
         let value = match Cast::for_path(&path.join(".")) {
             None => Value::Text(text),
@@ -289,6 +332,7 @@ impl Interpolation<'_> {
                 text: whole.clone(),
             },
         };
+
         let span = Search::default().place(text, &range, place, self.source);
         self.push(fact, Place { span, ..place }, path);
     }
@@ -311,6 +355,19 @@ impl From<Scalar> for Value {
             Scalar::Boolean(it) => Self::Bool(it),
         }
     }
+}
+
+fn is_image(path: &[&str]) -> bool {
+    matches!(path, ["services", _, "image"])
+}
+
+fn has_default(used: &interpolation::VariableUse) -> bool {
+    matches!(used.operator, Some(Operator::DefaultIfUnset | Operator::DefaultIfEmpty))
+}
+
+/// Whether a tool fills a value in, or a shell expands it when it sources an env file.
+fn is_computed(value: &str) -> bool {
+    value.contains("$(") || value.contains("${") || is_filled_by_tool(value)
 }
 
 /// Returns whether only the tag of an image reference has an unknown part.

@@ -23,8 +23,9 @@ impl Stack {
     /// Whether the end of a short port, which is the port of the container, is known and invalid.
     fn has_invalid_target(&self, span: Span) -> bool {
         let values = &self.unknown_values;
-        let target = values.texts.get(&span).and_then(|it| it.rsplit_once(':')).map(|it| it.1);
-        target
-            .is_some_and(|it| !values.names.are_in(it) && port::read_as(it, self.release).is_err())
+        let Some((_, target)) = values.texts.get(&span).and_then(|it| it.rsplit_once(':')) else {
+            return false;
+        };
+        !values.names.are_in(target) && port::read_as(target, self.release).is_err()
     }
 }

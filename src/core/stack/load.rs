@@ -4,12 +4,14 @@
 use std::path::Path;
 use std::sync::Arc;
 
+use rustc_hash::FxHashSet;
+
 use crate::source::{Files, SourceId, Sources};
 use crate::stack::decode::{Decoder, Sections};
 use crate::stack::environment::Environment;
 use crate::stack::fact::Fact;
 use crate::stack::images::StackImages;
-use crate::stack::interpolate::{Interpolation, VariableUse};
+use crate::stack::interpolate::Interpolation;
 use crate::stack::model::is_true;
 use crate::stack::problem::{FileStep, Problem, Step};
 use crate::stack::unknown::{Elsewhere, Partial};
@@ -37,8 +39,9 @@ pub fn load(sources: &mut Sources, input: &Input) -> Stack {
     if let Some(loader) = input.environment.loader() {
         return loader.load(sources, input);
     }
+
     let marks = &input.environment.unknown().marks;
-    let parse = |&it: &SourceId| (it, marks::parse(it, &sources.get(it).text, marks));
+    let parse = |&file: &SourceId| (file, marks::parse(file, &sources.get(file).text, marks));
     let documents = input.files.iter().map(parse).collect();
     load_documents(sources, input, documents, None)
 }
@@ -56,52 +59,110 @@ pub fn load_documents(
     documents: Vec<(SourceId, Document)>,
     combine: Option<Combine>,
 ) -> Stack {
-    let mut stack =
-        Stack { working_dir: input.working_dir.to_string_lossy().into_owned(), ..Stack::default() };
-    let release = input.environment.release();
-    stack.release = release;
-    stack.today = input.environment.today();
-    stack.assumed = input.environment.assumed().clone();
-    stack.unknown = input.environment.unknown().clone();
+    let mut stack = empty_stack(input);
+    let mut files = read_documents(documents, &mut stack);
+
+    let sections = match combine {
+        Some(combine) => decode_combined(&mut files, combine, sources, input, &mut stack),
+        None => decode_files(&mut files, sources, input, &mut stack),
+    };
+    stack.files = files;
+    stack.given.sort_unstable();
+    merge_sections(sections, &mut stack);
+
+    image::read(&mut stack);
+    stack.images = StackImages::new(&stack, input);
+
+    find_files_elsewhere(&mut stack, input.disk);
+    find_supplier(&mut stack, input.disk);
+    let problems = std::mem::take(&mut stack.problems);
+    stack.problems = stack.without_given(problems);
+    stack
+}
+
+/// Returns a stack that has its environment, but no files yet.
+fn empty_stack(input: &Input) -> Stack {
+    Stack {
+        working_dir: input.working_dir.to_string_lossy().into_owned(),
+        release: input.environment.release(),
+        today: input.environment.today(),
+        assumed: input.environment.assumed().clone(),
+        unknown: input.environment.unknown().clone(),
+        ..Stack::default()
+    }
+}
+
+/// Turns parsed documents into files, and reports their YAML errors.
+fn read_documents(documents: Vec<(SourceId, Document)>, stack: &mut Stack) -> Vec<File> {
+    let mut files = Vec::new();
     for (source, document) in documents {
-        read_problems(&document, release, &mut stack.problems);
+        read_problems(&document, stack.release, &mut stack.problems);
         if document.errors.is_empty() && !document.guessed.is_empty() {
             let reason = || Partial::Unread("the deploy adds lines to the file".to_owned());
             Arc::make_mut(&mut stack.unknown).partial.get_or_insert_with(reason);
         }
-        stack.files.push(File { source, document: Arc::new(document), interpolated: None });
+        files.push(File { source, document: Arc::new(document), interpolated: None });
+    }
+    files
+}
+
+/// Interpolates the files, combines them, and decodes the result as the only file that Docker reads.
+fn decode_combined(
+    files: &mut [File],
+    combine: Combine,
+    sources: &mut Sources,
+    input: &Input,
+    stack: &mut Stack,
+) -> Vec<Sections> {
+    if input.interpolate {
+        for (at, file) in files.iter_mut().enumerate() {
+            file.interpolated = Some(interpolate(file, at, sources, input, stack));
+        }
     }
 
-    let mut sections = Vec::new();
-    let mut files = std::mem::take(&mut stack.files);
-    let written = combine.map(|combine| {
-        for (at, file) in files.iter_mut().enumerate().filter(|_| input.interpolate) {
-            file.interpolated = Some(interpolate(file, at, sources, input, &mut stack));
-        }
-        let root = combine(&files, sources);
-        let source = root.span().source;
-        let document = Arc::new(Document { root, ..Document::default() });
-        std::mem::replace(&mut files, vec![File { source, document, interpolated: None }])
-    });
+    let root = combine(files, sources);
+    let source = root.span().source;
+    let document = Arc::new(Document { root, ..Document::default() });
+    let combined = File { source, document, interpolated: None };
+
+    decode_files(&mut [combined], sources, &Input { interpolate: false, ..*input }, stack)
+}
+
+/// Interpolates, validates and decodes one file after the other. The first sets the version of the stack.
+fn decode_files(
+    files: &mut [File],
+    sources: &mut Sources,
+    input: &Input,
+    stack: &mut Stack,
+) -> Vec<Sections> {
+    let release = stack.release;
     let versions: Vec<_> = files.iter().map(|it| version::of(&it.document.root)).collect();
+    stack.version = versions.first().map(|it| it.text.clone()).unwrap_or_default();
+
+    let mut sections = Vec::new();
     for (at, file) in files.iter_mut().enumerate() {
         let version = &versions[at];
         if version.text != versions[0].text {
             stack.problems.push(version.mismatch(&versions[0], at, release));
         }
         support::forbidden(&file.document.root, at, release, &mut stack.problems);
+
         let has_variables = !stack.unknown.marks.is_empty() || has_dollar(&file.document.root);
-        if input.interpolate && has_variables && written.is_none() {
-            file.interpolated = Some(interpolate(file, at, sources, input, &mut stack));
+        if input.interpolate && has_variables {
+            file.interpolated = Some(interpolate(file, at, sources, input, stack));
         }
-        sections.push(decode(file, at, version, sources, input, &mut stack));
+
+        sections.push(decode(file, at, version, sources, input, stack));
     }
-    for file in &files {
+
+    for file in files {
         support::unsupported(&file.document.root, &mut stack.problems);
     }
-    stack.files = written.unwrap_or(files);
-    stack.version = versions.first().map(|it| it.text.clone()).unwrap_or_default();
+    sections
+}
 
+/// Merges the sections of all files into the stack.
+fn merge_sections(sections: Vec<Sections>, stack: &mut Stack) {
     let merged = merge::merge(sections);
     stack.services = merged.services;
     stack.networks = merged.networks;
@@ -109,14 +170,6 @@ pub fn load_documents(
     stack.secrets = merged.secrets;
     stack.configs = merged.configs;
     stack.extras = merged.extras;
-    stack.given.sort_unstable();
-    image::read(&mut stack);
-    stack.images = StackImages::new(&stack, input);
-    find_files_elsewhere(&mut stack, input.disk);
-    find_supplier(&mut stack, input.disk);
-    let problems = std::mem::take(&mut stack.problems);
-    stack.problems = stack.without_given(problems);
-    stack
 }
 
 /// Records the files of secrets and configs that only the deploy has.
@@ -125,6 +178,7 @@ fn find_files_elsewhere(stack: &mut Stack, disk: &dyn Files) {
     if *elsewhere == Elsewhere::default() {
         return;
     }
+
     let own = stack.secrets.iter().chain(&stack.configs).filter(|it| !is_true(&it.external));
     for file in own.filter_map(|it| it.file.as_ref()).filter(|it| !it.place.is_unset()) {
         let path = Path::new(&file.value);
@@ -137,7 +191,11 @@ fn find_files_elsewhere(stack: &mut Stack, disk: &dyn Files) {
 
 /// Marks the stack as partial if another file of the repository supplies what it lacks.
 fn find_supplier(stack: &mut Stack, disk: &dyn Files) {
-    let candidates = stack.unknown.candidates.as_ref().filter(|_| stack.unknown.partial.is_none());
+    if stack.unknown.partial.is_some() {
+        return;
+    }
+
+    let candidates = stack.unknown.candidates.as_ref();
     if let Some(path) = candidates.and_then(|it| it.supplier(stack, disk)) {
         let partial = Partial::SuppliedBy(path.to_owned());
         Arc::make_mut(&mut stack.unknown).partial = Some(partial);
@@ -157,31 +215,37 @@ fn read_problems(document: &Document, release: Release, problems: &mut Vec<Probl
         };
         problems.push(Problem::at(fact, error.span).refused(release, Step::Read));
     }
+
     // Docker lists all duplicate keys in one message, which is attached to the first.
     let mut answer = document.duplicates_sentence().cloned();
-    for it in &document.duplicates {
+    for duplicate in &document.duplicates {
         let answer = answer.take();
         let is_answered = answer.is_some();
-        let fact = Fact::DuplicateKey { key: it.key.clone(), first: it.first, answer };
-        let problem = Problem::at(fact, it.again);
+        let fact =
+            Fact::DuplicateKey { key: duplicate.key.clone(), first: duplicate.first, answer };
+        let problem = Problem::at(fact, duplicate.again);
         problems.push(if is_answered { problem.refused(release, Step::Read) } else { problem });
     }
+
     if let Some(span) = document.second_document {
         problems.push(Problem::at(Fact::SecondDocument, span));
     }
-    let top_is_text_map = match &document.root.value {
-        Value::Map(map) => map.entries.iter().all(|it| it.key.is_text),
-        _ => false,
-    };
-    if !top_is_text_map && document.errors.is_empty() && document.duplicates.is_empty() {
-        let found = match &document.root.value {
-            Value::Null => "nothing",
-            Value::List(_) => "a list",
-            Value::Map(_) => "a key that is no text",
-            _ => "a single value",
-        };
+
+    let is_valid_yaml = document.errors.is_empty() && document.duplicates.is_empty();
+    if is_valid_yaml && let Some(found) = describe_invalid_root(&document.root) {
         let problem = Problem::new(Fact::NotMapping { found }, document.root.place);
         problems.push(problem.refused(release, Step::Read));
+    }
+}
+
+/// Says what a file has instead of a mapping with string keys, or returns `None` if it has one.
+fn describe_invalid_root(root: &Node) -> Option<&'static str> {
+    match &root.value {
+        Value::Map(map) if map.entries.iter().all(|it| it.key.is_text) => None,
+        Value::Map(_) => Some("a key that is no text"),
+        Value::Null => Some("nothing"),
+        Value::List(_) => Some("a list"),
+        _ => Some("a single value"),
     }
 }
 
@@ -195,6 +259,7 @@ fn has_dollar(node: &Node) -> bool {
     }
 }
 
+/// Returns the tree of the file with index `at`, with its variables substituted.
 fn interpolate(
     file: &File,
     at: usize,
@@ -202,30 +267,23 @@ fn interpolate(
     input: &Input,
     stack: &mut Stack,
 ) -> Node {
-    let mut uses: Vec<VariableUse> = std::mem::take(&mut stack.variables);
-    let mut given = std::mem::take(&mut stack.given);
-    let problems = &mut stack.problems;
-    let mut work = Interpolation {
+    let source = &sources.get(file.source).text;
+    let mut interpolation = Interpolation {
         file: at,
-        source: &sources.get(file.source).text,
+        source,
         environment: input.environment,
-        stray: exposure::stray_names(
-            &file.document,
-            &sources.get(file.source).text,
-            input.environment,
-        ),
-        problems,
-        uses: &mut uses,
-        given: &mut given,
+        stray: exposure::stray_names(&file.document, source, input.environment),
+        problems: &mut stack.problems,
+        uses: &mut stack.variables,
+        given: &mut stack.given,
         unknown: &mut stack.unknown_variables,
         values: &mut stack.unknown_values,
-        marks: marks::find(&sources.get(file.source).text, &stack.unknown.marks),
+        marks: marks::find(source, &stack.unknown.marks),
     };
-    let tree = work.tree(&file.document.root);
-    (stack.variables, stack.given) = (uses, given);
-    tree
+    interpolation.tree(&file.document.root)
 }
 
+/// Validates the file with index `at`, and decodes its valid parts.
 fn decode(
     file: &File,
     at: usize,
@@ -238,28 +296,8 @@ fn decode(
     let problems = &mut stack.problems;
     problems.extend(version.unsupported(at, release));
     let minor = version.minor.unwrap_or(crate::stack::keys::NEWEST);
-    for (span, kind) in check::unprintable(file.tree()) {
-        problems.push(Problem::at(kind, span).refused(release, Step::File(at, FileStep::Encode)));
-    }
-    let violations = check::check(file.tree(), minor, &formats(release));
-    let choice = check::dockers_choice(&violations);
-    let mut reported: rustc_hash::FxHashSet<_> = problems
-        .iter()
-        .filter(|it| it.refusal.is_some() && it.span.source == file.source)
-        .map(|it| (it.span.start(), it.span.end()))
-        .collect();
-    for (number, violation) in violations.into_iter().enumerate() {
-        let span = violation.span;
-        reported.insert((span.start(), span.end()));
-        let service = service_of(&violation);
-        let place = violation.place;
-        let mut problem = Problem::new(Fact::Shape(Box::new(violation)), place);
-        problem.span = span;
-        problem.service = service;
-        let weight = usize::from(Some(number) == choice);
-        let step = Step::File(at, FileStep::Schema);
-        problems.push(problem.refused(release, step).weighing(weight));
-    }
+    let reported = validate(file, at, minor, release, problems);
+
     let mut decoder = Decoder {
         file: at,
         minor,
@@ -276,6 +314,40 @@ fn decode(
         service: None,
     };
     decoder.sections(file.tree())
+}
+
+/// Checks a file against the schema of version `3.minor`. Returns the start and end offsets of all
+/// its errors so far.
+fn validate(
+    file: &File,
+    at: usize,
+    minor: u8,
+    release: Release,
+    problems: &mut Vec<Problem>,
+) -> FxHashSet<(usize, usize)> {
+    for (span, fact) in check::unprintable(file.tree()) {
+        problems.push(Problem::at(fact, span).refused(release, Step::File(at, FileStep::Encode)));
+    }
+    let refused =
+        problems.iter().filter(|it| it.refusal.is_some() && it.span.source == file.source);
+    let mut reported: FxHashSet<_> = refused.map(|it| (it.span.start(), it.span.end())).collect();
+
+    let violations = check::check(file.tree(), minor, &formats(release));
+    let printed_by_docker = check::dockers_choice(&violations);
+    for (index, violation) in violations.into_iter().enumerate() {
+        reported.insert((violation.span.start(), violation.span.end()));
+        let weight = usize::from(Some(index) == printed_by_docker);
+        let step = Step::File(at, FileStep::Schema);
+        problems.push(schema_problem(violation).refused(release, step).weighing(weight));
+    }
+
+    reported
+}
+
+fn schema_problem(violation: check::Violation) -> Problem {
+    let check::Violation { span, place, .. } = violation;
+    let service = service_of(&violation);
+    Problem { span, service, ..Problem::new(Fact::Shape(Box::new(violation)), place) }
 }
 
 /// Returns the name of the service that contains a violation.

@@ -89,15 +89,14 @@ fn parse_masked(source: SourceId, text: &str, marks: &[String]) -> Document {
     if ranges.is_empty() {
         return yaml::parse(source, text);
     }
+
     let mut plain = text.to_owned();
-    let line_of = |range: &Range<usize>| {
-        let start = text[..range.start].rfind('\n').map_or(0, |it| it + 1);
-        start..text[range.end..].find('\n').map_or(text.len(), |it| range.end + it)
-    };
     let mut guessed = Vec::new();
     for range in &ranges {
-        let line = line_of(range);
-        if text[line.clone()].trim_start().starts_with("<<") && range.len() > 1 {
+        let line = line_around(text, range);
+        let is_merged = text[line.clone()].trim_start().starts_with("<<");
+        if is_merged && range.len() > 1 {
+            // An empty mapping of the same length merges nothing, and keeps all offsets.
             plain.replace_range(range.clone(), &format!("{:1$}", "{}", range.len()));
             guessed.push(Span::new(source, line.start, line.end));
         } else {
@@ -108,7 +107,10 @@ fn parse_masked(source: SourceId, text: &str, marks: &[String]) -> Document {
     if document.errors.is_empty() {
         return Document { guessed, ..document };
     }
-    for (range, line) in ranges.iter().map(|it| (it, line_of(it))) {
+
+    // A mark that is alone on its line might stand for whole lines, so try without those.
+    for range in &ranges {
+        let line = line_around(text, range);
         if text[line.clone()].trim() == &text[range.clone()] {
             plain.replace_range(line.clone(), &" ".repeat(line.len()));
             guessed.push(Span::new(source, line.start, line.end));
@@ -117,4 +119,11 @@ fn parse_masked(source: SourceId, text: &str, marks: &[String]) -> Document {
     guessed.sort_unstable();
     let without_lines = yaml::parse(source, &plain);
     if without_lines.errors.is_empty() { Document { guessed, ..without_lines } } else { document }
+}
+
+/// Extends a byte range to whole lines, without the last line break.
+fn line_around(text: &str, range: &Range<usize>) -> Range<usize> {
+    let start = text[..range.start].rfind('\n').map_or(0, |it| it + 1);
+    let end = text[range.end..].find('\n').map_or(text.len(), |it| range.end + it);
+    start..end
 }

@@ -157,18 +157,22 @@ impl File {
 impl Stack {
     /// Removes the problems that an unknown value may resolve.
     pub(crate) fn without_given(&self, mut problems: Vec<Problem>) -> Vec<Problem> {
-        if !self.given.is_empty() {
-            for problem in &mut problems {
-                problem.lacks_variable &=
-                    !(self.is_unknown(problem.span) && self.holds_for_any_value(problem));
-            }
-            problems.retain(|problem| match &problem.fact {
-                Fact::ExternalMissing { name, .. } if name.contains("${") => false,
-                Fact::PortAddressIgnored { .. } => true,
-                _ if self.unknown_values.keys.contains(&problem.span) => false,
-                _ => !problem.lacks_variable || !self.is_unknown(problem.span),
-            });
+        if self.given.is_empty() {
+            return problems;
         }
+
+        for problem in &mut problems {
+            if self.is_unknown(problem.span) && self.holds_for_any_value(problem) {
+                problem.lacks_variable = false;
+            }
+        }
+
+        problems.retain(|problem| match &problem.fact {
+            Fact::ExternalMissing { name, .. } if name.contains("${") => false,
+            Fact::PortAddressIgnored { .. } => true,
+            _ if self.unknown_values.keys.contains(&problem.span) => false,
+            _ => !problem.lacks_variable || !self.is_unknown(problem.span),
+        });
         problems
     }
 

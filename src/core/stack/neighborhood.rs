@@ -97,14 +97,16 @@ impl Directory {
                 }
             }
         };
+
         let mut stacks: Vec<_> = self.stacks.iter().enumerate().collect();
-        stacks.sort_by_key(|it| self.left_out[it.0]);
+        stacks.sort_by_key(|(at, _)| self.left_out[*at]);
         for (at, stack) in stacks {
             add(K::of_stack(stack), (at, None));
             for (position, service) in stack.services.iter().enumerate() {
                 add(K::of_service(stack, service), (at, Some(position)));
             }
         }
+
         index
     }
 }
@@ -159,7 +161,7 @@ impl Neighborhood {
     pub fn needs_left_out_stack<'n>(&self, names: impl Iterator<Item = &'n String>) -> bool {
         let Some(directory) = &self.directory else { return false };
         let owners = names.flat_map(|it| self.owners(&StackName(it.clone())));
-        let mut others = owners.map(|it| it.0).filter(|at| self.view(*at).is_some()).peekable();
+        let mut others = owners.map(|(at, _)| at).filter(|at| self.view(*at).is_some()).peekable();
         others.peek().is_some()
             && (directory.left_out.get(self.own) == Some(&true)
                 || others.all(|at| directory.left_out[at]))
@@ -176,7 +178,7 @@ impl Neighborhood {
 
     /// Returns the neighbors that have a key.
     pub fn stacks<K: Key>(&self, key: K) -> impl Iterator<Item = (&NeighborStack, Tie)> {
-        self.owners(&key).filter(|it| it.1.is_none()).filter_map(move |(at, _)| {
+        self.owners(&key).filter(|(_, service)| service.is_none()).filter_map(move |(at, _)| {
             let (stack, Relation { tie, is_copy }) = self.view(at)?;
             (!is_copy || K::of_stack(stack).contains(&key)).then_some((&**stack, tie))
         })
@@ -185,9 +187,10 @@ impl Neighborhood {
     /// Returns the services of the neighbors that have a key.
     pub fn services<K: Key>(&self, key: K) -> impl Iterator<Item = Resident<'_>> {
         self.owners(&key).filter_map(move |(at, position)| {
-            let (order, (stack, Relation { tie, is_copy })) = ((at, position?), self.view(at)?);
-            let service = &stack.services[order.1];
-            let resident = Resident { stack, service, tie, order };
+            let position = position?;
+            let (stack, Relation { tie, is_copy }) = self.view(at)?;
+            let service = &stack.services[position];
+            let resident = Resident { stack, service, tie, order: (at, position) };
             (!is_copy || K::of_service(stack, service).contains(&key)).then_some(resident)
         })
     }
@@ -198,9 +201,9 @@ impl Neighborhood {
         &'a self,
         key: &K,
     ) -> impl Iterator<Item = &'a NeighborService> + use<'a, K> {
-        let others = self
-            .owners(key)
-            .filter(|it| it.0 != self.own && self.view(it.0).is_none_or(|it| it.1.is_copy));
+        let others = self.owners(key).filter(|&(at, _)| {
+            at != self.own && self.view(at).is_none_or(|(_, relation)| relation.is_copy)
+        });
         others.filter_map(|(at, position)| {
             self.directory.as_ref()?.stacks[at].services.get(position?)
         })
@@ -234,7 +237,11 @@ impl Neighborhood {
 
     /// Returns as much of the stack at this index as is certain, if it is a neighbor.
     fn view(&self, at: usize) -> Option<(&Arc<NeighborStack>, Relation)> {
-        let directory = self.directory.as_ref().filter(|_| at != self.own)?;
+        if at == self.own {
+            return None;
+        }
+
+        let directory = self.directory.as_ref()?;
         let relation = (directory.relate)(self.own, at)?;
         let stack = &directory.stacks[at];
         let copy = || directory.copies[at].get_or_init(|| Arc::new(stack.names_only()));

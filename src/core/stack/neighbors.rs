@@ -110,35 +110,41 @@ pub struct NeighborService {
 
 /// Extracts the parts of a stack that its neighbors are checked against.
 pub fn of_stack(stack: &Stack, name: &str, file: &str) -> NeighborStack {
-    let service = |it: &Named<Service>| {
-        let names = names(it, stack).into_iter().map(|(network, name)| (network, name.to_owned()));
-        // Another stack can join a network under its prefixed name.
-        let is_prefixed = |network: &&Named<Network>| {
-            network.external.is_none()
-                && text(network.value.name.as_ref()).is_empty()
-                && it.networks.iter().any(|it| it.name.value == network.name.value)
-        };
-        let prefixed = stack.networks.iter().filter(is_prefixed);
-        let prefixed = prefixed.map(|network| (network.real_name(name), it.name.value.clone()));
-        let mut service = settled(it, stack);
-        name_volumes(&mut service.value, stack, name);
-        NeighborService { service, names: names.chain(prefixed).collect() }
-    };
-    let is_created = |it: &&Named<Network>| {
-        it.external.is_none() && it.driver.as_ref().is_none_or(|it| it.value == "overlay")
+    let is_created = |network: &&Named<Network>| {
+        network.external.is_none() && network.driver.as_ref().is_none_or(|it| it.value == "overlay")
     };
     let subnets = stack.networks.iter().filter(is_created).flat_map(|network| {
         let name = network.real_name(name);
         let written = network.subnets.iter().flatten().filter(|it| !it.place.is_unset());
         written.map(move |it| (name.clone(), it.value.clone()))
     });
+
     NeighborStack {
         name: name.to_owned(),
         file: file.to_owned(),
-        services: stack.services.iter().map(service).collect(),
+        services: stack.services.iter().map(|service| of_service(service, stack, name)).collect(),
         networks: created(stack).map(|it| it.value.clone()).collect(),
         subnets: subnets.collect(),
     }
+}
+
+/// Extracts the parts of a service that other stacks are checked against.
+fn of_service(service: &Named<Service>, stack: &Stack, stack_name: &str) -> NeighborService {
+    let names = names(service, stack).into_iter().map(|(network, name)| (network, name.to_owned()));
+
+    // Another stack can join a network under its prefixed name.
+    let is_prefixed = |network: &&Named<Network>| {
+        network.external.is_none()
+            && text(network.value.name.as_ref()).is_empty()
+            && service.networks.iter().any(|it| it.name.value == network.name.value)
+    };
+    let prefixed = stack.networks.iter().filter(is_prefixed);
+    let prefixed =
+        prefixed.map(|network| (network.real_name(stack_name), service.name.value.clone()));
+
+    let mut copy = settled(service, stack);
+    name_volumes(&mut copy.value, stack, stack_name);
+    NeighborService { service: copy, names: names.chain(prefixed).collect() }
 }
 
 /// Whether a value is written out, or all of its variables have known values. A default is not certain,
@@ -179,9 +185,9 @@ fn settled(service: &Named<Service>, stack: &Stack) -> Named<Service> {
 
 /// Returns the names of the networks that a deploy creates with an explicit `name`.
 pub fn created(stack: &Stack) -> impl Iterator<Item = &Text> {
-    let used = |it: &&Named<Network>| {
-        let networks = stack.services.iter().flat_map(|it| &it.networks);
-        networks.map(|it| &it.name.value).any(|name| *name == it.name.value)
+    let used = |network: &&Named<Network>| {
+        let mut attached = stack.services.iter().flat_map(|service| &service.networks);
+        attached.any(|it| it.name.value == network.name.value)
     };
     let created = stack.networks.iter().filter(|it| it.external.is_none()).filter(used);
     let names = created.filter_map(|it| it.value.name.as_ref());
@@ -195,6 +201,7 @@ pub fn names<'a>(service: &'a Named<Service>, stack: &Stack) -> Vec<(String, &'a
     for attached in &service.networks {
         let network = stack.networks.iter().find(|it| it.name.value == attached.name.value);
         let Some(network) = network else { continue };
+
         let own = text(network.value.name.as_ref());
         let name = match own {
             _ if network.value.name.as_ref().is_some_and(|it| it.place.is_unset()) => "",
@@ -202,6 +209,7 @@ pub fn names<'a>(service: &'a Named<Service>, stack: &Stack) -> Vec<(String, &'a
             "" => continue,
             own => own,
         };
+
         let aliases = attached.value.iter().flat_map(|it| &it.aliases);
         let aliases = aliases.filter(|it| !it.place.is_unset()).map(|it| it.value.as_str());
         let all = std::iter::once(service.name.value.as_str()).chain(aliases);

@@ -98,6 +98,7 @@ impl Nodes {
         if service.constraints().iter().any(|it| Field::of(it).is_unknown() && may_pin(it)) {
             return Holds::No;
         }
+
         match self {
             Self::Known { eligible, .. } => {
                 if eligible.get(&service.name.value).is_some_and(|it| *it > 1) {
@@ -106,21 +107,7 @@ impl Nodes {
                     Holds::No
                 }
             }
-            Self::Assumed(signs) => {
-                let mut nodes = assumed(*signs, service);
-                if nodes.eligible(service).len() > 1 {
-                    return Holds::Yes;
-                }
-                nodes.add_worker();
-                match (nodes.eligible(service).len() > 1, signs) {
-                    (false, _) => Holds::No,
-                    (true, NodeSigns { is_complete: false, .. }) => Holds::Yes,
-                    (true, NodeSigns { has_second_node: true, .. }) => {
-                        Holds::WithMoreNodes("one worker")
-                    }
-                    (true, _) => Holds::WithMoreNodes("one node"),
-                }
-            }
+            Self::Assumed(signs) => assumed_let_move(*signs, service),
         }
     }
 
@@ -139,16 +126,32 @@ impl Nodes {
     pub fn probably_confine(&self, service: &Named<Service>) -> bool {
         let Self::Assumed(signs) = self else { return false };
         let is_unknown = service.constraints().iter().any(|it| Field::of(it).is_unknown());
-        !is_unknown
-            && assumed(
-                NodeSigns {
-                    has_second_node: signs.has_second_node || signs.may_hide_sign,
-                    ..*signs
-                },
-                service,
-            )
-            .eligible(service)
-                == [true]
+        if is_unknown {
+            return false;
+        }
+
+        let has_second_node = signs.has_second_node || signs.may_hide_sign;
+        let nodes = assumed(NodeSigns { has_second_node, ..*signs }, service);
+        matches!(nodes.eligible(service)[..], [is_manager] if is_manager)
+    }
+}
+
+/// Whether more than one of the assumed nodes can run a service, or could with one more worker.
+fn assumed_let_move(signs: NodeSigns, service: &Service) -> Holds {
+    let mut nodes = assumed(signs, service);
+    if nodes.eligible(service).len() > 1 {
+        return Holds::Yes;
+    }
+
+    nodes.add_worker();
+    if nodes.eligible(service).len() <= 1 {
+        Holds::No
+    } else if !signs.is_complete {
+        Holds::Yes
+    } else if signs.has_second_node {
+        Holds::WithMoreNodes("one worker")
+    } else {
+        Holds::WithMoreNodes("one node")
     }
 }
 

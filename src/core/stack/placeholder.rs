@@ -114,7 +114,10 @@ pub(crate) fn is_filled_by_tool(value: &str) -> bool {
         |it: &str| !it.is_empty() && it.bytes().all(|it| it.is_ascii_alphanumeric() || it == b'_');
     value.starts_with("ENC[AES256_GCM,")
         || value.starts_with("encrypted:")
-        || value.split("[[").skip(1).any(|it| it.split_once("]]").is_some_and(|it| is_name(it.0)))
+        || value
+            .split("[[")
+            .skip(1)
+            .any(|rest| rest.split_once("]]").is_some_and(|(name, _)| is_name(name)))
 }
 
 /// Replaces each `${NAME}` in a string that is known to have unknown parts.

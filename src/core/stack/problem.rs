@@ -153,9 +153,11 @@ impl Problem {
     /// Updates the `text` and `group` fields, which depend on the service.
     fn with_updated_text(mut self) -> Self {
         let Some(refusal) = &self.refusal else { return self };
-        let words = (self.line(refusal), self.group());
+        let text = self.line(refusal);
+        let group = self.group();
         if let Some(refusal) = &mut self.refusal {
-            (refusal.text, refusal.group) = words;
+            refusal.text = text;
+            refusal.group = group;
         }
         self
     }

@@ -40,7 +40,10 @@ impl Search {
         }
         let found = self.find(value, part, written);
         match &found {
-            Some(it) => (self.value, self.written) = (part.end, it.end),
+            Some(range) => {
+                self.value = part.end;
+                self.written = range.end;
+            }
             None => self.failed = true,
         }
         found
@@ -51,7 +54,9 @@ impl Search {
         let first = lines.next().filter(|it| !it.is_empty())?;
         let earlier = value.get(self.value..part.start)?.matches(first).count();
         let rest = written.get(self.written..)?;
-        let start = self.written + rest.match_indices(first).nth(earlier)?.0;
+        let (offset, _) = rest.match_indices(first).nth(earlier)?;
+        let start = self.written + offset;
+
         let end = start + first.len();
         let Some(last) = lines.next_back() else { return Some(start..end) };
         Some(start..end + written[end..].find(last)? + last.len())

@@ -9,7 +9,7 @@ use rustc_hash::FxHashMap;
 
 use crate::source::{self, Files, Named, Place, SourceId, Span};
 use crate::stack::Stack;
-use crate::stack::model::{FileReference, Text, text};
+use crate::stack::model::{Service, Text, text};
 use crate::stack::placeholder::Placeholders;
 use crate::yaml::{self, Node};
 
@@ -50,9 +50,9 @@ pub struct Unknown {
 impl Unknown {
     /// Whether the name of an object comes from a key with a mark.
     pub(crate) fn has_mark(&self, name: &str) -> bool {
-        self.marks.iter().any(|it| {
-            name.contains(&super::marks::masked(it))
-                || name.contains(&super::marks::in_object_name(it))
+        self.marks.iter().any(|mark| {
+            name.contains(&super::marks::masked(mark))
+                || name.contains(&super::marks::in_object_name(mark))
         })
     }
 
@@ -110,16 +110,21 @@ impl UnknownValues {
 
     /// Returns the whole string at a place, if the value there is unknown.
     pub fn text(&self, place: Place) -> Option<&str> {
-        self.texts.get(&place.span).filter(|_| place.is_unset()).map(String::as_str)
+        if !place.is_unset() {
+            return None;
+        }
+        self.texts.get(&place.span).map(String::as_str)
     }
 
     /// Whether a span is within one string or key, and overlaps an unknown part of it.
     pub fn touches(&self, span: Span) -> bool {
         let last = Span::new(span.source, span.start(), u32::MAX as usize);
         let holds = |it: &&Span| it.source == span.source && span.end() <= it.end();
-        let Some(outer) = self.texts.range(..=last).next_back().map(|it| it.0).filter(holds) else {
+        let Some(outer) = self.texts.range(..=last).next_back().map(|(span, _)| span).filter(holds)
+        else {
             return false;
         };
+
         let first = Span::new(span.source, outer.start(), outer.start());
         let parts = self.parts.range(first..);
         let mut parts = parts.take_while(|it| it.source == span.source && it.start() < span.end());
@@ -221,6 +226,7 @@ impl Candidates {
             let bytes = disk.read_hint(&self.root.join(path)).unwrap_or_default();
             let text = source::decode(bytes).unwrap_or_default();
             let document = yaml::parse(SourceId::default(), &text);
+
             for section in ["services", "networks", "volumes", "secrets", "configs"] {
                 let map = document.root.get(section).and_then(Node::as_map);
                 for entry in map.iter().flat_map(|it| &it.entries) {
@@ -250,26 +256,31 @@ fn undeclared(stack: &Stack) -> Vec<(&'static str, &str)> {
     ) -> impl Iterator<Item = (&'static str, &'s str)> {
         all.iter().map(move |it| (section, it.name.value.as_str()))
     }
-    fn sources(all: &[FileReference]) -> impl Iterator<Item = &Text> {
-        all.iter().filter_map(|it| it.source.as_ref())
-    }
+
     let declared: rustc_hash::FxHashSet<_> = names("networks", &stack.networks)
         .chain([("networks", "default")])
         .chain(names("volumes", &stack.volumes))
         .chain(names("secrets", &stack.secrets))
         .chain(names("configs", &stack.configs))
         .collect();
+
     let mut lacking = Vec::new();
     for service in &stack.services {
-        let volumes = service.volumes.iter().filter(|it| text(it.kind.as_ref()) == "volume");
-        let used = (service.networks.iter().map(|it| ("networks", &it.name)))
-            .chain(volumes.filter_map(|it| Some(("volumes", it.source.as_ref()?))))
-            .chain(sources(&service.secrets).map(|it| ("secrets", it)))
-            .chain(sources(&service.configs).map(|it| ("configs", it)))
-            .chain(service.image.is_none().then_some(("services", &service.name)))
-            .filter(|(_, name)| !name.place.is_unset())
-            .map(|(section, name)| (section, name.value.as_str()));
-        lacking.extend(used.filter(|it| !declared.contains(it)));
+        let known = needs(service).filter(|(_, name)| !name.place.is_unset());
+        let needed = known.map(|(section, name)| (section, name.value.as_str()));
+        lacking.extend(needed.filter(|it| !declared.contains(it)));
     }
     lacking
+}
+
+/// Returns the section and name of each object that a service uses, and of itself if it has no image.
+fn needs(service: &Named<Service>) -> impl Iterator<Item = (&'static str, &Text)> {
+    let networks = service.networks.iter().map(|it| ("networks", &it.name));
+    let mounts = service.volumes.iter().filter(|it| text(it.kind.as_ref()) == "volume");
+    let volumes = mounts.filter_map(|it| Some(("volumes", it.source.as_ref()?)));
+    let secrets = service.secrets.iter().filter_map(|it| Some(("secrets", it.source.as_ref()?)));
+    let configs = service.configs.iter().filter_map(|it| Some(("configs", it.source.as_ref()?)));
+    let image = service.image.is_none().then_some(("services", &service.name));
+
+    networks.chain(volumes).chain(secrets).chain(configs).chain(image)
 }

@@ -18,33 +18,59 @@ pub struct Verdict {
 /// Returns the error that `docker stack deploy` prints, which is the earliest one, or `None` if it
 /// accepts the stack.
 pub fn verdict<'p>(problems: impl IntoIterator<Item = &'p Problem>) -> Option<Verdict> {
-    let mut refused: Vec<(&Problem, &Refusal)> =
-        problems.into_iter().filter_map(|it| Some((it, it.refusal.as_ref()?))).collect();
-    let step = refused.iter().map(|it| it.1.step).min()?;
-    refused.retain(|it| it.1.step == step);
-    let weight = refused.iter().map(|it| it.1.weight).max()?;
-    let mut chosen = *refused.iter().find(|it| it.1.weight == weight)?;
-    // Docker collects decoding errors before printing them, so a crash in the same step wins.
-    if chosen.0.together() == Together::Decoding
-        && let Some(crash) = refused.iter().find(|it| it.0.is_crash())
-    {
-        chosen = *crash;
+    let mut refused: Vec<_> = problems.into_iter().filter_map(RefusedProblem::of).collect();
+    let step = refused.iter().map(|it| it.refusal.step).min()?;
+    refused.retain(|it| it.refusal.step == step);
+
+    let RefusedProblem { problem, refusal } = dockers_choice(&refused)?;
+    let lines = lines_printed_with(problem, &refused);
+    let text = whole(problem.together(), refusal.release, &lines);
+    Some(Verdict::new(step, text, (step != Step::Name).then_some(problem.span)))
+}
+
+/// A problem for which Docker refuses the stack.
+#[derive(Clone, Copy)]
+struct RefusedProblem<'p> {
+    problem: &'p Problem,
+    refusal: &'p Refusal,
+}
+
+impl<'p> RefusedProblem<'p> {
+    fn of(problem: &'p Problem) -> Option<Self> {
+        Some(Self { problem, refusal: problem.refusal.as_ref()? })
     }
-    let (problem, refusal) = chosen;
-    let together = problem.together();
-    let is_printed = |it: &Problem| match together {
-        Together::Alone => std::ptr::eq(it, problem),
-        Together::Decoding => it.together() == together && it.service == problem.service,
-        Together::Forbidden => it.together() == together,
+}
+
+/// Returns the one that Docker reports among the problems of a step.
+fn dockers_choice<'p>(refused: &[RefusedProblem<'p>]) -> Option<RefusedProblem<'p>> {
+    let weight = refused.iter().map(|it| it.refusal.weight).max()?;
+    let heaviest = refused.iter().find(|it| it.refusal.weight == weight)?;
+
+    // Docker collects decoding errors before printing them, so a crash in the same step wins.
+    if heaviest.problem.together() == Together::Decoding
+        && let Some(crash) = refused.iter().find(|it| it.problem.is_crash())
+    {
+        return Some(*crash);
+    }
+    Some(*heaviest)
+}
+
+/// Returns the lines of all problems that Docker prints in one message with `chosen`.
+fn lines_printed_with(chosen: &Problem, refused: &[RefusedProblem]) -> Vec<String> {
+    let together = chosen.together();
+    let is_printed = |other: &Problem| match together {
+        Together::Alone => std::ptr::eq(other, chosen),
+        Together::Decoding => other.together() == together && other.service == chosen.service,
+        Together::Forbidden => other.together() == together,
     };
-    let printed = refused.iter().filter(|it| is_printed(it.0));
-    let mut lines: Vec<_> = printed.map(|(problem, refusal)| problem.line(refusal)).collect();
+
+    let printed = refused.iter().filter(|it| is_printed(it.problem));
+    let mut lines: Vec<_> = printed.map(|it| it.problem.line(it.refusal)).collect();
     if together == Together::Forbidden {
         lines.sort();
         lines.dedup();
     }
-    let text = whole(together, refusal.release, &lines);
-    Some(Verdict::new(step, text, (step != Step::Name).then_some(problem.span)))
+    lines
 }
 
 /// Like [`verdict`], for `docker stack config`, which stops before images are parsed.

@@ -20,6 +20,7 @@ pub fn unprintable(root: &Node) -> Vec<(Span, Fact)> {
 fn search(root: &Node, is_sorted: bool) -> Vec<(Span, Fact)> {
     let mut found = Vec::new();
     let mut waiting = vec![root];
+
     while let Some(node) = waiting.pop() {
         match &node.value {
             Value::Float(it) if !it.is_finite() => {
@@ -35,6 +36,7 @@ fn search(root: &Node, is_sorted: bool) -> Vec<(Span, Fact)> {
                 let odd = map.entries.iter().filter(|it| !it.key.is_text);
                 let is_top = std::ptr::eq(node, root);
                 found.extend(odd.map(|it| (it.key.span, Fact::KeyNotText { is_top })));
+
                 if is_sorted {
                     waiting.extend(sorted(&map.entries).into_iter().rev().map(|it| &it.node));
                 } else {
@@ -44,6 +46,7 @@ fn search(root: &Node, is_sorted: bool) -> Vec<(Span, Fact)> {
             _ => {}
         }
     }
+
     found
 }
 
@@ -74,6 +77,7 @@ pub(super) fn canonical(node: &Node) -> String {
         Key(&'a str),
         Mark(char),
     }
+
     let mut text = String::new();
     let mut steps = vec![Step::Node(node)];
     while let Some(step) = steps.pop() {
@@ -88,11 +92,13 @@ pub(super) fn canonical(node: &Node) -> String {
                 continue;
             }
         };
+
         match &node.value {
             Value::Null => text.push_str("null"),
             Value::Bool(it) => text.push_str(if *it { "true" } else { "false" }),
             Value::Int(it) => text.push_str(&(*it as f64).to_string()),
             Value::Uint(it) => text.push_str(&(*it as f64).to_string()),
+            // Adding zero turns -0 into 0.
             Value::Float(it) => text.push_str(&(it + 0.0).to_string()),
             Value::Timestamp(it) => quote(&it.rfc3339, &mut text),
             Value::Text(it) => quote(it, &mut text),
@@ -113,6 +119,7 @@ pub(super) fn canonical(node: &Node) -> String {
             }
         }
     }
+
     text
 }
 

@@ -13,6 +13,7 @@ pub(super) fn numerator(number: f64) -> Option<String> {
     let (whole, fraction) = mantissa.split_once('.').unwrap_or((mantissa, ""));
     let digits: i128 = format!("{whole}{fraction}").parse().ok()?;
     let exponent = exponent.parse::<i64>().ok()? - fraction.len() as i64;
+
     let numerator = if exponent >= 0 {
         10_i128.checked_pow(exponent as u32).and_then(|it| it.checked_mul(digits))?
     } else {

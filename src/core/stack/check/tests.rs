@@ -244,7 +244,7 @@ fn every_mistake_is_found() {
 fn reports_values_that_json_cannot_represent() {
     let stack = r##"{"x-b": {"#1": 0}, "x-a": [{"#2": {"#3": 0}}]}"##;
     let problems = unprintable(&tree(stack));
-    let is_key = |it: &(_, Fact)| matches!(it.1, Fact::KeyNotText { is_top: false });
+    let is_key = |(_, fact): &(_, Fact)| matches!(fact, Fact::KeyNotText { is_top: false });
     assert!(problems.len() == 3 && problems.iter().all(is_key), "{problems:?}");
 
     let problems = unprintable(&tree(r##"{"#1": 0}"##));

@@ -46,37 +46,41 @@ impl<'a> Walk<'a> {
             Shape::OneOf(alternatives) => return self.one_of(node, alternatives),
             _ => {}
         }
+
         let expected = shape.types();
         let found = type_of(node);
         if !expected.is_empty() && !expected.iter().any(|it| it.takes(found)) {
             self.wrong_type(node, expected.to_vec(), expected, found);
             return MISTAKE;
         }
-        own_points(node)
-            + match (shape, &node.value) {
-                (Shape::Record(record), Value::Map(map)) => self.record(node, map, record),
-                (Shape::Map(shape), Value::Map(map)) => self.map(map, shape),
-                (Shape::List { item, unique }, Value::List(items)) => {
-                    let points = self.items(items, item);
-                    points + if *unique { self.unique(items) } else { 0 }
-                }
-                _ => self.scalar(node, shape),
+
+        let content_points = match (shape, &node.value) {
+            (Shape::Record(record), Value::Map(map)) => self.record(node, map, record),
+            (Shape::Map(shape), Value::Map(map)) => self.map(map, shape),
+            (Shape::List { item, unique }, Value::List(items)) => {
+                let points = self.items(items, item);
+                points + if *unique { self.unique(items) } else { 0 }
             }
+            _ => self.scalar(node, shape),
+        };
+        own_points(node) + content_points
     }
 
     fn one_of(&mut self, node: &'a Node, alternatives: &'static [Shape]) -> i64 {
         let found = type_of(node);
-        let fits = |it: &Shape| it.types().iter().any(|it| it.takes(found));
+        let fits = |shape: &Shape| shape.types().iter().any(|it| it.takes(found));
         let Some(meant) = alternatives.iter().position(fits) else {
             let all = alternatives.iter().flat_map(Shape::types).copied().collect();
             self.wrong_type(node, all, alternatives[0].types(), found);
             return own_points(node) + 2 * MISTAKE;
         };
+
         let before = self.found.len();
         let score = self.shape(node, &alternatives[meant]);
         if self.found.len() == before {
             return own_points(node);
         }
+
         // Docker reports the first alternative with the highest score. Each of the other
         // alternatives scores exactly one type error.
         let other = match (meant, alternatives.len()) {
@@ -87,15 +91,24 @@ impl<'a> Walk<'a> {
         if let Some(other) = other {
             let docker = self.message(&must_be(alternatives[other].types()));
             let depth = self.depth();
-            for it in &mut self.found[before..] {
-                it.docker.clone_from(&docker);
-                (it.depth, it.is_type) = (depth, true);
+            for violation in &mut self.found[before..] {
+                violation.docker.clone_from(&docker);
+                violation.depth = depth;
+                violation.is_type = true;
             }
         }
+
         own_points(node) + MISTAKE + score.max(MISTAKE)
     }
 
     fn record(&mut self, node: &'a Node, map: &'a Map, record: &'static Record) -> i64 {
+        self.required_keys(node, map, record)
+            + self.allowed_keys(map, record)
+            + self.values(map, record)
+    }
+
+    /// Checks that a mapping has all required keys, and returns the score.
+    fn required_keys(&mut self, node: &Node, map: &Map, record: &'static Record) -> i64 {
         let mut points = 0;
         for key in record.required {
             points += if map.get(key).is_some() {
@@ -105,13 +118,20 @@ impl<'a> Walk<'a> {
                 self.note(node.place, &text, ViolationKind::MissingKey { key })
             };
         }
-        let texts = || map.entries.iter().filter(|it| it.key.is_text);
-        for entry in texts() {
+
+        points
+    }
+
+    /// Checks that the file's version allows each key of a mapping, and returns the score.
+    fn allowed_keys(&mut self, map: &Map, record: &'static Record) -> i64 {
+        let mut points = 0;
+        for entry in map.entries.iter().filter(|it| it.key.is_text) {
             let key = &entry.key;
             let doc = record.key(&key.text);
             if doc.is_some_and(KeyDoc::is_forbidden) {
                 continue;
             }
+
             if record.is_extension(&key.text, self.minor) {
                 points += 1 + own_points(&entry.node);
             } else if doc.is_none_or(|it| it.since > self.minor) && !record.is_open(self.minor) {
@@ -120,12 +140,20 @@ impl<'a> Walk<'a> {
                 points += self.refused(key, kind);
             }
         }
-        for entry in texts() {
+
+        points
+    }
+
+    /// Validates the values of the known keys of a mapping, and returns the score.
+    fn values(&mut self, map: &'a Map, record: &'static Record) -> i64 {
+        let mut points = 0;
+        for entry in map.entries.iter().filter(|it| it.key.is_text) {
             let doc = record.key(&entry.key.text).filter(|it| it.since <= self.minor);
             if let Some(doc) = doc.filter(|it| !it.is_forbidden()) {
                 points += self.inside(Step::Key(&entry.key.text), &entry.node, doc.shape);
             }
         }
+
         points
     }
 
@@ -153,6 +181,7 @@ impl<'a> Walk<'a> {
         if items.len() < 2 {
             return 0;
         }
+
         let mut seen: HashMap<String, usize> = HashMap::new();
         let mut points = 0;
         for (index, item) in items.iter().enumerate() {
@@ -171,6 +200,7 @@ impl<'a> Walk<'a> {
             Value::Timestamp(it) => Some(it.rfc3339.as_str()),
             _ => None,
         };
+
         match shape {
             Shape::Duration { since } if self.minor >= *since => {
                 if text.is_none_or(self.formats.duration) {
@@ -234,6 +264,7 @@ impl<'a> Walk<'a> {
             Step::Key(key) => Segment::Key((*key).to_owned()),
             Step::Index(index) => Segment::Index(*index),
         });
+
         self.found.push(Violation {
             span: place.span,
             place,

@@ -85,19 +85,20 @@ impl Decoder<'_> {
         let Some(items) = of.get("generic_resources").and_then(Node::as_list) else {
             return Vec::new();
         };
+
         let path = of.path("generic_resources");
         let mut found = Vec::new();
         for (at, item) in items.iter().enumerate() {
-            let mut it = GenericResource { place: item.place, ..GenericResource::default() };
+            let mut resource = GenericResource { place: item.place, ..GenericResource::default() };
             let spec = item.get("discrete_resource_spec");
             let path = format!("{path}[{at}].discrete_resource_spec");
             if let Some(of) = spec.and_then(|spec| Fields::of(spec, path)) {
-                it.discrete = true;
-                it.kind = self.text(&of, "kind", "Kind");
-                it.value =
+                resource.discrete = true;
+                resource.kind = self.text(&of, "kind", "Kind");
+                resource.value =
                     of.get("value").and_then(|node| Some(Spanned::new(signed(node)?, node.place)));
             }
-            found.push(it);
+            found.push(resource);
         }
         found
     }
@@ -117,6 +118,7 @@ impl Decoder<'_> {
     fn placement(&mut self, of: &Fields) -> Placement {
         let Some(node) = of.get("placement") else { return Placement::default() };
         let Some(of) = &Fields::of(node, of.path("Placement")) else { return Placement::default() };
+
         let preferences = of.get("preferences").and_then(Node::as_list).unwrap_or_default();
         let spread = |it: &Node| match it.get("spread") {
             Some(Node { value: Value::Text(text), place }) => {
@@ -125,6 +127,7 @@ impl Decoder<'_> {
             _ => None,
         };
         let constraints = self.texts(of, "constraints", "Constraints");
+
         Placement {
             place: node.place,
             conditions: constraints.iter().map(|it| constraint::read(it).ok()).collect(),

@@ -47,6 +47,7 @@ impl Decoder<'_> {
             }
             _ => {}
         }
+
         let mut found = last_of_each_name(found);
         if scope == Scope::Service {
             for it in &mut found {
@@ -58,7 +59,7 @@ impl Decoder<'_> {
 
     fn take_from_shell(&self, variable: &mut Variable) {
         let empty = variable.value.as_ref().is_none_or(|it| it.value.is_empty());
-        if let Some(value) = self.environment.get(&variable.name.value).filter(|_| empty) {
+        if empty && let Some(value) = self.environment.get(&variable.name.value) {
             let mut place = variable.place;
             place.written = Written::Interpolated { unset: false };
             variable.value = Some(Spanned::new(value.clone(), place));
@@ -79,6 +80,7 @@ impl Decoder<'_> {
         if all.is_empty() {
             return written;
         }
+
         all.extend(written);
         last_of_each_name(all)
     }
@@ -87,24 +89,12 @@ impl Decoder<'_> {
         let path = self.absolute(&file.value);
         let bytes = match self.disk.read(Path::new(&path)).and_then(env_file::within_limit) {
             Ok(bytes) => bytes,
-            Err(error) if !file.place.is_unset() && self.is_elsewhere(&error, &path) => {
-                self.files_elsewhere.insert(path);
-                return Vec::new();
-            }
             Err(error) => {
-                let reason = Unreadable::from(&error);
-                let is_ours = reason.is_ours();
-                let is_ignored =
-                    !self.environment.unknown().is_strict && self.disk.is_ignored(Path::new(&path));
-                let fact = Fact::EnvFileMissing { path: file.value.clone(), reason, is_ignored };
-                if is_ours {
-                    self.report(fact, file.place);
-                } else {
-                    self.refuse(fact, file.place, path);
-                }
+                self.unreadable_env_file(file, path, &error);
                 return Vec::new();
             }
         };
+
         let lines = env_file::parse(&bytes);
         // Register the file even if a line is invalid, so that it is still searched for secrets.
         let source = String::from_utf8(bytes).ok().map(|text| self.env_source(&path, text));
@@ -120,6 +110,7 @@ impl Decoder<'_> {
                 return Vec::new();
             }
         };
+
         let Some(source) = source else { return Vec::new() };
         let lines = lines.into_iter().filter_map(|it| self.env_line(it, source, file.place.span));
         let mut variables: Vec<_> = lines.collect();
@@ -129,11 +120,31 @@ impl Decoder<'_> {
         variables
     }
 
+    /// Reports an env file that cannot be read, unless it is expected only where the deploy runs.
+    fn unreadable_env_file(&mut self, file: &Text, path: String, error: &io::Error) {
+        if !file.place.is_unset() && self.is_elsewhere(error, &path) {
+            self.files_elsewhere.insert(path);
+            return;
+        }
+
+        let reason = Unreadable::from(error);
+        let is_ours = reason.is_ours();
+        let is_ignored =
+            !self.environment.unknown().is_strict && self.disk.is_ignored(Path::new(&path));
+        let fact = Fact::EnvFileMissing { path: file.value.clone(), reason, is_ignored };
+        if is_ours {
+            self.report(fact, file.place);
+        } else {
+            self.refuse(fact, file.place, path);
+        }
+    }
+
     /// Makes the values unknown that a tool decrypts or fills in, and drops the records of SOPS.
     fn mark_filled_by_tool(&mut self, variables: &mut Vec<Variable>) {
         if variables.iter().any(|it| it.name.value == "sops_version") {
             variables.retain(|it| !it.name.starts_with("sops_"));
         }
+
         for Variable { name, value, .. } in variables {
             let Some(value) = value.as_mut().filter(|it| is_filled_by_tool(it)) else { continue };
             let name = marks::name(name);
@@ -165,6 +176,7 @@ impl Decoder<'_> {
         let from_shell = line.value.is_none();
         let shell = || self.environment.get(&line.name).cloned();
         let value = line.value.clone().or_else(shell)?;
+
         let at = |start: usize, end: usize| Place {
             span: Span::new(source, start, end),
             via: Some(via),
@@ -174,6 +186,7 @@ impl Decoder<'_> {
         let end = line.range.end;
         let after_name = start + line.name.len();
         let value_start = if from_shell { start } else { (after_name + 1).min(end) };
+
         Some(Variable {
             name: Spanned::new(line.name, at(start, after_name)),
             value: Some(Spanned::new(value, at(value_start, end))),

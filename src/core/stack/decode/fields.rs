@@ -30,10 +30,13 @@ impl<'n> Fields<'n> {
     }
 
     pub(in crate::stack) fn get(&self, key: &str) -> Option<&'n Node> {
-        self.map.get(key).or_else(|| {
-            let same = |it: &&crate::yaml::Entry| it.key.text.eq_ignore_ascii_case(key);
-            self.any_case.then(|| self.map.entries.iter().find(same).map(|it| &it.node))?
-        })
+        let exact = self.map.get(key);
+        if exact.is_some() || !self.any_case {
+            return exact;
+        }
+
+        let entry = self.map.entries.iter().find(|it| it.key.text.eq_ignore_ascii_case(key))?;
+        Some(&entry.node)
     }
 
     /// Returns the path of `field` for error messages.
@@ -84,6 +87,7 @@ impl Decoder<'_> {
             Spanned::new(item.value[from..to].to_owned(), item.place.inner(&(from..to)))
         };
         let Some(end) = item.value.find('=') else { return (part(0, item.value.len()), None) };
+
         let mut name = part(0, end);
         if item.place.is_unset() && !name.contains('$') {
             let span = item.span();
@@ -92,12 +96,15 @@ impl Decoder<'_> {
             if written[start..].starts_with(&item.value[..=end]) {
                 name.place.span = span.part(start, start + end);
                 name.place.written = Written::verbatim(span.start() + start);
-            } else if let Some(length) = written.find('=').filter(|_| item.value.contains("${")) {
+            } else if item.value.contains("${")
+                && let Some(length) = written.find('=')
+            {
                 // The variables of the name have values, and the stand-in is in the rest.
                 name.place.span = span.part(start, length);
                 name.place.written = Written::Interpolated { unset: false };
             }
         }
+
         (name, Some(part(end + 1, item.value.len())))
     }
 
@@ -144,6 +151,7 @@ impl Decoder<'_> {
         if self.is_unknown(text.place) {
             return Some(Spanned::new(duration::read("1m").unwrap_or_default(), text.place));
         }
+
         match duration::read(&text) {
             Ok(nanoseconds) => Some(Spanned::new(nanoseconds, text.place)),
             Err(refusal) => {
@@ -156,35 +164,38 @@ impl Decoder<'_> {
 
     /// Decodes labels or options, given as a mapping of scalars or a list of `key=value`.
     pub(super) fn labels(&mut self, of: &Fields, key: &str) -> Option<Labels> {
-        let node = of.get(key)?;
-        let mut labels = Labels::new();
-        match &node.value {
+        match &of.get(key)?.value {
             Value::Map(map) => {
-                for entry in &map.entries {
+                let labels = map.entries.iter().map(|entry| {
                     let text = scalar_text(&entry.node).unwrap_or_default();
-                    let value = Spanned::new(text, entry.node.place);
-                    labels.push(Named { name: key_text(entry), value });
-                }
+                    Named { name: key_text(entry), value: Spanned::new(text, entry.node.place) }
+                });
+                Some(labels.collect())
             }
-            Value::List(items) => {
-                let mut at: FxHashMap<String, usize> = FxHashMap::default();
-                for item in items {
-                    let Some(text) = self.list_item(item) else { continue };
-                    let (name, value) = self.split(&text);
-                    let value = value.unwrap_or_else(|| Spanned::new(String::new(), text.place));
-                    // The last duplicate wins.
-                    let place = *at.entry(name.value.clone()).or_insert(labels.len());
-                    let label = Named { name, value };
-                    if let Some(old) = labels.get_mut(place) {
-                        *old = label;
-                    } else {
-                        labels.push(label);
-                    }
-                }
-            }
-            _ => return None,
+            Value::List(items) => Some(self.label_list(items)),
+            _ => None,
         }
-        Some(labels)
+    }
+
+    /// Decodes a list of `key=value`. The last duplicate wins, at the position of the first.
+    fn label_list(&mut self, items: &[Node]) -> Labels {
+        let mut labels = Labels::new();
+        let mut positions: FxHashMap<String, usize> = FxHashMap::default();
+
+        for item in items {
+            let Some(text) = self.list_item(item) else { continue };
+            let (name, value) = self.split(&text);
+            let value = value.unwrap_or_else(|| Spanned::new(String::new(), text.place));
+
+            let position = *positions.entry(name.value.clone()).or_insert(labels.len());
+            let label = Named { name, value };
+            if let Some(old) = labels.get_mut(position) {
+                *old = label;
+            } else {
+                labels.push(label);
+            }
+        }
+        labels
     }
 
     /// Returns an item of a mapping's list form, such as `KEY=value`. Reports a timestamp, which

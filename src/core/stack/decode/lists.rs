@@ -20,24 +20,27 @@ impl Decoder<'_> {
     ) -> Vec<FileReference> {
         let items = of.get(key).and_then(Node::as_list).unwrap_or_default();
         let mut found = Vec::new();
+
         for (at, item) in items.iter().enumerate() {
-            let mut it = FileReference { place: item.place, ..FileReference::default() };
+            let mut reference = FileReference { place: item.place, ..FileReference::default() };
             if let Some(of) = &Fields::open(item, format!("{field}[{at}]")) {
-                it.source = self.text(of, "source", "Source");
-                it.target = self.text(of, "target", "Target");
-                it.uid = self.text(of, "uid", "UID");
-                it.gid = self.text(of, "gid", "GID");
-                it.mode = self.unsigned32(of, "mode", "Mode");
+                reference.source = self.text(of, "source", "Source");
+                reference.target = self.text(of, "target", "Target");
+                reference.uid = self.text(of, "uid", "UID");
+                reference.gid = self.text(of, "gid", "GID");
+                reference.mode = self.unsigned32(of, "mode", "Mode");
             } else if let Value::Text(text) = &item.value {
-                it.source = Some(Spanned::new(text.clone(), item.place));
+                reference.source = Some(Spanned::new(text.clone(), item.place));
             } else {
+                // A timestamp passes the schema as a string, so it has not been reported yet.
                 if let Value::Timestamp(_) = item.value {
                     self.node_text(item, || format!("{field}[{at}]"));
                 }
                 continue;
             }
-            found.push(it);
+            found.push(reference);
         }
+
         found
     }
 
@@ -113,7 +116,7 @@ fn host_line(host: &str, node: &Node) -> Option<String> {
         Value::Null => None,
         Value::Text(address) => {
             let inner = address.strip_prefix('[').and_then(|it| it.strip_suffix(']'));
-            let address = inner.filter(|_| address.len() > 2).unwrap_or(address);
+            let address = inner.filter(|it| !it.is_empty()).unwrap_or(address);
             Some(format!("{host}:{address}"))
         }
         Value::Timestamp(_) => Some(format!("{host}:{}", scalar_text(node)?)),

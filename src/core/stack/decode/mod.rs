@@ -73,22 +73,27 @@ impl Decoder<'_> {
             sections.services.push(named(entry, self.service(&entry.node)));
             self.service = None;
         }
+
         self.step = FileStep::Networks;
         for entry in entries(tree, "networks") {
             sections.networks.push(named(entry, self.network(entry)));
         }
+
         self.step = FileStep::Volumes;
         for entry in entries(tree, "volumes") {
             sections.volumes.push(named(entry, self.volume(entry)));
         }
+
         self.step = FileStep::Secrets;
         for entry in entries(tree, "secrets") {
             sections.secrets.push(named(entry, self.secret(entry)));
         }
+
         self.step = FileStep::Configs;
         for entry in entries(tree, "configs") {
             sections.configs.push(named(entry, self.config(entry)));
         }
+
         sections.extras = extras(tree);
         sections
     }
@@ -129,21 +134,22 @@ impl Decoder<'_> {
 
     /// Returns the place of a piece of a string, which is known even if the rest of the string is not.
     pub(super) fn piece(&self, place: Place, piece: &str, range: &Range<usize>) -> Place {
-        let Some(whole) = self.unknown.text(place).filter(|_| !self.unknown.names.are_in(piece))
-        else {
-            return place.inner(range);
+        let whole = match self.unknown.text(place) {
+            Some(whole) if !self.unknown.names.are_in(piece) => whole,
+            _ => return place.inner(range),
         };
+
         let span = place.span;
         let written = self.sources.get(span.source).text.get(span.range()).unwrap_or_default();
         // Variables change the offsets, so count the occurrences.
         let earlier = whole.get(..range.start).map_or(0, |it| it.matches(piece).count());
-        match written.match_indices(piece).nth(earlier).filter(|_| !piece.is_empty()) {
-            Some((at, _)) => Place {
+        match written.match_indices(piece).nth(earlier) {
+            Some((at, _)) if !piece.is_empty() => Place {
                 span: span.part(at, at + piece.len()),
                 written: Written::verbatim(span.start() + at),
                 ..place
             },
-            None => Place { written: Written::Interpolated { unset: false }, ..place },
+            _ => Place { written: Written::Interpolated { unset: false }, ..place },
         }
     }
 

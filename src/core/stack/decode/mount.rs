@@ -35,40 +35,44 @@ impl Decoder<'_> {
                 return None;
             }
         };
-        let volume = VolumeOptions { nocopy: true, subpath: None };
         for option in &short.ignored_options {
             let place = item.place.inner(&option.range);
             self.note(Fact::IgnoredOption { option: option.text.clone() }, place);
         }
-        // The name of a volume has no slash, so `${DATA}/shop` is a path.
-        let is_path = item.place.is_unset()
-            && short
-                .source
-                .as_ref()
-                .is_some_and(|it| it.text.starts_with('$') && it.text.contains('/'));
-        let kind = if is_path { "bind" } else { short.kind.as_str() };
+
         let part =
             |it: &Part| Spanned::new(it.text.clone(), self.piece(item.place, &it.text, &it.range));
         let source = short.source.as_ref().map(part);
-        // The source decides the type. An unknown option may be `ro`.
-        let known = source.as_ref().filter(|_| self.is_unknown(item.place)).map(|it| it.place);
+
+        // The source decides the type. The name of a volume has no slash, so `${DATA}/shop` is a path.
+        let source_text = text(source.as_ref());
+        let is_path =
+            item.place.is_unset() && source_text.starts_with('$') && source_text.contains('/');
+        let kind = if is_path { "bind" } else { short.kind.as_str() };
+        let kind_place = match &source {
+            Some(source) if self.is_unknown(item.place) => source.place,
+            _ => item.place,
+        };
+
+        // An unknown option may be `ro`.
         let may_be_read_only =
             short.ignored_options.iter().any(|it| self.unknown.names.are_in(&it.text));
-        let flag = if may_be_read_only {
+        let flag_place = if may_be_read_only {
             item.place
         } else {
             self.piece(item.place, "", &(0..spec.len()))
         };
-        let flag = Place { span: item.place.span, ..flag };
+        let flag_place = Place { span: item.place.span, ..flag_place };
+
         Some(Mount {
             place: item.place,
-            kind: Some(Spanned::new(kind.to_owned(), known.unwrap_or(item.place))),
+            kind: Some(Spanned::new(kind.to_owned(), kind_place)),
             source,
             target: Some(part(&short.target)),
             read_only: (short.read_only || may_be_read_only)
-                .then(|| Spanned::new(short.read_only, flag)),
+                .then(|| Spanned::new(short.read_only, flag_place)),
             bind: short.propagation.as_ref().map(|it| Some(part(it))),
-            volume: short.nocopy.then_some(volume),
+            volume: short.nocopy.then_some(VolumeOptions { nocopy: true, subpath: None }),
             short: true,
             ..Mount::default()
         })
@@ -76,7 +80,7 @@ impl Decoder<'_> {
 
     fn long_mount(&mut self, item: &Node, at: usize) -> Option<Mount> {
         let of = &Fields::of(item, format!("Volumes[{at}]"))?;
-        let mut it = Mount {
+        let mut mount = Mount {
             place: item.place,
             kind: self.text(of, "type", "Type"),
             source: self.text(of, "source", "Source"),
@@ -85,23 +89,25 @@ impl Decoder<'_> {
             consistency: self.text(of, "consistency", "Consistency"),
             ..Mount::default()
         };
+
         let options = |key: &str, field: &str| {
             of.get(key).and_then(|node| Fields::open(node, of.path(field)))
         };
         if let Some(of) = options("bind", "Bind") {
-            it.bind = Some(self.text(&of, "propagation", "Propagation"));
+            mount.bind = Some(self.text(&of, "propagation", "Propagation"));
         }
         if let Some(of) = options("volume", "Volume") {
-            it.volume = Some(self.volume_options(&of));
+            mount.volume = Some(self.volume_options(&of));
         }
         if let Some(of) = options("tmpfs", "Tmpfs") {
-            it.tmpfs = Some(of.get("size").and_then(signed).unwrap_or(0));
+            mount.tmpfs = Some(of.get("size").and_then(signed).unwrap_or(0));
         }
         if let Some(of) = options("image", "Image") {
-            it.image = Some(self.volume_options(&of));
+            mount.image = Some(self.volume_options(&of));
         }
-        it.cluster = options("cluster", "Cluster").is_some();
-        Some(it)
+        mount.cluster = options("cluster", "Cluster").is_some();
+
+        Some(mount)
     }
 
     fn volume_options(&mut self, of: &Fields) -> VolumeOptions {
@@ -113,14 +119,14 @@ impl Decoder<'_> {
     /// Makes the sources of bind mounts absolute. Docker does this after decoding the rest of the
     /// service.
     pub(super) fn resolve_bind_sources(&mut self, mounts: &mut [Mount]) {
-        for it in mounts {
-            if text(it.kind.as_ref()) != "bind" {
+        for mount in mounts {
+            if text(mount.kind.as_ref()) != "bind" {
                 continue;
             }
-            match &mut it.source {
+            match &mut mount.source {
                 Some(source) if !source.value.is_empty() => self.resolve(source),
                 _ => {
-                    let place = it.source.as_ref().map_or(it.place, |it| it.place);
+                    let place = mount.source.as_ref().map_or(mount.place, |it| it.place);
                     self.refuse(Fact::BindWithoutSource, place, "");
                 }
             }
@@ -131,11 +137,13 @@ impl Decoder<'_> {
         if source.place.is_unset() && !source.value.starts_with(['.', '~']) {
             return;
         }
+
         let home = self.environment.get("HOME").map(String::as_str).filter(|it| !it.is_empty());
         let resolved = path::resolve_bind(&source.value, home, &self.folder());
         if resolved.home_missing {
             self.note(Fact::HomeUnset, source.place);
         }
+
         if resolved.path != source.value {
             if !source.place.is_unset() {
                 source.place.written = Written::Encoded;

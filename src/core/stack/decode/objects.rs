@@ -12,11 +12,11 @@ use crate::yaml::{Entry, Key, Map, Node, Value};
 impl Decoder<'_> {
     pub(super) fn network(&mut self, entry: &Entry) -> Network {
         let node = &entry.node;
-        let mut it = Network { place: node.place, ..Network::default() };
+        let mut network = Network { place: node.place, ..Network::default() };
         let path = format!("[{}]", entry.key.text);
         let Some(of) = &Fields::of(node, &path) else {
             let found = match &node.value {
-                Value::Null => return it,
+                Value::Null => return network,
                 Value::List(_) => "slice",
                 other => type_name(other),
             };
@@ -25,59 +25,58 @@ impl Decoder<'_> {
             let found = found.to_owned();
             let fault = Undecodable::Mapping;
             self.refuse(Fact::Undecodable { found, fault }, node.place, path);
-            return it;
+            return network;
         };
-        it.name = self.text(of, "name", "Name");
-        it.driver = self.text(of, "driver", "Driver");
-        it.driver_opts = self.labels(of, "driver_opts").unwrap_or_default();
-        if let Some(of) = of.get("ipam").and_then(|node| Fields::of(node, of.path("Ipam"))) {
-            it.ipam_driver = self.text(&of, "driver", "Driver");
-            let pools = of.get("config").and_then(Node::as_list).unwrap_or_default();
-            for (at, pool) in pools.iter().enumerate() {
-                let path = format!("{}[{at}]", of.path("Config"));
-                let subnet =
-                    Fields::of(pool, path).and_then(|of| self.text(&of, "subnet", "Subnet"));
-                it.subnets.push(subnet);
-            }
+
+        network.name = self.text(of, "name", "Name");
+        network.driver = self.text(of, "driver", "Driver");
+        network.driver_opts = self.labels(of, "driver_opts").unwrap_or_default();
+        if let Some(ipam) = of.get("ipam").and_then(|node| Fields::of(node, of.path("Ipam"))) {
+            network.ipam_driver = self.text(&ipam, "driver", "Driver");
+            network.subnets = self.subnets(&ipam);
         }
-        it.internal = self.flag(of, "internal", "Internal");
-        it.attachable = self.flag(of, "attachable", "Attachable");
-        it.labels = self.labels(of, "labels").unwrap_or_default();
-        (it.external, it.name) = self.external(of, entry, it.name, Object::Network);
-        it.extras = extras(node);
-        it
+        network.internal = self.flag(of, "internal", "Internal");
+        network.attachable = self.flag(of, "attachable", "Attachable");
+        network.labels = self.labels(of, "labels").unwrap_or_default();
+        (network.external, network.name) = self.external(of, entry, network.name, Object::Network);
+        network.extras = extras(node);
+        network
+    }
+
+    /// Decodes the subnet of each item of `ipam.config`.
+    fn subnets(&mut self, ipam: &Fields) -> Vec<Option<Text>> {
+        let pools = ipam.get("config").and_then(Node::as_list).unwrap_or_default();
+        let subnets = pools.iter().enumerate().map(|(at, pool)| {
+            let of = Fields::of(pool, format!("{}[{at}]", ipam.path("Config")))?;
+            self.text(&of, "subnet", "Subnet")
+        });
+        subnets.collect()
     }
 
     pub(super) fn volume(&mut self, entry: &Entry) -> Volume {
         let node = &entry.node;
-        let mut it = Volume { place: node.place, ..Volume::default() };
-        let Some(of) = &Fields::of(node, format!("[{}]", entry.key.text)) else { return it };
-        it.name = self.text(of, "name", "Name");
-        it.driver = self.text(of, "driver", "Driver");
-        it.driver_opts = self.labels(of, "driver_opts");
-        it.labels = self.labels(of, "labels").unwrap_or_default();
-        it.cluster_spec =
+        let mut volume = Volume { place: node.place, ..Volume::default() };
+        let Some(of) = &Fields::of(node, format!("[{}]", entry.key.text)) else { return volume };
+
+        volume.name = self.text(of, "name", "Name");
+        volume.driver = self.text(of, "driver", "Driver");
+        volume.driver_opts = self.labels(of, "driver_opts");
+        volume.labels = self.labels(of, "labels").unwrap_or_default();
+        volume.cluster_spec =
             of.get("x-cluster-spec").map(|spec| self.cluster_spec(spec, &entry.key.text));
-        it.extras = extras(node);
-        it.extras.retain(|it| it.name.value != "x-cluster-spec");
-        let external = external_flag(of);
-        if external.as_ref().is_some_and(|it| it.value && !it.place.is_unset()) {
-            let options = it.driver_opts.as_ref().is_some_and(|it| !it.is_empty());
-            let driver = it.driver.as_ref().is_some_and(|it| !it.value.is_empty());
-            let conflict = match () {
-                () if driver => Some("driver"),
-                () if options => Some("driver_opts"),
-                () if !it.labels.is_empty() => Some("labels"),
-                () => None,
-            };
-            if let Some(key) = conflict {
-                let place = of.map.entry(key).map_or(node.place, |it| key_text(it).place);
-                let fact = Fact::ExternalConflict { object: Object::Volume, key };
-                self.refuse(fact, place, &entry.key.text);
-            }
+        volume.extras = extras(node);
+        volume.extras.retain(|it| it.name.value != "x-cluster-spec");
+
+        let is_external =
+            external_flag(of).is_some_and(|flag| flag.value && !flag.place.is_unset());
+        if is_external && let Some(key) = key_in_conflict_with_external(&volume) {
+            let place = of.map.entry(key).map_or(node.place, |it| key_text(it).place);
+            let fact = Fact::ExternalConflict { object: Object::Volume, key };
+            self.refuse(fact, place, &entry.key.text);
         }
-        (it.external, it.name) = self.external(of, entry, it.name, Object::Volume);
-        it
+
+        (volume.external, volume.name) = self.external(of, entry, volume.name, Object::Volume);
+        volume
     }
 
     pub(super) fn secret(&mut self, entry: &Entry) -> FileObject {
@@ -90,33 +89,36 @@ impl Decoder<'_> {
 
     fn file_object(&mut self, entry: &Entry, object: Object) -> FileObject {
         let node = &entry.node;
-        let mut it = FileObject { place: node.place, ..FileObject::default() };
-        let Some(of) = &Fields::of(node, format!("[{}]", entry.key.text)) else { return it };
-        it.name = self.text(of, "name", "Name");
-        it.file = self.text(of, "file", "File");
-        it.labels = self.labels(of, "labels").unwrap_or_default();
-        it.driver = self.text(of, "driver", "Driver");
-        it.driver_opts = self.labels(of, "driver_opts").unwrap_or_default();
-        it.template_driver = self.text(of, "template_driver", "template_driver");
-        it.extras = extras(node);
-        let name = it.name.take();
-        (it.external, it.name) = self.external(of, entry, name, object);
+        let mut decoded = FileObject { place: node.place, ..FileObject::default() };
+        let Some(of) = &Fields::of(node, format!("[{}]", entry.key.text)) else { return decoded };
+
+        decoded.name = self.text(of, "name", "Name");
+        decoded.file = self.text(of, "file", "File");
+        decoded.labels = self.labels(of, "labels").unwrap_or_default();
+        decoded.driver = self.text(of, "driver", "Driver");
+        decoded.driver_opts = self.labels(of, "driver_opts").unwrap_or_default();
+        decoded.template_driver = self.text(of, "template_driver", "template_driver");
+        decoded.extras = extras(node);
+        let name = decoded.name.take();
+        (decoded.external, decoded.name) = self.external(of, entry, name, object);
+
         let written = |text: &Option<Text>| text.as_ref().is_some_and(|it| !it.value.is_empty());
-        if is_true(&it.external) {
-            return it;
+        if is_true(&decoded.external) {
+            return decoded;
         }
-        if written(&it.driver) {
-            if written(&it.file) {
-                let place = it.file.as_ref().map_or(node.place, |it| it.place);
+        if written(&decoded.driver) {
+            if written(&decoded.file) {
+                let place = decoded.file.as_ref().map_or(node.place, |it| it.place);
                 self.refuse(Fact::DriverAndFile, place, &entry.key.text);
             }
         } else {
             // Without `file`, the path resolves to the working directory.
-            let file = it.file.take().unwrap_or_else(|| Spanned::new(String::new(), node.place));
+            let file =
+                decoded.file.take().unwrap_or_else(|| Spanned::new(String::new(), node.place));
             let path = self.absolute(&file.value);
-            it.file = Some(Spanned::new(path, file.place));
+            decoded.file = Some(Spanned::new(path, file.place));
         }
-        it
+        decoded
     }
 
     /// Returns the `external` flag of an object, and its name in the swarm.
@@ -131,12 +133,14 @@ impl Decoder<'_> {
         if !is_true(&external) {
             return (external, name);
         }
+
         let inner = of.get("external").and_then(|it| it.get("name"));
         let inner = inner.and_then(|it| self.node_text(it, || "External.Name".to_owned()));
         let inner = inner.filter(|it| !it.value.is_empty());
         // If the name depends on an unset variable, keep it marked as unknown even if it is empty.
         let unknown = name.as_ref().map(|it| it.place).filter(|it| it.is_unset());
         let own = name.filter(|it| !it.value.is_empty());
+
         let name = match (inner, own) {
             (Some(inner), Some(_)) => {
                 let fact = Fact::ExternalConflict { object, key: "name" };
@@ -171,6 +175,7 @@ impl Decoder<'_> {
             if entry.key.text != "capacity_range" {
                 continue;
             }
+
             let path = format!("[{volume}].x-cluster-spec.capacity_range");
             let sizes = range.clone();
             let of = Fields { map: &sizes, path, any_case: false };
@@ -182,6 +187,19 @@ impl Decoder<'_> {
             }
         }
         spec
+    }
+}
+
+/// Returns the first key of a volume that Docker refuses together with `external`.
+fn key_in_conflict_with_external(volume: &Volume) -> Option<&'static str> {
+    if volume.driver.as_ref().is_some_and(|it| !it.value.is_empty()) {
+        Some("driver")
+    } else if volume.driver_opts.as_ref().is_some_and(|it| !it.is_empty()) {
+        Some("driver_opts")
+    } else if !volume.labels.is_empty() {
+        Some("labels")
+    } else {
+        None
     }
 }
 
@@ -203,20 +221,18 @@ fn segments(requirements: &mut Node) {
             let Value::Map(topology) = &mut item.value else { continue };
             for entry in topology.entries.iter_mut().filter(|it| it.key.text == "segments") {
                 if let Some(list) = entry.node.as_list() {
-                    let texts = list.iter().filter_map(|it| Some((it.as_text()?, it.place)));
-                    let entries = texts.map(|(text, place)| {
-                        let (name, value) = text.split_once('=').unwrap_or((text, ""));
-                        let key = Key {
-                            text: name.to_owned(),
-                            span: place.span,
-                            is_text: true,
-                            via: None,
-                        };
-                        Entry { key, node: Node::new(Value::Text(value.to_owned()), place) }
-                    });
-                    entry.node.value = Value::Map(Map { entries: entries.collect() });
+                    let entries = list.iter().filter_map(segment).collect();
+                    entry.node.value = Value::Map(Map { entries });
                 }
             }
         }
     }
+}
+
+/// Converts `name=value` to an entry of a mapping.
+fn segment(item: &Node) -> Option<Entry> {
+    let text = item.as_text()?;
+    let (name, value) = text.split_once('=').unwrap_or((text, ""));
+    let key = Key { text: name.to_owned(), span: item.place.span, is_text: true, via: None };
+    Some(Entry { key, node: Node::new(Value::Text(value.to_owned()), item.place) })
 }

@@ -45,45 +45,58 @@ impl Decoder<'_> {
     /// Decodes a short port with an unknown part. Its other parts are known.
     fn unknown_port(&self, text: &str, place: Place) -> Port {
         let names = &self.unknown.names;
+        // A variable by itself can supply all parts.
+        let is_whole = names.is_whole(text);
+
         let (numbers, protocol) = text.split_once('/').unwrap_or((text, "tcp"));
         let mut numbers = numbers.rsplit(':');
         let target = numbers.next().unwrap_or_default();
-        let published = numbers.next();
+        let published = match numbers.next() {
+            Some(published) if !published.is_empty() => published,
+            _ if is_whole => text,
+            _ => "0",
+        };
+
         let known = Place { written: Written::Interpolated { unset: false }, ..place };
-        let number =
-            |it: &str| it.parse().map_or(Spanned::new(1, place), |it| Spanned::new(it, known));
-        // A variable by itself can supply all parts.
-        let is_whole = names.is_whole(text);
+        let number = |part: &str| match part.parse() {
+            Ok(number) => Spanned::new(number, known),
+            Err(_) => Spanned::new(1, place),
+        };
         let protocol_place = if is_whole || names.are_in(protocol) { place } else { known };
         let protocol = placeholder::replace(protocol, "tcp").to_ascii_lowercase();
+
         Port {
             place,
             mode: Some(Spanned::new("ingress".to_owned(), known)),
             target: Some(number(target)),
-            published: Some(number(published.filter(|it| !it.is_empty()).unwrap_or(if is_whole {
-                text
-            } else {
-                "0"
-            }))),
+            published: Some(number(published)),
             protocol: Some(Spanned::new(protocol, protocol_place)),
             short: true,
+        }
+    }
+
+    /// Reports the address of a short port with an unknown part, if the address itself is known.
+    fn note_known_address(&mut self, text: &str, place: Place) {
+        let short = port::read_as(&placeholder::replace(text, "1"), self.environment.release());
+        let Some(address) = short.ok().and_then(|it| it.ignored_address) else { return };
+
+        if text.trim_start_matches('[').starts_with(address.text.as_str()) {
+            let place = Place { written: Written::Interpolated { unset: false }, ..place };
+            self.note(
+                Fact::PortAddressIgnored { address: address.text, warnings: Vec::new() },
+                place,
+            );
         }
     }
 
     fn short_port(&mut self, item: &Node, found: &mut Vec<Port>) {
         let Some(text) = scalar_text(item) else { return };
         if self.is_unknown(item.place) {
-            let short =
-                port::read_as(&placeholder::replace(&text, "1"), self.environment.release());
-            let address = short.ok().and_then(|it| it.ignored_address).map(|it| it.text);
-            if let Some(address) =
-                address.filter(|it| text.trim_start_matches('[').starts_with(it.as_str()))
-            {
-                let place = Place { written: Written::Interpolated { unset: false }, ..item.place };
-                self.note(Fact::PortAddressIgnored { address, warnings: Vec::new() }, place);
-            }
-            return found.push(self.unknown_port(&text, item.place));
+            self.note_known_address(&text, item.place);
+            found.push(self.unknown_port(&text, item.place));
+            return;
         }
+
         // Schema validation has already reported an invalid port.
         let Ok(short) = port::read_as(&text, self.environment.release()) else { return };
         if let Some(address) = &short.ignored_address {
@@ -92,7 +105,8 @@ impl Decoder<'_> {
             let warnings = short.warnings.clone();
             self.note(Fact::PortAddressIgnored { address, warnings }, place);
         }
-        for it in short.ports {
+
+        for port in short.ports {
             let target = item.place.inner(&short.target_range);
             let published = short.published_range.as_ref().map(|it| item.place.inner(it));
             let published = published.unwrap_or(item.place);
@@ -100,9 +114,9 @@ impl Decoder<'_> {
             found.push(Port {
                 place: item.place,
                 mode: word("ingress"),
-                target: Some(Spanned::new(it.target.into(), target)),
-                published: Some(Spanned::new(it.published.into(), published)),
-                protocol: word(it.protocol.as_str()),
+                target: Some(Spanned::new(port.target.into(), target)),
+                published: Some(Spanned::new(port.published.into(), published)),
+                protocol: word(port.protocol.as_str()),
                 short: true,
             });
         }

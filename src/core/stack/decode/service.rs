@@ -16,65 +16,67 @@ impl Decoder<'_> {
         let Some(of) = &Fields::of(node, "") else {
             return Service { place: node.place, ..Service::default() };
         };
-        let mut it = Service { place: node.place, ..Service::default() };
-        it.keys = of.map.entries.iter().map(key_text).collect();
-        it.build = of.get("build").and_then(|node| self.build(node)).map(Box::new);
-        it.cap_add = self.texts(of, "cap_add", "CapAdd");
-        it.cap_drop = self.texts(of, "cap_drop", "CapDrop");
-        it.cgroupns_mode = self.text(of, "cgroupns_mode", "CgroupNSMode");
-        it.cgroup_parent = self.text(of, "cgroup_parent", "CgroupParent");
-        it.command = self.command(of, "command", "Command");
-        it.configs = self.file_references(of, "configs", "Configs");
-        it.container_name = self.text(of, "container_name", "ContainerName");
-        it.credential_spec = of.get("credential_spec").and_then(|it| self.credential_spec(it));
-        it.depends_on = self.texts(of, "depends_on", "DependsOn");
-        it.deploy = of.get("deploy").and_then(|node| self.deploy(node)).map(Box::new);
-        it.devices = self.texts(of, "devices", "Devices");
-        it.dns = self.text_or_texts(of, "dns", "DNS");
-        it.dns_search = self.text_or_texts(of, "dns_search", "DNSSearch");
-        it.domainname = self.text(of, "domainname", "DomainName");
-        it.entrypoint = self.command(of, "entrypoint", "Entrypoint");
-        it.env_file = self.text_or_texts(of, "env_file", "EnvFile").unwrap_or_default();
-        it.expose = expose(of);
-        it.external_links = self.texts(of, "external_links", "ExternalLinks");
-        it.extra_hosts = self.extra_hosts(of);
-        it.hostname = self.text(of, "hostname", "Hostname");
-        it.healthcheck = of.get("healthcheck").and_then(|node| self.healthcheck(node));
-        it.image = self.text(of, "image", "Image");
-        it.init = self.flag(of, "init", "Init");
-        it.ipc = self.text(of, "ipc", "Ipc");
-        it.isolation = self.text(of, "isolation", "Isolation");
-        it.labels = self.labels(of, "labels").unwrap_or_default();
-        it.links = self.texts(of, "links", "Links");
-        it.logging = of.get("logging").and_then(|node| self.logging(node));
-        it.mac_address = self.text(of, "mac_address", "MacAddress");
-        it.network_mode = self.text(of, "network_mode", "NetworkMode");
-        it.networks = self.attachments(of);
-        it.pid = self.text(of, "pid", "Pid");
-        it.ports = self.ports(of);
-        it.privileged = self.flag(of, "privileged", "Privileged");
-        it.read_only = self.flag(of, "read_only", "ReadOnly");
-        it.restart = self.text(of, "restart", "Restart");
-        it.secrets = self.file_references(of, "secrets", "Secrets");
-        it.security_opt = self.texts(of, "security_opt", "SecurityOpt");
-        it.shm_size = self.text(of, "shm_size", "shm_size");
-        it.stdin_open = self.flag(of, "stdin_open", "stdin_open");
-        it.stop_grace_period = self.duration(of, "stop_grace_period", "stop_grace_period");
-        it.stop_signal = self.text(of, "stop_signal", "stop_signal");
-        it.sysctls = self.labels(of, "sysctls").unwrap_or_default();
-        it.tmpfs = self.text_or_texts(of, "tmpfs", "Tmpfs").unwrap_or_default();
-        it.tty = self.flag(of, "tty", "tty");
-        it.ulimits = self.ulimits(of);
-        it.user = self.text(of, "user", "User");
-        it.userns_mode = self.text(of, "userns_mode", "userns_mode");
-        it.volumes = self.mounts(of);
-        it.working_dir = self.text(of, "working_dir", "working_dir");
-        it.extras = extras(node);
+
+        let mut service = Service { place: node.place, ..Service::default() };
+        service.keys = of.map.entries.iter().map(key_text).collect();
+        service.build = of.get("build").and_then(|node| self.build(node)).map(Box::new);
+        service.cap_add = self.texts(of, "cap_add", "CapAdd");
+        service.cap_drop = self.texts(of, "cap_drop", "CapDrop");
+        service.cgroupns_mode = self.text(of, "cgroupns_mode", "CgroupNSMode");
+        service.cgroup_parent = self.text(of, "cgroup_parent", "CgroupParent");
+        service.command = self.command(of, "command", "Command");
+        service.configs = self.file_references(of, "configs", "Configs");
+        service.container_name = self.text(of, "container_name", "ContainerName");
+        service.credential_spec = of.get("credential_spec").and_then(|it| self.credential_spec(it));
+        service.depends_on = self.texts(of, "depends_on", "DependsOn");
+        service.deploy = of.get("deploy").and_then(|node| self.deploy(node)).map(Box::new);
+        service.devices = self.texts(of, "devices", "Devices");
+        service.dns = self.text_or_texts(of, "dns", "DNS");
+        service.dns_search = self.text_or_texts(of, "dns_search", "DNSSearch");
+        service.domainname = self.text(of, "domainname", "DomainName");
+        service.entrypoint = self.command(of, "entrypoint", "Entrypoint");
+        service.env_file = self.text_or_texts(of, "env_file", "EnvFile").unwrap_or_default();
+        service.expose = expose(of);
+        service.external_links = self.texts(of, "external_links", "ExternalLinks");
+        service.extra_hosts = self.extra_hosts(of);
+        service.hostname = self.text(of, "hostname", "Hostname");
+        service.healthcheck = of.get("healthcheck").and_then(|node| self.healthcheck(node));
+        service.image = self.text(of, "image", "Image");
+        service.init = self.flag(of, "init", "Init");
+        service.ipc = self.text(of, "ipc", "Ipc");
+        service.isolation = self.text(of, "isolation", "Isolation");
+        service.labels = self.labels(of, "labels").unwrap_or_default();
+        service.links = self.texts(of, "links", "Links");
+        service.logging = of.get("logging").and_then(|node| self.logging(node));
+        service.mac_address = self.text(of, "mac_address", "MacAddress");
+        service.network_mode = self.text(of, "network_mode", "NetworkMode");
+        service.networks = self.attachments(of);
+        service.pid = self.text(of, "pid", "Pid");
+        service.ports = self.ports(of);
+        service.privileged = self.flag(of, "privileged", "Privileged");
+        service.read_only = self.flag(of, "read_only", "ReadOnly");
+        service.restart = self.text(of, "restart", "Restart");
+        service.secrets = self.file_references(of, "secrets", "Secrets");
+        service.security_opt = self.texts(of, "security_opt", "SecurityOpt");
+        service.shm_size = self.text(of, "shm_size", "shm_size");
+        service.stdin_open = self.flag(of, "stdin_open", "stdin_open");
+        service.stop_grace_period = self.duration(of, "stop_grace_period", "stop_grace_period");
+        service.stop_signal = self.text(of, "stop_signal", "stop_signal");
+        service.sysctls = self.labels(of, "sysctls").unwrap_or_default();
+        service.tmpfs = self.text_or_texts(of, "tmpfs", "Tmpfs").unwrap_or_default();
+        service.tty = self.flag(of, "tty", "tty");
+        service.ulimits = self.ulimits(of);
+        service.user = self.text(of, "user", "User");
+        service.userns_mode = self.text(of, "userns_mode", "userns_mode");
+        service.volumes = self.mounts(of);
+        service.working_dir = self.text(of, "working_dir", "working_dir");
+        service.extras = extras(node);
+
         // Docker reads env files only after the whole service is decoded.
         let written = self.variables(of, "environment", Scope::Service);
-        it.environment = self.environment(&it.env_file, written);
-        self.resolve_bind_sources(&mut it.volumes);
-        it
+        service.environment = self.environment(&service.env_file, written);
+        self.resolve_bind_sources(&mut service.volumes);
+        service
     }
 
     fn build(&mut self, node: &Node) -> Option<Build> {
@@ -82,6 +84,7 @@ impl Decoder<'_> {
             let context = Some(Spanned::new(text.clone(), node.place));
             return Some(Build { context, ..Build::default() });
         }
+
         let of = &Fields::open(node, "Build")?;
         Some(Build {
             context: self.text(of, "context", "Context"),
@@ -100,6 +103,7 @@ impl Decoder<'_> {
         let Value::Text(text) = &node.value else {
             return node.as_list().map(|_| self.texts(of, key, field));
         };
+
         match shlex::words(text) {
             Ok(words) => {
                 Some(words.into_iter().map(|word| Spanned::new(word, node.place)).collect())
@@ -132,6 +136,7 @@ impl Decoder<'_> {
             }
             None => self.texts(of, "test", "Test"),
         };
+
         Some(Healthcheck {
             place: node.place,
             test,
@@ -163,14 +168,15 @@ impl Decoder<'_> {
     }
 
     fn ulimit(&mut self, name: &str, node: &Node) -> Option<Ulimit> {
-        let mut it = Ulimit { place: node.place, ..Ulimit::default() };
+        let mut limit = Ulimit { place: node.place, ..Ulimit::default() };
         match &node.value {
-            Value::Int(single) => it.single = *single,
+            Value::Int(single) => limit.single = *single,
             Value::Map(map) => {
-                for (key, field) in [("soft", &mut it.soft), ("hard", &mut it.hard)] {
+                for (key, field) in [("soft", &mut limit.soft), ("hard", &mut limit.hard)] {
                     if let Some(node) = map.get(key).filter(|it| self.is_unknown(it.place)) {
-                        it.place = node.place;
+                        limit.place = node.place;
                     }
+
                     match map.get(key).map(|node| &node.value) {
                         Some(Value::Int(value)) => *field = *value,
                         other => {
@@ -182,7 +188,7 @@ impl Decoder<'_> {
                     }
                 }
             }
-            Value::Null => it.is_null = true,
+            Value::Null => limit.is_null = true,
             other => {
                 let found = type_name(other).to_owned();
                 let fault = Undecodable::Ulimit;
@@ -191,7 +197,7 @@ impl Decoder<'_> {
                 return None;
             }
         }
-        Some(it)
+        Some(limit)
     }
 }
 

@@ -25,11 +25,13 @@ pub fn in_loaded_file(
     if file_name.split(['.', '-', '_']).any(|it| SAMPLES.contains(&it)) {
         return Vec::new();
     }
+
     let name = path.to_string_lossy();
     // An `env_file` has been searched as a whole.
     if stack.env_files.iter().any(|it| sources.get(*it).name == name) {
         return Vec::new();
     }
+
     let used = used_variables(stack);
     if used.is_empty() {
         return Vec::new();
@@ -38,25 +40,32 @@ pub fn in_loaded_file(
     let Ok(Ok(text)) = disk.read(path).map(decode) else { return Vec::new() };
     let mut found = in_file(SourceId::default(), &text, Section::EnvFile);
     found.retain(|exposure| {
-        let line = text[..exposure.span.start()].rsplit('\n').next().unwrap_or_default();
-        let variable =
-            line.split('=').next().unwrap_or_default().trim_start_matches('\u{feff}').trim();
-        let variable = variable.strip_prefix("export ").unwrap_or(variable).trim_start();
+        let variable = variable_at(&text, exposure.span.start());
         let secret = &text[exposure.span.range()];
+
         // A later file can replace the value, and a shell can compute it.
         used.contains(variable)
             && !environment.assumed().contains(variable)
             && environment.get(variable).is_some_and(|it| it.contains(secret))
     });
+
     if found.is_empty() || !disk.is_tracked(path) {
         return Vec::new();
     }
+
     let source = sources.add(name, text);
     for exposure in &mut found {
         exposure.span.source = source;
     }
     super::references::remove(&mut found, stack, sources, disk);
     found
+}
+
+/// Returns the name that an env file sets in the line of a byte offset.
+fn variable_at(text: &str, offset: usize) -> &str {
+    let line = text[..offset].rsplit('\n').next().unwrap_or_default();
+    let name = line.split('=').next().unwrap_or_default().trim_start_matches('\u{feff}').trim();
+    name.strip_prefix("export ").unwrap_or(name).trim_start()
 }
 
 /// Returns the variables of the deploy that the `environment` of a service takes.

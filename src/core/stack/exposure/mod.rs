@@ -104,8 +104,23 @@ pub fn find(stack: &Stack, sources: &mut Sources, disk: &dyn Files) -> Vec<Expos
     for &file in &stack.env_files {
         found.extend(in_file(file, &sources.get(file).text, Section::EnvFile));
     }
+    let scripts = search_configs(stack, sources, disk, &mut found);
+
+    replaced::remove(&mut found, stack, sources, &scripts);
+    references::remove(&mut found, stack, sources, disk);
+    found
+}
+
+/// Adds the secrets in the files of configs to `found`. Returns the contents of those that run `sed`.
+fn search_configs(
+    stack: &Stack,
+    sources: &mut Sources,
+    disk: &dyn Files,
+    found: &mut Vec<Exposure>,
+) -> Vec<String> {
     let own = stack.configs.iter().filter(|it| !is_true(&it.external));
     let files: IndexSet<_> = own.filter_map(|it| it.file.as_ref()).map(|it| &it.value).collect();
+
     let mut scripts = Vec::new();
     for file in files {
         let path = Path::new(file);
@@ -113,10 +128,11 @@ pub fn find(stack: &Stack, sources: &mut Sources, disk: &dyn Files) -> Vec<Expos
             continue;
         }
         let Ok(Ok(text)) = disk.read(path).map(String::from_utf8) else { continue };
-        let mut leaks = in_file(SourceId::default(), &text, Section::Config);
         if text.contains("sed ") {
             scripts.push(text.clone());
         }
+
+        let mut leaks = in_file(SourceId::default(), &text, Section::Config);
         if !leaks.is_empty() {
             let source = sources.add(file, text);
             for it in &mut leaks {
@@ -125,34 +141,26 @@ pub fn find(stack: &Stack, sources: &mut Sources, disk: &dyn Files) -> Vec<Expos
             found.append(&mut leaks);
         }
     }
-    replaced::remove(&mut found, stack, sources, &scripts);
-    references::remove(&mut found, stack, sources, disk);
-    found
+    scripts
 }
 
 /// Returns the exposed secrets of one stack file, whose text is `source`.
 pub fn in_document(document: &Document, source: &str) -> Vec<Exposure> {
     let mut walk = Walk { source, service: None, found: Vec::new() };
     for entry in entries(&document.root) {
-        let section = match entry.key.text.as_str() {
-            "services" => {
-                for service in entries(&entry.node) {
-                    walk.service = Some(service.key.text.clone());
-                    walk.children(&service.node, Section::Other, &service.key.text, 0);
-                }
-                walk.service = None;
-                continue;
-            }
-            key if key.starts_with("x-") => Section::Extension,
-            _ => Section::Other,
-        };
-        walk.node(entry, section, "", 0);
+        match entry.key.text.as_str() {
+            "services" => walk.services(&entry.node),
+            key if key.starts_with("x-") => walk.node(entry, Section::Extension, "", 0),
+            _ => walk.node(entry, Section::Other, "", 0),
+        }
     }
+
     for comment in &document.comments {
         let place =
             Place { written: Written::verbatim(comment.span.start()), ..Place::at(comment.span) };
-        walk.text(None, walk.written(comment.span), (place, 0), Section::Comment);
+        walk.text(None, walk.written(comment.span), Origin::whole(place), Section::Comment);
     }
+
     // An anchor comes first. Its aliases only add what their keys show to be a secret.
     let mut known = BTreeSet::new();
     walk.found.retain(|(it, is_alias)| known.insert(it.span.end()) || !is_alias);
@@ -182,9 +190,24 @@ pub fn in_file(source: SourceId, text: &str, section: Section) -> Vec<Exposure> 
 /// Returns the entries of a mapping, except those from merge keys and the aliases of mappings.
 fn entries(node: &Node) -> impl Iterator<Item = &Entry> {
     let all = node.as_map().map_or(&[][..], |map| &map.entries);
-    all.iter().filter(|it| {
-        it.key.via.is_none() && (it.node.place.via.is_none() || it.node.as_map().is_none())
+    all.iter().filter(|entry| {
+        entry.key.via.is_none() && (entry.node.place.via.is_none() || entry.node.as_map().is_none())
     })
+}
+
+/// Where a text that is searched comes from.
+#[derive(Clone, Copy)]
+struct Origin {
+    /// The location of the YAML value.
+    place: Place,
+    /// The byte offset of the text in that value.
+    offset: usize,
+}
+
+impl Origin {
+    fn whole(place: Place) -> Self {
+        Self { place, offset: 0 }
+    }
 }
 
 struct Walk<'a> {
@@ -195,6 +218,14 @@ struct Walk<'a> {
 }
 
 impl<'a> Walk<'a> {
+    fn services(&mut self, services: &Node) {
+        for service in entries(services) {
+            self.service = Some(service.key.text.clone());
+            self.children(&service.node, Section::Other, &service.key.text, 0);
+        }
+        self.service = None;
+    }
+
     /// Searches the value of `entry`. `parent` is the key of the enclosing mapping.
     fn node(&mut self, entry: &Entry, section: Section, parent: &str, depth: usize) {
         let key = entry.key.text.as_str();
@@ -248,7 +279,8 @@ impl<'a> Walk<'a> {
         let Some(text) = item.as_text() else { return };
         match text.split_once('=') {
             Some((name, value)) => {
-                self.text(Some(name), value, (item.place, name.len() + 1), section);
+                let origin = Origin { place: item.place, offset: name.len() + 1 };
+                self.text(Some(name), value, origin, section);
             }
             None => self.scalar(None, item, Section::Other),
         }
@@ -260,48 +292,49 @@ impl<'a> Walk<'a> {
         let kind = items.first().and_then(Node::as_text).unwrap_or_default();
         let is_unread = section == Section::Healthcheck && !kind.starts_with("CMD");
         // A program name with spaces was meant as a command line, so parse it as one.
-        let is_line = |it: &Node| {
-            (items.len() == 1 || is_unread) && it.as_text().is_some_and(|it| it.contains(' '))
+        let is_line = |item: &Node| {
+            (items.len() == 1 || is_unread) && item.as_text().is_some_and(|it| it.contains(' '))
         };
         items.iter().filter(|it| is_line(it)).for_each(|it| self.scalar(None, it, section));
-        let read = items.iter().map(|it| it.as_text().filter(|_| !is_line(it)));
+
+        let read = items.iter().map(|item| if is_line(item) { None } else { item.as_text() });
         let words: Vec<&str> = read.map(Option::unwrap_or_default).collect();
         let mut search = Search::default();
         let mut item = 0;
         for (at, leak) in find_in_words(&words) {
             if at != item {
-                (item, search) = (at, Search::default());
+                item = at;
+                search = Search::default();
             }
-            self.add(words[at], (items[at].place, 0), section, leak, &mut search);
+            self.add(words[at], Origin::whole(items[at].place), section, leak, &mut search);
         }
     }
 
     fn scalar(&mut self, name: Option<&str>, node: &Node, section: Section) {
         match &node.value {
             Value::Null | Value::Bool(_) | Value::List(_) | Value::Map(_) => {}
-            Value::Text(text) => self.text(name, text, (node.place, 0), section),
+            Value::Text(text) => self.text(name, text, Origin::whole(node.place), section),
             // Search numbers and timestamps as they are written in the source.
             _ => {
                 let start = node.span().start();
                 let place = Place { written: Written::verbatim(start), ..node.place };
-                self.text(name, self.written(node.span()), (place, 0), section);
+                self.text(name, self.written(node.span()), Origin::whole(place), section);
             }
         }
     }
 
-    /// Searches `text`. `at` is the location of the YAML value and the offset of `text` in that
-    /// value.
-    fn text(&mut self, name: Option<&str>, text: &str, at: (Place, usize), section: Section) {
+    /// Searches `text`, which is the value of the setting `name`.
+    fn text(&mut self, name: Option<&str>, text: &str, origin: Origin, section: Section) {
         let mut search = Search::default();
         for leak in secret::find(&Text { name, value: text, context: section.context() }) {
-            self.add(text, at, section, leak, &mut search);
+            self.add(text, origin, section, leak, &mut search);
         }
     }
 
     fn add(
         &mut self,
         text: &str,
-        (place, from): (Place, usize),
+        origin: Origin,
         section: Section,
         leak: Leak,
         search: &mut Search,
@@ -309,12 +342,15 @@ impl<'a> Walk<'a> {
         if section == Section::Comment && !has_shape(&leak) {
             return;
         }
+
+        let Origin { place, offset } = origin;
         let span = if let Written::Verbatim(_) = place.written {
-            place.part(from + leak.range.start, from + leak.range.end)
+            place.part(offset + leak.range.start, offset + leak.range.end)
         } else {
             let found = search.next(text, &leak.range, self.written(place.span));
             found.map_or(place.span, |it| place.span.part(it.start, it.end))
         };
+
         let service = self.service.clone();
         self.found.push((Exposure { section, service, span, leak }, place.via.is_some()));
     }
@@ -377,7 +413,7 @@ mod tests {
             "services:\n  a:\n    environment:\n      DB_PASSWORD: >-\n        word17x\n",
         ] {
             assert_eq!(
-                leaks(text).iter().map(|it| it.1).collect::<Vec<_>>(),
+                leaks(text).iter().map(|(_, secret)| *secret).collect::<Vec<_>>(),
                 ["word17x"],
                 "{text}"
             );

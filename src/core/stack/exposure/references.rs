@@ -25,6 +25,7 @@ pub(in crate::stack) fn stray_names(
     if secret::stray_variables(source, 0..source.len()).next().is_none() {
         return BTreeSet::new();
     }
+
     let exposures = in_document(document, source);
     let ranges = exposures.iter().flat_map(|it| it.stray_variables(source));
     let names = ranges.map(|it| &source[it.start() + 1..it.end()]);
@@ -43,6 +44,7 @@ pub(super) fn remove(
     if found.is_empty() {
         return;
     }
+
     let variables: FxHashSet<&str> = stack.variables.iter().map(|it| it.name.as_str()).collect();
     let names = secret_names(stack);
     let is_secret_name = |name: &str| {
@@ -53,6 +55,7 @@ pub(super) fn remove(
         let candidates = stack.unknown.candidates.as_ref();
         candidates.is_some_and(|it| it.declares("secrets", value, disk))
     };
+
     found.retain_mut(|exposure| {
         let source = &sources.get(exposure.span.source).text;
         let has_shape = has_shape(&exposure.leak);
@@ -60,20 +63,20 @@ pub(super) fn remove(
         if !has_shape && stray.any(|it| variables.contains(&source[it.start() + 1..it.end()])) {
             return false;
         }
+
         let value = source.get(exposure.span.range()).unwrap_or_default();
         if is_address(exposure, value, stack) {
             return false;
         }
-        if exposure
-            .leak
-            .name
-            .as_ref()
-            .is_some_and(|it| !has_shape && secret::may_replace_path(it, value))
-        {
+
+        let name = exposure.leak.name.as_ref();
+        if !has_shape && name.is_some_and(|name| secret::may_replace_path(name, value)) {
             return !is_secret_name(value) && !may_be_file(exposure, value, stack);
         }
+
         let is_like_name = secret::looks_like_name(value);
-        if !(is_secret_name(value) || is_like_name && is_declared_elsewhere(value)) {
+        let names_secret = is_secret_name(value) || is_like_name && is_declared_elsewhere(value);
+        if !names_secret {
             return true;
         }
         exposure.leak.confidence = Confidence::Low;

@@ -19,26 +19,36 @@ pub(super) fn remove(
     if found.is_empty() {
         return;
     }
+
     let words = stack.services.iter().flat_map(|it| it.entrypoint.iter().chain(&it.command));
     let commands = words.flatten().map(|it| it.value.as_str());
     let scripts: Vec<&str> = commands.chain(scripts.iter().map(String::as_str)).collect();
+
     let mut marked: FxHashMap<SourceId, Vec<Range<usize>>> = FxHashMap::default();
     found.retain(|exposure| {
         let source = exposure.span.source;
         let range = exposure.span.range();
         let text = &sources.get(source).text;
         let marks = marked.entry(source).or_insert_with(|| marks::find(text, &stack.unknown.marks));
-        let from = marks.partition_point(|it| it.end <= range.start);
-        // A mark that is a plain word, such as `latest`, can occur in a password by chance.
-        let is_marked = marks[from..].iter().take_while(|it| it.start < range.end).any(|mark| {
-            mark.start <= range.start && range.end <= mark.end
-                || !text[mark.clone()].chars().all(char::is_alphanumeric)
-        });
+        let is_marked = is_filled_in(text, &range, marks);
+
         let value = text.get(range).unwrap_or_default();
         let is_edited =
             exposure.section == Section::Config && scripts.iter().any(|it| substitutes(it, value));
         has_shape(&exposure.leak) || !(is_marked || is_edited)
     });
+}
+
+/// Whether one of the sorted `marks` of a text replaces a range, or a part of it.
+fn is_filled_in(text: &str, range: &Range<usize>, marks: &[Range<usize>]) -> bool {
+    let first = marks.partition_point(|mark| mark.end <= range.start);
+    let mut overlapping = marks[first..].iter().take_while(|mark| mark.start < range.end);
+
+    overlapping.any(|mark| {
+        let covers_all = mark.start <= range.start && range.end <= mark.end;
+        // A mark that is a plain word, such as `latest`, can occur in a password by chance.
+        covers_all || !text[mark.clone()].chars().all(char::is_alphanumeric)
+    })
 }
 
 /// Whether a script has a `sed` expression that replaces `value`, such as `s/value/…/`.

@@ -12,6 +12,7 @@ pub(in crate::stack) fn is_harmless(key: &str, content: &[u8], stack: &Stack) ->
     }
     let Ok(value) = str::from_utf8(content) else { return false };
     let value = value.trim_start_matches('\u{feff}').trim();
+
     let mut names = readers(key, stack);
     // A secret called `db` usually has the password of the database.
     let is_telling = || {
@@ -23,6 +24,7 @@ pub(in crate::stack) fn is_harmless(key: &str, content: &[u8], stack: &Stack) ->
     if names.is_empty() && is_telling() {
         names.push(key);
     }
+
     value.is_empty() || !names.is_empty() && names.iter().all(|it| is_plain_setting(it, value))
 }
 

@@ -31,17 +31,7 @@ fn shape(source: &'static Shape, minor: u8, cast: bool) -> Map<String, Value> {
         Shape::Plain(types) => plain(types, cast),
         Shape::Duration { since } if minor < *since => plain(&[Type::Text], cast),
         Shape::Duration { .. } => json!({ "type": "string", "pattern": DURATION }),
-        Shape::Port(types) => {
-            let mut found = plain(types, false);
-            if types.contains(&Type::Text) {
-                found["pattern"] = json!(PORT);
-            }
-            if types.contains(&Type::Number) {
-                found["minimum"] = json!(0);
-                found["maximum"] = json!(65535);
-            }
-            found
-        }
+        Shape::Port(types) => port(types),
         Shape::Enum(words) => {
             json!({ "anyOf": [{ "enum": words }, { "type": "string", "pattern": VARIABLE }] })
         }
@@ -63,7 +53,20 @@ fn shape(source: &'static Shape, minor: u8, cast: bool) -> Map<String, Value> {
             return shape(if minor < *since { before } else { after }, minor, cast);
         }
     };
+
     if let Value::Object(found) = found { found } else { Map::new() }
+}
+
+fn port(types: &[Type]) -> Value {
+    let mut found = plain(types, false);
+    if types.contains(&Type::Text) {
+        found["pattern"] = json!(PORT);
+    }
+    if types.contains(&Type::Number) {
+        found["minimum"] = json!(0);
+        found["maximum"] = json!(65535);
+    }
+    found
 }
 
 fn plain(types: &[Type], cast: bool) -> Value {
@@ -73,6 +76,7 @@ fn plain(types: &[Type], cast: bool) -> Value {
     if cast {
         names.push("string");
     }
+
     let mut found = match names.as_slice() {
         [one] => json!({ "type": one }),
         several => json!({ "type": several }),
@@ -107,6 +111,7 @@ fn record(source: &'static Record, minor: u8, cast: bool) -> Value {
     let mut found = plain(source.types, cast);
     let keys = source.known(minor).map(|it| (it.name.to_owned(), key(it, minor)));
     found["properties"] = Value::Object(keys.collect());
+
     if !source.required.is_empty() {
         found["required"] = json!(source.required);
     }

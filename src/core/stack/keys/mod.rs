@@ -99,6 +99,7 @@ fn search(
         search(shape, key, minor, path, found);
         path.pop();
     };
+
     match shape {
         Shape::List { item, .. } => enter("*", false, item),
         Shape::Map(map) => enter("*", false, map.value),

@@ -75,18 +75,19 @@ pub(super) fn by_name<T>(base: &mut Vec<Named<T>>, over: Vec<Named<T>>) {
 /// Merges variables by name. An empty or null value does not override a non-empty value.
 pub(super) fn variables(base: &mut Vec<Variable>, over: Vec<Variable>) {
     let mut at: std::collections::HashMap<String, usize> =
-        base.iter().enumerate().map(|(at, it)| (it.name.value.clone(), at)).collect();
-    for it in over {
-        let Some(&old) = at.get(&it.name.value) else {
-            at.insert(it.name.value.clone(), base.len());
-            base.push(it);
+        base.iter().enumerate().map(|(at, new)| (new.name.value.clone(), at)).collect();
+    for new in over {
+        let Some(&old) = at.get(&new.name.value) else {
+            at.insert(new.name.value.clone(), base.len());
+            base.push(new);
             continue;
         };
+
         let old = &mut base[old];
         let had = old.value.as_ref().is_some_and(|it| !it.value.is_empty());
-        let has = it.value.as_ref().is_some_and(|it| !it.value.is_empty());
+        let has = new.value.as_ref().is_some_and(|it| !it.value.is_empty());
         if has || !had {
-            *old = it;
+            *old = new;
         }
     }
 }
@@ -107,10 +108,11 @@ pub(super) fn keyed<T, K: Ord>(
     if over.is_empty() && !always {
         return;
     }
+
     // Reverse first, so that the stable sort and `dedup_by` keep the last entry for each key.
     let all = std::mem::take(base).into_iter().chain(over).rev();
     let mut all: Vec<(K, T)> = all.map(|it| (key(&it), it)).collect();
-    all.sort_by(|one, other| one.0.cmp(&other.0));
-    all.dedup_by(|next, kept| next.0 == kept.0);
-    *base = all.into_iter().map(|it| it.1).collect();
+    all.sort_by(|(one, _), (other, _)| one.cmp(other));
+    all.dedup_by(|(next, _), (kept, _)| next == kept);
+    *base = all.into_iter().map(|(_, entry)| entry).collect();
 }

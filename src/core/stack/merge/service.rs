@@ -13,6 +13,7 @@ pub(super) fn merge(base: &mut Service, over: Service) {
             base.keys.push(key);
         }
     }
+
     inside(&mut base.build, over.build, |base, over| build(base, *over));
     field::append(&mut base.cap_add, over.cap_add);
     field::append(&mut base.cap_drop, over.cap_drop);
@@ -150,17 +151,18 @@ fn healthcheck(base: &mut Healthcheck, over: Healthcheck) {
 fn logging(base: &mut Logging, over: Logging) {
     let old = text(base.driver.as_ref());
     let new = text(over.driver.as_ref());
-    if old.is_empty() || new.is_empty() || old == new {
-        if let (Some(options), Some(more)) = (&mut base.options, over.options)
-            && !options.is_empty()
-        {
-            field::labels(options, more);
-        }
-        if old.is_empty() {
-            base.driver = over.driver;
-        }
-    } else {
+    if !old.is_empty() && !new.is_empty() && old != new {
         *base = over;
+        return;
+    }
+
+    if let (Some(options), Some(more)) = (&mut base.options, over.options)
+        && !options.is_empty()
+    {
+        field::labels(options, more);
+    }
+    if old.is_empty() {
+        base.driver = over.driver;
     }
 }
 
@@ -172,6 +174,7 @@ fn networks(base: &mut Vec<Named<Option<Attachment>>>, over: Vec<Named<Option<At
             base.push(it);
             continue;
         };
+
         match (&mut old.value, it.value) {
             (Some(old), Some(new)) => {
                 old.aliases = new.aliases;

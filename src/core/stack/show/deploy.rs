@@ -7,32 +7,34 @@ use crate::stack::show::Fields;
 use crate::value::duration;
 use crate::yaml::emit::Item;
 
-pub(super) fn item(it: &Deploy) -> Item {
+pub(super) fn item(deploy: &Deploy) -> Item {
     let mut out = Fields::default();
-    out.word("mode", it.mode.as_ref());
-    if let Some(it) = &it.replicas {
-        out.always("replicas", Item::Int(it.value.into()));
+    out.word("mode", deploy.mode.as_ref());
+    if let Some(replicas) = &deploy.replicas {
+        out.always("replicas", Item::Int(replicas.value.into()));
     }
-    out.labels("labels", &it.labels);
-    if let Some(it) = &it.update_config {
-        out.always("update_config", update_config(it));
+    out.labels("labels", &deploy.labels);
+    if let Some(update) = &deploy.update_config {
+        out.always("update_config", update_config(update));
     }
-    if let Some(it) = &it.rollback_config {
-        out.always("rollback_config", update_config(it));
+    if let Some(rollback) = &deploy.rollback_config {
+        out.always("rollback_config", update_config(rollback));
     }
+
     let mut resources = Fields::default();
-    if let Some(it) = &it.resources.limits {
-        resources.always("limits", resource(it));
+    if let Some(limits) = &deploy.resources.limits {
+        resources.always("limits", resource(limits));
     }
-    if let Some(it) = &it.resources.reservations {
-        resources.always("reservations", resource(it));
+    if let Some(reservations) = &deploy.resources.reservations {
+        resources.always("reservations", resource(reservations));
     }
     out.some("resources", resources.item());
-    if let Some(it) = &it.restart_policy {
-        out.always("restart_policy", restart_policy(it));
+
+    if let Some(policy) = &deploy.restart_policy {
+        out.always("restart_policy", restart_policy(policy));
     }
-    out.some("placement", placement(&it.placement));
-    out.word("endpoint_mode", it.endpoint_mode.as_ref());
+    out.some("placement", placement(&deploy.placement));
+    out.word("endpoint_mode", deploy.endpoint_mode.as_ref());
     out.item()
 }
 
@@ -41,9 +43,10 @@ fn update_config(it: &UpdateConfig) -> Item {
     if let Some(it) = &it.parallelism {
         out.always("parallelism", Item::Int(it.value.into()));
     }
-    let nonzero = |it: &Option<crate::source::Spanned<i64>>| {
-        it.as_ref().filter(|it| it.value != 0).map(|it| duration::format(it.value))
+    let nonzero = |time: &Option<crate::source::Spanned<i64>>| {
+        time.as_ref().filter(|it| it.value != 0).map(|it| duration::format(it.value))
     };
+
     out.text("delay", &nonzero(&it.delay).unwrap_or_default());
     out.word("failure_action", it.failure_action.as_ref());
     out.text("monitor", &nonzero(&it.monitor).unwrap_or_default());
@@ -96,9 +99,9 @@ fn restart_policy(it: &RestartPolicy) -> Item {
 fn placement(it: &Placement) -> Item {
     let mut out = Fields::default();
     out.texts("constraints", &it.constraints);
-    let spread = |it: &Option<Text>| {
+    let spread = |label: &Option<Text>| {
         let mut out = Fields::default();
-        out.word("spread", it.as_ref());
+        out.word("spread", label.as_ref());
         out.item()
     };
     out.some("preferences", Item::List(it.preferences.iter().map(spread).collect()));

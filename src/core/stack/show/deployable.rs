@@ -21,6 +21,7 @@ pub fn show_deployable(stack: &Stack, keys: &[&str]) -> String {
     out.section("volumes", &stack.volumes, deployable_volume);
     out.section("secrets", &stack.secrets, file_object);
     out.section("configs", &stack.configs, file_object);
+
     let mut document = out.item();
     list_nameless(&mut document);
     escape(&mut document);
@@ -44,29 +45,15 @@ const LEFT_OUT: [&str; 9] = [
 /// Returns a service with the fields corrected that Docker would refuse, or read back as something else.
 fn deployable(written: &Named<Service>) -> Item {
     let mut plain = written.clone();
-    let own = &mut plain.value;
-    own.extras.clear();
-    for capabilities in [&mut own.cap_add, &mut own.cap_drop] {
-        let mut seen = BTreeSet::new();
-        capabilities.retain(|it| seen.insert(it.value.clone()));
-    }
-    let mut seen = BTreeSet::new();
-    for host in &mut own.extra_hosts {
-        // Docker looks for `=` first, and allows the same host in both spellings.
-        if !seen.insert(host.value.clone()) || host.contains('=') {
-            host.value = host.replacen(':', "=", 1);
-        }
-    }
-    let resources = own.deploy.iter_mut().map(|it| &mut it.resources);
-    for resource in resources.flat_map(|it| it.limits.iter_mut().chain(&mut it.reservations)) {
-        // A negative size is one that has overflowed.
-        resource.memory.iter_mut().filter(|it| it.value < 0).for_each(|it| it.value = i64::MAX);
-    }
+    correct_values(&mut plain.value);
+
     let mut out = service::fields(&plain);
-    out.0.retain(|(key, _)| !LEFT_OUT.contains(&key.as_str()));
-    for (key, item) in &mut out.0 {
+    out.entries.retain(|(key, _)| !LEFT_OUT.contains(&key.as_str()));
+    for (key, item) in &mut out.entries {
         correct(key, item, written);
     }
+
+    // An empty list gives Docker 28 another spec than no list.
     for (key, list) in [("dns", &written.dns), ("dns_search", &written.dns_search)] {
         if list.as_ref().is_some_and(Vec::is_empty) {
             out.always(key, Item::List(Vec::new()));
@@ -75,32 +62,48 @@ fn deployable(written: &Named<Service>) -> Item {
     out.item()
 }
 
+/// Removes the extensions, duplicates and overflows that a merged service can have.
+fn correct_values(service: &mut Service) {
+    service.extras.clear();
+    for capabilities in [&mut service.cap_add, &mut service.cap_drop] {
+        let mut seen = BTreeSet::new();
+        capabilities.retain(|it| seen.insert(it.value.clone()));
+    }
+
+    let mut seen = BTreeSet::new();
+    for host in &mut service.extra_hosts {
+        // Docker looks for `=` first, and allows the same host in both spellings.
+        if !seen.insert(host.value.clone()) || host.contains('=') {
+            host.value = host.replacen(':', "=", 1);
+        }
+    }
+
+    let resources = service.deploy.iter_mut().map(|it| &mut it.resources);
+    for resource in resources.flat_map(|it| it.limits.iter_mut().chain(&mut it.reservations)) {
+        // A negative size is one that has overflowed.
+        if let Some(memory) = &mut resource.memory
+            && memory.value < 0
+        {
+            memory.value = i64::MAX;
+        }
+    }
+}
+
 /// Rewrites a field in a form that Docker's schema accepts.
 fn correct(key: &str, item: &mut Item, written: &Service) {
     match (key, &mut *item) {
         // Only the lists allow any name.
         ("environment", _) if written.environment.iter().any(|it| it.name.is_empty()) => {
-            let lines = written.environment.iter().map(|it| match &it.value {
-                Some(value) => Item::Text(format!("{}={}", it.name.value, value.value)),
-                None => Item::text(&it.name),
+            let lines = written.environment.iter().map(|variable| match &variable.value {
+                Some(value) => Item::Text(format!("{}={}", variable.name.value, value.value)),
+                None => Item::text(&variable.name),
             });
             *item = Item::List(lines.collect());
         }
         ("networks", Item::Map(all)) if all.iter().all(|(_, options)| *options == Item::Null) => {
             *item = Item::List(all.iter().map(|(name, _)| Item::text(name)).collect());
         }
-        // A port can be repeated only in the other syntax.
-        ("ports", Item::List(items)) => {
-            let mut seen = BTreeSet::new();
-            for (item, port) in items.iter_mut().zip(&written.ports) {
-                let [published, target] =
-                    [&port.published, &port.target].map(|it| it.as_ref().map_or(0, |it| it.value));
-                let short = format!("{published}:{target}/{}", text(port.protocol.as_ref()));
-                if text(port.mode.as_ref()) == "ingress" && !seen.insert(short.clone()) {
-                    *item = Item::Text(short);
-                }
-            }
-        }
+        ("ports", Item::List(items)) => shorten_repeated_ports(items, written),
         ("ulimits", Item::Map(limits)) => {
             for (_, limit) in limits {
                 require(limit, "soft", Item::Int(0));
@@ -113,6 +116,19 @@ fn correct(key: &str, item: &mut Item, written: &Service) {
             }
         }
         _ => {}
+    }
+}
+
+/// Writes repeated ports in short syntax, because a port can be repeated only in the other syntax.
+fn shorten_repeated_ports(items: &mut [Item], written: &Service) {
+    let mut seen = BTreeSet::new();
+    for (item, port) in items.iter_mut().zip(&written.ports) {
+        let published = port.published.as_ref().map_or(0, |it| it.value);
+        let target = port.target.as_ref().map_or(0, |it| it.value);
+        let short = format!("{published}:{target}/{}", text(port.protocol.as_ref()));
+        if text(port.mode.as_ref()) == "ingress" && !seen.insert(short.clone()) {
+            *item = Item::Text(short);
+        }
     }
 }
 

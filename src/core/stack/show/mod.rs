@@ -30,15 +30,17 @@ pub fn show(stack: &Stack) -> String {
 
 /// The fields of one record; empty values are left out.
 #[derive(Default)]
-struct Fields(Vec<(String, Item)>);
+struct Fields {
+    entries: Vec<(String, Item)>,
+}
 
 impl Fields {
     fn item(self) -> Item {
-        Item::Map(self.0)
+        Item::Map(self.entries)
     }
 
     fn always(&mut self, key: &str, item: Item) {
-        self.0.push((key.to_owned(), item));
+        self.entries.push((key.to_owned(), item));
     }
 
     /// Adds a field unless its value is empty, like Go's `omitempty`.
@@ -76,9 +78,9 @@ impl Fields {
     }
 
     fn variables(&mut self, key: &str, it: &[Variable]) {
-        let value = |it: &Variable| {
-            let value = it.value.as_ref().map_or(Item::Null, |it| Item::text(&it.value));
-            (it.name.value.clone(), value)
+        let value = |variable: &Variable| {
+            let value = variable.value.as_ref().map_or(Item::Null, |it| Item::text(&it.value));
+            (variable.name.value.clone(), value)
         };
         self.some(key, sorted(it.iter().map(value).collect()));
     }
@@ -96,8 +98,8 @@ impl Fields {
 
     fn extras(&mut self, extras: &[Named<Node>]) {
         let mut items: Vec<_> = extras.iter().map(|it| (name(it), node(&it.value))).collect();
-        items.sort_by(|a, b| emit::natural(&a.0, &b.0));
-        self.0.extend(items);
+        items.sort_by(|(a, _), (b, _)| emit::natural(a, b));
+        self.entries.extend(items);
     }
 }
 
@@ -107,7 +109,7 @@ fn name<T>(it: &Named<T>) -> String {
 
 /// Builds a mapping with its keys in the order of Docker's YAML library.
 fn sorted(mut entries: Vec<(String, Item)>) -> Item {
-    entries.sort_by(|a, b| emit::natural(&a.0, &b.0));
+    entries.sort_by(|(a, _), (b, _)| emit::natural(a, b));
     Item::Map(entries)
 }
 
@@ -132,44 +134,46 @@ fn node(it: &Node) -> Item {
     }
 }
 
-fn network(it: &Network) -> Item {
+fn network(network: &Network) -> Item {
     let mut out = Fields::default();
-    out.word("name", it.name.as_ref());
-    out.word("driver", it.driver.as_ref());
-    out.labels("driver_opts", &it.driver_opts);
+    out.word("name", network.name.as_ref());
+    out.word("driver", network.driver.as_ref());
+    out.labels("driver_opts", &network.driver_opts);
+
     let mut ipam = Fields::default();
-    ipam.word("driver", it.ipam_driver.as_ref());
-    let pool = |it: &Option<Text>| {
+    ipam.word("driver", network.ipam_driver.as_ref());
+    let pool = |subnet: &Option<Text>| {
         let mut pool = Fields::default();
-        pool.word("subnet", it.as_ref());
+        pool.word("subnet", subnet.as_ref());
         pool.item()
     };
-    ipam.some("config", Item::List(it.subnets.iter().map(pool).collect()));
+    ipam.some("config", Item::List(network.subnets.iter().map(pool).collect()));
     out.some("ipam", ipam.item());
-    out.flag("external", &it.external);
-    out.flag("internal", &it.internal);
-    out.flag("attachable", &it.attachable);
-    out.labels("labels", &it.labels);
-    if is_true(&it.external) {
-        out.extras(&it.extras);
+
+    out.flag("external", &network.external);
+    out.flag("internal", &network.internal);
+    out.flag("attachable", &network.attachable);
+    out.labels("labels", &network.labels);
+    if is_true(&network.external) {
+        out.extras(&network.extras);
     }
     out.item()
 }
 
-fn volume(it: &Volume) -> Item {
+fn volume(volume: &Volume) -> Item {
     let mut out = Fields::default();
-    out.word("name", it.name.as_ref());
-    out.word("driver", it.driver.as_ref());
-    if let Some(options) = &it.driver_opts {
+    out.word("name", volume.name.as_ref());
+    out.word("driver", volume.driver.as_ref());
+    if let Some(options) = &volume.driver_opts {
         out.labels("driver_opts", options);
     }
-    out.flag("external", &it.external);
-    out.labels("labels", &it.labels);
-    if let Some(spec) = &it.cluster_spec {
+    out.flag("external", &volume.external);
+    out.labels("labels", &volume.labels);
+    if let Some(spec) = &volume.cluster_spec {
         out.some("x-cluster-spec", node_in_order(spec));
     }
-    if is_true(&it.external) {
-        out.extras(&it.extras);
+    if is_true(&volume.external) {
+        out.extras(&volume.extras);
     }
     out.item()
 }

@@ -8,79 +8,79 @@ use crate::stack::model::{
 use crate::stack::show::{Fields, deploy, name, sorted};
 use crate::yaml::emit::Item;
 
-pub(super) fn fields(it: &Named<Service>) -> Fields {
+pub(super) fn fields(service: &Named<Service>) -> Fields {
     let mut out = Fields::default();
-    if let Some(it) = &it.build {
-        out.some("build", build(it));
+    if let Some(section) = &service.build {
+        out.some("build", build(section));
     }
-    out.texts("cap_add", &it.cap_add);
-    out.texts("cap_drop", &it.cap_drop);
-    out.word("cgroupns_mode", it.cgroupns_mode.as_ref());
-    out.word("cgroup_parent", it.cgroup_parent.as_ref());
-    out.texts("command", it.command.as_deref().unwrap_or_default());
-    out.some("configs", Item::List(it.configs.iter().map(reference).collect()));
-    out.word("container_name", it.container_name.as_ref());
-    if let Some(spec) = &it.credential_spec {
+    out.texts("cap_add", &service.cap_add);
+    out.texts("cap_drop", &service.cap_drop);
+    out.word("cgroupns_mode", service.cgroupns_mode.as_ref());
+    out.word("cgroup_parent", service.cgroup_parent.as_ref());
+    out.texts("command", service.command.as_deref().unwrap_or_default());
+    out.some("configs", Item::List(service.configs.iter().map(reference).collect()));
+    out.word("container_name", service.container_name.as_ref());
+    if let Some(spec) = &service.credential_spec {
         let mut fields = Fields::default();
         fields.word("config", spec.config.as_ref());
         fields.word("file", spec.file.as_ref());
         fields.word("registry", spec.registry.as_ref());
         out.some("credential_spec", fields.item());
     }
-    out.texts("depends_on", &it.depends_on);
-    if let Some(it) = &it.deploy {
-        out.some("deploy", deploy::item(it));
+    out.texts("depends_on", &service.depends_on);
+    if let Some(section) = &service.deploy {
+        out.some("deploy", deploy::item(section));
     }
-    out.texts("devices", &it.devices);
-    out.texts("dns", it.dns.as_deref().unwrap_or_default());
-    out.texts("dns_search", it.dns_search.as_deref().unwrap_or_default());
-    out.word("domainname", it.domainname.as_ref());
-    out.texts("entrypoint", it.entrypoint.as_deref().unwrap_or_default());
-    out.variables("environment", &it.environment);
-    out.texts("env_file", &it.env_file);
-    out.texts("expose", &it.expose);
-    out.texts("external_links", &it.external_links);
-    out.texts("extra_hosts", &it.extra_hosts);
-    out.word("hostname", it.hostname.as_ref());
-    if let Some(it) = &it.healthcheck {
-        out.always("healthcheck", healthcheck(it));
+    out.texts("devices", &service.devices);
+    out.texts("dns", service.dns.as_deref().unwrap_or_default());
+    out.texts("dns_search", service.dns_search.as_deref().unwrap_or_default());
+    out.word("domainname", service.domainname.as_ref());
+    out.texts("entrypoint", service.entrypoint.as_deref().unwrap_or_default());
+    out.variables("environment", &service.environment);
+    out.texts("env_file", &service.env_file);
+    out.texts("expose", &service.expose);
+    out.texts("external_links", &service.external_links);
+    out.texts("extra_hosts", &service.extra_hosts);
+    out.word("hostname", service.hostname.as_ref());
+    if let Some(section) = &service.healthcheck {
+        out.always("healthcheck", healthcheck(section));
     }
-    out.word("image", it.image.as_ref());
-    if let Some(it) = &it.init {
-        out.always("init", Item::Bool(it.value));
+    out.word("image", service.image.as_ref());
+    if let Some(init) = &service.init {
+        out.always("init", Item::Bool(init.value));
     }
-    out.word("ipc", it.ipc.as_ref());
-    out.word("isolation", it.isolation.as_ref());
-    out.labels("labels", &it.labels);
-    out.texts("links", &it.links);
-    if let Some(it) = &it.logging {
-        out.always("logging", logging(it));
+    out.word("ipc", service.ipc.as_ref());
+    out.word("isolation", service.isolation.as_ref());
+    out.labels("labels", &service.labels);
+    out.texts("links", &service.links);
+    if let Some(section) = &service.logging {
+        out.always("logging", logging(section));
     }
-    out.word("mac_address", it.mac_address.as_ref());
-    out.word("network_mode", it.network_mode.as_ref());
-    let networks = it.networks.iter().map(|it| (name(it), attachment(it.value.as_ref())));
+    out.word("mac_address", service.mac_address.as_ref());
+    out.word("network_mode", service.network_mode.as_ref());
+    let networks = service.networks.iter().map(|it| (name(it), attachment(it.value.as_ref())));
     out.some("networks", sorted(networks.collect()));
-    out.word("pid", it.pid.as_ref());
-    out.some("ports", Item::List(it.ports.iter().map(port).collect()));
-    out.flag("privileged", &it.privileged);
-    out.flag("read_only", &it.read_only);
-    out.word("restart", it.restart.as_ref());
-    out.some("secrets", Item::List(it.secrets.iter().map(reference).collect()));
-    out.texts("security_opt", &it.security_opt);
-    out.word("shm_size", it.shm_size.as_ref());
-    out.flag("stdin_open", &it.stdin_open);
-    out.duration("stop_grace_period", it.stop_grace_period.as_ref());
-    out.word("stop_signal", it.stop_signal.as_ref());
-    out.labels("sysctls", &it.sysctls);
-    out.texts("tmpfs", &it.tmpfs);
-    out.flag("tty", &it.tty);
-    let ulimits = it.ulimits.iter().map(|it| (name(it), ulimit(it)));
+    out.word("pid", service.pid.as_ref());
+    out.some("ports", Item::List(service.ports.iter().map(port).collect()));
+    out.flag("privileged", &service.privileged);
+    out.flag("read_only", &service.read_only);
+    out.word("restart", service.restart.as_ref());
+    out.some("secrets", Item::List(service.secrets.iter().map(reference).collect()));
+    out.texts("security_opt", &service.security_opt);
+    out.word("shm_size", service.shm_size.as_ref());
+    out.flag("stdin_open", &service.stdin_open);
+    out.duration("stop_grace_period", service.stop_grace_period.as_ref());
+    out.word("stop_signal", service.stop_signal.as_ref());
+    out.labels("sysctls", &service.sysctls);
+    out.texts("tmpfs", &service.tmpfs);
+    out.flag("tty", &service.tty);
+    let ulimits = service.ulimits.iter().map(|it| (name(it), ulimit(it)));
     out.some("ulimits", sorted(ulimits.collect()));
-    out.word("user", it.user.as_ref());
-    out.word("userns_mode", it.userns_mode.as_ref());
-    out.some("volumes", Item::List(it.volumes.iter().map(mount).collect()));
-    out.word("working_dir", it.working_dir.as_ref());
-    out.extras(&it.extras);
+    out.word("user", service.user.as_ref());
+    out.word("userns_mode", service.userns_mode.as_ref());
+    out.some("volumes", Item::List(service.volumes.iter().map(mount).collect()));
+    out.word("working_dir", service.working_dir.as_ref());
+    out.extras(&service.extras);
     out
 }
 
@@ -144,8 +144,8 @@ fn attachment(it: Option<&Attachment>) -> Item {
 
 fn port(it: &Port) -> Item {
     let mut out = Fields::default();
-    let number = |it: &Option<crate::source::Spanned<u32>>| {
-        Item::Int(it.as_ref().map_or(0, |it| it.value).into())
+    let number = |port: &Option<crate::source::Spanned<u32>>| {
+        Item::Int(port.as_ref().map_or(0, |it| it.value).into())
     };
     out.word("mode", it.mode.as_ref());
     out.some("target", number(&it.target));
@@ -167,32 +167,34 @@ fn ulimit(it: &Named<Ulimit>) -> Item {
     out.item()
 }
 
-fn mount(it: &Mount) -> Item {
+fn mount(mount: &Mount) -> Item {
     let mut out = Fields::default();
-    out.word("type", it.kind.as_ref());
-    out.word("source", it.source.as_ref());
-    out.word("target", it.target.as_ref());
-    out.flag("read_only", &it.read_only);
-    out.word("consistency", it.consistency.as_ref());
-    if let Some(propagation) = &it.bind {
+    out.word("type", mount.kind.as_ref());
+    out.word("source", mount.source.as_ref());
+    out.word("target", mount.target.as_ref());
+    out.flag("read_only", &mount.read_only);
+    out.word("consistency", mount.consistency.as_ref());
+
+    if let Some(propagation) = &mount.bind {
         let mut bind = Fields::default();
         bind.word("propagation", propagation.as_ref());
         out.always("bind", bind.item());
     }
-    if let Some(it) = &it.volume {
-        out.always("volume", options(it));
+    if let Some(volume) = &mount.volume {
+        out.always("volume", options(volume));
     }
-    if let Some(size) = it.tmpfs {
+    if let Some(size) = mount.tmpfs {
         let mut tmpfs = Fields::default();
         tmpfs.some("size", Item::Int(size.into()));
         out.always("tmpfs", tmpfs.item());
     }
-    if let Some(it) = &it.image {
-        out.always("image", options(it));
+    if let Some(image) = &mount.image {
+        out.always("image", options(image));
     }
-    if it.cluster {
+    if mount.cluster {
         out.always("cluster", Fields::default().item());
     }
+
     out.item()
 }
 
