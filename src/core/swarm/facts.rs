@@ -45,7 +45,7 @@ static NO_FACTS: ServiceFacts = ServiceFacts {
 impl ServiceFacts {
     /// What is unknown about the service before any value is assumed.
     pub fn as_written(&self) -> Option<&Unknowns> {
-        self.written.as_ref().map(|it| &it.1).or(self.unknown.as_ref())
+        self.written.as_deref().map(|(_, unknowns)| unknowns).or(self.unknown.as_ref())
     }
 }
 

@@ -12,7 +12,9 @@ pub fn apply(stack: &Stack, specs: &mut Specs, facts: &mut SpecFacts) {
     let images = &stack.images;
     for service in &stack.services {
         let Some(spec) = specs.services.get_mut(&service.name.value) else { continue };
-        if let Some(image) = images.facts(service).filter(|_| !images.deploy.never_resolves) {
+        if !images.deploy.never_resolves
+            && let Some(image) = images.facts(service)
+        {
             spec.task_template.placement.get_or_insert_default().platforms = platforms(image);
         }
         if is_certainly_missing(stack, service) {
@@ -37,6 +39,7 @@ fn health_check(
         let none = || HealthConfig { test: vec!["NONE".to_owned()], ..HealthConfig::default() };
         return (has_times && ImageConfig::is_complete(config)).then(none);
     };
+
     config.healthcheck.is_some().then(|| HealthConfig {
         interval: check.interval,
         start_period: check.start_period,
@@ -47,12 +50,16 @@ fn health_check(
 
 /// Returns the value of `Placement.Platforms` for an image.
 pub fn platforms(facts: &ImageFacts) -> Vec<Platform> {
+    if facts.hides_platforms {
+        return Vec::new();
+    }
+
     let platform = |ImagePlatform { os, architecture }: &ImagePlatform| Platform {
         os: os.clone(),
         // Nodes report 32-bit ARM under many names, so the Docker CLI allows any architecture.
         architecture: if architecture == "arm" { String::new() } else { architecture.clone() },
     };
-    facts.platforms.iter().filter(|_| !facts.hides_platforms).map(platform).collect()
+    facts.platforms.iter().map(platform).collect()
 }
 
 /// Returns whether the registry lacks the image, the stack does not build it, and its name has no

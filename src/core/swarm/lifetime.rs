@@ -108,6 +108,7 @@ impl<'a> Signs<'a> {
     fn server_of_image(&self) -> Option<Known<'a>> {
         let known = image::known(self.image)
             .filter(|it| it.product.kind != Kind::Other || !it.product.ports.is_empty())?;
+
         let products =
             [known.name(), known.program().origin()].map(|it| it.rsplit('/').next().unwrap_or(it));
         let starts_server = |command: &Invocation| {
@@ -120,6 +121,7 @@ impl<'a> Signs<'a> {
                     .iter()
                     .any(|it| matches!(first.strip_prefix(it), Some("" | "d" | "-server")))
         };
+
         let has_only_options =
             self.entrypoint.is_empty() && self.command.first().is_none_or(|it| it.starts_with('-'));
         (has_only_options || CommandLine::of(&self.words()).commands.iter().any(starts_server))
@@ -261,10 +263,10 @@ pub fn one_shot_word(words: &[&str]) -> Option<usize> {
 
 /// Returns the last command that can keep a container running.
 fn last_command(line: &CommandLine) -> Option<&Invocation> {
-    let is_closing = |it: &Invocation| {
-        it.is_fallback
-            || it.is_substitution
-            || matches!(it.program(), "echo" | "exit" | "true" | "tee")
+    let is_closing = |command: &Invocation| {
+        command.is_fallback
+            || command.is_substitution
+            || matches!(command.program(), "echo" | "exit" | "true" | "tee")
     };
     line.commands.iter().rfind(|it| !is_closing(it))
 }
@@ -274,13 +276,14 @@ fn is_one_shot(command: &Invocation) -> bool {
     let words: Vec<_> = command.words.iter().map(|it| it.text.as_str()).collect();
     let known = |word: &&str| {
         let program = word.rsplit('/').next().unwrap_or(word);
-        ONE_SHOT_COMMANDS.iter().find(|it| it.0 == program)
+        ONE_SHOT_COMMANDS.iter().find(|(name, _)| *name == program)
     };
     let Some((at, (_, tasks))) =
         words.iter().enumerate().find_map(|(at, it)| Some((at, known(it)?)))
     else {
         return false;
     };
+
     let rest = words[at + 1..].join(" ");
     // A subcommand must directly follow the program, but an option can appear anywhere after it.
     tasks.iter().any(|it| rest.starts_with(it) || it.starts_with("--") && rest.contains(it))

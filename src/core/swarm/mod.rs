@@ -7,6 +7,7 @@ pub mod facts;
 pub mod images;
 #[doc(hidden)]
 pub mod lifetime;
+mod location;
 pub mod manager;
 pub mod newer;
 pub mod node;

@@ -60,21 +60,25 @@ pub fn rejection(spec: &ServiceSpec) -> Option<Rejection> {
     if !signal::is_known(&container.stop_signal) {
         return Some(Rejection::StopSignal(container.stop_signal.clone()));
     }
+
     let mut capabilities = container.capability_add.iter().chain(&container.capability_drop);
     if let Some(name) = capabilities.find(|it| !capability::is_known(it)) {
         return Some(Rejection::Capability(name.clone()));
     }
+
     let dir = &container.dir;
     if !dir.is_empty() && !dir.starts_with('/') && !is_windows_absolute(dir) {
         return Some(Rejection::WorkingDirectory(dir.clone()));
     }
+
     let mut hosts = container.hosts.iter().filter_map(|it| it.rsplit_once(' '));
-    if let Some((address, _)) = hosts.find(|it| !is_address(it.0)) {
+    if let Some((address, _)) = hosts.find(|(address, _)| !is_address(address)) {
         return Some(Rejection::Address(address.to_owned()));
     }
     if container.mounts.iter().any(|it| is_root(&it.target)) {
         return Some(Rejection::MountTarget);
     }
+
     let limits = spec.task_template.resources.as_ref().and_then(|it| it.limits.as_ref());
     let memory = limits.map_or(0, |it| it.memory_bytes);
     (1..LEAST_MEMORY).contains(&memory).then_some(Rejection::Memory)

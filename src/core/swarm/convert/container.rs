@@ -24,6 +24,7 @@ impl Converter<'_> {
         };
         let (add, drop) =
             capability::effective(&words(&service.cap_add), &words(&service.cap_drop));
+
         ContainerSpec {
             image: owned(service.image.as_ref()),
             labels,
@@ -86,30 +87,32 @@ impl Converter<'_> {
             name,
         };
         let mut found: Vec<_> = found.into_iter().map(reference).collect();
-        if let Some(config) = service
-            .credential_spec
-            .as_ref()
-            .and_then(|it| it.config.as_ref())
-            .filter(|it| !it.value.is_empty())
-        {
-            let key = &config.value;
-            match self.names.configs.get(key.as_str()).copied() {
-                Some(object) => {
-                    let name = self.object_name(object);
-                    if self.exists(Object::Config, &name, config.place) {
-                        found.push(ConfigReference {
-                            file: None,
-                            runtime: Some(RuntimeTarget {}),
-                            id: id_of(&name),
-                            name,
-                        });
-                    }
-                }
-                None => self.undefined(Object::Config, key, &stack.configs, config.place),
-            }
-        }
+
+        found.extend(self.credential_config(service));
         found.sort_by(|a, b| a.name.cmp(&b.name));
         found
+    }
+
+    /// Returns the reference to the config of a credential spec. Reports one that is undefined or missing.
+    fn credential_config(&mut self, service: &Service) -> Option<ConfigReference> {
+        let stack = self.stack;
+        let key =
+            service.credential_spec.as_ref()?.config.as_ref().filter(|it| !it.value.is_empty())?;
+        let Some(object) = self.names.configs.get(key.value.as_str()).copied() else {
+            self.undefined(Object::Config, &key.value, &stack.configs, key.place);
+            return None;
+        };
+
+        let name = self.object_name(object);
+        if !self.exists(Object::Config, &name, key.place) {
+            return None;
+        }
+        Some(ConfigReference {
+            file: None,
+            runtime: Some(RuntimeTarget {}),
+            id: id_of(&name),
+            name,
+        })
     }
 
     fn undefined(
@@ -123,6 +126,7 @@ impl Converter<'_> {
         self.refuse(Fact::Undefined { object, name: name.to_owned(), known }, place);
     }
 
+    /// Returns the full name and the target of each secret or config, sorted by name.
     fn references(
         &mut self,
         references: &[FileReference],
@@ -131,69 +135,70 @@ impl Converter<'_> {
     ) -> Vec<(String, FileTarget)> {
         let mut found: Vec<(String, FileTarget)> = Vec::new();
         let mut targets = rustc_hash::FxHashSet::default();
-        for it in references {
-            let source = text(it.source.as_ref());
+
+        for reference in references {
+            let source = text(reference.source.as_ref());
             let names = match object {
                 Object::Secret => &self.names.secrets,
                 _ => &self.names.configs,
             };
             let Some(&defined) = names.get(source) else {
-                let unset = it.source.as_ref().map(|it| it.place).filter(|it| it.is_unset());
-                self.undefined(object, source, all, unset.unwrap_or(it.place));
+                let unset = reference.source.as_ref().map(|it| it.place).filter(|it| it.is_unset());
+                self.undefined(object, source, all, unset.unwrap_or(reference.place));
                 continue;
             };
+
             let name = self.object_name(defined);
-            let or = |text: &str, default: &str| {
-                if text.is_empty() { default.to_owned() } else { text.to_owned() }
-            };
-            let file = FileTarget {
-                name: or(text(it.target.as_ref()), source),
-                uid: or(text(it.uid.as_ref()), "0"),
-                gid: or(text(it.gid.as_ref()), "0"),
-                mode: it.mode.as_ref().map_or(0o444, |it| it.value),
-            };
+            let file = file_target(reference);
             if !targets.insert(file.name.clone()) {
                 let fact = Fact::DuplicateTarget { object, name: file.name.clone(), of: name };
-                self.refuse(fact, it.place);
+                self.refuse(fact, reference.place);
                 continue;
             }
+
             // A missing object stays in the spec, so that a diff shows what the file asks for.
-            self.exists(object, &name, it.place);
+            self.exists(object, &name, reference.place);
             found.push((name, file));
         }
-        found.sort_by(|a, b| a.0.cmp(&b.0));
+
+        found.sort_by(|(a, _), (b, _)| a.cmp(b));
         found
     }
 
     /// Checks that a secret or config exists after the stack's own are created, and reports it if
     /// not.
     fn exists(&mut self, object: Object, name: &str, place: crate::source::Place) -> bool {
+        if self.stack.unknown_values.names.are_in(name) {
+            return true;
+        }
+
+        let existing = self.existing;
         let (all, missing, own) = match object {
             Object::Secret => {
-                let it = self.existing;
-                (it.secrets.as_ref(), &it.missing_secrets, &self.stack.secrets)
+                (existing.secrets.as_ref(), &existing.missing_secrets, &self.stack.secrets)
             }
-            _ => (
-                self.existing.configs.as_ref(),
-                &self.existing.missing_configs,
-                &self.stack.configs,
-            ),
+            _ => (existing.configs.as_ref(), &existing.missing_configs, &self.stack.configs),
         };
-        let created =
-            |it: &Named<FileObject>| !is_true(&it.external) && self.object_name(it) == name;
-        let listed =
-            all.is_none_or(|all| all.iter().any(|it| it == name) || own.iter().any(created));
-        let is_unknown = |it: &Named<FileObject>| {
-            Field::of(it.external.as_ref()).is_unknown() && self.object_name(it) == name
+        let has_name = |declared: &Named<FileObject>| self.object_name(declared) == name;
+        let is_created =
+            |declared: &Named<FileObject>| !is_true(&declared.external) && has_name(declared);
+        let may_be_created = |declared: &Named<FileObject>| {
+            Field::of(declared.external.as_ref()).is_unknown() && has_name(declared)
         };
-        if self.stack.unknown_values.names.are_in(name) || !listed && own.iter().any(is_unknown) {
+
+        let is_listed =
+            all.is_none_or(|all| all.iter().any(|it| it == name) || own.iter().any(is_created));
+        let may_exist = if is_listed {
+            !missing.iter().any(|it| it == name)
+        } else {
+            own.iter().any(may_be_created)
+        };
+        if may_exist {
             return true;
         }
-        if listed && !missing.iter().any(|it| it == name) {
-            return true;
-        }
+
         let known = all.cloned().unwrap_or_default();
-        let declared = own.iter().find(|it| self.object_name(it) == name);
+        let declared = own.iter().find(|it| has_name(it));
         let place = declared.map_or(place, |it| it.name.place);
         let fact = Fact::ExternalMissing { object, name: name.to_owned(), known, scope: None };
         self.refuse(fact, place);
@@ -205,11 +210,13 @@ impl Converter<'_> {
         service: &Named<Service>,
         configs: &[ConfigReference],
     ) -> Privileges {
-        let Some(it) = &service.credential_spec else { return Privileges::default() };
+        let Some(written) = &service.credential_spec else { return Privileges::default() };
         let [config, file, registry] =
-            [&it.config, &it.file, &it.registry].map(|it| text(it.as_ref()));
+            [&written.config, &written.file, &written.registry].map(|it| text(it.as_ref()));
         let sources = [("Config", config), ("File", file), ("Registry", registry)];
-        let given: Vec<_> = sources.iter().filter(|it| !it.1.is_empty()).map(|it| it.0).collect();
+        let given: Vec<_> =
+            sources.iter().filter(|(_, value)| !value.is_empty()).map(|(key, _)| *key).collect();
+
         let config_id = match given[..] {
             [] => return Privileges::default(),
             [_] if config.is_empty() => Ok(String::new()),
@@ -217,10 +224,17 @@ impl Converter<'_> {
             [_] => self.runtime_config(config, configs),
             _ => Err(CredentialFault::Sources(given)),
         };
-        let spec = |config| CredentialSpec { config, file: file.into(), registry: registry.into() };
-        let config_id =
-            config_id.map_err(|reason| self.refuse(Fact::CredentialSpec { reason }, it.place));
-        Privileges { credential_spec: config_id.ok().map(spec), ..Privileges::default() }
+
+        match config_id {
+            Ok(config) => {
+                let spec = CredentialSpec { config, file: file.into(), registry: registry.into() };
+                Privileges { credential_spec: Some(spec), ..Privileges::default() }
+            }
+            Err(reason) => {
+                self.refuse(Fact::CredentialSpec { reason }, written.place);
+                Privileges::default()
+            }
+        }
     }
 
     /// Returns the ID of the config that a credential spec names. Docker looks up the `key` instead
@@ -236,6 +250,19 @@ impl Converter<'_> {
         found
             .map(|it| it.id.clone())
             .ok_or_else(|| CredentialFault::NoConfig { config: key.to_owned() })
+    }
+}
+
+/// Returns the file that a task gets for a secret or config, with Docker's defaults.
+fn file_target(reference: &FileReference) -> FileTarget {
+    let or = |text: &str, default: &str| {
+        if text.is_empty() { default.to_owned() } else { text.to_owned() }
+    };
+    FileTarget {
+        name: or(text(reference.target.as_ref()), text(reference.source.as_ref())),
+        uid: or(text(reference.uid.as_ref()), "0"),
+        gid: or(text(reference.gid.as_ref()), "0"),
+        mode: reference.mode.as_ref().map_or(0o444, |it| it.value),
     }
 }
 
@@ -275,6 +302,7 @@ fn dns(service: &Service, release: Release) -> Option<DnsConfig> {
         Release::V28 => servers.is_some() || search.is_some(),
         Release::V29 => [servers, search].into_iter().flatten().any(|it| !it.is_empty()),
     };
+
     let servers = plain(servers.unwrap_or_default());
     let nameservers = match release {
         Release::V28 => servers,
@@ -283,6 +311,7 @@ fn dns(service: &Service, release: Release) -> Option<DnsConfig> {
             servers.iter().filter_map(sent).collect()
         }
     };
+
     let search = plain(search.unwrap_or_default());
     is_sent.then(|| DnsConfig { nameservers, search, options: Vec::new() })
 }
@@ -290,7 +319,8 @@ fn dns(service: &Service, release: Release) -> Option<DnsConfig> {
 /// Formats an address as Go's `netip` does. Returns `None` for an invalid one, which Docker 29
 /// drops.
 fn address(text: &str) -> Option<String> {
-    let (address, zone) = text.split_once('%').map_or((text, None), |it| (it.0, Some(it.1)));
+    let (address, zone) =
+        text.split_once('%').map_or((text, None), |(address, zone)| (address, Some(zone)));
     match (address.parse().ok()?, zone) {
         (it, None) => Some(IpAddr::to_string(&it)),
         (IpAddr::V6(it), Some(zone)) if !zone.is_empty() => Some(format!("{it}%{zone}")),
@@ -299,9 +329,10 @@ fn address(text: &str) -> Option<String> {
 }
 
 fn ulimits(service: &Service) -> Vec<Ulimit> {
-    let limit = |it: &Named<crate::stack::model::Ulimit>| {
-        let (soft, hard) = if it.single == 0 { (it.soft, it.hard) } else { (it.single, it.single) };
-        Ulimit { name: it.name.value.clone(), hard, soft }
+    let limit = |limit: &Named<crate::stack::model::Ulimit>| {
+        let (soft, hard) =
+            if limit.single == 0 { (limit.soft, limit.hard) } else { (limit.single, limit.single) };
+        Ulimit { name: limit.name.value.clone(), hard, soft }
     };
     let mut found: Vec<_> = service.ulimits.iter().map(limit).collect();
     found.sort_by(|a, b| a.name.cmp(&b.name));

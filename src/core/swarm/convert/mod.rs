@@ -137,6 +137,7 @@ impl Converter<'_> {
         self.look_up_volumes();
         specs.secrets = self.secrets();
         specs.configs = self.configs();
+
         for service in &self.stack.services {
             self.service.clone_from(&service.name.value);
             let spec = self.service(service);

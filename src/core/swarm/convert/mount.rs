@@ -1,6 +1,6 @@
 //! Converts the mounts of a service.
 
-use crate::source::Named;
+use crate::source::{Named, Place};
 use crate::stack::fault::MountFault;
 use crate::stack::model::{Mount, Service, Volume, is_true, text};
 use crate::stack::{Fact, Object, Problem};
@@ -16,15 +16,7 @@ impl Converter<'_> {
         for mount in &service.volumes {
             match self.mount(mount) {
                 Ok(spec) => found.push(spec),
-                Err(kind) => {
-                    let source = mount.source.as_ref().filter(|it| it.value.is_empty());
-                    let texts = [&mount.kind, &mount.source].into_iter().flatten();
-                    let unset = texts.map(|it| it.place).find(|it| it.is_unset());
-                    let known = mount.source.as_ref().filter(|_| mount.place.is_unset());
-                    let whole = known.map_or(mount.place, |it| it.place);
-                    let place = unset.or(source.map(|it| it.place)).unwrap_or(whole);
-                    self.refuse(*kind, place);
-                }
+                Err(fact) => self.refuse(*fact, place_of_error(mount)),
             }
         }
         found
@@ -41,9 +33,11 @@ impl Converter<'_> {
             consistency: owned(mount.consistency.as_ref()),
             ..MountSpec::default()
         };
+
         check_source(source, kind)
             .and_then(|()| check_options(mount, kind))
             .map_err(|reason| Fact::MountMismatch { reason })?;
+
         match kind {
             "" | "volume" => self.volume(mount, &mut spec)?,
             "bind" | "npipe" => {
@@ -99,8 +93,8 @@ impl Converter<'_> {
 
     fn volume(&self, mount: &Mount, spec: &mut MountSpec) -> Result<(), Box<Fact>> {
         // Docker ignores all options of an anonymous volume.
-        let key = mount.source.as_ref().filter(|it| {
-            !it.value.is_empty() && self.stack.unknown_values.text(it.place).is_none()
+        let key = mount.source.as_ref().filter(|source| {
+            !source.value.is_empty() && self.stack.unknown_values.text(source.place).is_none()
         });
         if let Some(key) = key {
             let volume = self.defined(&key.value)?;
@@ -138,6 +132,19 @@ impl Converter<'_> {
     }
 }
 
+/// Returns where to report a refused mount: at the part that is unset or empty, if there is one.
+fn place_of_error(mount: &Mount) -> Place {
+    let mut parts = [&mount.kind, &mount.source].into_iter().flatten();
+    if let Some(unset) = parts.find(|it| it.place.is_unset()) {
+        return unset.place;
+    }
+
+    match &mount.source {
+        Some(source) if source.value.is_empty() || mount.place.is_unset() => source.place,
+        _ => mount.place,
+    }
+}
+
 /// Checks that a mount has a source if its type requires one, and no source if its type forbids it.
 fn check_source(source: &str, kind: &str) -> Result<(), MountFault> {
     match kind {
@@ -161,6 +168,7 @@ fn check_options(mount: &Mount, kind: &str) -> Result<(), MountFault> {
         _ => &[],
     };
     let kind = if kind.is_empty() { "volume" } else { kind };
+
     for options in order {
         let written = match *options {
             "volume" => mount.volume.is_some(),

@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use crate::source::{Named, Place};
 use crate::stack::field::Field;
-use crate::stack::model::{Network, Service, is_true, text};
-use crate::stack::{Fact, Object, Problem, Step};
+use crate::stack::model::{Network, Service, Text, is_true, text};
+use crate::stack::{Fact, Object, Problem, Stack, Step};
 use crate::swarm::convert::{Converter, map, owned};
 use crate::swarm::spec::{Ipam, IpamConfig, NetworkAttachment, NetworkSpec, Specs};
 use crate::swarm::validate;
@@ -16,21 +16,11 @@ const DEFAULT: &str = "default";
 impl Converter<'_> {
     /// Adds the networks that services use to `specs`, and checks that the external ones exist.
     pub(super) fn networks(&mut self, specs: &mut Specs) {
-        let stack = self.stack;
-        let mut used: BTreeMap<&str, Place> = BTreeMap::new();
-        for service in &stack.services {
-            if service.networks.is_empty() {
-                used.entry(DEFAULT).or_insert(service.name.place);
-            }
-            let is_known = |it: &&Named<_>| !stack.unknown_values.names.are_in(&it.name.value);
-            for network in service.networks.iter().filter(is_known) {
-                used.entry(&network.name.value).or_insert(network.name.place);
-            }
-        }
         let empty = Network::default();
-        for (name, place) in used {
+        for (name, place) in used_networks(self.stack) {
             let defined = self.names.networks.get(name).copied();
             let network = defined.map_or(&empty, |it| &it.value);
+
             if is_true(&network.external) {
                 let real = owned(network.name.as_ref());
                 let place = defined.map_or(place, |it| it.name.place);
@@ -38,11 +28,12 @@ impl Converter<'_> {
                     self.look_up(&real, place);
                 }
                 specs.external_networks.push(real);
-                continue;
+            } else {
+                let real = self.full_name(name, network.name.as_ref());
+                specs.networks.insert(real.clone(), self.network(network, real));
             }
-            let real = self.full_name(name, network.name.as_ref());
-            specs.networks.insert(real.clone(), self.network(network, real));
         }
+
         specs.external_networks.sort();
         specs.external_networks.dedup();
     }
@@ -52,32 +43,12 @@ impl Converter<'_> {
             "" => "overlay",
             driver => driver,
         };
-        let ipam_driver = text(network.ipam_driver.as_ref());
-        let subnet = |value: &Option<crate::stack::model::Text>| {
-            let written = owned(value.as_ref());
-            let subnet = match self.stack.release {
-                Release::V28 => written,
-                Release::V29
-                    if value.as_ref().is_some_and(|it| self.stack.is_unknown(it.span())) =>
-                {
-                    written
-                }
-                // Docker 29 silently drops an invalid subnet.
-                Release::V29 => validate::subnet(&written).unwrap_or_default(),
-            };
-            IpamConfig { subnet, ..IpamConfig::default() }
-        };
-        let ipam = (!ipam_driver.is_empty() || !network.subnets.is_empty()).then(|| Ipam {
-            driver: ipam_driver.to_owned(),
-            options: None,
-            config: (!network.subnets.is_empty())
-                .then(|| network.subnets.iter().map(subnet).collect()),
-        });
         let options = map(&network.driver_opts);
+
         NetworkSpec {
             name,
             driver: driver.to_owned(),
-            ipam,
+            ipam: self.ipam(network),
             internal: is_true(&network.internal),
             attachable: is_true(&network.attachable),
             options: (!options.is_empty()).then_some(options),
@@ -86,11 +57,38 @@ impl Converter<'_> {
         }
     }
 
+    /// Returns `None` if the network has neither an IPAM driver nor a subnet.
+    fn ipam(&self, network: &Network) -> Option<Ipam> {
+        let driver = owned(network.ipam_driver.as_ref());
+        let has_subnets = !network.subnets.is_empty();
+        if driver.is_empty() && !has_subnets {
+            return None;
+        }
+
+        let pools = network.subnets.iter().map(|subnet| IpamConfig {
+            subnet: self.subnet(subnet.as_ref()),
+            ..IpamConfig::default()
+        });
+        Some(Ipam { driver, options: None, config: has_subnets.then(|| pools.collect()) })
+    }
+
+    /// Returns a subnet as the client sends it.
+    fn subnet(&self, value: Option<&Text>) -> String {
+        let written = owned(value);
+        match self.stack.release {
+            Release::V28 => written,
+            Release::V29 if value.is_some_and(|it| self.stack.is_unknown(it.span())) => written,
+            // Docker 29 silently drops an invalid subnet.
+            Release::V29 => validate::subnet(&written).unwrap_or_default(),
+        }
+    }
+
     /// Checks that an external network exists and has swarm scope.
     fn look_up(&mut self, name: &str, place: Place) {
         if !user_defined(name) {
             return;
         }
+
         let all = self.existing.networks.as_ref();
         let scope = match (self.existing.scopes.get(name), all) {
             (Some(scope), _) => scope.clone(),
@@ -100,6 +98,7 @@ impl Converter<'_> {
         if scope == "swarm" {
             return;
         }
+
         let fact = Fact::ExternalMissing {
             object: Object::Network,
             name: name.to_owned(),
@@ -111,14 +110,16 @@ impl Converter<'_> {
 
     /// Returns the networks that a service joins, sorted by their names in the swarm.
     pub(super) fn attachments(&mut self, service: &Named<Service>) -> Vec<NetworkAttachment> {
-        let (defined, undefined): (Vec<_>, Vec<_>) = service.networks.iter().partition(|it| {
-            it.name.value == DEFAULT || self.names.networks.contains_key(it.name.value.as_str())
+        let (defined, undefined): (Vec<_>, Vec<_>) = service.networks.iter().partition(|network| {
+            network.name.value == DEFAULT
+                || self.names.networks.contains_key(network.name.value.as_str())
         });
         for Named { name, .. } in undefined {
             let known = self.suggestions(&self.stack.networks);
             let fact = Fact::Undefined { object: Object::Network, name: name.value.clone(), known };
             self.refuse(fact, name.place);
         }
+
         let listed = defined.into_iter().map(|it| (it.name.value.as_str(), it.value.as_ref()));
         let implied = service.networks.is_empty().then_some((DEFAULT, None));
         let attachments = listed.chain(implied).map(|(key, settings)| {
@@ -132,10 +133,27 @@ impl Converter<'_> {
                 driver_opts: settings.map(|it| map(&it.driver_opts)).unwrap_or_default(),
             }
         });
+
         let mut attachments: Vec<_> = attachments.collect();
         attachments.sort_by(|a, b| a.target.cmp(&b.target));
         attachments
     }
+}
+
+/// Returns the known keys of the networks that services join, each with its first use.
+fn used_networks(stack: &Stack) -> BTreeMap<&str, Place> {
+    let mut used: BTreeMap<&str, Place> = BTreeMap::new();
+    for service in &stack.services {
+        if service.networks.is_empty() {
+            used.entry(DEFAULT).or_insert(service.name.place);
+        }
+        for Named { name, .. } in &service.networks {
+            if !stack.unknown_values.names.are_in(&name.value) {
+                used.entry(&name.value).or_insert(name.place);
+            }
+        }
+    }
+    used
 }
 
 /// Whether a network is user-defined rather than built into the Engine.

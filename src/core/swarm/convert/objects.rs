@@ -10,24 +10,26 @@ impl Converter<'_> {
     pub(super) fn secrets(&mut self) -> Vec<SecretSpec> {
         let stack = self.stack;
         let mut specs = Vec::new();
-        for it in own(&stack.secrets) {
-            let driver = text(it.driver.as_ref());
-            let labels = self.namespace_label(map(&it.labels));
+        for secret in own(&stack.secrets) {
+            let driver = text(secret.driver.as_ref());
+            let labels = self.namespace_label(map(&secret.labels));
             let mut spec = SecretSpec {
-                name: self.object_name(it),
+                name: self.object_name(secret),
                 labels,
-                templating: templating(it),
+                templating: templating(secret),
                 ..SecretSpec::default()
             };
+
             if driver.is_empty() {
-                let Some(data) = self.data(it, Object::Secret, Step::Secrets) else { continue };
+                let Some(data) = self.data(secret, Object::Secret, Step::Secrets) else { continue };
                 spec.data = data;
             } else {
                 spec.driver =
-                    Some(Driver { name: driver.to_owned(), options: map(&it.driver_opts) });
+                    Some(Driver { name: driver.to_owned(), options: map(&secret.driver_opts) });
             }
             specs.push(spec);
         }
+
         specs.sort_by(|a, b| a.name.cmp(&b.name));
         specs
     }
@@ -35,13 +37,13 @@ impl Converter<'_> {
     pub(super) fn configs(&mut self) -> Vec<ConfigSpec> {
         let stack = self.stack;
         let mut specs = Vec::new();
-        for it in own(&stack.configs) {
-            let Some(data) = self.data(it, Object::Config, Step::Configs) else { continue };
+        for config in own(&stack.configs) {
+            let Some(data) = self.data(config, Object::Config, Step::Configs) else { continue };
             specs.push(ConfigSpec {
-                name: self.object_name(it),
-                labels: self.namespace_label(map(&it.labels)),
+                name: self.object_name(config),
+                labels: self.namespace_label(map(&config.labels)),
                 data,
-                templating: templating(it),
+                templating: templating(config),
             });
         }
         specs.sort_by(|a, b| a.name.cmp(&b.name));
@@ -53,13 +55,18 @@ impl Converter<'_> {
         self.full_name(&it.name.value, it.value.name.as_ref())
     }
 
-    fn data(&mut self, it: &Named<FileObject>, object: Object, step: Step) -> Option<Data> {
-        let file = owned(it.file.as_ref());
-        let place = it.file.as_ref().map_or(it.name.place, |file| file.place);
-        let place = if place == it.value.place { it.name.place } else { place };
+    /// Reads the file of a secret or config, or only reports its size. Returns `None` if it is unreadable.
+    fn data(&mut self, declared: &Named<FileObject>, object: Object, step: Step) -> Option<Data> {
+        let file = owned(declared.file.as_ref());
+        let place = match &declared.file {
+            // Without the key `file`, the path has the place of the whole object.
+            Some(file) if file.place != declared.value.place => file.place,
+            _ => declared.name.place,
+        };
         if self.stack.files_elsewhere.contains(&file) || self.stack.is_unknown(place.span) {
             return Some(if self.read_data { Data::unknown() } else { Data::default() });
         }
+
         let read = if self.read_data {
             self.disk.read(path(&file)).map(|bytes| Data::new(&bytes))
         } else {
@@ -69,6 +76,7 @@ impl Converter<'_> {
                 Data::default()
             })
         };
+
         match read {
             Ok(data) => Some(data),
             Err(error) => {
@@ -76,10 +84,12 @@ impl Converter<'_> {
                 let is_refused = !reason.is_ours();
                 let is_ignored = !self.stack.unknown.is_strict && self.disk.is_ignored(path(&file));
                 let fact = Fact::FileUnreadable { object, path: file, reason, is_ignored };
-                let problem = Problem::new(fact, place);
-                let release = self.stack.release;
-                let refused = |it: Problem| it.refused(release, step);
-                self.problems.push(if is_refused { refused(problem) } else { problem });
+
+                let mut problem = Problem::new(fact, place);
+                if is_refused {
+                    problem = problem.refused(self.stack.release, step);
+                }
+                self.problems.push(problem);
                 None
             }
         }

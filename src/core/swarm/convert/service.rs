@@ -41,6 +41,7 @@ impl Converter<'_> {
         let labels = deploy.map(|it| map(&it.labels)).unwrap_or_default();
         let mut labels = self.namespace_label(labels);
         labels.insert(IMAGE_LABEL.to_owned(), owned(service.image.as_ref()));
+
         ServiceSpec {
             name: self.scoped(&service.name.value),
             labels,
@@ -66,6 +67,7 @@ impl Converter<'_> {
         let mode = text(deploy.mode.as_ref());
         let job = JobMode { max_concurrent: replicas, total_completions: replicas };
         let place = deploy.mode.as_ref().map_or(deploy.place, |it| it.place);
+
         match (mode, &deploy.replicas) {
             ("global" | "global-job", Some(replicas)) => {
                 let fact = Fact::ReplicasWithoutReplicated { mode: mode.to_owned() };
@@ -115,6 +117,7 @@ fn endpoint(service: &Service, release: Release) -> EndpointSpec {
         Release::V28 => ports.sort_by_key(|it| it.published_port),
         Release::V29 => ports.sort_by(|a, b| order(a).cmp(&order(b))),
     }
+
     let mode = service.deploy.as_ref().and_then(|it| it.endpoint_mode.as_ref());
     EndpointSpec { mode: owned(mode).to_lowercase(), ports }
 }

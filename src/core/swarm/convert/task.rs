@@ -48,14 +48,15 @@ impl Converter<'_> {
 
     pub(super) fn restart_policy(&mut self, service: &Named<Service>) -> Option<RestartPolicy> {
         let policy = service.deploy.as_ref().and_then(|it| it.restart_policy.as_ref());
-        if let Some(it) = policy {
+        if let Some(policy) = policy {
             return Some(RestartPolicy {
-                condition: owned(it.condition.as_ref()),
-                delay: it.delay.as_ref().map(|it| it.value),
-                max_attempts: it.max_attempts.as_ref().map(|it| it.value),
-                window: it.window.as_ref().map(|it| it.value),
+                condition: owned(policy.condition.as_ref()),
+                delay: policy.delay.as_ref().map(|it| it.value),
+                max_attempts: policy.max_attempts.as_ref().map(|it| it.value),
+                window: policy.window.as_ref().map(|it| it.value),
             });
         }
+
         let text = service.restart.as_ref()?;
         match restart::read_as(text, self.stack.release) {
             Ok(Policy::Unsaid) => None,

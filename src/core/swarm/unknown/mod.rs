@@ -73,7 +73,9 @@ impl Unknowns {
             port["TargetPort"] = 0.into();
             let text = port.to_string();
             names.extend(self.names.names_in(&text).map(str::to_owned));
-            known.extend(serde_json::from_value(port).ok().filter(|_| !self.names.are_in(&text)));
+            if !self.names.are_in(&text) {
+                known.extend(serde_json::from_value(port).ok());
+            }
         }
         (known, names)
     }
@@ -95,6 +97,7 @@ impl Part {
             }
             place = &mut place[key];
         }
+
         match place {
             Value::Array(items) if self.is_item => items.push(value),
             _ if self.is_item => *place = Value::Array(vec![value]),

@@ -29,7 +29,8 @@ pub(crate) fn may_equal(pattern: &Value, value: &Value, names: &Placeholders) ->
             key.ends_with("ID") && key.len() > 3 || may_equal(it, other, names)
         }),
         (Value::Array(one), Value::Array(other)) => {
-            one.len() == other.len() && one.iter().zip(other).all(|it| may_equal(it.0, it.1, names))
+            one.len() == other.len()
+                && one.iter().zip(other).all(|(one, other)| may_equal(one, other, names))
         }
         _ => pattern == value,
     }
@@ -44,7 +45,9 @@ pub(crate) fn fill(pattern: &mut Value, known: &Value, names: &Placeholders) {
     match (pattern, known) {
         (Value::Object(fields), Value::Object(others)) => {
             for (key, value) in fields {
-                others.get(key).into_iter().for_each(|it| fill(value, it, names));
+                if let Some(other) = others.get(key) {
+                    fill(value, other, names);
+                }
             }
         }
         (Value::Array(own), Value::Array(others)) => fill_list(own, others, names),
@@ -68,18 +71,25 @@ fn fill_list(own: &mut Vec<Value>, known: &[Value], names: &Placeholders) {
     {
         return known.clone_into(own);
     }
-    let mut free: Vec<&Value> = known.iter().filter(|it| is_known(it)).collect();
-    free.retain(|it| !own.iter().any(|own| is_within(own, it)));
+
+    let mut unmatched: Vec<&Value> = known.iter().filter(|it| is_known(it)).collect();
+    unmatched.retain(|other| !own.iter().any(|item| is_within(item, other)));
     for item in own.iter_mut().filter(|it| !is_known(it) && !known.contains(it)) {
-        let Some(at) = free.iter().position(|it| may_equal(item, it, names)) else { continue };
-        let other = free.remove(at);
+        let Some(at) = unmatched.iter().position(|it| may_equal(item, it, names)) else { continue };
+        let other = unmatched.remove(at);
         if item.is_object() && other.is_object() {
             fill(item, other, names);
         } else {
             item.clone_from(other);
         }
     }
+
     // Docker sorts many lists, so an unknown value can also change the position of its item.
+    sort_like(own, known);
+}
+
+/// Gives `own` the order of `known`, if both have the same items.
+fn sort_like(own: &mut [Value], known: &[Value]) {
     let position = |own: &Value| known.iter().position(|it| is_within(own, it));
     let mut positions: Vec<_> = own.iter().map(position).collect();
     positions.sort_unstable();

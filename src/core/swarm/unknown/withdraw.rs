@@ -9,7 +9,7 @@ use crate::stack::model::{FileReference, Mount, Port, Service, UpdateConfig, tex
 use crate::stack::placeholder::{self, Placeholders};
 use crate::stack::{Stack, Volume};
 use crate::swarm::facts::SpecFacts;
-use crate::swarm::spec::{ServiceSpec, Specs};
+use crate::swarm::spec::{ContainerSpec, ServiceSpec, Specs};
 use crate::swarm::unknown::{CONSTRAINTS, MODE, PORTS, Part, Unknowns};
 use crate::value::constraint;
 
@@ -18,14 +18,17 @@ pub fn withdraw(stack: &Stack, namespace: &str, specs: &mut Specs, facts: &mut S
     if stack.unknown_values.names.is_empty() {
         return;
     }
+
     let names = Arc::new(stack.unknown_values.names.clone());
     for network in specs.networks.values_mut().filter(|it| names.are_in(&it.driver)) {
         "overlay".clone_into(&mut network.driver);
     }
+
     let has_unknown_driver = |it: &&Named<Volume>| names.are_in(text(it.driver.as_ref()));
     let volumes = stack.volumes.iter().filter(has_unknown_driver);
     let drivers = volumes.map(|it| (it.name.value.as_str(), text(it.driver.as_ref()))).collect();
     let mut work = Withdrawal { stack, namespace, names: &names, drivers, parts: Vec::new() };
+
     for service in &stack.services {
         let Some(spec) = specs.services.get_mut(&service.name.value) else { continue };
         work.lists(service, spec);
@@ -76,14 +79,16 @@ impl<'a> Withdrawal<'a> {
         if unknown.is_empty() {
             return;
         }
+
         let mut json = serde_json::to_value(&*spec).unwrap_or_default();
         // Of the two places of `replicas`, keep that of the service's mode.
         unknown.retain(|(pointer, _)| {
             !pointer.starts_with("/Mode/") || json.pointer(pointer).is_some()
         });
-        if unknown.iter().any(|it| it.0 == MODE) {
-            unknown.retain(|it| !it.0.starts_with("/Mode/"));
+        if unknown.iter().any(|(pointer, _)| *pointer == MODE) {
+            unknown.retain(|(pointer, _)| !pointer.starts_with("/Mode/"));
         }
+
         for (pointer, text) in unknown {
             let (parent, key) = pointer.rsplit_once('/').unwrap_or_default();
             // Without a parallelism, all tasks would be updated at once. Its stand-in is the default.
@@ -94,6 +99,7 @@ impl<'a> Withdrawal<'a> {
             }
             self.parts.push(Part { pointer, value: text.into(), is_item: false });
         }
+
         if let Ok(rest) = serde_json::from_value(json) {
             *spec = rest;
         }
@@ -109,27 +115,36 @@ impl<'a> Withdrawal<'a> {
                 self.add_item(CONSTRAINTS, constraint.into());
             }
         }
+
         // The converter has left out the networks that it cannot look up.
         for network in service.networks.iter().filter(|it| self.names.are_in(&it.name.value)) {
             self.add_item("/TaskTemplate/Networks", network.name.value.as_str().into());
         }
+
         if let Some(endpoint) = &mut spec.endpoint_spec {
             for port in &service.ports {
                 self.port(port, &mut endpoint.ports);
             }
         }
-        let container = &mut task.container_spec;
+
+        self.container_lists(service, &mut task.container_spec);
+    }
+
+    /// Withdraws the items of the container's lists.
+    fn container_lists(&mut self, service: &Service, container: &mut ContainerSpec) {
         for name in container.capability_add.iter_mut().chain(&mut container.capability_drop) {
             // Docker gives no prefix to `ALL`.
             if let Some(rest) = name.strip_prefix("CAP_").filter(|it| self.names.is_whole(it)) {
                 *name = rest.to_owned();
             }
         }
+
         for mount in &service.volumes {
             if self.mount(mount) {
                 container.mounts.retain(|it| it.target != text(mount.target.as_ref()));
             }
         }
+
         for secret in &service.secrets {
             if let Some(target) = self.reference("/TaskTemplate/ContainerSpec/Secrets", secret) {
                 container.secrets.retain(|it| it.file.as_ref().is_none_or(|it| it.name != target));
@@ -140,6 +155,7 @@ impl<'a> Withdrawal<'a> {
                 container.configs.retain(|it| it.file.as_ref().is_none_or(|it| it.name != target));
             }
         }
+
         for limit in &service.ulimits {
             let Some(written) = self.unknown(Some(limit.value.place)) else { continue };
             container.ulimits.retain(|it| it.name != limit.name.value);
@@ -148,6 +164,7 @@ impl<'a> Withdrawal<'a> {
         }
     }
 
+    /// Moves a port with an unknown field from `sent` to the parts.
     fn port(&mut self, port: &Port, sent: &mut Vec<crate::swarm::spec::PortConfig>) {
         let target = port.target.as_ref();
         let published = port.published.as_ref();
@@ -157,20 +174,24 @@ impl<'a> Withdrawal<'a> {
         if places.iter().all(|it| self.unknown(*it).is_none()) {
             return;
         }
-        let number = |it: Option<&Spanned<u32>>| it.map_or(0, |it| it.value);
-        let position = sent.iter().position(|it| {
-            (it.target_port, it.published_port) == (number(target), number(published))
-                && (it.protocol.as_str(), it.publish_mode.as_str()) == (text(protocol), text(mode))
+
+        let number = |value: Option<&Spanned<u32>>| value.map_or(0, |it| it.value);
+        let stand_in = sent.iter().position(|config| {
+            config.target_port == number(target)
+                && config.published_port == number(published)
+                && config.protocol == text(protocol)
+                && config.publish_mode == text(mode)
         });
-        sent.drain(position.map_or(0..0, |it| it..it + 1));
+        if let Some(position) = stand_in {
+            sent.remove(position);
+        }
+
         // A short port has one text, so each unknown number is named after its variables.
-        let named = |value: Value| match value.as_str().filter(|_| port.short) {
-            Some(text) if self.names.are_in(text) => self
-                .names
-                .names_in(text)
-                .map(|it| ["${", it, "}"].concat())
-                .collect::<String>()
-                .into(),
+        let named = |value: Value| match value.as_str() {
+            Some(text) if port.short && self.names.are_in(text) => {
+                let variables = self.names.names_in(text).map(|name| ["${", name, "}"].concat());
+                variables.collect::<String>().into()
+            }
             _ => value,
         };
         let item = json!({
@@ -189,16 +210,20 @@ impl<'a> Withdrawal<'a> {
         let is_path = mount.short && !is_volume;
         let target = text(mount.target.as_ref());
         let driver = self.drivers.get(source).copied();
+
         let is_unknown = self.unknown(at(mount.read_only.as_ref())).is_some()
             || self.unknown(at(mount.kind.as_ref())).is_some() && !is_path
             || is_volume && (self.names.are_in(source) || driver.is_some());
         if !is_unknown {
             return false;
         }
-        let source = match source {
-            _ if !self.names.are_in(source) => String::new(),
-            _ if is_volume && !source.starts_with('$') => format!("{}_{source}", self.namespace),
-            _ => source.to_owned(),
+
+        let source = if !self.names.are_in(source) {
+            String::new()
+        } else if is_volume && !source.starts_with('$') {
+            format!("{}_{source}", self.namespace)
+        } else {
+            source.to_owned()
         };
         let kind = mount.kind.as_ref().filter(|it| self.names.are_in(it));
         let item = json!({
@@ -213,11 +238,17 @@ impl<'a> Withdrawal<'a> {
     }
 
     /// Adds a part for a secret or config whose source or mode is unknown, and returns its target.
-    fn reference<'r>(&mut self, pointer: &'static str, it: &'r FileReference) -> Option<&'r str> {
-        let target = text(it.target.as_ref().or(it.source.as_ref()));
-        let item = match (self.unknown(at(it.source.as_ref())), self.unknown(at(it.mode.as_ref())))
-        {
-            (Some(source), _) if it.target.is_none() => source.into(),
+    fn reference<'r>(
+        &mut self,
+        pointer: &'static str,
+        written: &'r FileReference,
+    ) -> Option<&'r str> {
+        let target = text(written.target.as_ref().or(written.source.as_ref()));
+        let item = match (
+            self.unknown(at(written.source.as_ref())),
+            self.unknown(at(written.mode.as_ref())),
+        ) {
+            (Some(source), _) if written.target.is_none() => source.into(),
             (Some(source), _) => {
                 let key = if pointer.ends_with("Secrets") { "SecretName" } else { "ConfigName" };
                 let first = self.names.names_in(source).next().unwrap_or_default();
@@ -226,6 +257,7 @@ impl<'a> Withdrawal<'a> {
             (None, Some(mode)) => json!({ "File": { "Name": target, "Mode": mode } }),
             (None, None) => return None,
         };
+
         self.add_item(pointer, item);
         Some(target)
     }
@@ -238,6 +270,7 @@ fn may_be_valid(constraint: &str) -> bool {
 
 /// Returns the pointers of the values that are not free text, each with the place of its value.
 fn places(service: &Service) -> Vec<(&'static str, Option<Place>)> {
+    // Pairs each field of a section of the model with its JSON pointer, `PREFIX/NAME`.
     macro_rules! places {
         ($section:expr, $prefix:literal: $($field:ident $name:literal),*) => {
             [$((concat!($prefix, "/", $name), $section.and_then(|it| at(it.$field.as_ref())))),*]
@@ -250,11 +283,14 @@ fn places(service: &Service) -> Vec<(&'static str, Option<Place>)> {
                 failure_action "FailureAction", max_failure_ratio "MaxFailureRatio", order "Order")
         }};
     }
+
     let deploy = service.deploy.as_deref();
     let limits = deploy.and_then(|it| it.resources.limits.as_ref());
     let reservations = deploy.and_then(|it| it.resources.reservations.as_ref());
     let restart = deploy.and_then(|it| it.restart_policy.as_ref());
+    let without_policy = restart.is_none().then_some(service);
     let health = service.healthcheck.as_ref();
+
     [
         &places!(deploy, "": mode "Mode", replicas "Mode/Replicated/Replicas",
             replicas "Mode/ReplicatedJob/TotalCompletions", endpoint_mode "EndpointSpec/Mode")[..],
@@ -265,7 +301,7 @@ fn places(service: &Service) -> Vec<(&'static str, Option<Place>)> {
             memory "MemoryBytes"),
         &places!(restart, "/TaskTemplate/RestartPolicy": condition "Condition", delay "Delay",
             max_attempts "MaxAttempts", window "Window"),
-        &places!(Some(service).filter(|_| restart.is_none()), "/TaskTemplate": restart "RestartPolicy"),
+        &places!(without_policy, "/TaskTemplate": restart "RestartPolicy"),
         &places!(deploy.map(|it| &it.placement), "/TaskTemplate/Placement":
             max_replicas_per_node "MaxReplicas"),
         &places!(service.logging.as_ref(), "/TaskTemplate/LogDriver": driver "Name"),

@@ -17,6 +17,7 @@ pub(crate) fn all(container: &ContainerSpec) -> Vec<Refusal> {
         refusals.extend(placeholders(index, mount));
         targets.push(expand(&mount.target).unwrap_or_default());
     }
+
     refusals.extend(hostname(&container.hostname));
     refusals.extend(image(&container.image));
     refusals.extend(mount_points(&targets));
@@ -26,7 +27,8 @@ pub(crate) fn all(container: &ContainerSpec) -> Vec<Refusal> {
 
 fn env(entries: &[String]) -> Vec<Refusal> {
     let one = |(index, entry): (usize, &String)| {
-        let fault = expand(entry.split_once('=')?.1).err()?;
+        let (_, value) = entry.split_once('=')?;
+        let fault = expand(value).err()?;
         let field = Field::item("TaskTemplate.ContainerSpec.Env[]", index);
         let of = Templated::Env(entry.clone());
         Some(Refusal::new(field, Refused::Template { of, fault }))
@@ -49,6 +51,7 @@ fn placeholders(index: usize, mount: &Mount) -> Vec<Refusal> {
             map.iter().find_map(|(key, value)| Some((key, value, expand(value).err()?)))?;
         Some(refused(path, of(key.clone(), value.clone()), fault))
     };
+
     let options = mount.volume_options.as_ref();
     let driver = options.and_then(|it| it.driver_config.as_ref());
     [
@@ -112,11 +115,13 @@ fn health(check: &HealthConfig) -> Vec<Refusal> {
             check.start_interval,
         ),
     ];
+
     let too_short =
         times.into_iter().filter(|&(_, _, time)| time != 0 && time < MIN_HEALTH_DURATION);
     let mut refusals: Vec<_> = too_short
         .map(|(path, time, _)| Refusal::new(Field::of(path), Refused::HealthTime(time)))
         .collect();
+
     // The Engine truncates the number to 32 bits.
     if (check.retries as i32) < 0 {
         let field = Field::of("TaskTemplate.ContainerSpec.Healthcheck.Retries");

@@ -30,7 +30,9 @@ fn container(spec: &ContainerSpec) -> Vec<Refusal> {
         .and_then(credential_spec)
         .into_iter()
         .collect();
-    refusals.extend(spec.configs.iter().enumerate().filter_map(config));
+    for (index, reference) in spec.configs.iter().enumerate() {
+        refusals.extend(config(index, reference));
+    }
     for (index, mount) in spec.mounts.iter().enumerate() {
         refusals.extend(mount_type(index, mount));
         refusals.extend(propagation(index, mount));
@@ -48,7 +50,7 @@ fn credential_spec(spec: &CredentialSpec) -> Option<Refusal> {
     (given.len() != 1).then(|| Refusal::new(field, Refused::CredentialSources(given)))
 }
 
-fn config((index, reference): (usize, &ConfigReference)) -> Option<Refusal> {
+fn config(index: usize, reference: &ConfigReference) -> Option<Refusal> {
     let fault = match (&reference.file, &reference.runtime) {
         (None, None) => ReferenceFault::NeitherFileNorRuntime,
         (Some(_), Some(_)) => ReferenceFault::FileAndRuntime,

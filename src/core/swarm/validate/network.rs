@@ -26,6 +26,7 @@ pub fn network(spec: &NetworkSpec) -> Vec<Refusal> {
     let ranges: Vec<_> = ranges.enumerate().map(|(index, it)| IpamRange::new(index, it)).collect();
     let has_ipv6 = spec.enable_ipv6 == Some(true);
     let mut refusals: Vec<_> = ranges.iter().filter_map(|it| it.subnet(has_ipv6)).collect();
+
     refusals.extend(name::dns(&spec.name, |fault| Refused::ObjectName(Object::Network, fault)));
     if is_ingress(&spec.name) && !spec.ingress {
         let reason = Refused::IngressExists { name: INGRESS.to_owned() };
@@ -34,6 +35,7 @@ pub fn network(spec: &NetworkSpec) -> Vec<Refusal> {
     if spec.ingress && spec.attachable {
         refusals.push(Refusal::new(Field::of("Attachable"), Refused::IngressAttachable));
     }
+
     refusals.extend(ranges.iter().flat_map(IpamRange::contents));
     refusals
 }
@@ -69,6 +71,7 @@ impl<'a> IpamRange<'a> {
         let IpamConfig { subnet, ip_range, gateway, .. } = self.config;
         let range = (!ip_range.is_empty()).then(|| CidrBlock::parse(ip_range).map(|it| it.address));
         let gateway_ip = (!gateway.is_empty()).then(|| gateway.parse().ok());
+
         [
             ("IPAM.Config[].IPRange", "range", ip_range, range),
             ("IPAM.Config[].Gateway", "gateway", gateway, gateway_ip),
@@ -80,6 +83,7 @@ impl<'a> IpamRange<'a> {
                 Some(it) if self.block?.contains(it) => return None,
                 Some(_) => true,
             };
+
             let subnet = subnet.clone();
             let address = text.clone();
             let reason = Refused::Address { subnet, what, address, is_outside };

@@ -57,28 +57,35 @@ pub(crate) fn all(container: &ContainerSpec) -> Vec<Refusal> {
 fn each<'a>(kind: &ReferenceKind, references: impl Iterator<Item = Reference<'a>>) -> Vec<Refusal> {
     let mut taken = FxHashMap::default();
     let object = kind.object;
-    let one = |(index, reference): (usize, Reference<'a>)| {
-        let lacks = |field, fault| Some(Refusal::new(field, Refused::Reference(object, fault)));
+    let incomplete = |field, fault| Refusal::new(field, Refused::Reference(object, fault));
+
+    let mut refusals = Vec::new();
+    for (index, reference) in references.enumerate() {
         let item = Field::item(kind.item, index);
         if reference.id.is_empty() || reference.name.is_empty() {
-            return lacks(item, ReferenceFault::Malformed);
+            refusals.push(incomplete(item, ReferenceFault::Malformed));
+            continue;
         }
-        let Some(file) = reference.file else {
-            return if reference.runtime { None } else { lacks(item, ReferenceFault::NoTarget) };
-        };
+
         let field = Field::item(kind.file_name, index);
-        if file.name.is_empty() {
-            return lacks(field, ReferenceFault::NoFileName);
+        match reference.file {
+            None if reference.runtime => {}
+            None => refusals.push(incomplete(item, ReferenceFault::NoTarget)),
+            Some(file) if file.name.is_empty() => {
+                refusals.push(incomplete(field, ReferenceFault::NoFileName));
+            }
+            Some(file) => {
+                let (first, name) = *taken.entry(&file.name).or_insert((index, reference.name));
+                if first != index {
+                    let names = [name.to_owned(), reference.name.to_owned()];
+                    let reason = Refused::TargetTaken { object, names, target: file.name.clone() };
+                    let other = Field::item(kind.file_name, first);
+                    refusals.push(Refusal::new(field, reason).because_of(other));
+                }
+            }
         }
-        let (first, name) = *taken.entry(&file.name).or_insert((index, reference.name));
-        if first == index {
-            return None;
-        }
-        let names = [name.to_owned(), reference.name.to_owned()];
-        let reason = Refused::TargetTaken { object, names, target: file.name.clone() };
-        Some(Refusal::new(field, reason).because_of(Field::item(kind.file_name, first)))
-    };
-    references.enumerate().filter_map(one).collect()
+    }
+    refusals
 }
 
 fn credential_spec(container: &ContainerSpec) -> Option<Refusal> {

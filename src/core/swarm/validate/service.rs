@@ -35,8 +35,12 @@ fn mode(mode: &Mode) -> Vec<Refusal> {
         ],
         Mode::Global(_) | Mode::GlobalJob(_) => Vec::new(),
     };
-    let negative = counts.into_iter().filter(|it| it.2.is_some_and(|it| (it as i64) < 0));
-    negative.map(|it| Refusal::new(Field::of(it.0), Refused::Negative(it.1))).collect()
+
+    let negative =
+        counts.into_iter().filter(|(_, _, count)| count.is_some_and(|it| (it as i64) < 0));
+    negative
+        .map(|(path, amount, _)| Refusal::new(Field::of(path), Refused::Negative(amount)))
+        .collect()
 }
 
 /// Validates the update config. The manager never validates the rollback config.
@@ -45,6 +49,7 @@ fn update(config: &UpdateConfig, mode: &Mode) -> Vec<Refusal> {
     if mode.is_job() {
         return vec![refused("UpdateConfig", Refused::JobUpdate)];
     }
+
     let mut refusals = Vec::new();
     if config.delay < 0 {
         refusals.push(refused("UpdateConfig.Delay", Refused::Negative(Amount::UpdateDelay)));
@@ -66,6 +71,7 @@ fn endpoint(endpoint: &EndpointSpec) -> Vec<Refusal> {
         if endpoint.mode == "dnsrr" && port.is_ingress() {
             refusals.push(Refusal::new(field, Refused::MeshPortWithDnsrr));
         }
+
         if port.published_port == 0 {
             continue;
         }

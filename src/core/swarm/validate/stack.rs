@@ -70,6 +70,7 @@ fn same_names<'a>(
                 if *same == name {
                     continue;
                 }
+
                 let reason = Refused::NameTaken { object, name: name.to_owned() };
                 let refusal = Refusal::new(Field::of("Name"), reason).because_of(Field::of("Name"));
                 clashes.push(Clash { subject, with: with.clone(), refusal });
@@ -94,6 +95,20 @@ struct PortOwners<'a> {
     host: Option<PortOwner<'a>>,
 }
 
+impl<'a> PortOwners<'a> {
+    /// Returns the first owner that another use of the port conflicts with, and whether it uses the routing mesh.
+    fn first_in_conflict(&self, is_ingress: bool) -> Option<(PortOwner<'a>, bool)> {
+        let ingress = self.ingress.map(|owner| (owner, true));
+        if !is_ingress {
+            return ingress;
+        }
+
+        // Services are visited by name, so the smaller key came first.
+        let host = self.host.map(|owner| (owner, false));
+        ingress.into_iter().chain(host).min_by_key(|(owner, _)| owner.key)
+    }
+}
+
 /// Finds port conflicts. Two services can share a port only if both publish it in host mode.
 fn ports(services: &BTreeMap<String, ServiceSpec>) -> Vec<Clash> {
     let mut taken: FxHashMap<_, PortOwners> = FxHashMap::default();
@@ -102,14 +117,12 @@ fn ports(services: &BTreeMap<String, ServiceSpec>) -> Vec<Clash> {
         let ports = spec.endpoint_spec.iter().flat_map(|it| &it.ports).enumerate();
         for (index, port) in ports.filter(|(_, it)| it.published_port != 0) {
             let users = taken.entry((port.published_port, port.transport())).or_default();
-            let ingress = users.ingress.map(|it| (it, true));
-            let host = users.host.filter(|_| port.is_ingress());
-            let host = host.map(|it| (it, false));
-            // Services are visited by name, so the smaller key came first.
-            let first = ingress.into_iter().chain(host).min_by_key(|(it, _)| it.key);
-            if let Some((user, is_mesh)) = first.filter(|(it, _)| it.key != key) {
+            if let Some((user, is_mesh)) = users.first_in_conflict(port.is_ingress())
+                && user.key != key
+            {
                 clashes.push(clash(key, index, port.published_port, user, is_mesh));
             }
+
             let slot = if port.is_ingress() { &mut users.ingress } else { &mut users.host };
             slot.get_or_insert(PortOwner { key, name: &spec.name, index });
         }

@@ -13,18 +13,19 @@ const MIN_NANO_CPUS: i64 = 1_000_000;
 const MIN_MEMORY_BYTES: i64 = 4 * 1024 * 1024;
 
 pub(crate) fn resources(resources: &Resources) -> Vec<Refusal> {
-    let limits = resources.limits.as_ref().map_or((0, 0), |it| (it.nano_cpus, it.memory_bytes));
-    let reserved = resources.reservations.as_ref();
-    let reserved = reserved.map_or((0, 0), |it| (it.nano_cpus, it.memory_bytes));
-    [
-        cpu("TaskTemplate.Resources.Limits.NanoCPUs", limits.0),
-        memory("TaskTemplate.Resources.Limits.MemoryBytes", limits.1),
-        cpu("TaskTemplate.Resources.Reservations.NanoCPUs", reserved.0),
-        memory("TaskTemplate.Resources.Reservations.MemoryBytes", reserved.1),
-    ]
-    .into_iter()
-    .flatten()
-    .collect()
+    let mut refusals = Vec::new();
+    if let Some(limits) = &resources.limits {
+        refusals.extend(cpu("TaskTemplate.Resources.Limits.NanoCPUs", limits.nano_cpus));
+        refusals.extend(memory("TaskTemplate.Resources.Limits.MemoryBytes", limits.memory_bytes));
+    }
+    if let Some(reserved) = &resources.reservations {
+        refusals.extend(cpu("TaskTemplate.Resources.Reservations.NanoCPUs", reserved.nano_cpus));
+        refusals.extend(memory(
+            "TaskTemplate.Resources.Reservations.MemoryBytes",
+            reserved.memory_bytes,
+        ));
+    }
+    refusals
 }
 
 fn cpu(path: &'static str, nano_cpus: i64) -> Option<Refusal> {

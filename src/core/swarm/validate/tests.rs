@@ -49,10 +49,12 @@ impl Swarm {
             specs.services.insert(spec.name.clone(), spec);
             Some(refusals)
         };
+
         let clash = stack(&specs).into_iter().map(|it| it.refusal);
         if let Some(refusal) = refusals.into_iter().flatten().chain(clash).next() {
             return Err(refusal.to_string());
         }
+
         self.0 = specs;
         Ok(())
     }
@@ -84,6 +86,7 @@ fn read_service(case: &Value) -> ServiceSpec {
     };
     spec.update_config = case.get("update_config").map(read_update);
     spec.rollback_config = case.get("rollback_config").map(read_update);
+
     let task = &mut spec.task_template;
     task.resources = case.get("limits").map(|it| Resources {
         limits: Some(Limit {
@@ -98,6 +101,7 @@ fn read_service(case: &Value) -> ServiceSpec {
         window: time(it, "window"),
         ..RestartPolicy::default()
     });
+
     let container = &mut task.container_spec;
     container.image = case["image"].as_str().unwrap_or("nginx:1.27").to_owned();
     container.hostname = text(case, "hostname");
@@ -110,6 +114,7 @@ fn read_service(case: &Value) -> ServiceSpec {
         retries: it["retries"].as_i64().unwrap_or(0),
         ..HealthConfig::default()
     });
+
     let mounts = list(case, "mounts");
     let mount = |it: &Value| Mount {
         kind: text(it, "type"),
@@ -118,11 +123,13 @@ fn read_service(case: &Value) -> ServiceSpec {
         ..Mount::default()
     };
     container.mounts = mounts.iter().map(mount).collect();
+
     let file = |it: &Value| Some(FileTarget { name: text(it, "target"), ..FileTarget::default() });
     let id = "an id".to_owned();
     let secret =
         |it: &Value| SecretReference { file: file(it), id: id.clone(), name: text(it, "name") };
     container.secrets = list(case, "secrets").iter().map(secret).collect();
+
     let config = |it: &Value| ConfigReference {
         file: file(it),
         runtime: None,

@@ -54,8 +54,10 @@ struct Control<'a> {
     other: Option<Branch>,
     /// Whether it was opened by `else if` or `else with`, and so shares its parent's `{{end}}`.
     is_chained: bool,
-    /// The numbers of names and of values in the scope before the block.
-    outer_variables: (usize, usize),
+    /// The number of names in the scope before the block.
+    outer_names: usize,
+    /// The number of values in the scope before the block.
+    outer_values: usize,
 }
 
 impl<'a> Reader<'a> {
@@ -69,6 +71,7 @@ impl<'a> Reader<'a> {
             }
             self.add(&action.words)?;
         }
+
         self.write(Some(&self.template[end..]));
         if self.open.is_empty() {
             return Ok(());
@@ -95,7 +98,8 @@ impl<'a> Reader<'a> {
     /// Makes `result` final, if the sample task gets here.
     fn settle(&mut self, result: Result<Option<String>, TemplateFault>) {
         if self.is_reached() {
-            (self.result, self.is_over) = (result, true);
+            self.result = result;
+            self.is_over = true;
         }
     }
 
@@ -106,6 +110,7 @@ impl<'a> Reader<'a> {
             [first, _, ..] if first.class == Class::Keyword => first.text,
             _ => "",
         };
+
         if keyword == "template" && self.is_reached() {
             self.check_defined(words);
         }
@@ -113,6 +118,7 @@ impl<'a> Reader<'a> {
             // Named templates are not modeled.
             self.settle(Ok(None));
         }
+
         match keyword {
             "if" | "with" | "range" => self.open_control(words, false),
             "else" => self.add_else(words),
@@ -134,20 +140,30 @@ impl<'a> Reader<'a> {
     /// Reads a pipeline and returns its value. If it has none, the result is Docker's error.
     fn pipeline(&mut self, words: &[Word<'a>], context: &'a str) -> Result<Value, Stop> {
         let mut outcome = expression::read(words, context, &mut self.scope)?;
-        if context == "range" && self.is_reached() {
+        if !self.is_reached() {
+            return Ok(Value::Unknown);
+        }
+
+        if context == "range" {
             outcome.value = outcome.value.and_then(Value::iterable);
         }
-        let value = self.is_reached().then(|| outcome.report(self.template));
-        let value = value.and_then(|it| it.map_err(|fault| self.settle(Err(fault))).ok());
-        Ok(value.unwrap_or(Value::Unknown))
+        match outcome.report(self.template) {
+            Ok(value) => Ok(value),
+            Err(fault) => {
+                self.settle(Err(fault));
+                Ok(Value::Unknown)
+            }
+        }
     }
 
     /// Opens the `if`, `with` or `range` that `words` start with.
     fn open_control(&mut self, words: &[Word<'a>], is_chained: bool) -> Result<(), Stop> {
         let keyword = words[0].text;
         let outer = self.scope.branch.clone();
-        let outer_variables = (self.scope.names.size(), self.scope.values.size());
+        let outer_names = self.scope.names.size();
+        let outer_values = self.scope.values.size();
         let value = self.pipeline(&words[1..], keyword)?;
+
         // The value of `.` in each of the two branches.
         let (first, second) = match (keyword, value.truth()) {
             (_, Some(false)) => (None, outer.dot.clone()),
@@ -158,6 +174,7 @@ impl<'a> Reader<'a> {
                 (None, None)
             }
         };
+
         self.scope.branch =
             Branch { dot: first, is_in_loop: outer.is_in_loop || keyword == "range" };
         let other = Some(Branch { dot: second, ..outer });
@@ -166,7 +183,8 @@ impl<'a> Reader<'a> {
             outer,
             other,
             is_chained,
-            outer_variables,
+            outer_names,
+            outer_values,
         }));
         Ok(())
     }
@@ -178,6 +196,7 @@ impl<'a> Reader<'a> {
         if !is_chained {
             expect_end(next, "else")?;
         }
+
         let refuse =
             |message: &str| Stop::syntax(if is_chained { &words[0] } else { next }, message);
         let control = match self.open.last_mut() {
@@ -187,6 +206,7 @@ impl<'a> Reader<'a> {
             }
             None => return Err(refuse("unexpected {{else}}")),
         };
+
         self.scope.branch =
             control.other.take().ok_or_else(|| refuse("expected end; found {{else}}"))?;
         if !is_chained {
@@ -205,8 +225,8 @@ impl<'a> Reader<'a> {
             let block = self.open.pop().ok_or_else(|| Stop::syntax(next, "unexpected {{end}}"))?;
             let Block::Control(control) = block else { return Ok(()) };
             self.scope.branch = control.outer;
-            self.scope.names.keep(control.outer_variables.0);
-            self.scope.values.keep(control.outer_variables.1);
+            self.scope.names.keep(control.outer_names);
+            self.scope.values.keep(control.outer_values);
             if !control.is_chained {
                 return Ok(());
             }
@@ -225,8 +245,9 @@ impl<'a> Reader<'a> {
 
     /// Makes the result an error if no action defines the template that the action `words` calls.
     fn check_defined(&mut self, words: &[Word<'a>]) {
-        let name_in =
-            |word: &Word| literal::unquote(word.text).filter(|_| word.class == Class::Text);
+        let name_in = |word: &Word| {
+            if word.class == Class::Text { literal::unquote(word.text) } else { None }
+        };
         // `expansion` is the name of the whole template.
         let Some(name) = name_in(&words[1]).filter(|it| it != "expansion") else { return };
         let defines = |words: &[Word]| {
@@ -236,6 +257,7 @@ impl<'a> Reader<'a> {
         if actions(self.template).any(|it| defines(&it.words)) {
             return;
         }
+
         let message = format!("template {} not defined", quote(&name));
         let value = Err(Problem::Misuse(Misuse::UndefinedTemplate, message));
         let place = Place { at: words[1].at, words: &words[..words.len() - 1] };

@@ -42,6 +42,7 @@ pub(super) fn outcome<'w>(
     let is_alone = arguments.is_empty() && piped.is_none();
     let refuse = |problem, place| Outcome { value: Err(problem), place };
     let Outcome { value, place } = head.outcome.clone();
+
     match head.words {
         [only] if is_alone && only.class == Class::Nil => refuse(Problem::Nil, place),
         _ if is_alone => Outcome { value, place },
@@ -55,6 +56,7 @@ pub(super) fn outcome<'w>(
             Ok(Value::Unknown) | Err(_) => Outcome { value, place },
             Ok(_) => refuse(Problem::NotMethod(&last.text[1..]), place),
         },
+        // A pipeline in parentheses.
         [_, inside @ .., _] => refuse(Problem::NotFunction(inside), before),
         words => refuse(Problem::NotFunction(words), place),
     }
@@ -70,20 +72,25 @@ pub(super) fn call<'w>(
 ) -> Outcome<'w> {
     let place = Place { words: &command.words[..1], ..command };
     let count = arguments.len() + usize::from(piped.is_some());
-    let start =
-        Outcome { value: function::check_count(name, count).map(|()| Value::Unknown), place };
+    if let Err(problem) = function::check_count(name, count) {
+        return Outcome { value: Err(problem), place };
+    }
+
     // `and` and `or` go on only while the result is open.
-    let may_decide = |it: &Term| {
-        !function::is_eager(name)
-            && it.outcome.value.as_ref().ok().and_then(Value::truth) != Some(name == "and")
+    let may_decide = |argument: &Term| {
+        let truth = argument.outcome.value.as_ref().ok().and_then(Value::truth);
+        !function::is_eager(name) && truth != Some(name == "and")
     };
-    let last = arguments.iter().position(may_decide);
-    let (used, piped) = last.map_or((arguments, piped), |last| (&arguments[..=last], None));
-    let outcomes = || std::iter::once(&start).chain(used.iter().map(|it| &it.outcome));
-    outcomes().find(|it| it.value.is_err()).cloned().unwrap_or_else(|| {
-        let values = used.iter().flat_map(|it| &it.outcome.value).chain(piped);
-        let value = function::result(name, &values.collect::<Vec<_>>(), scope);
-        let place = outcomes().last().filter(|_| value.is_ok()).map_or(command, |it| it.place);
-        Outcome { value, place }
-    })
+    let (used, piped) = match arguments.iter().position(may_decide) {
+        Some(last) => (&arguments[..=last], None),
+        None => (arguments, piped),
+    };
+    if let Some(failed) = used.iter().find(|it| it.outcome.value.is_err()) {
+        return failed.outcome.clone();
+    }
+
+    let values: Vec<_> = used.iter().flat_map(|it| &it.outcome.value).chain(piped).collect();
+    let value = function::result(name, &values, scope);
+    let last_read = used.last().map_or(place, |it| it.outcome.place);
+    Outcome { place: if value.is_ok() { last_read } else { command }, value }
 }

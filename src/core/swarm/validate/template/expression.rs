@@ -37,6 +37,7 @@ pub(super) fn read<'w, 'a>(
         let word = &term[0];
         let fields = &term[1..];
         let is_apart = draft.last_word().is_none_or(|it| it.end() < word.at);
+
         match word.class {
             Class::End => return draft.finish(rest, scope),
             Class::Pipe if !draft.terms.is_empty() => draft.end_command(),
@@ -115,6 +116,7 @@ impl<'w, 'a> Draft<'w, 'a> {
             }
             _ => 0,
         };
+
         let declaration = &words[..length];
         *rest = &words[length..];
         for variable in declaration.iter().step_by(2) {
@@ -145,18 +147,22 @@ impl<'w, 'a> Draft<'w, 'a> {
             let message = format!("non executable command in pipeline stage {}", index + 2);
             return Err(Stop::syntax(&rest[0], message));
         }
+
         let whole = Place { at: self.words[0].at, words: before(self.words, rest) };
-        let start = command::outcome(&first[0], &first[1..], None, whole, whole, scope);
-        let outcome = later.iter().fold(start, |last, terms| match last.value {
-            Ok(piped) => {
-                command::outcome(&terms[0], &terms[1..], Some(&piped), last.place, whole, scope)
-            }
-            Err(_) => last,
-        });
+        let mut outcome = command::outcome(&first[0], &first[1..], None, whole, whole, scope);
+        for terms in later {
+            let Ok(piped) = &outcome.value else { break };
+            outcome =
+                command::outcome(&terms[0], &terms[1..], Some(piped), outcome.place, whole, scope);
+        }
+
         let assigns = self.declaration.last().is_some_and(|it| it.text == "=");
         for variable in self.declaration.iter().step_by(2) {
-            let value = outcome.value.clone().ok().filter(|_| self.is_used);
-            scope.store(variable.text, value.unwrap_or(Value::Unknown), assigns);
+            let value = match &outcome.value {
+                Ok(value) if self.is_used => value.clone(),
+                _ => Value::Unknown,
+            };
+            scope.store(variable.text, value, assigns);
         }
         Ok(outcome)
     }
@@ -179,6 +185,7 @@ fn simple_term<'w>(words: &'w [Word<'w>], scope: &mut Scope) -> Result<Option<Te
         value: Ok(value.cloned().unwrap_or(Value::Unknown)),
         place,
     };
+
     let outcome = match class {
         Class::Nil => known(None),
         Class::Bool => known(Some(&Value::Bool(text == "true"))),
@@ -203,9 +210,12 @@ fn simple_term<'w>(words: &'w [Word<'w>], scope: &mut Scope) -> Result<Option<Te
         },
         _ => return Ok(None),
     };
+
     let term = Term { words, outcome: outcome.select(fields) };
-    match fields.last().filter(|_| term.is_literal()) {
-        Some(last) => Err(Stop::syntax(last, format!("unexpected . after term {}", quote(text)))),
-        None => Ok(Some(term)),
+    if term.is_literal()
+        && let Some(last) = fields.last()
+    {
+        return Err(Stop::syntax(last, format!("unexpected . after term {}", quote(text))));
     }
+    Ok(Some(term))
 }

@@ -96,6 +96,7 @@ fn compare(name: &str, first: &Value, others: &[&Value]) -> Result<Value, String
     if others.is_empty() {
         return Err("missing argument for comparison".to_owned());
     }
+
     for other in others {
         let order = match (first, other) {
             (Text(left), Text(right)) => left.cmp(right),
@@ -109,6 +110,7 @@ fn compare(name: &str, first: &Value, others: &[&Value]) -> Result<Value, String
             }
             _ => return Ok(Value::Unknown),
         };
+
         let holds = match name {
             "eq" => order.is_eq(),
             "ge" => order.is_ge(),
@@ -121,6 +123,7 @@ fn compare(name: &str, first: &Value, others: &[&Value]) -> Result<Value, String
             return Ok(Bool(true));
         }
     }
+
     Ok(Bool(false))
 }
 
@@ -158,6 +161,7 @@ fn text(name: &str, arguments: &[&Value], scope: &mut Scope) -> Value {
         .iter()
         .map(|it| if let Value::Text(text) = it { Some(&**text) } else { None })
         .collect();
+
     let text = match (name, arguments, strings.as_deref()) {
         ("index", [only], _) => return (*only).clone(),
         // The sample service has no labels, so every lookup gives an empty string.

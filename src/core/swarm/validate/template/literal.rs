@@ -37,6 +37,8 @@ fn escape(rest: &mut std::str::Chars, mark: char) -> Option<char> {
         'U' => (16, 8),
         _ => return None,
     };
+
+    // In an octal escape, the letter is the first digit.
     let mut code = letter.to_digit(8).unwrap_or(0);
     for _ in 0..length {
         let digit = rest.next()?.to_digit(radix)?;
@@ -59,6 +61,7 @@ pub(super) fn check_number(text: &str) -> Result<(), String> {
     if let Some(imaginary) = imaginary.strip_suffix('i') {
         return check_sum([real, imaginary]);
     }
+
     let is_float = read_float(text.strip_suffix('i').unwrap_or(text)).is_ok();
     if is_integer(text) || (is_float && text.contains(['.', 'e', 'E', 'p', 'P', 'i'])) {
         return Ok(());
@@ -70,7 +73,7 @@ pub(super) fn check_number(text: &str) -> Result<(), String> {
 
 /// Checks the two floats of a complex number such as `1+2i`.
 fn check_sum(parts: [&str; 2]) -> Result<(), String> {
-    let has_prefix = |it: &&str| matches!(split_radix(it).0, 2 | 8);
+    let has_prefix = |it: &&str| matches!(split_radix(it), (2 | 8, _));
     if parts[0].ends_with('i') || matches!(parts[1], "+" | "-") || parts.iter().any(has_prefix) {
         return Err("syntax error scanning complex number".to_owned());
     }

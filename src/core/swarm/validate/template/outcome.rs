@@ -61,6 +61,7 @@ impl<'w> Outcome<'w> {
             if misuse == Some(Misuse::UndefinedTemplate) {
                 expression = format!("{{{{{expression}}}}}");
             }
+
             let message = format!(
                 "template: expansion:{line}:{column}: executing \"expansion\" at <{expression}>: {problem}"
             );
@@ -99,6 +100,7 @@ fn spell(words: &[Word]) -> String {
         if word.class == Pipe && words.get(index + 1).is_none_or(|it| it.class == Close) {
             continue;
         }
+
         let is_apart = words[..index].last().is_some_and(|last| match (last.class, word.class) {
             (Open, _) | (_, Close | Comma) => false,
             (Pipe | Assignment, _) => true,

@@ -51,9 +51,9 @@ impl<'a> Scope<'a> {
         if !self.is_reached() {
             return;
         }
-        match self.values.innermost(name).filter(|_| assigns) {
-            Some(old) => *old = value,
-            None => self.values.declare(name, value),
+        match self.values.innermost(name) {
+            Some(old) if assigns => *old = value,
+            _ => self.values.declare(name, value),
         }
     }
 

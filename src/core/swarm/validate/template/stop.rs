@@ -58,6 +58,7 @@ impl Stop {
                 (at, TemplateFaultKind::Syntax, describe(flaw, &text) + &origin)
             }
         };
+
         TemplateFault::new(kind, format!("template: expansion:{}: {message}", line(at)))
     }
 }
