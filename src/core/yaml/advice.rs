@@ -1,5 +1,7 @@
 //! Turns go-yaml's syntax errors into precise locations, plain messages and advice.
 
+use std::ops::Range;
+
 use crate::plural::count;
 use crate::source::{SourceId, Span};
 use crate::yaml::problem::{Failure, Problem, Stage};
@@ -15,7 +17,23 @@ struct Advice {
     end: usize,
     message: String,
     help: Option<String>,
-    related: Option<(usize, usize, &'static str)>,
+    /// The offset of the bracket that is not closed.
+    open_bracket: Option<usize>,
+}
+
+impl Advice {
+    fn new(range: Range<usize>, message: impl Into<String>) -> Self {
+        let Range { start, end } = range;
+        Self { start, end, message: message.into(), help: None, open_bracket: None }
+    }
+
+    fn help(self, help: impl Into<String>) -> Self {
+        Self { help: Some(help.into()), ..self }
+    }
+
+    fn opened_at(self, bracket: usize) -> Self {
+        Self { open_bracket: Some(bracket), ..self }
+    }
 }
 
 /// Builds the error for a fault. Prefers the cause that recovery found to go-yaml's message.
@@ -24,6 +42,7 @@ pub(super) fn explain(source: SourceId, text: &str, fault: &Fault) -> Error {
     let advice = by_cause(text, failure, fault.cause)
         .or_else(|| by_problem(text, failure))
         .unwrap_or_else(|| plain(text, failure.at.at as usize, &failure.problem.to_string()));
+
     let span = |start: usize, end: usize| {
         let start = start.min(text.len());
         Span::new(source, start, end.clamp(start, text.len()))
@@ -35,7 +54,7 @@ pub(super) fn explain(source: SourceId, text: &str, fault: &Fault) -> Error {
         repeats_value: false,
         docker: failure.docker(),
         help: advice.help,
-        related: advice.related.map(|(start, end, what)| (span(start, end), what.into())),
+        related: advice.open_bracket.map(|at| (span(at, at + 1), "opened here".into())),
         repair,
     }
 }
@@ -58,6 +77,7 @@ fn correction(
         let edits = vec![(span(advice.end, advice.end), ":".to_owned())];
         return Some(Correction { title: "add a colon".to_owned(), edits });
     }
+
     let title = match fault.cause {
         Cause::Unknown | Cause::MissingColon { .. } => return None,
         Cause::Tab => "replace the tabs with spaces".to_owned(),
@@ -67,6 +87,7 @@ fn correction(
         Cause::Indentation { width, lines, .. } => move_lines(width, lines),
         Cause::MissingSpace { .. } => "add a space after the colon".to_owned(),
     };
+
     let edits = fault.edits.iter().map(|(at, with)| (span(at.start, at.end), with.clone()));
     let edits: Vec<_> = edits.collect();
     (!edits.is_empty()).then_some(Correction { title, edits })
@@ -74,75 +95,71 @@ fn correction(
 
 /// The fallback: go-yaml's own message, located at the word that starts at `at`.
 fn plain(text: &str, at: usize, problem: &str) -> Advice {
-    let (start, end) = word(text, at);
-    Advice { start, end, message: problem.to_owned(), help: None, related: None }
+    Advice::new(word(text, at), problem)
 }
 
+/// Describes the mistake that recovery found.
 fn by_cause(text: &str, failure: &Failure, cause: Cause) -> Option<Advice> {
     Some(match cause {
         Cause::Unknown => return None,
-        Cause::Tab => {
-            let line = line(text, failure.at.at as usize);
-            let content = line.0 + indentation(text, line);
-            let message = "a tab is used for indentation".to_owned();
-            let help = Some("use spaces; YAML does not allow tabs there".to_owned());
-            Advice { start: line.0, end: content, message, help, related: None }
-        }
-        Cause::OpenQuote(start) => {
-            let quote = char_at(text, start);
-            let message = format!("a quote `{quote}` is not closed");
-            let help = Some(format!("add `{quote}` at the end of the value"));
-            Advice { start, end: content_end(text, start), message, help, related: None }
-        }
+        Cause::Tab => tab_in_indentation(text, failure.at.at as usize),
+        Cause::OpenQuote(start) => open_quote(text, start),
         Cause::OpenBracket { start, end } => {
             let (open, close) = if char_at(text, start) == '{' { ('{', '}') } else { ('[', ']') };
-            Advice {
-                start: last_character(text, end),
-                end,
-                message: format!("`{close}` or a comma is missing"),
-                help: Some(format!("close `{open}` with `{close}`")),
-                related: Some((start, start + 1, "opened here")),
-            }
+            Advice::new(last_character(text, end)..end, format!("`{close}` or a comma is missing"))
+                .help(format!("close `{open}` with `{close}`"))
+                .opened_at(start)
         }
-        Cause::NeedsQuotes { start, end } => {
-            let value = text.get(start..end)?;
-            let first = char_at(text, start);
-            let message = match first {
-                '@' | '`' | '%' => format!("a value without quotes cannot begin with `{first}`"),
-                '*' | '&' => format!("a value that starts with `{first}` needs quotes"),
-                _ if value.contains(": ") || value.ends_with(':') => {
-                    "a value without quotes cannot contain a colon and a space".to_owned()
-                }
-                _ if matches!(failure.problem, Problem::OpenList | Problem::OpenMapping) => {
-                    "a value in brackets needs quotes".to_owned()
-                }
-                _ => return None,
-            };
-            // The value may be a secret, so it is not repeated.
-            let help = Some("put the value in quotes".to_owned());
-            Advice { start, end, message, help, related: None }
-        }
+        Cause::NeedsQuotes { start, end } => needs_quotes(text, start..end, failure.problem)?,
         Cause::Indentation { start, width, lines } => {
-            let indent = indentation(text, line(text, start));
-            let (start, end) = word(text, start + indent);
+            let indent = indentation(text, start).len();
             let side = if indent < width { "left" } else { "right" };
             let distance = count(indent.abs_diff(width), "space");
             let message = format!("wrong indentation: the line is {distance} too far {side}");
-            Advice { start, end, message, help: Some(move_lines(width, lines)), related: None }
+            Advice::new(word(text, start + indent), message).help(move_lines(width, lines))
         }
         Cause::MissingSpace { start, end } => {
             let (key, _) = text.get(start..end)?.split_once(':')?;
-            let message = "a space is missing after the colon".to_owned();
-            let help = Some(format!("write `{key}: VALUE`"));
-            Advice { start, end, message, help, related: None }
+            Advice::new(start..end, "a space is missing after the colon")
+                .help(format!("write `{key}: VALUE`"))
         }
         Cause::MissingColon { start, end } => {
             let key = text.get(start..end)?;
-            let message = format!("`{key}` has no colon");
-            let help = Some(format!("write `{key}:`, or remove the line"));
-            Advice { start, end, message, help, related: None }
+            Advice::new(start..end, format!("`{key}` has no colon"))
+                .help(format!("write `{key}:`, or remove the line"))
         }
     })
+}
+
+fn tab_in_indentation(text: &str, at: usize) -> Advice {
+    Advice::new(indentation(text, at), "a tab is used for indentation")
+        .help("use spaces; YAML does not allow tabs there")
+}
+
+fn open_quote(text: &str, start: usize) -> Advice {
+    let quote = char_at(text, start);
+    Advice::new(start..content_end(text, start), format!("a quote `{quote}` is not closed"))
+        .help(format!("add `{quote}` at the end of the value"))
+}
+
+/// Says why the value in a byte range needs quotes, if the reason is known.
+fn needs_quotes(text: &str, range: Range<usize>, problem: Problem) -> Option<Advice> {
+    let value = text.get(range.clone())?;
+    let first = char_at(text, range.start);
+    let message = match first {
+        '@' | '`' | '%' => format!("a value without quotes cannot begin with `{first}`"),
+        '*' | '&' => format!("a value that starts with `{first}` needs quotes"),
+        _ if value.contains(": ") || value.ends_with(':') => {
+            "a value without quotes cannot contain a colon and a space".to_owned()
+        }
+        _ if matches!(problem, Problem::OpenList | Problem::OpenMapping) => {
+            "a value in brackets needs quotes".to_owned()
+        }
+        _ => return None,
+    };
+
+    // The value may be a secret, so it is not repeated.
+    Some(Advice::new(range, message).help("put the value in quotes"))
 }
 
 /// Says how to correct the indentation of a number of `lines`, the first of which needs `width` spaces.
@@ -158,100 +175,104 @@ fn move_lines(width: usize, lines: usize) -> String {
     }
 }
 
+/// Describes an error from go-yaml's message alone.
 fn by_problem(text: &str, failure: &Failure) -> Option<Advice> {
     let at = failure.at.at as usize;
     let context = failure.context.map_or(at, |it| it.at as usize);
-    let (start, end, message, help) = match failure.problem {
-        Problem::ControlCharacter => {
-            let character = char_at(text, at);
-            let message =
-                format!("the file contains the control character U+{:04X}", u32::from(character));
-            let help = "remove the character, or write it as an escape in double quotes";
-            (at, at + character.len_utf8(), message, help.to_owned())
-        }
-        Problem::EndInQuotes | Problem::DocumentInQuotes => {
-            return by_cause(text, failure, Cause::OpenQuote(context));
-        }
+
+    Some(match failure.problem {
+        Problem::ControlCharacter => control_character(text, at),
+        Problem::EndInQuotes | Problem::DocumentInQuotes => open_quote(text, context),
         Problem::TabForIndentation | Problem::TabInText => {
-            let message = "a tab is used where YAML allows only spaces".to_owned();
-            (context, at, message, "indent the line with spaces".to_owned())
+            Advice::new(context..at, "a tab is used where YAML allows only spaces")
+                .help("indent the line with spaces")
         }
-        Problem::UnknownEscape => {
-            let escape = text.get(at..)?.chars().take(2).collect::<String>();
-            let help = if escape == "\\/" {
-                "write `/` alone"
-            } else {
-                "write `\\\\` for a backslash, or use single quotes"
-            };
-            (at, at + escape.len(), format!("unknown escape `{escape}`"), help.to_owned())
-        }
-        Problem::NoAnchorName => {
-            let sign = char_at(text, context);
-            let (_, end) = word(text, context);
-            let message = format!("the name after `{sign}` must have letters, digits, `_` and `-`");
-            let help = "put the value in quotes if it is not an anchor or alias";
-            (context, end, message, help.to_owned())
-        }
-        Problem::NoColon => {
-            let end = content_end(text, context);
-            let message = "a key has no colon".to_owned();
-            let line = text.get(context..end)?;
-            let help = match line.split_once(':') {
-                Some((key, value)) if line.len() <= MAX_QUOTED_LINE && !value.is_empty() => {
-                    format!("write `{key}: VALUE`, with a space after the colon")
-                }
-                _ => "add a colon and a value, or remove the line".to_owned(),
-            };
-            (context, end, message, help)
-        }
-        Problem::CannotStart if char_at(text, at) == '\t' => {
-            return by_cause(text, failure, Cause::Tab);
-        }
-        Problem::CannotStart => {
-            let character = char_at(text, at);
-            let (start, end) = word(text, at);
-            let message = format!("a value without quotes cannot start with `{character}`");
-            (start, end, message, "put the value in quotes".to_owned())
-        }
-        Problem::NoListHere => {
-            let message = "a list cannot start on this line".to_owned();
-            (at, at + 1, message, "put `-` on a separate line below the key".to_owned())
-        }
-        Problem::NoValueHere => return Some(misplaced_colon(text, at)),
-        Problem::OpenList | Problem::OpenMapping => {
-            let (start, end) = word(text, at);
-            let open = char_at(text, context);
-            let close = if open == '{' { '}' } else { ']' };
-            return Some(Advice {
-                start,
-                end,
-                message: format!("a comma or `{close}` is missing"),
-                help: Some(format!("close `{open}` with `{close}`, or put the value in quotes")),
-                related: Some((context, context + 1, "opened here")),
-            });
-        }
+        Problem::UnknownEscape => unknown_escape(text, at)?,
+        Problem::NoAnchorName => invalid_anchor_name(text, context),
+        Problem::NoColon => missing_colon(text, context)?,
+        Problem::CannotStart => invalid_start(text, at),
+        Problem::NoListHere => Advice::new(at..at + 1, "a list cannot start on this line")
+            .help("put `-` on a separate line below the key"),
+        Problem::NoValueHere => misplaced_colon(text, at),
+        Problem::OpenList | Problem::OpenMapping => missing_comma(text, at, context),
         Problem::OtherVersion | Problem::UnknownDirective => {
-            let start = at.min(context);
-            let end = content_end(text, at.min(context));
-            let message = "Docker does not support this directive".to_owned();
-            (start, end, message, "remove the line; Docker reads only `%YAML 1.1`".to_owned())
+            unsupported_directive(text, at.min(context))
         }
-        Problem::NoKey | Problem::NoItem => {
-            let (start, end) = word(text, at);
-            let message = if char_at(text, at) == '-' {
-                "a list item is in the place of a key".to_owned()
-            } else {
-                "the indentation does not match any line above".to_owned()
-            };
-            (start, end, message, "correct the indentation, or close the quote above".to_owned())
-        }
+        Problem::NoKey | Problem::NoItem => misplaced_line(text, at),
         problem if failure.stage == Stage::Scanner && context < at => {
-            (context, at, problem.to_string(), String::new())
+            Advice::new(context..at, problem.to_string())
         }
         _ => return None,
+    })
+}
+
+fn control_character(text: &str, at: usize) -> Advice {
+    let character = char_at(text, at);
+    let message = format!("the file contains the control character U+{:04X}", u32::from(character));
+    Advice::new(at..at + character.len_utf8(), message)
+        .help("remove the character, or write it as an escape in double quotes")
+}
+
+fn unknown_escape(text: &str, at: usize) -> Option<Advice> {
+    let escape = text.get(at..)?.chars().take(2).collect::<String>();
+    let help = if escape == "\\/" {
+        "write `/` alone"
+    } else {
+        "write `\\\\` for a backslash, or use single quotes"
     };
-    let help = Some(help).filter(|it| !it.is_empty());
-    Some(Advice { start, end, message, help, related: None })
+    Some(Advice::new(at..at + escape.len(), format!("unknown escape `{escape}`")).help(help))
+}
+
+fn invalid_anchor_name(text: &str, start: usize) -> Advice {
+    let sign = char_at(text, start);
+    let message = format!("the name after `{sign}` must have letters, digits, `_` and `-`");
+    Advice::new(word(text, start), message)
+        .help("put the value in quotes if it is not an anchor or alias")
+}
+
+fn missing_colon(text: &str, start: usize) -> Option<Advice> {
+    let end = content_end(text, start);
+    let line = text.get(start..end)?;
+    let help = match line.split_once(':') {
+        Some((key, value)) if line.len() <= MAX_QUOTED_LINE && !value.is_empty() => {
+            format!("write `{key}: VALUE`, with a space after the colon")
+        }
+        _ => "add a colon and a value, or remove the line".to_owned(),
+    };
+    Some(Advice::new(start..end, "a key has no colon").help(help))
+}
+
+fn invalid_start(text: &str, at: usize) -> Advice {
+    let character = char_at(text, at);
+    if character == '\t' {
+        return tab_in_indentation(text, at);
+    }
+
+    let message = format!("a value without quotes cannot start with `{character}`");
+    Advice::new(word(text, at), message).help("put the value in quotes")
+}
+
+/// Explains an error inside the brackets that open at the offset `bracket`.
+fn missing_comma(text: &str, at: usize, bracket: usize) -> Advice {
+    let open = char_at(text, bracket);
+    let close = if open == '{' { '}' } else { ']' };
+    Advice::new(word(text, at), format!("a comma or `{close}` is missing"))
+        .help(format!("close `{open}` with `{close}`, or put the value in quotes"))
+        .opened_at(bracket)
+}
+
+fn unsupported_directive(text: &str, start: usize) -> Advice {
+    Advice::new(start..content_end(text, start), "Docker does not support this directive")
+        .help("remove the line; Docker reads only `%YAML 1.1`")
+}
+
+fn misplaced_line(text: &str, at: usize) -> Advice {
+    let message = if char_at(text, at) == '-' {
+        "a list item is in the place of a key"
+    } else {
+        "the indentation does not match any line above"
+    };
+    Advice::new(word(text, at), message).help("correct the indentation, or close the quote above")
 }
 
 /// Explains a colon inside a value. If it is the first on its line, the value began on a line above.
@@ -268,9 +289,7 @@ fn misplaced_colon(text: &str, at: usize) -> Advice {
             "align the line with the key above, or put the whole value in quotes",
         )
     };
-    let message = message.to_owned();
-    let help = Some(help.to_owned());
-    Advice { start: at, end: at + 1, message, help, related: None }
+    Advice::new(at..at + 1, message).help(help)
 }
 
 fn char_at(text: &str, at: usize) -> char {
@@ -285,9 +304,11 @@ fn line(text: &str, at: usize) -> (usize, usize) {
     (before.map_or(0, |it| it + 1), after.map_or(text.len(), |it| at + it))
 }
 
-fn indentation(text: &str, line: (usize, usize)) -> usize {
-    let line = text.get(line.0..line.1).unwrap_or_default();
-    line.len() - line.trim_start_matches([' ', '\t']).len()
+/// Returns the byte range of the indentation of the line that contains `at`.
+fn indentation(text: &str, at: usize) -> Range<usize> {
+    let (start, end) = line(text, at);
+    let line = text.get(start..end).unwrap_or_default();
+    start..start + line.len() - line.trim_start_matches([' ', '\t']).len()
 }
 
 /// Returns the end of the line that contains `at`, without trailing whitespace.
@@ -298,10 +319,10 @@ fn content_end(text: &str, at: usize) -> usize {
 }
 
 /// Returns the byte range from `at` to the next whitespace.
-fn word(text: &str, at: usize) -> (usize, usize) {
+fn word(text: &str, at: usize) -> Range<usize> {
     let (_, end) = line(text, at);
     let rest = text.get(at..end).unwrap_or_default();
-    (at, at + rest.find([' ', '\t']).unwrap_or(rest.len()))
+    at..at + rest.find([' ', '\t']).unwrap_or(rest.len())
 }
 
 fn last_character(text: &str, end: usize) -> usize {

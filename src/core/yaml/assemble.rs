@@ -5,7 +5,7 @@ use std::ops::Range;
 use crate::source::{SourceId, Span};
 use crate::yaml::cursor::{break_width, is_blank};
 use crate::yaml::decode::decode;
-use crate::yaml::graph::Graph;
+use crate::yaml::graph::{Graph, UnknownAlias};
 use crate::yaml::{Anchor, Comment, Document, Error};
 
 /// The longest anchor name that a help message repeats, in bytes.
@@ -20,64 +20,98 @@ pub(super) fn document(
     syntax: Vec<Error>,
     known: usize,
 ) -> Document {
-    let span = |start: u32, end: u32| Span::new(source, start as usize, end as usize);
     if let Some((start, end)) = graph.beyond {
         let message = "the file has more than a million keys, values or comments";
         let help = "split the file; swarm-plan does not read it, but Docker has no such limit";
-        let errors = vec![Error::parser_limit(span(start, end), message, help)];
-        return Document { errors, guessed: vec![span(0, graph.end)], ..Document::default() };
-    }
-    let decoded = decode(graph, source);
-    let unknown = graph.unknown.iter().map(|anchor| {
-        let problem = format!("unknown anchor '{}' referenced", anchor.name);
-        let help = if anchor.name.len() > LONGEST_NAME {
-            "define the anchor above, or quote the text".to_owned()
-        } else {
-            format!("define `&{}` above, or quote the text", anchor.name)
+        let errors = vec![Error::parser_limit(span(source, start, end), message, help)];
+        return Document {
+            errors,
+            guessed: vec![span(source, 0, graph.end)],
+            ..Document::default()
         };
-        Error::from_go_yaml(span(anchor.start, anchor.end), problem, Some(help))
-    });
-    let mut unknown: Vec<Error> = unknown.collect();
-    let (count, (start, end)) = graph.more_unknown;
-    let more = (count > 0).then(|| (span(start, end), count));
-    let more_errors = match (decoded.more, more) {
-        (Some((one, count)), Some((other, more))) => Some((one.min(other), count + more)),
-        (one, other) => one.or(other),
-    };
-    let mut typing = decoded.errors;
+    }
+
+    let decoded = decode(graph, source);
+    let mut early_aliases: Vec<Error> =
+        graph.unknown.iter().map(|alias| unknown_anchor(source, alias)).collect();
+    let mut late_aliases = early_aliases.split_off(known.min(early_aliases.len()));
+    let mut type_errors = decoded.errors;
+
     let broken = broken_lines(text, &syntax);
-    let is_reliable = |it: &Error| !broken.iter().any(|line| line.contains(&it.span.start()));
-    typing.retain(is_reliable);
-    let later = unknown.split_off(known.min(unknown.len()));
-    let later: Vec<Error> = later.into_iter().filter(is_reliable).collect();
-    let anchors = graph.anchors.iter().map(|it| Anchor {
-        name: it.name.to_owned(),
-        span: span(it.start, it.end),
-        uses: it.uses.iter().map(|&(start, end)| span(start, end)).collect(),
+    let is_reliable = |error: &Error| !broken.iter().any(|line| line.contains(&error.span.start()));
+    late_aliases.retain(is_reliable);
+    type_errors.retain(is_reliable);
+
+    let answer = (!decoded.refusals.is_empty())
+        .then(|| format!("yaml: unmarshal errors:\n  {}", decoded.refusals.join("\n  ")));
+    let mut duplicates = decoded.duplicates;
+    duplicates.sort_by_key(|it| it.again);
+
+    Document {
+        root: decoded.root,
+        errors: in_order([early_aliases, syntax, late_aliases, type_errors]),
+        more_errors: unlisted_errors(source, graph, decoded.more),
+        guessed: Vec::new(),
+        duplicates,
+        duplicates_answer: answer,
+        comments: comments(source, text, graph),
+        anchors: anchors(source, graph),
+        second_document: second_document(text, graph.end as usize)
+            .map(|(start, end)| Span::new(source, start, end)),
+    }
+}
+
+fn span(source: SourceId, start: u32, end: u32) -> Span {
+    Span::new(source, start as usize, end as usize)
+}
+
+fn unknown_anchor(source: SourceId, alias: &UnknownAlias) -> Error {
+    let problem = format!("unknown anchor '{}' referenced", alias.name);
+    let help = if alias.name.len() > LONGEST_NAME {
+        "define the anchor above, or quote the text".to_owned()
+    } else {
+        format!("define `&{}` above, or quote the text", alias.name)
+    };
+    Error::from_go_yaml(span(source, alias.start, alias.end), problem, Some(help))
+}
+
+/// Returns the first location and the number of the errors beyond the limits of the graph and the decoder.
+fn unlisted_errors(
+    source: SourceId,
+    graph: &Graph,
+    of_decoder: Option<(Span, usize)>,
+) -> Option<(Span, usize)> {
+    let (count, (start, end)) = graph.more_unknown;
+    if count == 0 {
+        return of_decoder;
+    }
+
+    let first = span(source, start, end);
+    match of_decoder {
+        Some((other, more)) => Some((first.min(other), count + more)),
+        None => Some((first, count)),
+    }
+}
+
+fn anchors(source: SourceId, graph: &Graph) -> Vec<Anchor> {
+    let anchors = graph.anchors.iter().map(|anchor| Anchor {
+        name: anchor.name.to_owned(),
+        span: span(source, anchor.start, anchor.end),
+        uses: anchor.uses.iter().map(|&(start, end)| span(source, start, end)).collect(),
     });
+    anchors.collect()
+}
+
+/// Returns the comments before the end of the document.
+fn comments(source: SourceId, text: &str, graph: &Graph) -> Vec<Comment> {
     let comments = graph.comments.iter().filter(|it| it.start < graph.end).map(|comment| {
         let before = text.get(..comment.start as usize).unwrap_or_default();
         let before = before.trim_end_matches([' ', '\t']);
         let own_line = before.is_empty()
             || before.ends_with(['\n', '\r', '\u{85}', '\u{2028}', '\u{2029}', '\u{feff}']);
-        Comment { span: span(comment.start, comment.end), own_line }
+        Comment { span: span(source, comment.start, comment.end), own_line }
     });
-    let answer = (!decoded.refusals.is_empty())
-        .then(|| format!("yaml: unmarshal errors:\n  {}", decoded.refusals.join("\n  ")));
-    let mut duplicates = decoded.duplicates;
-    duplicates.sort_by_key(|it| it.again);
-    Document {
-        root: decoded.root,
-        errors: in_order([unknown, syntax, later, typing]),
-        more_errors,
-        guessed: Vec::new(),
-        duplicates,
-        duplicates_answer: answer,
-        comments: comments.collect(),
-        anchors: anchors.collect(),
-        second_document: second_document(text, graph.end as usize)
-            .map(|(start, end)| Span::new(source, start, end)),
-    }
+    comments.collect()
 }
 
 /// Keeps Docker's error first and sorts the others by position. `groups` must be in the order in
@@ -107,6 +141,7 @@ fn second_document(text: &str, end: usize) -> Option<(usize, usize)> {
     let bytes = text.as_bytes();
     let mut at = end;
     let mut marker = None;
+
     while at < bytes.len() {
         let width = break_width(bytes, at);
         let rest = &bytes[at..];

@@ -133,12 +133,14 @@ impl<'t> Cursor<'t> {
         if width == 0 {
             return "";
         }
+
         let last = self.peek(width - 1);
         let characters = if self.byte() < 0x80 { width } else { 1 };
         self.inner += width - characters;
         self.at += width;
         self.line += 1;
         self.line_index = self.at - self.inner;
+
         match (width, last) {
             (3, 0xA8) => "\u{2028}",
             (3, _) => "\u{2029}",
@@ -257,6 +259,7 @@ pub(super) fn first_unreadable(text: &str) -> Option<(usize, usize)> {
         let start = number * 64;
         (start..start + chunk.len()).find(|&at| is_forbidden(bytes, at))
     })?;
+
     let mut block = 0;
     loop {
         let mut next = (block + 512).min(text.len());

@@ -117,7 +117,10 @@ impl<'t> Graph<'t> {
     pub(super) fn keys(&self, id: Id) -> impl Iterator<Item = Id> {
         let mut next = self.children(id).next().unwrap_or(NONE);
         std::iter::from_fn(move || {
-            let key = (next != NONE).then_some(next)?;
+            if next == NONE {
+                return None;
+            }
+            let key = next;
             let value = self.node(key).next;
             next = if value == NONE { NONE } else { self.node(value).next };
             Some(key)
@@ -127,7 +130,7 @@ impl<'t> Graph<'t> {
     /// Returns the IDs of each key of a mapping and its value. After an error, the last key may have no value,
     /// and is then left out.
     pub(super) fn pairs(&self, id: Id) -> impl Iterator<Item = (Id, Id)> {
-        self.keys(id).map(|key| (key, self.node(key).next)).filter(|it| it.1 != NONE)
+        self.keys(id).map(|key| (key, self.node(key).next)).filter(|&(_, value)| value != NONE)
     }
 
     /// Returns the target of an alias, which may be [`NONE`], or else `id` itself.
@@ -158,6 +161,7 @@ impl<'t> Graph<'t> {
                 moved(at);
             }
         }
+
         for anchor in &mut self.anchors {
             moved(&mut anchor.start);
             moved(&mut anchor.end);
@@ -166,6 +170,7 @@ impl<'t> Graph<'t> {
                 moved(end);
             }
         }
+
         for alias in &mut self.unknown {
             moved(&mut alias.start);
             moved(&mut alias.end);
@@ -174,8 +179,9 @@ impl<'t> Graph<'t> {
             moved(&mut comment.start);
             moved(&mut comment.end);
         }
-        let more = std::iter::once(&mut self.more_unknown.1);
-        for (start, end) in self.beyond.iter_mut().chain(more) {
+
+        let (_, first_unlisted) = &mut self.more_unknown;
+        for (start, end) in self.beyond.iter_mut().chain([first_unlisted]) {
             moved(start);
             moved(end);
         }
@@ -193,6 +199,7 @@ impl<'t> Graph<'t> {
         if id >= MAX_NODES {
             return None;
         }
+
         self.nodes.push(RawNode {
             shape,
             tag: None,
@@ -229,13 +236,15 @@ impl<'t> Graph<'t> {
             if self.unknown.len() < MAX_UNKNOWN {
                 self.unknown.push(UnknownAlias { name, start, end });
             } else {
-                if self.more_unknown.0 == 0 {
-                    self.more_unknown.1 = (start, end);
+                let (count, first) = &mut self.more_unknown;
+                if *count == 0 {
+                    *first = (start, end);
                 }
-                self.more_unknown.0 += 1;
+                *count += 1;
             }
             return Shape::Alias { name, target: NONE };
         };
+
         let anchor = &mut self.anchors[at];
         anchor.uses.push((start, end));
         Shape::Alias { name, target: anchor.target }

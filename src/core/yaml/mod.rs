@@ -106,10 +106,15 @@ impl Error {
     /// Creates an error with go-yaml's message.
     fn from_go_yaml(span: Span, problem: String, help: Option<String>) -> Self {
         let docker = format!("yaml: {problem}");
-        let message = problem;
-        let related = None;
-        let repair = None;
-        Self { span, message, repeats_value: false, docker, help, related, repair }
+        Self {
+            span,
+            message: problem,
+            repeats_value: false,
+            docker,
+            help,
+            related: None,
+            repair: None,
+        }
     }
 
     /// Replaces the message for users, but keeps Docker's.
@@ -180,10 +185,12 @@ pub fn parse(source: SourceId, text: &str) -> Document {
     if u32::try_from(text.len()).is_err() {
         return too_large(source);
     }
+
     let (graph, end) = compose::compose(text);
     if end.failure.is_none() {
         return assemble::document(source, text, &graph, Vec::new(), 0);
     }
+
     // go-yaml found these unknown aliases before the failure. Keep them, because a repair may
     // remove them.
     let known = graph.unknown;
@@ -195,6 +202,7 @@ pub fn parse(source: SourceId, text: &str) -> Document {
         let guessed = vec![Span::new(source, 0, text.len())];
         return Document { guessed, ..repaired(source, text, &repair, &end, nothing, known) };
     }
+
     repair.fix_failure(&end);
     loop {
         let (graph, end) = compose::compose(&repair.patch.text);
@@ -231,10 +239,12 @@ fn repaired<'t>(
         graph.relocate(|at| repair.patch.original(at as usize) as u32);
     }
     graph.verify(text);
+
     let count = known.len();
     let last = known.last().map(|it| it.start);
     graph.unknown.retain(|it| Some(it.start) > last);
     graph.unknown.splice(..0, known);
+
     let guessed =
         repair.guessed(text, end).into_iter().map(|it| Span::new(source, it.start, it.end));
     let guessed = guessed.collect();

@@ -75,10 +75,15 @@ impl Piece {
     /// Creates a piece without a width or a role.
     #[inline]
     pub(super) fn new(kind: Kind, start: Mark) -> Self {
-        let may_be_key = false;
-        let is_key = false;
-        let opens_block = false;
-        Self { kind, may_be_key, is_key, opens_block, start, end: start.at, link: NO_LINK }
+        Self {
+            kind,
+            may_be_key: false,
+            is_key: false,
+            opens_block: false,
+            start,
+            end: start.at,
+            link: NO_LINK,
+        }
     }
 
     /// Whether the piece covers any text.

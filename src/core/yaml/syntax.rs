@@ -53,6 +53,7 @@ fn time(timestamp: &Timestamp) -> String {
         "November",
         "December",
     ];
+
     let part = |range: Range<usize>| -> usize {
         timestamp.rfc3339.get(range).and_then(|it| it.parse().ok()).unwrap_or_default()
     };

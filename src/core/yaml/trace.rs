@@ -35,6 +35,7 @@ pub fn trace(text: &str) -> (Vec<Step>, Option<String>) {
             Ok(false) => return (steps, None),
             Err(failure) => return (steps, Some(failure.docker())),
         }
+
         steps.push(Step::Document);
         if let Some(root) = graph.root {
             walk(graph, root, &mut steps);
@@ -57,10 +58,12 @@ fn walk(graph: &Graph, root: Id, steps: &mut Vec<Step>) {
             }
             TraversalStep::Visit(id) => id,
         };
+
         let node = graph.node(id);
         let line = node.line;
         let column = node.column;
         let properties = node.has_properties;
+
         let end = match &node.shape {
             Shape::Alias { .. } => {
                 steps.push(Step::Alias { line, column });
@@ -83,6 +86,7 @@ fn walk(graph: &Graph, root: Id, steps: &mut Vec<Step>) {
                 Step::MapEnd
             }
         };
+
         let children: Vec<Id> = graph.children(id).collect();
         work.push(TraversalStep::Emit(end));
         work.extend(children.into_iter().rev().map(TraversalStep::Visit));

@@ -30,9 +30,11 @@ impl Composer<'_> {
             let form = innermost.form;
             let ahead = self.walk.ahead()?;
             let next = *self.walk.piece();
+
             match form.follow(innermost.after, ahead) {
                 Move::Pass(after) => {
-                    (innermost.after, punctuation) = (after, next.start);
+                    innermost.after = after;
+                    punctuation = next.start;
                     self.walk.advance();
                 }
                 Move::Node(after) => {

@@ -50,14 +50,16 @@ fn first_document(text: &str, is_json: bool) -> (Graph<'_>, ParseEnd) {
     if failure.is_some() || graph.beyond.is_some() {
         graph.end = text.len() as u32;
     }
+
     let (mut outline, step) = walk.finish();
     // Beyond an error in the grammar, what looks like a quote or comment may be anything.
     if let Some(failure) = failure.as_ref().filter(|it| it.stage == Stage::Parser) {
-        let quote = outline.long_quote.map(|it| it.0 as u32);
+        let quote = outline.long_quote.map(|(start, _)| start as u32);
         if quote.max(outline.comments.last().map(|it| it.start)) > Some(failure.at.at) {
             outline = Outline::of(text, Extent::Step(step), is_json);
         }
     }
+
     graph.comments = outline.comments;
     graph.beyond = graph.beyond.or(graph.comments.get(MAX_NODES).map(|it| (it.start, it.end)));
     (graph, ParseEnd { failure, long_quote: outline.long_quote })
@@ -88,6 +90,7 @@ impl<'t> Composer<'t> {
         while !self.open.is_empty() {
             self.close(None);
         }
+
         match outcome {
             Ok(found) => Ok(found),
             Err(Stop::Failed(failure)) => Err(failure),
@@ -101,6 +104,7 @@ impl<'t> Composer<'t> {
     fn read_document(&mut self) -> Outcome<bool> {
         let is_first = self.graph.root.is_none();
         while !is_first && self.walk.eat(Kind::Dots)?.is_some() {}
+
         match self.walk.ahead()? {
             Ahead::Piece(Kind::End) => {
                 self.graph.end = self.walk.piece().start.at;
@@ -111,18 +115,15 @@ impl<'t> Composer<'t> {
             }
             _ => {
                 self.preamble()?;
-                if self.walk.ahead()?.is_any(&[
-                    Kind::Directive,
-                    Kind::Dashes,
-                    Kind::Dots,
-                    Kind::End,
-                ]) {
+                let boundaries = [Kind::Directive, Kind::Dashes, Kind::Dots, Kind::End];
+                if self.walk.ahead()?.is_any(&boundaries) {
                     self.empty(self.walk.piece().start)?;
                 } else {
                     self.node(Position::Block)?;
                 }
             }
         }
+
         self.fill_collections()?;
         self.walk.ahead()?;
         self.graph.end = self.walk.piece().start.at;
@@ -145,11 +146,13 @@ impl<'t> Composer<'t> {
                 }
                 _ => Some(Problem::OtherVersion),
             };
+
             if let Some(problem) = problem {
                 return Err(self.walk.unexpected(problem, None));
             }
             self.walk.advance();
         }
+
         match self.walk.eat(Kind::Dashes)? {
             Some(_) => Ok(()),
             None => Err(self.walk.unexpected(Problem::NoDocumentStart, None)),

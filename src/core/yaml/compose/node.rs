@@ -93,6 +93,7 @@ impl<'t> Composer<'t> {
             }
             self.walk.advance();
         }
+
         if let Some((Detail::Tag { handle, suffix }, at)) = written {
             let unknown = || Stop::at(Problem::UnknownHandle, Some(mark), at);
             found.tag = Some(self.expand(handle, &suffix).ok_or_else(unknown)?);
@@ -133,6 +134,7 @@ impl<'t> Composer<'t> {
             Ahead::Block => Form::Map,
             _ => return Ok(None),
         };
+
         self.walk.advance();
         self.begin(form, mark, &piece).map(Some)
     }

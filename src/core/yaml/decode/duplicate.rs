@@ -20,12 +20,14 @@ impl Decoder<'_, '_> {
         if self.are_few_and_distinct(id) {
             return Vec::new();
         }
+
         let groups = self.equal_keys(id);
         let mut repeated: Vec<Id> = groups.iter().flat_map(|it| it[1..].iter().copied()).collect();
         if repeated.is_empty() {
             return repeated;
         }
         repeated.sort_unstable();
+
         // A mapping reached through an alias was already reported at its anchor.
         if !route.is_copy() {
             for group in &groups {
@@ -35,6 +37,7 @@ impl Decoder<'_, '_> {
                 }
             }
         }
+
         if !route.is_muted {
             self.refuse(&groups);
         }
@@ -61,9 +64,9 @@ impl Decoder<'_, '_> {
         let mut sorted: Vec<_> = keys.map(|key| (self.identity(key), key)).collect();
         sorted.sort_unstable();
         sorted
-            .chunk_by(|a, b| a.0 == b.0)
-            .filter(|it| it.len() > 1)
-            .map(|it| it.iter().map(|it| it.1).collect())
+            .chunk_by(|(one, _), (other, _)| one == other)
+            .filter(|group| group.len() > 1)
+            .map(|group| group.iter().map(|&(_, key)| key).collect())
             .collect()
     }
 
@@ -78,8 +81,9 @@ impl Decoder<'_, '_> {
 
     fn duplicate(&self, first: Id, again: Id) -> Duplicate {
         let line = |id: Id| self.graph.node(id).line as usize;
+        let (_, key) = self.identity(again);
         Duplicate {
-            key: self.identity(again).1.to_owned(),
+            key: key.to_owned(),
             first: self.span(first),
             again: self.span(again),
             lines: (line(again), line(first)),
@@ -98,6 +102,7 @@ impl Decoder<'_, '_> {
             .take(MAX_REFUSALS.saturating_sub(self.found.refusals.len()))
             .collect();
         pairs.sort_unstable();
+
         for (first, again) in pairs {
             let Duplicate { key, lines: (line, before), .. } = self.duplicate(first, again);
             self.found.refusals.push(format!(
@@ -130,6 +135,7 @@ fn quote(text: &str) -> String {
             _ => quoted.push(character),
         }
     }
+
     quoted.push('"');
     quoted
 }

@@ -23,12 +23,15 @@ impl Decoder<'_, '_> {
         self.graph.keys(id).for_each(|it| self.charge_key(it, route));
         let identity = |key: &Key| (key.is_text, key.text.clone());
         let mut taken: HashSet<_> = entries.iter().map(|it| identity(&it.key)).collect();
+
+        // Depth first: the bases of a base lie above the next base.
         let mut pending = vec![(merge.bases.iter(), route.through(self.span(merge.key)))];
         while let Some((bases, route)) = pending.last_mut() {
             let Some(&(id, base)) = bases.next() else {
                 pending.pop();
                 continue;
             };
+
             let Some((id, route)) = self.reach_base(id, base, *route) else { continue };
             let route =
                 self.layer(id, route, as_text, &mut entries, |it| taken.insert(identity(it)));
@@ -50,9 +53,10 @@ impl Decoder<'_, '_> {
         let graph = self.graph;
         let repeated = self.find_duplicates(id, route);
         let route = Route { is_muted: route.is_muted || !repeated.is_empty(), ..route };
+
         let is_entry =
             |key: Id| !is_merge_key(graph.node(key)) && repeated.binary_search(&key).is_err();
-        for (key, value) in graph.pairs(id).filter(|it| is_entry(it.0)) {
+        for (key, value) in graph.pairs(id).filter(|&(key, _)| is_entry(key)) {
             if let Some(key) = self.key(key, as_text, route).filter(&mut is_visible) {
                 entries.push(Entry { key, node: self.node(value, route.deeper()) });
             }
@@ -71,13 +75,16 @@ impl Decoder<'_, '_> {
             self.report_as(id, route, message, problem, "write `<<: *name` or `<<: [*a, *b]`");
             return None;
         }
+
         self.charge_node(route);
         if self.graph.resolved(id) == id {
             return Some((id, route.deeper()));
         }
         // The first alias says more about where an entry comes from than the merge key does.
-        let via = route.via.filter(|_| route.is_copy());
-        self.jump(id, Route { via, ..route }).inspect(|it| self.charge_node(it.1))
+        let via = if route.is_copy() { route.via } else { None };
+        let (target, route) = self.jump(id, Route { via, ..route })?;
+        self.charge_node(route);
+        Some((target, route))
     }
 
     /// Decodes a key. Returns `None` if it is not a scalar, or if it is null and is wanted `as_text`.
@@ -89,12 +96,14 @@ impl Decoder<'_, '_> {
             self.refuse_key(id, kind, route);
             return None;
         };
+
         self.charge_key(id, route);
         self.charge_text(text, route);
         let tag = self.tag(written);
         if as_text && tag == resolve::NULL {
             return None;
         }
+
         let is_text = as_text || is_text(tag);
         let text = match node.tag.is_some().then(|| self.scalar(written, route)) {
             Some(Value::Text(converted)) => converted,

@@ -25,9 +25,11 @@ pub(super) enum Base {
 
 /// Returns the merge key of each mapping that has one. Of several, the last one counts.
 pub(super) fn merges(graph: &Graph) -> BTreeMap<Id, Merge> {
-    let mappings = (0..).zip(&graph.nodes).filter(|it| matches!(it.1.shape, Shape::Map { .. }));
+    let mappings =
+        (0..).zip(&graph.nodes).filter(|(_, node)| matches!(node.shape, Shape::Map { .. }));
     let merge = |(id, _)| {
-        let (key, value) = graph.pairs(id).filter(|it| is_merge_key(graph.node(it.0))).last()?;
+        let (key, value) =
+            graph.pairs(id).filter(|&(key, _)| is_merge_key(graph.node(key))).last()?;
         Some((id, Merge { key, bases: bases(graph, value) }))
     };
     mappings.filter_map(merge).collect()
@@ -49,7 +51,8 @@ fn bases(graph: &Graph, value: Id) -> Vec<(Id, Base)> {
         Shape::List { .. } => graph.children(value).map(base).collect(),
         _ => vec![base(value)],
     };
-    if let Some(invalid) = bases.iter().position(|it| it.1 == Base::Invalid) {
+
+    if let Some(invalid) = bases.iter().position(|&(_, base)| base == Base::Invalid) {
         bases.truncate(invalid + 1);
     }
     bases

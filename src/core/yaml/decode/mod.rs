@@ -56,6 +56,7 @@ pub(super) fn decode(graph: &Graph, source: SourceId) -> Decoded {
         deepest: depth::most(),
         too_deep: false,
     };
+
     if let Some(root) = graph.root {
         decoder.found.root = decoder.node(root, Route::default());
     }
@@ -86,6 +87,7 @@ impl Decoder<'_, '_> {
         if self.is_too_deep(id, route) {
             return Node::new(Value::Null, place);
         }
+
         let value = match self.graph.node(id).shape {
             Shape::Alias { .. } => match self.jump(id, route) {
                 Some((target, route)) => return self.node(target, route),
@@ -104,6 +106,7 @@ impl Decoder<'_, '_> {
             }
             Shape::Map { len, .. } => Value::Map(self.mapping(id, len as usize / 2, route)),
         };
+
         Node::new(value, place)
     }
 
@@ -121,7 +124,8 @@ impl Decoder<'_, '_> {
         }
         let span = self.span(id);
         if self.found.errors.len() >= MAX_ERRORS {
-            self.found.more.get_or_insert((span, 0)).1 += 1;
+            let (_, count) = self.found.more.get_or_insert((span, 0));
+            *count += 1;
             return None;
         }
         self.found.errors.push(Error::from_go_yaml(span, problem, Some(help.to_owned())));
@@ -145,6 +149,7 @@ impl Decoder<'_, '_> {
         let node = self.graph.node(id);
         let Shape::Scalar { text, style, .. } = &node.shape else { return Value::Null };
         self.charge_text(text, route);
+
         match node.tag.as_deref() {
             None if *style == Style::Plain => resolve::plain(text),
             Some(resolve::BINARY) => {

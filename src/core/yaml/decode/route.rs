@@ -94,6 +94,7 @@ impl Decoder<'_, '_> {
             self.copies.originals += 1;
             return;
         }
+
         self.copies.nodes += 1;
         if !self.copies.is_closed && self.copies.are_excessive() {
             self.copies.is_closed = true;
@@ -121,6 +122,7 @@ impl Decoder<'_, '_> {
         if !route.is_copy() || self.copies.is_closed {
             return;
         }
+
         self.copies.bytes += text.len();
         if self.copies.bytes > MAX_REPEATED {
             self.copies.is_closed = true;

@@ -37,6 +37,7 @@ fn parts(key: &str) -> impl Iterator<Item = Part> {
                 Part::Other { value: rest.bytes().take(digits).fold(0, append), digits, first }
             }
         };
+
         follows_number = digits > 0;
         rest = &rest[digits.max(first.len_utf8())..];
         Some(part)

@@ -19,11 +19,12 @@ pub(super) fn is_simple_key(value: &str) -> bool {
 /// Writes a string. `indent` is the indentation of its continuation lines.
 pub(super) fn write(value: &str, indent: usize, out: &mut String) {
     let printable = value.chars().all(|c| c == '\t' || is_printable(c));
-    if value.contains('\n')
+    let fits_block = value.contains('\n')
         && printable
         && !value.ends_with(' ')
-        && !has_space_at_line_break(value, false)
-    {
+        && !has_space_at_line_break(value, false);
+
+    if fits_block {
         block(value, indent, out);
     } else if !printable || value.contains(['\n', '\t']) || needs_quotes_for_type(value) {
         double(value, out);
@@ -63,6 +64,7 @@ fn block(value: &str, indent: usize, out: &mut String) {
         1 if !body.is_empty() => {}
         _ => out.push('+'),
     }
+
     // The caller writes the last line break.
     let text = value.strip_suffix('\n').unwrap_or(value);
     if !value.starts_with(BREAKS) {
@@ -123,6 +125,7 @@ fn is_base_60(value: &str) -> bool {
     let is_number = |it: &str| it.chars().all(|c| c.is_ascii_digit() || c == '_');
     let first = parts.next().unwrap_or_default();
     let rest: Vec<&str> = parts.collect();
+
     let sixty = |it: &&str| matches!(it.as_bytes(), [b'0'..=b'9'] | [b'0'..=b'5', b'0'..=b'9']);
     first.starts_with(|c: char| c.is_ascii_digit())
         && is_number(first)
@@ -141,6 +144,7 @@ fn is_plain(value: &str) -> bool {
         '-' | '?' | ':' => second.is_some_and(|c| c != ' '),
         _ => true,
     };
+
     let document = value.starts_with("---") || value.starts_with("...");
     starts
         && !document

@@ -1,5 +1,6 @@
 //! Finds the block mappings and lists of a document, and its usual indentation.
 
+use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use crate::yaml::format::line::{Line, last_line};
@@ -24,6 +25,7 @@ pub(super) fn blocks(pieces: &[Piece], lines: &[Line]) -> Vec<Block> {
     let mut found: Vec<Block> = Vec::new();
     let mut open: Vec<usize> = Vec::new();
     let mut last = 0;
+
     for piece in pieces {
         let line = piece.start.line as usize;
         let column = piece.start.column as usize;
@@ -40,6 +42,7 @@ pub(super) fn blocks(pieces: &[Piece], lines: &[Line]) -> Vec<Block> {
             });
             open.push(found.len() - 1);
         }
+
         if piece.is_written() {
             last = last_line(piece, lines);
         } else if piece.kind == Kind::Dedent
@@ -68,10 +71,12 @@ pub(super) fn steps(blocks: &[Block]) -> IndentWidths {
                 *counts.entry(block.old.saturating_sub(parent.old)).or_default() += 1;
             }
         }
-        let plausible = counts.into_iter().filter(|it| (2..=8).contains(&it.0));
+
+        let plausible = counts.into_iter().filter(|(width, _)| (2..=8).contains(width));
         // On a tie, prefer the smaller width.
-        plausible.max_by_key(|it| (it.1, usize::MAX - it.0)).map(|it| it.0)
+        plausible.max_by_key(|&(width, count)| (count, Reverse(width))).map(|(width, _)| width)
     };
+
     let map = usual(false).unwrap_or(2);
     IndentWidths { map, list: usual(true).unwrap_or(map) }
 }

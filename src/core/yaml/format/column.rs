@@ -63,12 +63,14 @@ impl Columns<'_> {
             if !piece.is_written() {
                 continue;
             }
+
             if piece.opens_block {
                 self.start(begun, piece, last);
                 begun += 1;
             } else {
                 self.piece(piece, last);
             }
+
             self.within(piece);
             last = Some(piece);
         }
@@ -103,6 +105,7 @@ impl Columns<'_> {
             }
             block.old.saturating_add_signed(self.shift)
         };
+
         if let Some(block) = self.blocks.get_mut(number) {
             block.new = new;
         }
@@ -114,6 +117,7 @@ impl Columns<'_> {
         if !self.begins_line(piece.start) {
             return self.gap(piece, last);
         }
+
         let old = piece.start.column as usize;
         let is_wanted = self.wanted.contains(&(piece.start.line as usize))
             && self.wanted.contains(&last_line(piece, self.lines));
@@ -174,6 +178,7 @@ impl Columns<'_> {
         }
     }
 
+    /// Moves the continuation lines of a scalar, and marks the lines whose trailing whitespace belongs to it.
     fn scalar(&mut self, piece: &Piece, style: Style) {
         let first = piece.start.line as usize;
         let mut last = last_line(piece, self.lines);
@@ -186,6 +191,7 @@ impl Columns<'_> {
                 last += 1;
             }
         }
+
         let shift = match self.innermost() {
             _ if self.brackets > 0 => self.bracket_shift,
             Some(block) => block.new as isize - block.old as isize,

@@ -48,6 +48,7 @@ pub(super) fn lines(text: &str) -> Vec<Line> {
             end += 1;
         }
         let next = end + break_width(bytes, end);
+
         let line = text.get(start..end).unwrap_or_default();
         let content = line.trim_start_matches([' ', '\t']);
         let role = match content.bytes().next() {

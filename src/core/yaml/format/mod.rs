@@ -35,12 +35,14 @@ pub(super) fn layout(text: &str, range: Range<usize>) -> (Vec<Change>, bool) {
     if !before.errors.is_empty() {
         return (Vec::new(), true);
     }
+
     // A second document is not parsed, so changes to it could not be verified.
     let end = before.second_document.map_or(range.end, |it| it.start().min(range.end));
     let changes = changes(text, range.start.min(end)..end).unwrap_or_default();
     if changes.is_empty() {
         return (changes, true);
     }
+
     let new = apply(text, &changes);
     let after = parse(SourceId::default(), &new);
     let is_same = is_same(text, &before, &new, &after);
@@ -66,16 +68,19 @@ fn changes(text: &str, range: Range<usize>) -> Option<Vec<Change>> {
     else {
         return None;
     };
+
     let mut lines = lines(text);
     let line_of = |at: usize| lines.partition_point(|it| it.start <= at).saturating_sub(1);
     let last = line_of(range.end.max(range.start + 1) - 1);
     let wanted = line_of(range.start)..last + 1;
+
     let mut changes = column::place(text, &mut lines, wanted.clone(), &pieces);
     whitespace::comments(&mut lines);
     let wanted: Vec<&Line> = lines.get(wanted)?.iter().collect();
     whitespace::tidy(text, &wanted, &mut changes);
     whitespace::hashes(text, &wanted, &comments, &mut changes);
     whitespace::end(text, &pieces, &wanted, &mut changes);
+
     changes.retain(|it| text.get(it.range.clone()) != Some(&it.new));
     changes.sort_by_key(|it| (it.range.start, it.range.end));
     Some(changes)

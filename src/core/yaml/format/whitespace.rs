@@ -36,26 +36,35 @@ pub(super) fn tidy(text: &str, lines: &[&Line], changes: &mut Vec<Change>) {
     for line in lines {
         let content = text.get(line.start..line.end).unwrap_or_default();
         let is_empty = content.trim_end_matches([' ', '\t']).is_empty();
-        if line.shift != 0 && !(is_empty && line.role != LineRole::Inner) && !content.is_empty() {
+        let has_content =
+            if line.role == LineRole::Inner { !content.is_empty() } else { !is_empty };
+        if line.shift != 0 && has_content {
             let spaces = content.len() - content.trim_start_matches(' ').len();
             let old = if line.role == LineRole::Inner { spaces } else { line.indent };
             let new = old.saturating_add_signed(line.shift);
             changes.push(Change { range: line.start..line.start + old, new: " ".repeat(new) });
         }
+
         if !line.is_open && !is_empty {
             let end = line.start + content.trim_end_matches([' ', '\t']).len();
             changes.push(Change { range: end..line.end, new: String::new() });
         }
     }
+
+    collapse_empty_lines(text, lines, changes);
+}
+
+/// Keeps only the first of a run of empty lines, and none at the start of the file.
+fn collapse_empty_lines(text: &str, lines: &[&Line], changes: &mut Vec<Change>) {
     let first = lines.first().map_or(0, |it| it.start);
-    let mut above = !text[..first].trim_start_matches('\u{feff}').is_empty();
+    let mut follows_text = !text[..first].trim_start_matches('\u{feff}').is_empty();
     for line in lines {
         let is_blank = line.role == LineRole::Blank;
         if is_blank {
-            let end = if above { line.end } else { line.next };
+            let end = if follows_text { line.end } else { line.next };
             changes.push(Change { range: line.start..end, new: String::new() });
         }
-        above = !is_blank;
+        follows_text = !is_blank;
     }
 }
 
@@ -71,6 +80,7 @@ pub(super) fn hashes(text: &str, lines: &[&Line], all: &[CommentRange], changes:
         rest.starts_with(|c: char| c.is_alphanumeric())
     };
     let is_comment = |it: &Line| it.role == LineRole::Comment;
+
     for block in lines.chunk_by(|a, b| is_comment(a) && is_comment(b)) {
         let places: Vec<usize> = block.iter().filter_map(|it| of(it)).collect();
         if places.iter().all(|it| is_tight(*it)) {
@@ -91,6 +101,7 @@ pub(super) fn end(text: &str, pieces: &[Piece], lines: &[&Line], changes: &mut V
         let new = if text.contains("\r\n") { "\r\n" } else { "\n" };
         changes.push(Change { range: text.len()..text.len(), new: new.to_owned() });
     }
+
     let blank = lines.iter().rev().take_while(|it| it.role == LineRole::Blank).last();
     if let Some(first) = blank {
         changes.retain(|it| it.range.start < first.start);

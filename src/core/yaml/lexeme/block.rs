@@ -24,6 +24,7 @@ pub(in crate::yaml) struct Header {
 pub(in crate::yaml) fn header(cursor: &mut Cursor) -> ParseResult<Header> {
     let start = cursor.mark();
     let is_folded = cursor.byte() == b'>';
+
     let mut chomping = None;
     let mut indentation = None;
     loop {
@@ -39,6 +40,7 @@ pub(in crate::yaml) fn header(cursor: &mut Cursor) -> ParseResult<Header> {
             _ => break,
         }
     }
+
     let end = cursor.at;
     let comment = super::finish_line(cursor, start)?;
     Ok(Header { start, end, is_folded, chomping, indentation, comment })
@@ -55,6 +57,7 @@ pub(in crate::yaml) fn body<'t>(
         Some(given) => margin.saturating_sub(1) + given,
         None => leading_indentation(cursor.clone()).max(margin).max(1),
     };
+
     let mut value = String::new();
     let mut first = None;
     let mut end = header.end;
@@ -62,6 +65,7 @@ pub(in crate::yaml) fn body<'t>(
     let mut stripped = 0;
     let mut clipped = 0;
     let mut follows_prose = false;
+
     loop {
         let sets_column = first.is_none() && header.indentation.is_none();
         match Line::enter(cursor, column, sets_column) {
@@ -71,26 +75,34 @@ pub(in crate::yaml) fn body<'t>(
             }
             Line::Empty => value.push_str(cursor.skip_break()),
             Line::Text => {
+                // Folding turns a break between two unindented lines into a space, or drops it
+                // if empty lines follow it.
                 let is_prose = header.is_folded && !cursor.is_blank(0);
                 if follows_prose && is_prose && value[stripped..].starts_with('\n') {
                     let joint = if value.len() == clipped { " " } else { "" };
                     value.replace_range(stripped..clipped, joint);
                 }
+                follows_prose = is_prose;
+
                 let start = cursor.at;
-                (first, follows_prose) = (first.or(Some(start)), is_prose);
+                first.get_or_insert(start);
                 cursor.skip_line_rest();
                 value.push_str(cursor.since(start));
-                (end, stripped) = (cursor.at, value.len());
+                end = cursor.at;
+
+                stripped = value.len();
                 value.push_str(cursor.skip_break());
                 clipped = value.len();
             }
         }
     }
+
     match header.chomping {
         Some(b'+') => {}
         Some(_) => value.truncate(stripped),
         None => value.truncate(clipped),
     }
+
     let first = first.unwrap_or(cursor.at);
     let is_verbatim = cursor.slice(first, first + value.len()) == value;
     Ok((end, Detail::Text(Cow::Owned(value), is_verbatim.then_some(first as u32))))

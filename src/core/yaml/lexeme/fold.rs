@@ -12,6 +12,7 @@ pub(super) fn whitespace(cursor: &mut Cursor, value: &mut String) {
     if !cursor.is_break() {
         return value.push_str(cursor.since(start));
     }
+
     let first = cursor.skip_break();
     if first != "\n" {
         value.push_str(first);

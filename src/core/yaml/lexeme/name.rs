@@ -52,8 +52,9 @@ pub(super) fn uri(cursor: &mut Cursor) -> Result<String, Problem> {
             bytes.extend(cursor.take_while(|it| it != b'%' && is_uri(it)).bytes());
             continue;
         }
-        let escaped = cursor.hexadecimal(1, 2).filter(|_| cursor.byte() == b'%');
-        let byte = escaped.ok_or(Problem::NoEscapedOctet)? as u8;
+
+        require(cursor.byte() == b'%', Problem::NoEscapedOctet)?;
+        let byte = cursor.hexadecimal(1, 2).ok_or(Problem::NoEscapedOctet)? as u8;
         missing = match (missing, byte.leading_ones()) {
             (0, 0) => 0,
             (0, length @ 2..=4) => length - 1,

@@ -37,20 +37,24 @@ pub(in crate::yaml) fn read<'t>(
     let first = cursor.clone();
     let mut end = cursor.at;
     let mut last_line = cursor.line;
+
     loop {
         let rest = cursor.rest();
         let width = width_on_line(cursor, in_brackets);
         let Some(last) = rest[..width].iter().rposition(|&it| !is_blank(it)) else { break };
-        (end, last_line) = (cursor.at + last + 1, cursor.line);
+        end = cursor.at + last + 1;
+        last_line = cursor.line;
         cursor.advance(width);
         if !cursor.is_break() {
             break;
         }
+
         skip_to_text(cursor, margin, first.mark())?;
         if !in_brackets && cursor.column() < margin || cursor.is_document_indicator() {
             break;
         }
     }
+
     let ends_line = cursor.line > last_line;
     let detail =
         (last_line > first.line).then(|| Detail::Text(fold::plain(first, end).into(), None));

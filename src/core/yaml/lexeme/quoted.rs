@@ -35,6 +35,7 @@ pub(in crate::yaml) fn read<'t>(
     let start = cursor.mark();
     let quote = cursor.byte();
     let fail = |problem, cursor: &Cursor| Err(Failure::within(problem, start, cursor));
+
     cursor.advance(1);
     let inside = cursor.at;
     let mut value = String::new();
@@ -45,10 +46,15 @@ pub(in crate::yaml) fn read<'t>(
         if cursor.is_at_end() {
             return fail(Problem::EndInQuotes, cursor);
         }
-        if cursor.byte() == quote && (quote == b'"' || cursor.peek(1) != quote) {
+
+        // In single quotes, `''` stands for a quote.
+        let is_closed = cursor.byte() == quote && (quote == b'"' || cursor.peek(1) != quote);
+        if is_closed {
             cursor.advance(1);
-            return Ok((from > inside).then(|| Detail::Text((value + run).into(), None)));
+            let has_several_runs = from > inside;
+            return Ok(has_several_runs.then(|| Detail::Text((value + run).into(), None)));
         }
+
         value.push_str(if cursor.is_break() { run.trim_end_matches([' ', '\t']) } else { run });
         match cursor.byte() {
             b'\'' => {
@@ -66,6 +72,7 @@ pub(in crate::yaml) fn read<'t>(
             },
             _ => fold::whitespace(cursor, &mut value),
         }
+
         if cursor.is_document_indicator() {
             return fail(Problem::DocumentInQuotes, cursor);
         }
@@ -91,16 +98,22 @@ fn escape(cursor: &mut Cursor, is_json: bool) -> Result<char, Problem> {
         b'u' => 4,
         b'U' => 8,
         _ => {
-            let known = ESCAPES.iter().find(|it| it.0 == letter).ok_or(Problem::UnknownEscape)?;
+            let known = ESCAPES.iter().find(|(known, _)| *known == letter);
+            let &(_, character) = known.ok_or(Problem::UnknownEscape)?;
             cursor.advance(2);
-            return Ok(known.1);
+            return Ok(character);
         }
     };
+
     cursor.advance(2);
     let code = cursor.hexadecimal(0, digits).ok_or(Problem::NoHexadecimalNumber)?;
-    let pair = || surrogate_pair(cursor, code).filter(|_| is_json && letter == b'u');
-    let single = char::from_u32(code).map(|it| (it, digits));
-    let (character, width) = single.or_else(pair).ok_or(Problem::InvalidCharacterCode)?;
+    let decoded = match char::from_u32(code) {
+        Some(character) => Some((character, digits)),
+        None if is_json && letter == b'u' => surrogate_pair(cursor, code),
+        None => None,
+    };
+
+    let (character, width) = decoded.ok_or(Problem::InvalidCharacterCode)?;
     cursor.advance(width);
     Ok(character)
 }
@@ -108,6 +121,9 @@ fn escape(cursor: &mut Cursor, is_json: bool) -> Result<char, Problem> {
 /// Combines `high`, whose digits are at the cursor, with the next `\u` escape. Returns the
 /// character and the number of bytes to skip.
 fn surrogate_pair(cursor: &Cursor, high: u32) -> Option<(char, usize)> {
-    let low = cursor.hexadecimal(6, 4).filter(|_| cursor.rest()[4..].starts_with(b"\\u"))?;
+    let low = cursor.hexadecimal(6, 4)?;
+    if !cursor.rest()[4..].starts_with(b"\\u") {
+        return None;
+    }
     Some((char::decode_utf16([high as u16, low as u16]).next()?.ok()?, 10))
 }

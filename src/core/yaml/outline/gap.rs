@@ -55,6 +55,7 @@ impl Outliner<'_> {
             | Kind::Dots => false,
             _ => true,
         };
+
         if takes_comment && let Some(width) = self.distance_to_comment(is_blank) {
             self.cursor.advance(width);
             if let Some(found) = comment(&mut self.cursor) {

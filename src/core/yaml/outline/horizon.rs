@@ -56,6 +56,7 @@ impl<'t> Outliner<'t> {
             if self.covers(extent, before) {
                 return self.stop(before, None);
             }
+
             let outcome = self.piece();
             if let Some(failure) = self.control_character() {
                 return self.stop(before, Some(failure));
@@ -64,6 +65,7 @@ impl<'t> Outliner<'t> {
                 Ok(kind) => kind,
                 Err(failure) => return self.stop(before, Some(failure)),
             };
+
             if let Some(index) = self.owes_colon
                 && self.is_overdue(index, kind)
             {
@@ -71,6 +73,7 @@ impl<'t> Outliner<'t> {
                 let steps = steps(&self.outline.pieces[..self.waiting_place(index)]);
                 return Outline { steps, failure: Some(failure), ..self.outline };
             }
+
             match kind {
                 Kind::End => return Outline { steps: usize::MAX, ..self.outline },
                 Kind::Directive | Kind::Dashes | Kind::Dots
@@ -105,6 +108,7 @@ impl<'t> Outliner<'t> {
     fn checked(&self, progress: Progress) -> usize {
         let Progress { pieces, marks, at } = progress;
         let read = &self.outline.pieces[..pieces];
+
         // The outermost piece that may be a key is either in the last phrase or in one that leads
         // to an open bracket.
         let mut waiting = None;
@@ -122,6 +126,7 @@ impl<'t> Outliner<'t> {
             }
             count = if read[bracket].may_be_key { 0 } else { bracket };
         }
+
         let behind = waiting.map_or(0, |it| steps(&read[self.waiting_place(it)..]));
         (pieces + marks).saturating_sub(behind.max(LAG))
     }
@@ -134,26 +139,29 @@ impl<'t> Outliner<'t> {
         let mut phrase = index;
         // The nearest single piece on the way that has lost its chance of being a key.
         let mut expired = None;
+
         for _ in 0..MAX_PHRASES {
             let Some(at) = pieces[..phrase].iter().rposition(|it| it.kind != Kind::Dedent) else {
                 break;
             };
             let last = &pieces[at];
             if last.kind == Kind::Colon {
-                let is_late = |it: &Piece| {
-                    it.may_be_key
-                        && !it.is_key
-                        && !matches!(it.kind, Kind::OpenList | Kind::OpenMap)
+                let has_lost_key = |piece: &Piece| {
+                    piece.may_be_key
+                        && !piece.is_key
+                        && !matches!(piece.kind, Kind::OpenList | Kind::OpenMap)
                 };
-                let waits = !last.opens_block && pieces[..at].last().is_some_and(is_late);
-                return if waits { expired.unwrap_or(at - 1) } else { index };
+                let is_late = !last.opens_block && pieces[..at].last().is_some_and(has_lost_key);
+                return if is_late { expired.unwrap_or(at - 1) } else { index };
             }
-            if let Some(start) =
-                self.key_before(at + 1, last.start).filter(|_| self.stays_on_line(last))
+
+            if let Some(start) = self.key_before(at + 1, last.start)
+                && self.stays_on_line(last)
             {
                 phrase = start;
                 continue;
             }
+
             let is_entry = matches!(last.kind, Kind::Dash | Kind::Question) && !last.opens_block;
             phrase = at.saturating_sub(usize::from(is_entry));
             if !matches!(pieces[phrase], Piece { may_be_key: true, kind: Kind::Scalar(_), .. }) {
@@ -161,6 +169,7 @@ impl<'t> Outliner<'t> {
             }
             expired = expired.or(Some(phrase));
         }
+
         index
     }
 
@@ -192,7 +201,11 @@ impl<'t> Outliner<'t> {
     /// Returns the error for a control character once the cursor is near the block that contains it.
     #[inline]
     fn control_character(&self) -> Option<Box<Failure>> {
-        let at = self.unreadable.filter(|_| self.cursor.rest().len() < READ_AHEAD)?;
+        let at = self.unreadable?;
+        if self.cursor.rest().len() >= READ_AHEAD {
+            return None;
+        }
+
         let at = Mark { at: at as u32, ..self.cursor.mark() };
         let problem = Problem::ControlCharacter;
         Some(Box::new(Failure { stage: Stage::Reader, problem, context: None, at }))

@@ -31,7 +31,6 @@ impl Outliner<'_> {
     /// Checks that `piece` may stand at the cursor, and records its effect on the layout.
     #[inline]
     pub(super) fn place(&mut self, piece: &mut Piece) -> ParseResult<()> {
-        let in_block = self.brackets.is_empty();
         self.is_fresh = match piece.kind {
             Kind::Colon => !self.mark_key(piece)? && self.entry(piece, Problem::NoValueHere)?,
             Kind::Question => self.entry(piece, Problem::NoKeyHere)?,
@@ -53,27 +52,34 @@ impl Outliner<'_> {
                 self.end_phrase()?;
                 false
             }
-            kind => {
-                let index = self.outline.pieces.len();
-                if self.is_fresh {
-                    self.end_phrase()?;
-                    piece.may_be_key = true;
-                    if in_block && piece.start.column as usize + 1 == self.margin() {
-                        self.owes_colon = Some(index);
-                    }
-                }
-                self.values += usize::from(!matches!(kind, Kind::Anchor | Kind::Tag));
-                let opens = matches!(kind, Kind::OpenList | Kind::OpenMap);
-                if opens {
-                    if self.brackets.len() == MAX_DEPTH {
-                        return Err(self.failure(Problem::TooDeep, piece.start));
-                    }
-                    self.brackets.push(index as u32);
-                }
-                opens
-            }
+            _ => self.place_in_phrase(piece)?,
         };
         Ok(())
+    }
+
+    /// Places a piece that can be part of a key, such as a scalar. Returns whether it opens a bracket.
+    #[inline]
+    fn place_in_phrase(&mut self, piece: &mut Piece) -> ParseResult<bool> {
+        let index = self.outline.pieces.len();
+        if self.is_fresh {
+            self.end_phrase()?;
+            piece.may_be_key = true;
+            let is_aligned_with_block =
+                self.brackets.is_empty() && piece.start.column as usize + 1 == self.margin();
+            if is_aligned_with_block {
+                self.owes_colon = Some(index);
+            }
+        }
+        self.values += usize::from(!matches!(piece.kind, Kind::Anchor | Kind::Tag));
+
+        let opens = matches!(piece.kind, Kind::OpenList | Kind::OpenMap);
+        if opens {
+            if self.brackets.len() == MAX_DEPTH {
+                return Err(self.failure(Problem::TooDeep, piece.start));
+            }
+            self.brackets.push(index as u32);
+        }
+        Ok(opens)
     }
 
     /// Places a `-`, a `?` or a `:` without a key. Returns whether it is outside brackets.
@@ -124,6 +130,7 @@ impl Outliner<'_> {
         let Some(index) = self.key_before(self.outline.pieces.len(), colon.start) else {
             return self.end_phrase().map(|()| false);
         };
+
         let start = self.outline.pieces[index].start;
         if self.is_missed(index) {
             // Docker takes the pieces for a value, and finds an empty key before the colon.
@@ -132,9 +139,11 @@ impl Outliner<'_> {
         } else {
             let opens_block = self.open_block(start)?;
             let key = &mut self.outline.pieces[index];
-            (key.is_key, key.opens_block) = (true, opens_block);
+            key.is_key = true;
+            key.opens_block = opens_block;
             self.marks += 1;
         }
+
         self.owes_colon.take_if(|it| *it == index);
         Ok(true)
     }
@@ -155,6 +164,7 @@ impl Outliner<'_> {
                 Kind::Scalar(_) | Kind::Alias | Kind::Anchor | Kind::Tag => {}
                 _ => return None,
             }
+
             if !is_within_reach(piece.start, colon) {
                 return None;
             }

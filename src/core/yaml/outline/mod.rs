@@ -32,12 +32,13 @@ impl<'t> Outline<'t> {
     pub(super) fn of(text: &'t str, extent: Extent, is_json: bool) -> Self {
         let unreadable = first_unreadable(text);
         let pieces = Vec::with_capacity((text.len() / 6).min(MANY_PIECES) + 4);
-        let cursor = Cursor::new(text, unreadable.map_or(text.len(), |it| it.0));
+        let cursor = Cursor::new(text, unreadable.map_or(text.len(), |(block, _)| block));
+
         let outliner = Outliner {
             outline: Self { pieces, ..Self::default() },
             cursor,
             is_json,
-            unreadable: unreadable.map(|it| it.1),
+            unreadable: unreadable.map(|(_, character)| character),
             columns: Vec::new(),
             brackets: Vec::new(),
             is_fresh: true,
@@ -78,6 +79,7 @@ impl<'t> Outliner<'t> {
         let before = self.cursor.mark();
         self.skip_gap();
         self.close_blocks(self.cursor.column() + 1, before);
+
         let kind = self.classify();
         if kind == Some(Kind::End) {
             self.cursor.force_new_line();
@@ -86,6 +88,7 @@ impl<'t> Outliner<'t> {
         let Some(kind) = kind else {
             return Err(Failure::within(Problem::CannotStart, start, &self.cursor));
         };
+
         if matches!(kind, Kind::Directive | Kind::Dashes | Kind::Dots | Kind::End) {
             self.close_blocks(0, start);
         }
@@ -133,6 +136,7 @@ impl<'t> Outliner<'t> {
         let start = piece.start;
         let margin = self.margin();
         let cursor = &mut self.cursor;
+
         let (end, detail) = match piece.kind {
             Kind::Scalar(Style::Plain) => {
                 let plain = plain::read(cursor, margin, !self.brackets.is_empty())?;
@@ -169,6 +173,7 @@ impl<'t> Outliner<'t> {
                 (cursor.at, None)
             }
         };
+
         piece.end = end as u32;
         if let Some(detail) = detail {
             piece.link = self.outline.details.len() as u32;

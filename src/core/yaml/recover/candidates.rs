@@ -40,10 +40,13 @@ pub(super) fn candidates(text: &str, failure: &Failure, end: &ParseEnd) -> Candi
         let gentle = vec![Candidate::plain(blank_control_characters(text, at))];
         return Candidates { gentle, ..Candidates::default() };
     }
+
     let line = Line::at(text, at).or_above();
     let (likely, beyond) = open(text, failure, end, &line);
-    let begin = failure.context.filter(|_| failure.stage == Stage::Scanner);
-    let begin = begin.map(|it| it.at as usize);
+    let begin = match (failure.stage, failure.context) {
+        (Stage::Scanner, Some(token)) => Some(token.at as usize),
+        _ => None,
+    };
     let suspects = Suspects {
         line,
         begin: begin.map(|it| Line::at(text, it)),
@@ -58,6 +61,7 @@ pub(super) fn candidates(text: &str, failure: &Failure, end: &ParseEnd) -> Candi
     gentle.extend(begin.into_iter().chain([at]).map(|it| blank_word(text, it)));
     gentle.extend(suspects.dropped_lines());
     gentle.retain(|it| it.changes(text));
+
     let next_line = line.below().next().unwrap_or(line).end;
     Candidates { likely, beyond, next_line, gentle, drastic: suspects.blocks().collect() }
 }
@@ -67,17 +71,20 @@ pub(super) fn candidates(text: &str, failure: &Failure, end: &ParseEnd) -> Candi
 fn open(text: &str, failure: &Failure, end: &ParseEnd, line: &Line) -> (Vec<Candidate>, usize) {
     let context = failure.context.map_or(0, |it| it.at as usize);
     // An unclosed quote may have been closed by the opening quote of a later scalar.
-    let long = end.long_quote.filter(|it| Line::at(text, it.1) == *line || is_junk(text, it.1));
+    let long =
+        end.long_quote.filter(|&(_, after)| Line::at(text, after) == *line || is_junk(text, after));
     let quote = match failure.problem {
         Problem::EndInQuotes | Problem::DocumentInQuotes => Some(context),
-        _ => long.map(|it| it.0),
+        _ => long.map(|(start, _)| start),
     };
+
     if let Some(start) = quote {
         let first = Line::at(text, start);
         let mut found = close_quote(text, start);
         found.push(Candidate::blank_line(&first, Cause::OpenQuote(start)));
         return (found, first.below().next().unwrap_or(first).end);
     }
+
     let found = match failure.problem {
         Problem::OpenList | Problem::OpenMapping => close_bracket(text, context, line),
         _ => Vec::new(),
@@ -149,6 +156,7 @@ impl<'t> Suspects<'t> {
             let siblings = std::iter::once(line).chain(line.below());
             found.push(blank_lines(siblings.take_while(|it| it.indent() >= line.indent())));
         }
+
         let deeper: Vec<Line> = line.above().take_while(|it| it.indent() > line.indent()).collect();
         let parent = deeper.last().and_then(|it| it.above().next());
         if parent.is_some_and(|it| it.indent() < line.indent()) {

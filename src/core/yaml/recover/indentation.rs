@@ -12,8 +12,11 @@ use super::lines::Line;
 use super::patch::Edit;
 use super::repairs::Candidate;
 
-/// The number of lines that are considered above and below a failure.
-const CONTEXT: (usize, usize) = (200, 30);
+/// The number of lines that are considered above a failure.
+const LINES_ABOVE: usize = 200;
+
+/// The number of lines that are considered below a failure.
+const LINES_BELOW: usize = 30;
 
 /// The maximum number of moves that are proposed.
 const MAX_MOVES: usize = 4;
@@ -49,15 +52,17 @@ impl<'t> Row<'t> {
         let item = text.strip_prefix("- ").or((text == "-").then_some("")).map(str::trim_start);
         let rest = item.unwrap_or(text);
         let entry = rest.split_once(": ").or_else(|| Some((rest.strip_suffix(':')?, "")));
-        let entry = entry.filter(|it| !it.0.contains(' '));
-        let mut words = entry.map_or(rest, |it| it.1).split_whitespace();
+        let entry = entry.filter(|(key, _)| !key.contains(' '));
+
+        let mut words = entry.map_or(rest, |(_, value)| value).split_whitespace();
         let value = match words.find(|it| !it.starts_with(['&', '!'])) {
             None => Value::Absent,
             Some(word) if word.starts_with(['|', '>']) => Value::Text,
             Some(_) => Value::Present,
         };
+
         let dash = item.map_or(0, |it| (text.len() - it.len()).max("- ".len()));
-        Self { line, indent: line.indent(), dash, key: entry.map(|it| it.0), value }
+        Self { line, indent: line.indent(), dash, key: entry.map(|(key, _)| key), value }
     }
 
     fn is_item(&self) -> bool {
@@ -110,35 +115,65 @@ impl Move {
     }
 }
 
+/// Orders moves so that the most likely is the least. Earlier fields weigh more.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct Rank {
+    irregularity: usize,
+    moved_rows: usize,
+    rows_above_failure: usize,
+    /// The number of rows with the same key at the new indentation.
+    twins: Reverse<usize>,
+    /// The number of spaces by which the rows move.
+    distance: usize,
+    width: Reverse<usize>,
+}
+
 /// Returns repairs that change the indentation of the line at which parsing failed, or of one above it. The most
 /// likely is first.
 pub(super) fn moves(failed: &Line) -> Vec<Candidate> {
-    let mut rows: Vec<Row> = failed.above().take(CONTEXT.0).map(Row::of).collect();
+    let mut rows: Vec<Row> = failed.above().take(LINES_ABOVE).map(Row::of).collect();
     rows.reverse();
     let at = rows.len();
-    rows.extend(std::iter::once(*failed).chain(failed.below().take(CONTEXT.1)).map(Row::of));
-    let step = step(&rows);
-    let before = irregularity(&rows, step);
+    rows.extend(std::iter::once(*failed).chain(failed.below().take(LINES_BELOW)).map(Row::of));
+
+    let mut ranked = helpful_moves(&rows, at);
+    ranked.sort_by_key(|(rank, _)| *rank);
+    ranked.iter().take(MAX_MOVES).map(|(_, shift)| shift.candidate(&rows)).collect()
+}
+
+/// Returns the moves that make the rows more regular. A move of only the failed row, which has the
+/// index `at`, just must not make them worse.
+fn helpful_moves(rows: &[Row], at: usize) -> Vec<(Rank, Move)> {
+    let step = step(rows);
+    let before = irregularity(rows, step);
+
     let mut ranked = Vec::new();
-    for suspect in suspects(&rows, at) {
+    for suspect in suspects(rows, at) {
         let row = &rows[suspect];
         let run = rows[suspect..].iter().take_while(|it| it.indent >= row.indent).count();
-        for width in widths(&rows, suspect, step) {
+        for width in widths(rows, suspect, step) {
             let twins = rows.iter().filter(|it| it.key == row.key && it.indent == width).count();
+
+            // The row moves alone, or with the rest of its block.
             for count in BTreeSet::from([1, run]) {
                 let shift = Move { rows: suspect..suspect + count, width };
-                let after = irregularity(&shift.applied(&rows), step);
-                if after < before || after == before && suspect == at && count == 1 {
-                    let distance = width.abs_diff(row.indent);
-                    let rank =
-                        (after, count, at - suspect, Reverse(twins), distance, Reverse(width));
+                let after = irregularity(&shift.applied(rows), step);
+                let moves_only_failed = suspect == at && count == 1;
+                if after < before || after == before && moves_only_failed {
+                    let rank = Rank {
+                        irregularity: after,
+                        moved_rows: count,
+                        rows_above_failure: at - suspect,
+                        twins: Reverse(twins),
+                        distance: width.abs_diff(row.indent),
+                        width: Reverse(width),
+                    };
                     ranked.push((rank, shift));
                 }
             }
         }
     }
-    ranked.sort_by_key(|it| it.0);
-    ranked.iter().take(MAX_MOVES).map(|it| it.1.candidate(&rows)).collect()
+    ranked
 }
 
 /// Returns the rows that can make parsing fail at the row `at`: itself, the one above, its parent, and the first one
@@ -185,7 +220,7 @@ fn irregularity(rows: &[Row], step: usize) -> usize {
     let mut open: Vec<(&Row, Option<&Row>)> = Vec::new();
     let mut sum = 0;
     for row in rows {
-        while let Some((closed, child)) = open.pop_if(|it| !it.0.contains(row)) {
+        while let Some((closed, child)) = open.pop_if(|(parent, _)| !parent.contains(row)) {
             sum += usize::from(closed.value != Value::Present && child.is_none());
         }
         if let Some((parent, first)) = open.last_mut() {
@@ -193,6 +228,7 @@ fn irregularity(rows: &[Row], step: usize) -> usize {
         }
         open.push((row, None));
     }
+
     sum
 }
 

@@ -124,6 +124,7 @@ impl Repair {
         let Some(failure) = &end.failure else { return };
         let repair = best_repair(&patch.text, failure, end, &mut self.effort);
         let cause = repair.as_ref().map_or(Cause::Unknown, |it| it.cause);
+
         let place = match cause {
             Cause::OpenQuote(start) => Line::at(&patch.text, start).start,
             _ => failure.place(),
@@ -136,10 +137,12 @@ impl Repair {
             let edits = repair.as_ref().map(|it| corrections(&it.edits, patch)).unwrap_or_default();
             self.faults.push(Fault { edits, ..original_fault(failure, cause, patch) });
         }
+
         self.changed.push(place..place);
         if let Cause::Indentation { start, .. } = cause {
             self.changed.push(patch.original(start)..patch.original(start));
         }
+
         match repair {
             Some(Candidate { edits, .. }) => {
                 // Changing only the indentation loses no content.
@@ -163,6 +166,7 @@ impl Repair {
         let lines = |it: Range<usize>| Line::at(text, it.start).start..Line::at(text, it.end).end;
         let mut all: Vec<_> = self.changed.iter().cloned().chain(unread).map(lines).collect();
         all.sort_by_key(|it| it.start);
+
         let mut joined: Vec<Range<usize>> = Vec::new();
         for range in all {
             match joined.last_mut().filter(|last| range.start <= last.end) {
@@ -210,10 +214,19 @@ fn original_fault(failure: &Failure, cause: Cause, patch: &Patch) -> Fault {
         }
         Cause::Unknown | Cause::Tab => cause,
     };
+
     let moved = |mark: Mark| Mark { at: original(mark.at as usize) as u32, ..mark };
     let failure =
         Failure { at: moved(failure.at), context: failure.context.map(moved), ..failure.clone() };
     Fault { failure, cause, edits: Vec::new() }
+}
+
+/// A repair that has been tried.
+#[derive(Clone)]
+struct Attempt {
+    repair: Candidate,
+    /// The offset that parsing reaches with the repair, or [`END`].
+    progress: usize,
 }
 
 /// Returns the first repair that lets parsing get furthest. Whole blocks are dropped only if
@@ -227,19 +240,24 @@ fn best_repair(
     if failure.problem == Problem::TooDeep {
         return None;
     }
+
     let candidates = candidates(text, failure, end);
     let mut try_all = |list| try_candidates(text, failure, list, effort);
     let likely = try_all(candidates.likely);
-    if let Some((repair, _)) = likely.into_iter().find(|it| it.1 > candidates.beyond) {
-        return Some(repair);
+    if let Some(attempt) = likely.into_iter().find(|it| it.progress > candidates.beyond) {
+        return Some(attempt.repair);
     }
+
     let gentle = try_all(candidates.gentle);
     // Prefer a repair with a known cause to one that only drops content.
-    let ends = gentle.iter().any(|it| it.1 == END);
-    let is_explained = |result: &(Candidate, usize)| {
-        !ends && result.0.cause != Cause::Unknown && result.1 > candidates.next_line
+    let reaches_end = gentle.iter().any(|it| it.progress == END);
+    let is_explained = |attempt: &Attempt| {
+        !reaches_end
+            && attempt.repair.cause != Cause::Unknown
+            && attempt.progress > candidates.next_line
     };
     let explained: Vec<_> = gentle.iter().filter(|it| is_explained(it)).cloned().collect();
+
     let here = failure.place();
     furthest(explained, here)
         .or_else(|| furthest(gentle, here))
@@ -247,9 +265,9 @@ fn best_repair(
 }
 
 /// Returns the first repair with the most progress, provided that it gets past `beyond`.
-fn furthest(results: Vec<(Candidate, usize)>, beyond: usize) -> Option<Candidate> {
-    let best = results.into_iter().rev().max_by_key(|it| it.1)?;
-    (best.1 > beyond).then_some(best.0)
+fn furthest(attempts: Vec<Attempt>, beyond: usize) -> Option<Candidate> {
+    let best = attempts.into_iter().rev().max_by_key(|it| it.progress)?;
+    (best.progress > beyond).then_some(best.repair)
 }
 
 /// Returns each repair with the offset that parsing then reaches. Stops at the first that reaches
@@ -259,22 +277,24 @@ fn try_candidates(
     failure: &Failure,
     candidates: Vec<Candidate>,
     effort: &mut usize,
-) -> Vec<(Candidate, usize)> {
+) -> Vec<Attempt> {
     let window = Window::around(text, failure, &candidates);
     let part = window.text(text);
+
     let mut results = Vec::new();
     for candidate in candidates {
         let Some(edits) = window.shift(&candidate.edits) else { continue };
         let Some(left) = effort.checked_sub(part.len()) else { break };
         *effort = left;
+
         let mut patch = Patch::new(part);
         patch.apply_all(&edits);
         let Some(failure) = first_failure(&patch.text) else {
-            results.push((candidate, END));
+            results.push(Attempt { repair: candidate, progress: END });
             break;
         };
         let progress = window.start + patch.original(failure.place());
-        results.push((candidate, progress));
+        results.push(Attempt { repair: candidate, progress });
     }
     results
 }

@@ -71,12 +71,15 @@ impl Patch {
         let mut changes = Vec::with_capacity(self.changes.len() + edits.len());
         let mut kept = self.changes.iter().peekable();
         let mut from = 0;
+
         for Edit { start, end, with } in edits {
             let Some(between) = self.text.get(from..*start) else { continue };
+            // Earlier changes before the edit only move. Those that it overlaps are replaced.
             while let Some(change) = kept.next_if(|it| it.start + it.length <= *start) {
                 changes.push(ResizedRange { start: text.len() + change.start - from, ..*change });
             }
             while kept.next_if(|it| it.start < *end).is_some() {}
+
             text.push_str(between);
             let original = self.original(*start);
             let original_length = self.original(*end) - original;
@@ -88,6 +91,7 @@ impl Patch {
             text.push_str(with);
             from = *end;
         }
+
         changes.extend(kept.map(|it| ResizedRange { start: text.len() + it.start - from, ..*it }));
         text.push_str(self.text.get(from..).unwrap_or_default());
         self.text = text;

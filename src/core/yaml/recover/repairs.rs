@@ -75,6 +75,7 @@ fn missing_at_end(line: &Line) -> String {
         }
         before = byte;
     }
+
     let quote = quote.map(char::from).into_iter();
     quote.chain(open.into_iter().rev()).collect()
 }
@@ -99,9 +100,11 @@ pub(super) fn close_bracket(text: &str, start: usize, wrong: &Line) -> Vec<Candi
         let edits = vec![Edit::insert(end, with)];
         found.push(Candidate { edits, cause: Cause::OpenBracket { start, end } });
     };
+
     if !missing.is_empty() {
         close(line.content_end(), &missing);
     }
+
     let closer = match text.as_bytes().get(start) {
         Some(b'[') => "]",
         Some(b'{') => "}",
@@ -122,6 +125,7 @@ pub(super) fn quote_item(text: &str, at: usize) -> Option<Candidate> {
     let rest = text.get(at..line.end)?;
     let end = at + rest.find([',', ']', ' ']).unwrap_or(rest.len());
     let item = text.get(start..end)?;
+
     // A brace that closes the enclosing mapping is not part of the item.
     let more = item.matches('}').count().saturating_sub(item.matches('{').count());
     let end = end - if item.ends_with('}') { more.min(1) } else { 0 };
@@ -172,6 +176,7 @@ pub(super) fn add_colon(line: &Line) -> Option<Candidate> {
         }
         _ => return None,
     };
+
     let cause = Cause::MissingColon { start, end };
     (!word.is_empty() && is_word(word)).then(|| Candidate { edits: vec![edit], cause })
 }

@@ -40,12 +40,14 @@ impl Window {
         let bottom = edits().map(|it| it.end).max()?.max(at);
         let top = Line::at(text, top);
         let bottom = Line::at(text, bottom);
+
         let inside = std::iter::successors(Some(top), Line::next)
             .take_while(|it| it.start <= bottom.start)
             .filter(Line::has_content);
         let least = inside.chain(bottom.below().next()).map(|it| it.indent()).min()?.min(2);
         let first = top.above().find(|it| it.indent() <= least);
         let (start, outer) = first.map_or((0, 0), |it| (it.start, it.indent()));
+
         let mut end = text.len();
         for (count, line) in bottom.below().enumerate() {
             let indent = line.indent();

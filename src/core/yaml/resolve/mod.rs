@@ -16,12 +16,12 @@ pub(super) const MERGE: &str = "!!merge";
 
 /// Returns the implied tag of a plain, untagged scalar.
 pub(super) fn plain_tag(text: &str) -> &'static str {
-    if text == "<<" { MERGE } else { typed("", text).map_or(TEXT, |it| it.0) }
+    if text == "<<" { MERGE } else { typed("", text).map_or(TEXT, |(tag, _)| tag) }
 }
 
 /// Returns the value of a plain, untagged scalar.
 pub(super) fn plain(text: &str) -> Value {
-    typed("", text).map_or_else(|| Value::Text(text.to_owned()), |it| it.1)
+    typed("", text).map_or_else(|| Value::Text(text.to_owned()), |(_, value)| value)
 }
 
 /// Whether `tag` converts a scalar. All other tags leave it a string.
@@ -34,7 +34,7 @@ pub(super) fn tagged(tag: &str, text: &str) -> Result<Value, &'static str> {
     match (tag, typed(tag, text)) {
         (_, Some((found, value))) if found == tag => Ok(value),
         (FLOAT, Some((INT, Value::Int(number)))) => Ok(Value::Float(number as f64)),
-        (_, found) => Err(found.map_or(TEXT, |it| it.0)),
+        (_, found) => Err(found.map_or(TEXT, |(actual, _)| actual)),
     }
 }
 

@@ -9,6 +9,7 @@ pub(super) fn parse(text: &str) -> Option<Value> {
     if !text.bytes().all(number) {
         return None;
     }
+
     let stripped: String;
     let plain = if text.contains('_') {
         stripped = text.replace('_', "");
@@ -33,6 +34,7 @@ fn integer(text: &str) -> Option<Value> {
         [b'0', _, ..] => (8, &digits[1..]),
         _ => (10, digits),
     };
+
     let value = magnitude(digits, radix)?;
     match i64::try_from(value) {
         Ok(value) => Some(Value::Int(if negative { -value } else { value })),
@@ -67,6 +69,7 @@ fn float(text: &str) -> Option<Value> {
         Some((mantissa, exponent)) => (mantissa, Some(exponent)),
         None => (unsigned, None),
     };
+
     let digits = |it: &str| it.bytes().all(|byte| byte.is_ascii_digit());
     let some_digits = |it: &str| !it.is_empty() && digits(it);
     let mantissa_fits = match mantissa.split_once('.') {
@@ -76,6 +79,7 @@ fn float(text: &str) -> Option<Value> {
     };
     let exponent_fits =
         exponent.is_none_or(|it| some_digits(it.strip_prefix(['-', '+']).unwrap_or(it)));
+
     if !mantissa_fits || !exponent_fits {
         return None;
     }
@@ -96,6 +100,7 @@ pub(super) fn point_float(text: &str) -> Option<f64> {
         }
         before = byte;
     }
+
     let plain = text.replace('_', "");
     match float(&plain) {
         Some(Value::Float(value)) => Some(value),

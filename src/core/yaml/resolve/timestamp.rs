@@ -3,7 +3,9 @@
 use crate::yaml::node::Timestamp;
 
 /// The unread bytes of a timestamp.
-struct Reader<'t>(&'t [u8]);
+struct Reader<'t> {
+    rest: &'t [u8],
+}
 
 /// The components of a timestamp.
 #[derive(Default)]
@@ -25,40 +27,42 @@ pub(super) fn parse(text: &str) -> Option<Timestamp> {
     if bytes.len() < 8 || bytes[4] != b'-' || !bytes[..4].iter().all(u8::is_ascii_digit) {
         return None;
     }
-    let mut reader = Reader(&bytes[5..]);
+
+    let mut reader = Reader { rest: &bytes[5..] };
     let mut parts = Parts { year: text[..4].parse().ok()?, ..Parts::default() };
     parts.month = reader.number(1, 12)?;
     reader.sign(b'-')?;
     parts.day = reader.number(1, days_in(parts.month, parts.year))?;
-    match reader.0.first() {
+
+    match reader.rest.first() {
         None => return Some(parts.print()),
         Some(b' ') => {
             while reader.sign(b' ').is_some() {}
             parts.read_clock(&mut reader)?;
         }
         Some(b'T' | b't') => {
-            reader.0 = &reader.0[1..];
+            reader.rest = &reader.rest[1..];
             parts.read_clock(&mut reader)?;
             parts.read_zone(&mut reader)?;
         }
         Some(_) => return None,
     }
-    reader.0.is_empty().then(|| parts.print())
+    reader.rest.is_empty().then(|| parts.print())
 }
 
 impl Reader<'_> {
     /// Reads one or two digits and checks their range.
     fn number(&mut self, least: u32, most: u32) -> Option<u32> {
-        let width = self.0.iter().take(2).take_while(|it| it.is_ascii_digit()).count();
-        let (digits, rest) = self.0.split_at(width);
-        self.0 = rest;
+        let width = self.rest.iter().take(2).take_while(|it| it.is_ascii_digit()).count();
+        let (digits, rest) = self.rest.split_at(width);
+        self.rest = rest;
         let number = digits.iter().fold(0, |sum, digit| sum * 10 + u32::from(digit - b'0'));
         (width > 0 && (least..=most).contains(&number)).then_some(number)
     }
 
     fn sign(&mut self, sign: u8) -> Option<()> {
-        let rest = self.0.strip_prefix(&[sign])?;
-        self.0 = rest;
+        let rest = self.rest.strip_prefix(&[sign])?;
+        self.rest = rest;
         Some(())
     }
 }
@@ -70,15 +74,16 @@ impl Parts {
         self.minute = reader.number(0, 59)?;
         reader.sign(b':')?;
         self.second = reader.number(0, 59)?;
+
         // Go also accepts a decimal comma, and ignores digits after the ninth.
-        if let [b'.' | b',', digit, ..] = reader.0
+        if let [b'.' | b',', digit, ..] = reader.rest
             && digit.is_ascii_digit()
         {
-            let digits = &reader.0[1..];
+            let digits = &reader.rest[1..];
             let width = digits.iter().take_while(|it| it.is_ascii_digit()).count();
             let nine = digits[..width].iter().copied().chain([b'0'; 9]).take(9);
             self.nanoseconds = nine.fold(0, |sum, digit| sum * 10 + u32::from(digit - b'0'));
-            reader.0 = &digits[width..];
+            reader.rest = &digits[width..];
         }
         Some(())
     }
@@ -87,10 +92,11 @@ impl Parts {
         if reader.sign(b'Z').is_some() {
             return Some(());
         }
-        let &[sign @ (b'+' | b'-'), h1, h2, b':', m1, m2] = reader.0 else { return None };
+        let &[sign @ (b'+' | b'-'), h1, h2, b':', m1, m2] = reader.rest else { return None };
         if ![h1, h2, m1, m2].iter().all(u8::is_ascii_digit) {
             return None;
         }
+
         let two = |high: u8, low: u8| i32::from(high - b'0') * 10 + i32::from(low - b'0');
         let hours = two(h1, h2);
         let minutes = two(m1, m2);
@@ -98,7 +104,7 @@ impl Parts {
             return None;
         }
         self.offset = (hours * 60 + minutes) * if sign == b'-' { -1 } else { 1 };
-        reader.0 = &[];
+        reader.rest = &[];
         Some(())
     }
 
@@ -109,6 +115,7 @@ impl Parts {
             let fraction = format!("{:09}", self.nanoseconds);
             clock = format!("{clock}.{}", fraction.trim_end_matches('0'));
         }
+
         let sign = if self.offset < 0 { '-' } else { '+' };
         let hours = self.offset.abs() / 60;
         let minutes = self.offset.abs() % 60;

@@ -33,11 +33,13 @@ fn deep_nesting_does_not_overflow_the_stack() {
         assert_eq!(docker(&pairs).as_deref(), Some(""));
         let merges = format!("{}a: b{}", "{<<: ".repeat(9_999), "}".repeat(9_999));
         assert!(docker(&merges).is_some());
+
         let mut blocks = String::new();
         for depth in 0..3_000 {
             let _ = writeln!(blocks, "{}a:", " ".repeat(depth));
         }
         assert_eq!(docker(&blocks).as_deref(), Some(""));
+
         let mut chain = "a0: &a0 [x]\n".to_owned();
         for at in 1..20_000 {
             let _ = writeln!(chain, "a{at}: &a{at} [*a{}]", at - 1);
@@ -124,6 +126,7 @@ fn large_inputs_do_not_take_quadratic_time() {
             text
         })
     };
+
     let texts = [
         numbered("key%d: 1"),
         numbered("key: %d"),
@@ -139,6 +142,7 @@ fn large_inputs_do_not_take_quadratic_time() {
         format!("a: |\n{}", "  x\n\n".repeat(60_000)),
         format!("a: {}: b", "k".repeat(1_000_000)),
     ];
+
     for text in texts {
         let start = Instant::now();
         let document = read(&text);

@@ -27,6 +27,7 @@ m:
 n: x
   y
 ";
+
     let document = read(text);
     assert!(document.errors.is_empty());
     let cases = [
@@ -42,9 +43,11 @@ n: x
         ("m", ""),
         ("n", "x\n  y"),
     ];
+
     for (path, expected) in cases {
         assert_eq!(written(text, &document, path), expected, "{path}");
     }
+
     let empty = at(&document, "m").span().start();
     assert_eq!(&text[empty - 2..empty], "m:");
     let key = &document.root.as_map().expect("a mapping").entries[0].key;
@@ -119,7 +122,7 @@ fn only_the_first_document_counts() {
     let second = |text: &str| {
         let document = read(text);
         assert!(document.errors.is_empty(), "{:?}", document.errors);
-        document.second_document.map(|it| (it.start(), &text[it.range()]).1.to_owned())
+        document.second_document.map(|it| text[it.range()].to_owned())
     };
     assert_eq!(second("a: 1\n---\nb: 2\n").as_deref(), Some("---"));
     assert_eq!(second("a: 1\n---\nb: 2\nc: [\n").as_deref(), Some("---"));

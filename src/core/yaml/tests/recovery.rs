@@ -50,10 +50,15 @@ fn common_mistakes_get_a_location_and_advice() {
         ("%YAML 1.2\n---\na: b\n", 1, 1, "directive", "remove"),
         ("a: \u{7}b\n", 1, 4, "U+0007", "remove"),
     ];
+
     for (text, line, column, message, help) in cases {
         let found = first(text);
-        assert_eq!((found.0, found.1), (line, column), "{text:?}: {found:?}");
-        assert!(found.2.contains(message) && found.3.contains(help), "{text:?}: {found:?}");
+        let (found_line, found_column, found_message, found_help) = &found;
+        assert_eq!((*found_line, *found_column), (line, column), "{text:?}: {found:?}");
+        assert!(
+            found_message.contains(message) && found_help.contains(help),
+            "{text:?}: {found:?}"
+        );
     }
 }
 
@@ -82,6 +87,7 @@ services:
     image: z
     broken: *nowhere
 ";
+
     let document = read(text_of);
     let lines: Vec<_> = document
         .errors
@@ -93,6 +99,7 @@ services:
         *document.errors[0].docker(),
         "yaml: line 3: mapping values are not allowed in this context"
     );
+
     assert_eq!(text(&document, "services/web/image"), "a: b");
     assert_eq!(text(&document, "services/web/command/1"), "b");
     assert_eq!(text(&document, "services/db/user"), "y");
@@ -111,6 +118,7 @@ fn editing_one_service_keeps_the_others_intact() {
     let whole = read(STACK);
     assert!(whole.errors.is_empty());
     let lines: Vec<&str> = STACK.lines().collect();
+
     // Truncate each line of the first service at every position.
     for edited in 2..6 {
         for width in 0..lines[edited].len() {
@@ -120,6 +128,7 @@ fn editing_one_service_keeps_the_others_intact() {
             assert!(keeps_db(&read(&typed), &whole), "{typed}\n{:?}", read(&typed));
         }
     }
+
     let fragments = [
         "im", "a: b: c", "x: [1, ", "x: \"y", "x: 'y", "x: {a: ", "@", "&", "*", "{{", "\tx",
         "x: |",

@@ -47,6 +47,7 @@ fn plain_scalars_are_typed_as_docker_types_them() {
         kept("2001-01-01T10:00:00"),
         kept("<<x"),
     ];
+
     for (scalar, expected) in cases {
         assert_eq!(value(scalar), expected, "{scalar}");
     }
@@ -78,6 +79,7 @@ fn tags_convert_or_are_ignored() {
     assert_eq!(value("!reset null"), Text("null".to_owned()));
     assert_eq!(value("! 12"), Int(12));
     assert_eq!(value("!<tag:yaml.org,2002:int> 5"), Int(5));
+
     let cases = [
         ("!!int abc", "yaml: cannot decode !!str `abc` as a !!int"),
         ("!!bool yes", "yaml: cannot decode !!str `yes` as a !!bool"),
@@ -117,11 +119,13 @@ both:
     assert_eq!(text(&document, "both/image"), "a");
     assert_eq!(text(&document, "both/user"), "u");
     assert_eq!(text(&document, "both/tty"), "t");
+
     let merged = at(&document, "both").as_map().expect("a mapping");
     // Keys merged into a mapping with string keys become strings, and a null key is dropped.
     assert!(merged.entry("1").is_some_and(|it| it.key.is_text) && merged.entry("null").is_none());
     assert!(merged.entries[0].key.text == "init", "own keys come first");
     assert_eq!(text(&read("{\"<<\": {a: b}}"), "<</a"), "b");
+
     for wrong in ["<<: 1", "<<:", "<<: [1]", "a: &a [1]\n<<: *a"] {
         let answer = "yaml: map merge requires map or sequence of maps as the value";
         assert_eq!(docker(wrong).as_deref(), Some(answer), "{wrong}");
