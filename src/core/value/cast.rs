@@ -73,7 +73,8 @@ impl Cast {
             fits && parts.next().is_none()
         };
         let last = path.rsplit('.').next().unwrap_or_default();
-        let mut likely = CASTS.iter().filter(|it| it.0.ends_with(last) || it.0.ends_with('*'));
+        let mut likely =
+            CASTS.iter().filter(|(pattern, _)| pattern.ends_with(last) || pattern.ends_with('*'));
         likely.find(|(pattern, _)| matches(pattern)).map(|(_, cast)| *cast)
     }
 

@@ -59,6 +59,7 @@ impl Amount {
         let is_marker = |it: char| matches!(it, 'e' | 'p') && !it.is_digit(radix);
         let (mantissa, suffix) = text.split_at(text.find(is_marker).unwrap_or(text.len()));
         let power = if suffix.is_empty() { 0 } else { i128::from(exponent(&suffix[1..])?) };
+
         let (whole, fraction) = mantissa.split_once('.').unwrap_or((mantissa, ""));
         let whole = plain_digits(whole, radix)?;
         let fraction = plain_digits(fraction, radix)?;
@@ -66,6 +67,7 @@ impl Amount {
         if digits == BigUint::ZERO {
             return Some(Self::Scaled { digits, twos: 0, fives: 0 });
         }
+
         // Each digit after the point divides by the radix, which is 2 × 5 or a power of 2.
         let places = fraction.len() as i128;
         let twos = power - places * i128::from(radix.trailing_zeros());
@@ -96,6 +98,7 @@ impl Amount {
                 digits
             }
         };
+
         Some(whole.iter_u64_digits().next().unwrap_or(0).wrapping_mul(factor))
     }
 }

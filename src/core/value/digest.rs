@@ -23,7 +23,7 @@ pub enum Reason {
 /// number of lowercase hexadecimal digits.
 pub fn verify(text: &str) -> Result<(), Misfit<Reason>> {
     let (name, rest) = text.split_once(':').unwrap_or((text, ""));
-    let digits = ALGORITHMS.iter().find(|it| it.0 == name).map(|it| it.1);
+    let digits = ALGORITHMS.iter().find(|(known, _)| *known == name).map(|(_, digits)| *digits);
     let (reason, start) = match digits {
         _ if rest.is_empty() => (Reason::Format, 0),
         Some(digits) if rest.len() != digits => (Reason::Length, name.len() + 1),

@@ -61,30 +61,36 @@ impl Term<'_> {
     /// Adds the term to `sum` nanoseconds. The result is at most 2^63.
     fn add_to(self, sum: u64) -> Result<u64, Misfit<Reason>> {
         let Range { start, end } = self.number;
-        let mut parts = self.text[start..end].splitn(3, '.');
-        let [whole, fraction] = [(); 2].map(|()| parts.next().unwrap_or_default());
-        // A second point starts the next number, so this one has no unit.
-        let without_unit = match parts.next() {
-            Some(next) => Some(start..end - next.len() - 1),
-            None => self.unit.is_empty().then_some(start..end),
-        };
-        let name = &self.text[self.unit.clone()];
         let text = || self.text.to_owned();
         let invalid = |end: usize| Misfit::new(Reason::Invalid { text: text() }, start..end);
-        match (amount(whole), without_unit, unit(name)) {
-            _ if whole.is_empty() && fraction.is_empty() => Err(invalid(self.text.len())),
-            (None, ..) => Err(invalid(start + whole.len())),
-            (_, Some(range), _) => Err(Misfit::new(Reason::MissingUnit { text: text() }, range)),
-            (_, _, None) => {
-                let reason = Reason::UnknownUnit { unit: name.to_owned(), text: text() };
-                Err(Misfit::new(reason, self.unit))
-            }
-            (Some(count), None, Some(unit)) => {
-                let parts = [sum, count.saturating_mul(unit), fraction_nanoseconds(fraction, unit)];
-                let total = parts.into_iter().fold(0, u64::saturating_add);
-                if total <= LIMIT { Ok(total) } else { Err(invalid(self.unit.end)) }
-            }
+        let missing_unit =
+            |end: usize| Misfit::new(Reason::MissingUnit { text: text() }, start..end);
+
+        let mut parts = self.text[start..end].splitn(3, '.');
+        let whole = parts.next().unwrap_or_default();
+        let fraction = parts.next().unwrap_or_default();
+        if whole.is_empty() && fraction.is_empty() {
+            return Err(invalid(self.text.len()));
         }
+        let count = amount(whole).ok_or_else(|| invalid(start + whole.len()))?;
+
+        // A second point starts the next number, so this one has no unit.
+        if let Some(next) = parts.next() {
+            return Err(missing_unit(end - next.len() - 1));
+        }
+        if self.unit.is_empty() {
+            return Err(missing_unit(end));
+        }
+        let name = &self.text[self.unit.clone()];
+        let Some(unit) = unit(name) else {
+            let reason = Reason::UnknownUnit { unit: name.to_owned(), text: text() };
+            return Err(Misfit::new(reason, self.unit));
+        };
+
+        let total = sum
+            .saturating_add(count.saturating_mul(unit))
+            .saturating_add(fraction_nanoseconds(fraction, unit));
+        if total <= LIMIT { Ok(total) } else { Err(invalid(self.unit.end)) }
     }
 }
 
@@ -131,6 +137,7 @@ pub fn format(nanoseconds: i64) -> String {
         1_000_000..SECOND => (1_000_000, "ms"),
         _ => (SECOND, "s"),
     };
+
     let hours = length / (3600 * SECOND);
     let minutes = length / (60 * SECOND) % 60;
     let mut out = sign.to_owned();
@@ -141,6 +148,7 @@ pub fn format(nanoseconds: i64) -> String {
     if hours > 0 || minutes > 0 {
         let _ = write!(out, "{minutes}m");
     }
+
     let length = length % (60 * SECOND);
     let _ = write!(out, "{}", length / unit);
     let width = unit.ilog10() as usize;

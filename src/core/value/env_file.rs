@@ -100,14 +100,20 @@ fn read_line(bytes: &[u8], line: usize, start: usize) -> Result<Option<Variable>
     if bytes.len() >= LONGEST_LINE {
         return Err(Misfit::new(Reason::TooLong, start..start + bytes.len()));
     }
+
     let bytes = bytes.strip_suffix(b"\r").unwrap_or(bytes);
     let end = start + bytes.len();
     let text = str::from_utf8(bytes)
         .map_err(|_| Misfit::new(Reason::NotUtf8 { line, bytes: numbers(bytes) }, start..end))?;
-    let content =
-        text.strip_prefix(BYTE_ORDER_MARK).filter(|_| line == 1).unwrap_or(text).trim_start();
+    let content = match text.strip_prefix(BYTE_ORDER_MARK) {
+        Some(rest) if line == 1 => rest.trim_start(),
+        _ => text.trim_start(),
+    };
+
     let range = end - content.len()..end;
-    let (name, value) = content.split_once('=').map_or((content, None), |it| (it.0, Some(it.1)));
+    let (name, value) =
+        content.split_once('=').map_or((content, None), |(name, value)| (name, Some(value)));
+
     match content.chars().next() {
         None | Some('#') => Ok(None),
         Some('=') => Err(Misfit::new(Reason::NoName { line: content.to_owned() }, range)),

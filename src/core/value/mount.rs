@@ -59,6 +59,7 @@ pub fn read(text: &str) -> Result<Mount, Misfit<Reason>> {
     if text.is_empty() {
         return Err(Misfit::new(Reason::Empty, 0..0));
     }
+
     let sections = sections(text);
     let has_colon = |section: &Range<usize>| text[section.end..].starts_with(':');
     let source = sections.iter().position(has_colon);
@@ -68,6 +69,7 @@ pub fn read(text: &str) -> Result<Mount, Misfit<Reason>> {
         Some(0) => (1, 2),
         Some(at) => (at - 1, at + 1),
     };
+
     for (index, section) in sections.iter().enumerate() {
         if section.is_empty() {
             let reason = Reason::EmptySection { text: text.to_owned() };
@@ -78,6 +80,7 @@ pub fn read(text: &str) -> Result<Mount, Misfit<Reason>> {
             return Err(Misfit::new(reason, section.end..text.len()));
         }
     }
+
     let part = |index: usize| Part::of(text, sections[index].clone());
     let source = source.map(part);
     let is_bind = source.as_ref().is_some_and(|it| is_path(&it.text));
@@ -101,8 +104,9 @@ pub fn read(text: &str) -> Result<Mount, Misfit<Reason>> {
 fn sections(text: &str) -> Vec<Range<usize>> {
     let mut found = Vec::new();
     let mut start = 0;
-    for (at, separator) in text.match_indices([':', '\0']).filter(|_| text.len() > 2) {
-        if separator != ":" || !is_drive(&text[start..at]) {
+    let has_separators = text.len() > 2;
+    for (at, separator) in text.match_indices([':', '\0']) {
+        if has_separators && (separator != ":" || !is_drive(&text[start..at])) {
             found.push(start..at);
             start = at + 1;
         }

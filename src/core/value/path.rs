@@ -115,6 +115,7 @@ pub fn clean(path: &str) -> String {
             _ => parts.push(part),
         }
     }
+
     match (rooted, parts.is_empty()) {
         (true, _) => format!("/{}", parts.join("/")),
         (false, true) => ".".to_owned(),

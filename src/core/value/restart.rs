@@ -54,12 +54,14 @@ pub fn read_as(text: &str, release: Release) -> Result<Policy, Misfit<Reason>> {
     if text.starts_with(':') {
         return Err(Misfit::new(Reason::NoPolicy, 0..1));
     }
+
     let (name, count) = text.split_once(':').unwrap_or((text, ""));
     let bad_count = |reason| Misfit::new(reason, text.len() - count.len()..text.len());
     let count = match count {
         "" => 0,
         _ => read_integer(count).map_err(|_| bad_count(Reason::Count))?,
     };
+
     // The `max_attempts` that the client sends with each condition.
     let (any, on_failure) = match (release, count) {
         (Release::V28, _) => (None, Some(count as u64)),
@@ -67,6 +69,7 @@ pub fn read_as(text: &str, release: Release) -> Result<Policy, Misfit<Reason>> {
         (Release::V29, 0) => (None, None),
         (Release::V29, 1..) => (Some(count as u64), Some(count as u64)),
     };
+
     match name {
         "" | "no" => Ok(Policy::Unsaid),
         "always" | "unless-stopped" => Ok(Policy::Any { max_attempts: any }),

@@ -41,6 +41,7 @@ pub fn read(text: &str) -> Result<i64, Misfit<Reason>> {
     // Docker's message keeps the case of a suffix that is longer than every unit.
     let suffix = if unit.len() > 3 { unit.to_owned() } else { lower_text(unit) };
     let power = UNITS.iter().position(|it| it.contains(&suffix.as_str()));
+
     let invalid = || Reason::Invalid { text: text.to_owned() };
     let (reason, range) = match (read_float(number), power) {
         _ if amount.is_empty() => (invalid(), 0..text.len()),

@@ -46,8 +46,11 @@ impl Address {
         }
         let (address, length) = text.split_once('/')?;
         let address: IpAddr = address.parse().ok()?;
-        let digits = length.bytes().all(|it| it.is_ascii_digit());
-        let length = length.parse().ok().filter(|_| digits)?;
+        if !length.bytes().all(|it| it.is_ascii_digit()) {
+            return None;
+        }
+
+        let length = length.parse().ok()?;
         let bits = if address.is_ipv4() { 32 } else { 128 };
         (length <= bits).then_some(Self::Network(address, length))
     }
@@ -60,6 +63,7 @@ impl Address {
             Self::Single(address) => return address.to_canonical() == node,
             Self::Network(address, length) => (address, length),
         };
+
         match (network, network.to_canonical(), node) {
             (IpAddr::V4(net), _, IpAddr::V4(node)) => {
                 leading(net.to_bits().into(), 32, length)
@@ -89,6 +93,7 @@ impl Constraint {
         let label = |labels: &BTreeMap<String, String>, name: &str| {
             self.compare(labels.get(name).map_or("", String::as_str))
         };
+
         match &self.key {
             Key::Id => self.compare(node.id),
             Key::Hostname => self.compare(node.hostname),

@@ -123,10 +123,12 @@ pub fn read(text: &str) -> Result<Constraint, Misfit<Reason>> {
     let Some((operator, at)) = split else {
         return Err(Misfit::new(Reason::Operator, 0..text.len()));
     };
+
     let key_part = trimmed(text, 0..at);
     if !is_key(&key_part.text) {
         return Err(Misfit::new(Reason::Key { key: key_part.text }, key_part.range));
     }
+
     let value = trimmed(text, at + 2..text.len());
     if value.text.is_empty() || !value.text.chars().all(is_value_char) {
         return Err(Misfit::new(Reason::Value { value: value.text }, value.range));
@@ -173,6 +175,7 @@ impl Key {
         if let Some(name) = label(ENGINE_LABELS) {
             return Self::EngineLabel(name);
         }
+
         match folded(text).as_str() {
             "node.id" => Self::Id,
             "node.hostname" => Self::Hostname,

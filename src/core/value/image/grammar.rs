@@ -5,8 +5,11 @@ const SHORTEST_HASH: usize = 32;
 
 /// Whether `text` is a host name, or an IPv6 address in brackets, with an optional port.
 pub(super) fn is_host(text: &str) -> bool {
-    let port = text.rsplit_once(':').filter(|it| consists_of(it.1, |c| c.is_ascii_digit()));
-    let host = port.map_or(text, |it| it.0);
+    let host = match text.rsplit_once(':') {
+        Some((host, port)) if consists_of(port, |c| c.is_ascii_digit()) => host,
+        _ => text,
+    };
+
     let is_label = |label: &str| {
         consists_of(label, |c| c.is_ascii_alphanumeric() || c == '-')
             && label.trim_matches('-') == label

@@ -121,11 +121,13 @@ struct Written<'a> {
 
 impl<'a> Written<'a> {
     fn split(text: &'a str) -> Self {
-        let cut =
-            |text: &'a str, at| text.split_once(at).map_or((text, None), |it| (it.0, Some(it.1)));
+        let cut = |text: &'a str, at| {
+            text.split_once(at).map_or((text, None), |(before, after)| (before, Some(after)))
+        };
         let is_registry =
             |it: &&str| *it == "localhost" || it.contains(['.', ':']) || has_upper(it);
-        let registry = text.split_once('/').map(|it| it.0).filter(is_registry);
+
+        let registry = text.split_once('/').map(|(first, _)| first).filter(is_registry);
         let start = registry.map_or(0, |it| it.len() + 1);
         let (tagged, digest) = cut(&text[start..], '@');
         let (repository, tag) = cut(tagged, ':');
@@ -174,11 +176,13 @@ impl<'a> Written<'a> {
             let reason = Reason::Uppercase { name: Some([self.namespace(), name].concat()) };
             return Some(Misfit::new(reason, start..start + name.len()));
         }
+
         if !self.is_well_formed() {
             let is_case = Written::split(&lower_text(self.text)).is_well_formed();
             let reason = if is_case { Reason::Uppercase { name: None } } else { Reason::Format };
             return Some(Misfit::new(reason, 0..self.text.len()));
         }
+
         if image.path.len() > LONGEST_PATH {
             return Some(Misfit::new(Reason::TooLong, image.path_range.clone()));
         }

@@ -122,18 +122,15 @@ impl fmt::Display for Error {
 /// Substitutes the variables in `text`. `lookup` returns a variable's value, or `None` if it is
 /// unset.
 pub fn substitute(text: &str, lookup: &dyn Fn(&str) -> Option<String>) -> Substitution {
-    let mut out = Substitution {
-        result: Ok(String::new()),
-        uses: Vec::new(),
-        lost: Vec::new(),
-        changed: false,
-        unset: false,
-    };
+    let mut uses = Vec::new();
+    let mut lost = Vec::new();
     let mut result = String::new();
     let mut copied = 0;
+
     // Docker keeps only the error of the last expression. `$$` is not an expression.
     let mut error: Option<Error> = None;
     let mut whole: Option<Arc<str>> = None;
+
     for (range, found) in Scanner::new(text) {
         result.push_str(text.get(copied..range.start).unwrap_or_default());
         copied = range.end;
@@ -144,9 +141,7 @@ pub fn substitute(text: &str, lookup: &dyn Fn(&str) -> Option<String>) -> Substi
             }
             DollarSyntax::Expression { expression, name_end, braced } => {
                 let (variable, outcome) = evaluate(text, expression, name_end, lookup);
-                let variable = VariableUse { range: range.clone(), braced, ..variable };
-                out.unset |= !variable.set && variable.operator.is_none();
-                out.uses.push(variable);
+                uses.push(VariableUse { range: range.clone(), braced, ..variable });
                 outcome
             }
             DollarSyntax::Invalid => {
@@ -154,16 +149,18 @@ pub fn substitute(text: &str, lookup: &dyn Fn(&str) -> Option<String>) -> Substi
                 Err(ErrorKind::Format { text })
             }
         };
-        out.lost.extend(error.take());
+
+        lost.extend(error.take());
         match outcome {
             Ok(value) => result.push_str(&value),
             Err(kind) => error = Some(Error { kind, range }),
         }
     }
+
     result.push_str(text.get(copied..).unwrap_or_default());
-    out.changed = error.is_none() && result != text;
-    out.result = error.map_or(Ok(result), Err);
-    out
+    let changed = error.is_none() && result != text;
+    let unset = uses.iter().any(|it| !it.set && it.operator.is_none());
+    Substitution { result: error.map_or(Ok(result), Err), uses, lost, changed, unset }
 }
 
 /// Evaluates one expression, whose range excludes the `$` and the braces.
@@ -183,11 +180,13 @@ fn evaluate(
         Some((operator, name, argument)) => (Some(operator), name, argument),
         None => (None, whole, ""),
     };
+
     let value = lookup(name);
     let set = value.is_some();
     let minds_empty =
         matches!(operator, Some(Operator::DefaultIfEmpty | Operator::RequireNonEmpty));
     let value = value.filter(|it| !(minds_empty && it.is_empty()));
+
     let variable = VariableUse {
         name: name.to_owned(),
         written,
@@ -199,6 +198,7 @@ fn evaluate(
         set,
         value_missing: value.is_none(),
     };
+
     let outcome = match (value, operator) {
         (Some(value), _) => Ok(value),
         (None, Some(Operator::RequireNonEmpty | Operator::RequireSet)) => {

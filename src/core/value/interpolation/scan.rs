@@ -80,6 +80,7 @@ impl Iterator for Scanner<'_> {
                 None => (after, DollarSyntax::Invalid),
             },
         };
+
         self.at = end;
         Some((start..end, found))
     }

@@ -32,10 +32,12 @@ fn read(text: &str) -> Option<f64> {
     if !underscores_separate_digits(unsigned, hexadecimal.is_some()) {
         return None;
     }
+
     if let Some(digits) = hexadecimal {
         let number = read_hexadecimal(&digits.replace('_', ""))?;
         return Some(if text.starts_with('-') { -number } else { number });
     }
+
     let plain: String = text.chars().filter(|it| *it != '_').collect();
     let digits = plain.strip_prefix(['+', '-']).unwrap_or(&plain);
     // Rust's parser would also accept words such as `inf`, which are handled separately.
@@ -81,14 +83,17 @@ fn assemble(mantissa: u64, lost: bool, exponent: i64) -> f64 {
     if mantissa == 0 {
         return 0.0;
     }
+
     let exact = u128::from(mantissa) << 2 | u128::from(lost);
     let exponent = exponent - 2;
     let length = i64::from(u128::BITS - exact.leading_zeros());
+    // An `f64` keeps 53 bits, and none below 2^-1074.
     let lowest = (exponent + length - 53).max(-1074);
     let shift = lowest - exponent;
     if shift > 120 {
         return 0.0;
     }
+
     let kept = if shift <= 0 {
         exact << shift.unsigned_abs()
     } else {

@@ -99,6 +99,7 @@ pub fn read_as(text: &str, release: Release) -> Result<Ports, Misfit<Reason>> {
 
     let mut ports = expand(protocol, targets.clone(), published.clone());
     ports.sort_by_cached_key(|it| it.target.to_string());
+
     let warnings = address.map_or_else(Vec::new, |address| {
         let warn = |published: &str, target| warning(address, published, target, protocol);
         match &published {
@@ -109,6 +110,7 @@ pub fn read_as(text: &str, release: Release) -> Result<Ports, Misfit<Reason>> {
             Some(_) => ports.iter().map(|it| warn(&it.published.to_string(), it.target)).collect(),
         }
     });
+
     Ok(Ports {
         ports,
         ignored_address: address.map(|_| Part::of(text, fields.address.clone())),
@@ -141,11 +143,15 @@ impl<'a> Fields<'a> {
             Some(slash) => (it.start..it.start + slash, it.start + slash + 1..it.end),
             None => (it.clone(), it.end..it.end),
         };
+
         let (end, last) = cut_last(text.len());
         let (end, published) = cut_last(end);
         let (target, rest) = cut_at_slash(last);
         let protocol = match release {
-            Release::V28 => cut_at_slash(rest).0,
+            Release::V28 => {
+                let (protocol, _ignored) = cut_at_slash(rest);
+                protocol
+            }
             Release::V29 => rest,
         };
         Self { text, address: 0..end, published, target, protocol }
@@ -179,6 +185,7 @@ impl<'a> Fields<'a> {
             };
             return Err(Misfit::new(reason, self.target.clone()));
         };
+
         match read_numbers(published, release) {
             None if !published.is_empty() => {
                 let reason = Reason::Published { text: published.to_owned() };

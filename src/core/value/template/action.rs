@@ -54,7 +54,7 @@ fn after_end(rest: &str) -> Option<&str> {
 
 /// Reads the comment at `at`. Returns its flaw, or else the text after the action.
 fn comment(template: &str, at: usize) -> (Vec<Word<'_>>, Option<&str>) {
-    let flaw = match template[at + 2..].split_once("*/").map(|it| after_end(it.1)) {
+    let flaw = match template[at + 2..].split_once("*/").map(|(_, rest)| after_end(rest)) {
         Some(Some(after)) => return (Vec::new(), Some(after)),
         Some(None) => Flaw::AfterComment,
         None => Flaw::OpenComment,
@@ -79,6 +79,7 @@ fn words(template: &str, mut at: usize) -> (Vec<Word<'_>>, Option<&str>) {
             at += 1;
             continue;
         }
+
         let mut word = Word::read(template, at);
         match (word.class, parentheses) {
             (Class::Open, _) => parentheses += 1,
@@ -87,6 +88,7 @@ fn words(template: &str, mut at: usize) -> (Vec<Word<'_>>, Option<&str>) {
             (Class::Invalid(_), _) => parentheses = 0,
             _ => {}
         }
+
         words.push(word);
         if rest.is_empty() {
             return (words, None);

@@ -73,6 +73,7 @@ pub fn placeholders(text: &str) -> Vec<Placeholder> {
         if matches!(action.words[..], [only] if only.class == Class::End) {
             placeholder.problems.push(Problem::Empty);
         }
+
         // A field after a variable or a parenthesis does not refer to the template's data.
         let chains = action.words.chunk_by(|left, right| {
             left.is_followed_by_field(right)
@@ -91,6 +92,7 @@ pub fn placeholders(text: &str) -> Vec<Placeholder> {
                 _ => {}
             }
         }
+
         if !action.is_closed {
             placeholder.problems.push(Problem::Unclosed);
         }

@@ -144,6 +144,7 @@ fn name(rest: &str, first: char) -> (Class, usize) {
     let name = &rest[..rest.len() - after.len()];
     let may_follow = |c: &char| BLANKS.contains(c) || "(),.:|".contains(*c);
     let intruder = after.chars().next().filter(|c| !may_follow(c) && !after.starts_with("}}"));
+
     let class = match (intruder, name) {
         (Some(c), _) => Class::Invalid(Flaw::AfterName(c)),
         (_, ".") => Class::Dot,
