@@ -83,11 +83,13 @@ impl AddressUsage {
     fn of_services(services: &[Service]) -> Self {
         let mut all: FxHashMap<&str, (Addresses, FxHashSet<u32>)> = FxHashMap::default();
         let mut deployed = FxHashMap::default();
+
         for (index, service) in services.iter().enumerate() {
             let tasks = (service.running() + service.waiting()) as u64;
             deployed.extend(service.key.map(|_| (service.spec.name.clone(), tasks)));
             let has_address =
                 service.spec.endpoint_spec.as_ref().is_none_or(|it| it.mode != "dnsrr");
+
             for name in networks(service.spec) {
                 let (usage, nodes) = all.entry(name).or_default();
                 usage.services.push(index);
@@ -99,7 +101,8 @@ impl AddressUsage {
                 usage.nodes = nodes.len() as u64;
             }
         }
-        let networks = all.into_iter().map(|(name, it)| (name.to_owned(), it.0)).collect();
+
+        let networks = all.into_iter().map(|(name, (usage, _))| (name.to_owned(), usage)).collect();
         Self { networks, deployed }
     }
 
@@ -123,6 +126,7 @@ impl AddressUsage {
                 *surges.entry(name).or_default() += surge;
             }
         }
+
         let network = |(name, surge): (&str, u64)| {
             let (subnet, size) = subnet_of(name, specs, cluster)?;
             let usage = self.networks.get(name)?.clone();
@@ -162,6 +166,7 @@ fn subnet_of(
     let found: Option<&Named<Network>> =
         cluster.networks.iter().flatten().find(|it| it.name.value == name);
     let made = specs.networks.get(name);
+
     // A deploy never changes an existing network, so the cluster's settings take precedence.
     let driver = match (found, made) {
         (Some(it), _) => it.driver.value.as_str(),
@@ -172,11 +177,13 @@ fn subnet_of(
     if !matches!(driver, "" | "overlay") {
         return None;
     }
+
     let subnets = match (found, made) {
         (Some(it), _) => it.subnet.iter().filter_map(|it| AddressPool::of(&it.value)).collect(),
         (None, Some(it)) => subnet::of_network(it),
         (None, None) => Vec::new(),
     };
+
     let default = u32::from(cluster.settings.subnet_size.as_ref().map_or(24, |it| it.value));
     let size = if subnets.is_empty() {
         subnet::addresses(default)

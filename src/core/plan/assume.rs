@@ -10,7 +10,7 @@ use crate::stack::placeholder::Placeholders;
 use crate::swarm::convert::id_of;
 use crate::swarm::facts::SpecFacts;
 use crate::swarm::spec::{Data, ServiceSpec, Specs};
-use crate::swarm::unknown::{Unknowns, fill, is_within, may_equal};
+use crate::swarm::unknown::{Part, Unknowns, fill, is_within, may_equal};
 
 /// Replaces each unknown value in `specs` by that of `running`, if it can have that value. The facts of
 /// a service keep what was written. `earlier` has the facts of `running`, if it comes from stack files.
@@ -24,21 +24,22 @@ pub fn assume(
     if names.is_empty() {
         return;
     }
+
     let secrets = specs.secrets.iter_mut().map(|it| (&mut it.name, &it.data));
     let secrets = name_versions(secrets.collect(), &running.secrets, names, namespace);
     let configs = specs.configs.iter_mut().map(|it| (&mut it.name, &it.data));
     let configs = name_versions(configs.collect(), &running.configs, names, namespace);
     assume_networks(specs, names, running, namespace);
+
     for spec in specs.services.values_mut() {
         let container = &mut spec.task_template.container_spec;
-        let secrets = container.secrets.iter_mut().map(|it| (&mut it.name, &secrets));
-        for (name, new) in
-            secrets.chain(container.configs.iter_mut().map(|it| (&mut it.name, &configs)))
-        {
-            if let Some(new) = new.get(name) {
-                name.clone_from(new);
-            }
+        for secret in &mut container.secrets {
+            rename(&mut secret.name, &secrets);
         }
+        for config in &mut container.configs {
+            rename(&mut config.name, &configs);
+        }
+
         let Some(old) = running.services.get(&spec.name) else { continue };
         let facts = facts.entry(spec);
         let Some(written) = facts.unknown.clone() else { continue };
@@ -47,6 +48,12 @@ pub fn assume(
             facts.unknown = Some(rest);
             facts.written = Some(Box::new((std::mem::replace(spec, assumed), written)));
         }
+    }
+}
+
+fn rename(name: &mut String, new_names: &BTreeMap<String, String>) {
+    if let Some(new) = new_names.get(name) {
+        name.clone_from(new);
     }
 }
 
@@ -60,20 +67,22 @@ fn name_versions(
     namespace: &str,
 ) -> BTreeMap<String, String> {
     let mut renewed = BTreeMap::new();
-    let taken: Vec<String> = objects.iter().map(|it| it.0.clone()).collect();
-    for (name, data) in objects.into_iter().filter(|it| names.are_in(it.0)) {
+    let taken: Vec<String> = objects.iter().map(|(name, _)| String::clone(name)).collect();
+
+    for (name, data) in objects.into_iter().filter(|(name, _)| names.are_in(name)) {
         let is_version = |(other, object): &(&String, &RunningObject)| {
             let is_free = !taken.contains(other) && !running.contains_key(name.as_str());
             *other == name
                 || is_free && is_of(&object.labels, namespace) && names.may_equal(name, other)
         };
         let versions: Vec<_> = running.iter().filter(is_version).collect();
+
         let content = Content::of(data);
         let may_be_same = |object: &RunningObject| match (&object.content, &content) {
             (Content::Hash(old, _), Content::Hash(new, _)) => old == new,
             _ => true,
         };
-        match versions.iter().rev().find(|it| may_be_same(it.1)) {
+        match versions.iter().rev().find(|(_, object)| may_be_same(object)) {
             Some((same, _)) => name.clone_from(same),
             None if versions.is_empty() => {}
             None => {
@@ -82,18 +91,20 @@ fn name_versions(
             }
         }
     }
+
     renewed
 }
 
 fn assume_networks(specs: &mut Specs, names: &Placeholders, running: &Running, namespace: &str) {
     let written = std::mem::take(&mut specs.networks);
     for (name, mut spec) in written.clone() {
-        let mut own = running.networks.values().map(|it| &it.spec);
-        let old = own.find(|it| {
-            let is_free = !written.contains_key(&it.name) && !running.networks.contains_key(&name);
-            it.name == name
-                || is_free && is_of(&it.labels, namespace) && names.may_equal(&name, &it.name)
+        let mut existing = running.networks.values().map(|it| &it.spec);
+        let old = existing.find(|old| {
+            let is_free = !written.contains_key(&old.name) && !running.networks.contains_key(&name);
+            old.name == name
+                || is_free && is_of(&old.labels, namespace) && names.may_equal(&name, &old.name)
         });
+
         if let Some(old) = old {
             let mut json = to_json(&spec);
             fill(&mut json, &to_json(old), names);
@@ -115,42 +126,54 @@ fn assume_service(
     let old = to_json(&comparable(old, spec));
     let mut json = before.clone();
     fill(&mut json, &old, &names);
+
     let mut rest = Vec::new();
     for part in &written.parts {
-        let value = old.pointer(part.pointer);
-        if old_unknown.parts.contains(part) || !part.is_item && old_unknown.has(part.pointer) {
+        let was_unknown =
+            old_unknown.parts.contains(part) || !part.is_item && old_unknown.has(part.pointer);
+        if was_unknown || !assume_part(part, &old, &names, &mut json) {
             rest.push(part.clone());
-        } else if part.is_item {
-            let olds = items(value);
-            let own = json.pointer(part.pointer);
-            let mut free =
-                olds.iter().filter(|it| !items(own).iter().any(|own| is_within(own, it)));
-            match free.find(|it| may_equal(&part.value, it, &names)).cloned() {
-                Some(item) => {
-                    part.put(item, &mut json);
-                    if let Some(Value::Array(own)) = json.pointer_mut(part.pointer) {
-                        own.sort_by_key(|own| olds.iter().position(|it| is_within(own, it)));
-                    }
-                }
-                None => rest.push(part.clone()),
-            }
-        } else if let Some(value) = value {
-            if may_equal(&part.value, value, &names) {
-                part.put(value.clone(), &mut json);
-            } else {
-                rest.push(part.clone());
-            }
         }
     }
+
     if json == before && rest == written.parts {
         return None;
     }
+
     let mut spec: ServiceSpec = serde_json::from_value(json).ok()?;
     // The manager refuses a reference without an ID, and the compared form has none.
     let container = &mut spec.task_template.container_spec;
     container.secrets.iter_mut().for_each(|it| it.id = id_of(&it.name));
     container.configs.iter_mut().for_each(|it| it.id = id_of(&it.name));
     Some((spec, Unknowns { parts: rest, ..written.clone() }))
+}
+
+/// Gives an unknown part of `json` the value that it has in `old`. Returns `false` if it cannot have that value.
+fn assume_part(part: &Part, old: &Value, names: &Placeholders, json: &mut Value) -> bool {
+    let value = old.pointer(part.pointer);
+    if part.is_item {
+        return assume_item(part, items(value), names, json);
+    }
+
+    let Some(value) = value else { return true };
+    let is_possible = may_equal(&part.value, value, names);
+    if is_possible {
+        part.put(value.clone(), json);
+    }
+    is_possible
+}
+
+/// Like [`assume_part`] for an item of a list: takes an old item that the list lacks, and restores the old order.
+fn assume_item(part: &Part, old_items: &[Value], names: &Placeholders, json: &mut Value) -> bool {
+    let own_items = items(json.pointer(part.pointer));
+    let mut free = old_items.iter().filter(|old| !own_items.iter().any(|own| is_within(own, old)));
+    let Some(item) = free.find(|old| may_equal(&part.value, old, names)) else { return false };
+
+    part.put(item.clone(), json);
+    if let Some(Value::Array(own_items)) = json.pointer_mut(part.pointer) {
+        own_items.sort_by_key(|own| old_items.iter().position(|old| is_within(own, old)));
+    }
+    true
 }
 
 fn to_json(value: &impl serde::Serialize) -> Value {

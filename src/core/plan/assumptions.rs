@@ -66,6 +66,7 @@ fn healthy(check: &HealthConfig, start: u64) -> u64 {
     if check.test.first().is_some_and(|it| it == "NONE") {
         return start;
     }
+
     let millis = |nanos: i64, default: u64| {
         if nanos > 0 { (nanos / 1_000_000).max(1) as u64 } else { default }
     };

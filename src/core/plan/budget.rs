@@ -8,8 +8,10 @@ use crate::plan::Plan;
 use crate::plan::service::Service;
 use crate::swarm::spec::{Mode, ServiceSpec};
 
-/// The number of services, and of nodes plus tasks, up to which fixes are tried for every service.
-const SMALL_PLAN: (usize, usize) = (50, 500);
+/// The number of services up to which a plan is small, so that fixes are tried for every service.
+const SMALL_PLAN_SERVICES: usize = 50;
+/// The number of nodes plus tasks up to which a plan is small.
+const SMALL_PLAN_SIZE: usize = 500;
 /// The budget for larger plans: the size of the plan times the number of services to try fixes for.
 const FIX_BUDGET: usize = 10_000;
 /// The cost of one service, measured in tasks.
@@ -28,9 +30,10 @@ pub(super) fn size(cluster: &Cluster, services: &[Service]) -> usize {
 /// services with pending tasks and to services with a stuck update.
 pub(super) fn max_fixed_services(cluster: &Cluster, services: &[Service]) -> usize {
     let size = size(cluster, services);
-    if services.len() <= SMALL_PLAN.0 && size <= SMALL_PLAN.1 {
+    if services.len() <= SMALL_PLAN_SERVICES && size <= SMALL_PLAN_SIZE {
         return services.len();
     }
+
     let replaces = |it: &Service| it.change.as_ref().is_some_and(|it| it.replaced > 0);
     let times = if services.iter().any(replaces) { ROLLOUT_FACTOR } else { 1 };
     (FIX_BUDGET / ((size + SERVICE_COST * services.len()) * times)).max(MIN_FIXED_SERVICES)
@@ -56,6 +59,7 @@ pub fn too_many_tasks(specs: Vec<&ServiceSpec>, cluster: &Cluster) -> Option<Str
     for task in cluster.tasks.iter().flatten() {
         *counts.entry(&task.service.value).or_default() += task.count;
     }
+
     for spec in specs {
         let wanted = match &spec.mode {
             Mode::Replicated(mode) => mode.replicas.unwrap_or(1),
@@ -65,6 +69,7 @@ pub fn too_many_tasks(specs: Vec<&ServiceSpec>, cluster: &Cluster) -> Option<Str
         let count = counts.entry(&spec.name).or_default();
         *count = wanted.max(*count);
     }
+
     let total = counts.values().fold(0, |sum: u64, count| sum.saturating_add(*count));
     let (name, count) = counts.into_iter().max_by_key(|(_, count)| *count)?;
     (total > MAX_TASKS).then(|| {

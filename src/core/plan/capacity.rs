@@ -2,7 +2,7 @@
 
 use crate::plan::Addresses;
 use crate::plan::service::Service;
-use crate::scheduler::{Demand, NodeState, Room, Schedule};
+use crate::scheduler::{Demand, NodeState, Room, Schedule, Scheduled};
 use crate::swarm::spec::Mode;
 
 /// The capacity for scaling a service up.
@@ -57,12 +57,30 @@ fn capacity(
     addresses: &[Addresses],
 ) -> Option<Capacity> {
     let scheduled = schedule.service_at(index, service.name)?;
+    let mut capacity = capacity_of_nodes(index, scheduled, schedule);
+
+    // A network can run out of addresses before the nodes are full.
+    for network in addresses.iter().filter(|it| it.services.binary_search(&index).is_ok()) {
+        let Some(free) = network.free() else { continue };
+        if capacity.more.is_none_or(|more| free < more) {
+            capacity.more = Some(free);
+            capacity.limits = vec![(Limit::Addresses(network.name.clone()), 0)];
+        }
+    }
+
+    capacity.limits.sort_by(|(one, a), (other, b)| b.cmp(a).then_with(|| one.cmp(other)));
+    Some(capacity)
+}
+
+/// Sums the room for more tasks on the eligible nodes, and counts the limit that each reaches first.
+fn capacity_of_nodes(index: usize, scheduled: &Scheduled, schedule: &Schedule) -> Capacity {
     let mut more: Option<u64> = Some(0);
     let mut limits: Vec<(Limit, usize)> = Vec::new();
-    let mut count = |limit: Limit| match limits.iter_mut().find(|it| it.0 == limit) {
+    let mut count = |limit: Limit| match limits.iter_mut().find(|(known, _)| *known == limit) {
         Some((_, nodes)) => *nodes += 1,
         None => limits.push((limit, 1)),
     };
+
     for Room { node, own_tasks, is_free } in schedule.candidates(scheduled) {
         let state = &schedule.state.nodes[node as usize];
         match tightest_limit(&scheduled.demand, state, own_tasks.into()) {
@@ -79,21 +97,15 @@ fn capacity(
             None => more = None,
         }
     }
+
     if more == Some(0) && limits.is_empty() {
         limits.push((Limit::NoNode, schedule.state.nodes.len()));
     }
     if more.is_none() {
         limits.clear();
     }
-    for network in addresses.iter().filter(|it| it.services.binary_search(&index).is_ok()) {
-        let Some(free) = network.free() else { continue };
-        if more.is_none_or(|it| free < it) {
-            more = Some(free);
-            limits = vec![(Limit::Addresses(network.name.clone()), 0)];
-        }
-    }
-    limits.sort_by(|(one, a), (other, b)| b.cmp(a).then_with(|| one.cmp(other)));
-    Some(Capacity { service: index, more, limits })
+
+    Capacity { service: index, more, limits }
 }
 
 /// Returns how many more tasks fit on a node that runs `own` of them, and the limit that they reach
@@ -101,15 +113,21 @@ fn capacity(
 fn tightest_limit(demand: &Demand, node: &NodeState, own: u64) -> Option<(u64, Limit)> {
     let mut least: Option<(u64, Limit)> = None;
     let mut take = |room: u64, limit: Limit| {
-        if least.as_ref().is_none_or(|it| (room, &limit) < (it.0, &it.1)) {
-            least = Some((room, limit));
+        let candidate = (room, limit);
+        if least.as_ref().is_none_or(|least| candidate < *least) {
+            least = Some(candidate);
         }
     };
     let room = |wanted: i64, free: i64| (free.max(0) / wanted) as u64;
-    if let Some(free) = node.nano_cpus.filter(|_| demand.nano_cpus > 0) {
+
+    if demand.nano_cpus > 0
+        && let Some(free) = node.nano_cpus
+    {
         take(room(demand.nano_cpus, free), Limit::Cpus);
     }
-    if let Some(free) = node.memory_bytes.filter(|_| demand.memory_bytes > 0) {
+    if demand.memory_bytes > 0
+        && let Some(free) = node.memory_bytes
+    {
         take(room(demand.memory_bytes, free), Limit::Memory);
     }
     for it in &demand.generic {
@@ -120,11 +138,13 @@ fn tightest_limit(demand: &Demand, node: &NodeState, own: u64) -> Option<(u64, L
             take(room(wanted, free), Limit::Generic(it.kind.to_owned()));
         }
     }
+
     if demand.max_replicas > 0 {
         take(demand.max_replicas.saturating_sub(own), Limit::MaxReplicas);
     }
     for port in &demand.host_ports {
         take(u64::from(!node.ports.contains(port)), Limit::HostPort(port.port));
     }
+
     least
 }

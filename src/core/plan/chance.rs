@@ -28,18 +28,22 @@ impl Plan<'_> {
         if competing.len() < 2 {
             return Vec::new();
         }
+
         let settled = place::settled_cluster(&self.services, self.cluster, &BTreeMap::new());
         let specs: Vec<&ServiceSpec> = self.services.iter().map(|it| it.spec).collect();
         let options = Options::of(&Specs::default(), self.cluster);
         let mut lost = failure.nodes.clone();
         lost.sort_unstable();
         lost.dedup();
+
         let size = budget::size(&settled, &self.services);
         let random_orders = (MAX_WORK / size.max(1)).min(MAX_ORDERS);
+        let orders =
+            [(Choice::ByName, 1), (Choice::Reverse, 1), (Choice::random(1), random_orders)];
+
+        // The fewest and the most tasks of each service that find a new node.
         let mut ranges: BTreeMap<usize, (usize, usize)> = BTreeMap::new();
-        for (choice, rounds) in
-            [(Choice::ByName, 1), (Choice::Reverse, 1), (Choice::random(1), random_orders)]
-        {
+        for (choice, rounds) in orders {
             let mut standing = Standing::in_order(&specs, &settled, &options, choice);
             for _ in 0..rounds {
                 let successors = standing.lose(&lost);
@@ -47,10 +51,12 @@ impl Plan<'_> {
                     let own = successors.range((service, 0)..=(service, u64::MAX));
                     let moved = own.filter(|(_, next)| matches!(next, Next::On(_))).count();
                     let (min, max) = ranges.entry(service).or_insert((moved, moved));
-                    (*min, *max) = (moved.min(*min), moved.max(*max));
+                    *min = moved.min(*min);
+                    *max = moved.max(*max);
                 }
             }
         }
+
         ranges.into_iter().filter(|(_, (min, max))| min < max).map(|(service, _)| service).collect()
     }
 }

@@ -38,6 +38,7 @@ pub(super) fn crash(
     if config.is_none_or(|it| it.failure_action != "rollback") {
         return usual;
     }
+
     let other = crashed(old, service, &simulate(Choice::Reverse));
     let min_running = usual.min_running.min(other.min_running);
     Crash { min_running, ..usual }
@@ -49,7 +50,8 @@ fn crashed(old: &[&ServiceSpec], service: &Service, timeline: &Timeline) -> Cras
     let is_old = |(state, image): &&(TaskState, Rc<str>)| {
         *state == TaskState::Running && old.iter().any(|it| is_of(image, it))
     };
-    let end = timeline.outcome(service.name).map(|it| it.1).or(course.update.as_ref());
+    let end = timeline.outcome(service.name).map(|(_, status)| status).or(course.update.as_ref());
+
     Crash {
         state: end.map(|it| it.state).unwrap_or_default(),
         message: end.map(|it| timeline.sentence(it).into()).unwrap_or_default(),

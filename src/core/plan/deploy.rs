@@ -39,6 +39,7 @@ pub(super) fn existing_services(
     if cluster.tasks.is_none() {
         return services;
     }
+
     let wanted: FxHashMap<&str, &ServiceSpec> =
         wanted.iter().map(|spec| (spec.name.as_str(), *spec)).collect();
     for running in cluster.services.iter().flatten() {
@@ -104,6 +105,7 @@ impl DeployInput<'_> {
         if service.outdated.iter().any(|tasks| tasks.replaced() > 0) {
             return true;
         }
+
         let mut tasks = (self.cluster.tasks.iter().flatten())
             .filter(|task| task.service.value == spec.name && task.state <= TaskState::Running);
         match service.effect {
@@ -141,6 +143,7 @@ impl DeployInput<'_> {
         let timelines: Vec<Timeline> = (0..random_order_count(size).max(2))
             .map(|seed| self.simulate(None, &containers, Choice::random(seed as u64)))
             .collect();
+
         let planned: Vec<_> = services.iter().map(tasks_per_node).collect();
         let mut alternatives = services.to_vec();
         for timeline in &timelines {
@@ -219,7 +222,8 @@ fn needs_update(service: &ExistingService, spec: &ServiceSpec) -> bool {
 fn tasks_per_node(service: &Service) -> BTreeMap<Option<u32>, usize> {
     let mut counts: BTreeMap<Option<u32>, usize> = BTreeMap::new();
     for task in service.tasks.iter().filter(|task| is_running(task) || is_pending(task)) {
-        *counts.entry(task.node.filter(|_| is_running(task))).or_default() += 1;
+        let node = if is_running(task) { task.node } else { None };
+        *counts.entry(node).or_default() += 1;
     }
     counts
 }
@@ -231,6 +235,7 @@ pub(super) fn apply_timeline(services: &mut [Service], timeline: &Timeline, clus
     let summaries: FxHashMap<&str, (u32, &Course)> = (timeline.services.iter().enumerate().rev())
         .map(|(index, summary)| (summary.service.as_str(), (index as u32, summary)))
         .collect();
+
     for service in services {
         let Some((index, summary)) = summaries.get(service.name) else { continue };
         let initial = initial_tasks.get(index).map_or(&[][..], Vec::as_slice);
@@ -281,6 +286,7 @@ fn final_tasks(
         };
         Task { slot, node, fate, ties: 0, resources: Box::default() }
     };
+
     let mut tasks = Vec::new();
     let mut occupied = FxHashSet::default();
     let mut kept = FxHashSet::default();
@@ -298,6 +304,7 @@ fn final_tasks(
         };
         tasks.push(new_task(task.place, task.node, fate));
     }
+
     for task in initial.iter().filter(|task| !kept.contains(&task.index)) {
         let place = timeline.tasks[task.index as usize].place;
         let fate = if task.state > TaskState::Running {
@@ -311,6 +318,7 @@ fn final_tasks(
         };
         tasks.push(new_task(place, Some(task.node), fate));
     }
+
     tasks.sort_by_key(|task| (task.slot, task.node));
     tasks
 }

@@ -35,10 +35,12 @@ impl ExistingService {
         };
         let is_other_mode = std::mem::discriminant(&old.mode) != std::mem::discriminant(&new.mode);
         let refused = is_other_mode.then_some("service mode change is not allowed");
+
         let before = as_replaced(&old, new, facts);
         let after = as_stored(new, new);
         let effect = effect(&before, &after);
         let fields = changed_keys(&before, &after);
+
         let spec = match effect {
             Effect::Replace => old,
             // Use the new spec, except for the old mode and, if it changes, the old placement.
@@ -55,6 +57,7 @@ impl ExistingService {
                 ..new.clone()
             },
         };
+
         Self { spec, effect, outdated: Vec::new(), fields, is_short: running.is_short, refused }
     }
 
@@ -69,16 +72,19 @@ fn complete_partial_spec(partial: &ServiceSpec, new: &ServiceSpec) -> ServiceSpe
     let omits_replicas = matches!(&partial.mode, Mode::Replicated(it) if it.replicas.is_none());
     let mode = if omits_replicas { new.mode.clone() } else { partial.mode.clone() };
     let mut spec = ServiceSpec { mode, ..new.clone() };
+
     let given = &partial.task_template;
     let task = &mut spec.task_template;
     if !given.container_spec.image.is_empty() {
         task.container_spec.image.clone_from(&given.container_spec.image);
     }
+
     let reserved = given.resources.as_ref().and_then(|it| it.reservations.clone());
     if reserved.is_some() {
         let limits = task.resources.take().and_then(|it| it.limits);
         task.resources = Some(Resources { limits, reservations: reserved, ..Resources::default() });
     }
+
     if let Some(placement) = &given.placement {
         let own = task.placement.get_or_insert_default();
         if !placement.constraints.is_empty() {
@@ -88,6 +94,7 @@ fn complete_partial_spec(partial: &ServiceSpec, new: &ServiceSpec) -> ServiceSpe
             own.max_replicas = placement.max_replicas;
         }
     }
+
     if partial.endpoint_spec.is_some() {
         spec.endpoint_spec.clone_from(&partial.endpoint_spec);
     }
@@ -106,6 +113,7 @@ fn changed_keys(old: &ServiceSpec, new: &ServiceSpec) -> Vec<&'static str> {
         }
         _ => false,
     };
+
     let differs = [
         ("image", one.image != other.image),
         ("entrypoint", one.command != other.command),
@@ -128,7 +136,9 @@ fn changed_keys(old: &ServiceSpec, new: &ServiceSpec) -> Vec<&'static str> {
         ("ports", old.endpoint_spec != new.endpoint_spec),
         ("replicas", is_scaled),
     ];
-    let mut found: Vec<_> = differs.iter().filter(|it| it.1).map(|it| it.0).collect();
+
+    let mut found: Vec<_> =
+        differs.iter().filter(|(_, differs)| *differs).map(|(key, _)| *key).collect();
     if found.is_empty() && a != b {
         found.push("container settings");
     }
@@ -153,17 +163,18 @@ pub(super) fn outdated_tasks(
 ) -> Vec<OutdatedTasks> {
     let running = cluster.running.as_ref().and_then(|it| it.services.get(service));
     let Some(running) = running.filter(|it| it.is_half_updated()) else { return Vec::new() };
+
     let mut groups: Vec<(&TaskSpec, OutdatedTasks)> = Vec::new();
     for task in running.tasks.iter().flat_map(Tasks::wanted) {
         let Some(template) = task.template.as_deref() else { continue };
-        if let Some((_, same)) = groups.iter_mut().find(|it| it.0 == template) {
+        if let Some((_, same)) = groups.iter_mut().find(|(known, _)| *known == template) {
             same.tasks.push(task.clone());
             continue;
         }
         let ExistingService { spec, effect, .. } = compare_template(running, template, new);
         groups.push((template, OutdatedTasks { spec, effect, tasks: vec![task.clone()] }));
     }
-    groups.into_iter().map(|it| it.1).collect()
+    groups.into_iter().map(|(_, tasks)| tasks).collect()
 }
 
 /// Compares `new` with an earlier version of a service, given by the template of one of its tasks.
@@ -195,6 +206,7 @@ impl OutdatedTasks {
                 && Some(own.node.as_str()) == node
                 && (own.state, own.desired) == (it.state, it.desired)
         };
+
         let all = scenario.tasks.iter().enumerate();
         let own = all.filter(|(_, it)| self.tasks.iter().any(|own| is_same_task(own, it)));
         own.map(|(task, _)| rollout::Older { task, spec: &self.spec }).collect()

@@ -166,34 +166,66 @@ const MAX_PAIRED_MANAGERS: usize = 30;
 /// If there are too many losses, those of single workers are skipped first. A loss that the policy
 /// covers is never skipped.
 pub(super) fn candidates(cluster: &Cluster, size: usize, policy: &Policy) -> (Vec<Lost>, usize) {
-    let room = FAILURE_BUDGET / size.max(1);
-    let zones: BTreeSet<&str> =
-        cluster.nodes.iter().filter_map(|it| Some(it.zone.as_ref()?.value.as_str())).collect();
-    let mut losses = Vec::new();
-    if zones.len() > 1 {
-        losses.extend(zones.into_iter().map(|it| Lost::Zone(it.to_owned())));
-    }
-    let mut hosts: BTreeMap<&str, usize> = BTreeMap::new();
-    for it in cluster.nodes.iter().filter_map(|it| it.host.as_ref()) {
-        *hosts.entry(&it.value).or_default() += 1;
-    }
-    let hosts = hosts.into_iter().filter(|it| it.1 > 1);
-    losses.extend(hosts.map(|it| Lost::Host(it.0.to_owned())));
+    let mut losses = zone_and_host_losses(cluster);
+
     let managers = Quorum::of(cluster).reachable;
     losses.extend(managers.iter().map(|it| Lost::Node(*it)));
     let paired = &managers[..managers.len().min(MAX_PAIRED_MANAGERS)];
     for (at, one) in paired.iter().enumerate() {
         losses.extend(paired[at + 1..].iter().map(|other| Lost::Managers(*one, *other)));
     }
-    let is_left = |it: &u32| {
-        let is_there = cluster.nodes[*it as usize].state.value != NodeStatus::Down;
-        is_there && managers.binary_search(it).is_err()
-    };
-    losses.extend((0..cluster.nodes.len() as u32).filter(is_left).map(Lost::Node));
-    let rest = room.min(losses.len())..;
-    let left_out = losses.extract_if(rest, |it| policy.covering(it, cluster).is_none()).count();
+
+    for (index, node) in (0..).zip(&cluster.nodes) {
+        if node.state.value != NodeStatus::Down && managers.binary_search(&index).is_err() {
+            losses.push(Lost::Node(index));
+        }
+    }
+
+    let room = FAILURE_BUDGET / size.max(1);
+    let over_budget = room.min(losses.len())..;
+    let left_out =
+        losses.extract_if(over_budget, |it| policy.covering(it, cluster).is_none()).count();
     losses.sort();
     (losses, left_out)
+}
+
+/// Returns the loss of each zone if there are several, and of each host that runs several nodes.
+fn zone_and_host_losses(cluster: &Cluster) -> Vec<Lost> {
+    let zones: BTreeSet<&str> =
+        cluster.nodes.iter().filter_map(|it| Some(it.zone.as_ref()?.value.as_str())).collect();
+    let mut losses = Vec::new();
+    if zones.len() > 1 {
+        losses.extend(zones.into_iter().map(|it| Lost::Zone(it.to_owned())));
+    }
+
+    let mut hosts: BTreeMap<&str, usize> = BTreeMap::new();
+    for host in cluster.nodes.iter().filter_map(|it| it.host.as_ref()) {
+        *hosts.entry(&host.value).or_default() += 1;
+    }
+    let shared = hosts.into_iter().filter(|(_, nodes)| *nodes > 1);
+    losses.extend(shared.map(|(name, _)| Lost::Host(name.to_owned())));
+    losses
+}
+
+/// Returns the fate of a task whose node is down or drained, or `None` if it keeps running. `next` is
+/// the replacement in its slot.
+fn outcome(mode: &Mode, has_quorum: bool, is_down: bool, next: Option<&Next>) -> Option<Outcome> {
+    if !has_quorum {
+        return Some(Outcome::NoQuorum);
+    }
+
+    match mode {
+        // On a drained node, a job's task runs to completion.
+        Mode::ReplicatedJob(_) => is_down.then_some(Outcome::NotMoved),
+        Mode::Global(_) | Mode::GlobalJob(_) => Some(Outcome::Gone),
+        Mode::Replicated(_) => Some(match next {
+            Some(Next::On(node)) => Outcome::To(*node),
+            Some(Next::Waits { message, is_full, .. }) => {
+                Outcome::Pending(message.into(), *is_full)
+            }
+            None => Outcome::NotRestarted,
+        }),
+    }
 }
 
 impl<'t, 'a> FailureSimulator<'t, 'a> {
@@ -207,12 +239,14 @@ impl<'t, 'a> FailureSimulator<'t, 'a> {
         let specs: Vec<&ServiceSpec> = services.iter().map(|it| it.spec).collect();
         let mut tasks = vec![Vec::new(); settled.nodes.len()];
         for (index, service) in services.iter().enumerate() {
-            for (at, task) in service.tasks.iter().enumerate().filter(|it| is_running(it.1)) {
+            for (at, task) in service.tasks.iter().enumerate().filter(|(_, task)| is_running(task))
+            {
                 if let Some(node) = task.node {
                     tasks[node as usize].push((index, at));
                 }
             }
         }
+
         let facts = |it: &Service| LossFacts {
             running: it.running(),
             left_behind: left_behind(it.spec, &conditions.facts.shared_paths),
@@ -237,6 +271,7 @@ impl<'t, 'a> FailureSimulator<'t, 'a> {
         let gone: BTreeSet<u32> = nodes.iter().copied().collect();
         let mut failure =
             Failure { lost, nodes, managers, has_quorum, moves: Vec::new(), hits: Vec::new() };
+
         let hit = gone.iter().flat_map(|it| &self.tasks[*it as usize]).copied();
         let mut hit: Vec<(usize, usize)> = hit.collect();
         if hit.is_empty() {
@@ -244,9 +279,10 @@ impl<'t, 'a> FailureSimulator<'t, 'a> {
         }
         hit.sort_unstable();
         let gone: Vec<u32> = gone.into_iter().collect();
+
         let successors = if has_quorum { self.standing.lose(&gone) } else { BTreeMap::new() };
         let down: BTreeSet<u32> = down.into_iter().collect();
-        for tasks in hit.chunk_by(|a, b| a.0 == b.0) {
+        for tasks in hit.chunk_by(|(service, _), (next, _)| service == next) {
             self.record_moves(tasks, &down, &successors, &mut failure);
         }
         failure
@@ -265,28 +301,23 @@ impl<'t, 'a> FailureSimulator<'t, 'a> {
         let LossFacts { running: before, left_behind } = &self.facts[index];
         let mut moved = 0;
         let mut hit = 0;
-        for task in tasks.iter().map(|it| &service.tasks[it.1]) {
+
+        for task in tasks.iter().map(|(_, at)| &service.tasks[*at]) {
             let Some(from) = task.node else { continue };
-            let mut is_limited = false;
-            let outcome = match &service.spec.mode {
-                _ if !failure.has_quorum => Outcome::NoQuorum,
-                Mode::ReplicatedJob(_) if down.contains(&from) => Outcome::NotMoved,
-                // On a drained node, a job's task runs to completion.
-                Mode::ReplicatedJob(_) => continue,
-                Mode::Global(_) | Mode::GlobalJob(_) => Outcome::Gone,
-                Mode::Replicated(_) => {
-                    match task.slot.and_then(|it| successors.get(&(index, it))) {
-                        Some(Next::On(node)) => Outcome::To(*node),
-                        Some(Next::Waits { message, is_full, is_limited: limited }) => {
-                            is_limited = *limited;
-                            Outcome::Pending(message.into(), *is_full)
-                        }
-                        None => Outcome::NotRestarted,
-                    }
-                }
+            let next = task.slot.and_then(|slot| successors.get(&(index, slot)));
+            let is_down = down.contains(&from);
+            let Some(outcome) = outcome(&service.spec.mode, failure.has_quorum, is_down, next)
+            else {
+                continue;
             };
+            let is_limited = matches!(
+                (&outcome, next),
+                (Outcome::Pending(..), Some(Next::Waits { is_limited: true, .. }))
+            );
+
             hit += 1;
             moved += usize::from(matches!(outcome, Outcome::To(_)));
+
             let left_behind =
                 if outcome == Outcome::Gone { Vec::new() } else { left_behind.clone() };
             let slot = task.slot;
@@ -299,6 +330,7 @@ impl<'t, 'a> FailureSimulator<'t, 'a> {
                 left_behind,
             });
         }
+
         if hit > 0 {
             let at_once = before - hit;
             let back_after = (moved > 0).then(|| self.back_after(service.spec, !down.is_empty()));
@@ -318,6 +350,7 @@ impl<'t, 'a> FailureSimulator<'t, 'a> {
         noticed.saturating_add(delay.max(usual.prepare)).saturating_add(usual.start)
     }
 
+    /// Returns the nodes that go down in a loss, and those that are drained.
     fn nodes(&self, lost: &Lost) -> (Vec<u32>, Vec<u32>) {
         let nodes = &self.settled.nodes;
         match lost {
@@ -325,8 +358,8 @@ impl<'t, 'a> FailureSimulator<'t, 'a> {
             Lost::Managers(one, other) => (vec![*one, *other], Vec::new()),
             Lost::Zone(name) | Lost::Host(name) => {
                 let is_zone = matches!(lost, Lost::Zone(_));
-                let is_in = |it: &u32| {
-                    let node = &nodes[*it as usize];
+                let is_in = |index: &u32| {
+                    let node = &nodes[*index as usize];
                     let own = if is_zone { &node.zone } else { &node.host };
                     own.as_ref().is_some_and(|it| it.value == *name)
                 };

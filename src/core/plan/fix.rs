@@ -87,6 +87,7 @@ impl<'a> PendingFixes<'a> {
         remedies.extend(self.max_replicas(service, reasons));
         remedies.extend(self.add_nodes(service, reasons));
         remedies.retain(|it| it.leaves < before);
+
         if self.fit_after_update(service) {
             remedies.extend(fewer_replicas(service));
         }
@@ -109,7 +110,8 @@ impl<'a> PendingFixes<'a> {
     /// Returns the number of pending tasks of service `name` on this cluster, optionally with a
     /// changed spec.
     fn count_pending(&self, name: &str, spec: Option<&ServiceSpec>, empty: &EmptyCluster) -> usize {
-        self.pending(name, spec, empty).0
+        let (own, _) = self.pending(name, spec, empty);
+        own
     }
 
     /// Like [`Self::count_pending`], and also returns the number of pending tasks of other services.
@@ -143,13 +145,15 @@ impl<'a> PendingFixes<'a> {
         let labels: Vec<(String, String)> = lacks
             .filter_map(|it| if let Lack::Constraint { text } = it { label(text) } else { None })
             .collect();
+
         nodes.retain(|it| first.nodes.contains(it));
         // Prefer nodes on which no existing label would be overwritten.
-        let has = |it: &u32| {
-            let node = &self.empty.cluster.nodes[*it as usize];
+        let has = |index: &u32| {
+            let node = &self.empty.cluster.nodes[*index as usize];
             labels.iter().any(|(name, _)| node.labels.contains_key(name))
         };
         nodes.sort_by_key(|it| (has(it), *it));
+
         let (nodes, leaves) =
             self.change_nodes(service, &nodes, |node| node.labels.extend(labels.iter().cloned()))?;
         Some(Remedy { fix: Fix::Label { nodes, labels }, leaves })
@@ -163,7 +167,10 @@ impl<'a> PendingFixes<'a> {
         nodes: &[u32],
         change: impl Fn(&mut Node),
     ) -> Option<(Vec<u32>, usize)> {
-        nodes.first()?;
+        if nodes.is_empty() {
+            return None;
+        }
+
         let mut cluster = self.empty.cluster.clone();
         let mut best = None;
         for (count, it) in nodes.iter().take(MAX_NODES).enumerate() {
@@ -186,6 +193,7 @@ impl<'a> PendingFixes<'a> {
         let Some(reserved) = resources.and_then(|it| it.reservations.as_ref()) else {
             return Vec::new();
         };
+
         let lacks = || reasons.iter().flat_map(|it| &it.refusals).flat_map(|it| &it.lacks);
         let mut remedies = Vec::new();
         if lacks().any(|it| matches!(it, Lack::Cpus { .. })) {
@@ -232,6 +240,7 @@ impl<'a> PendingFixes<'a> {
             Lack::MaxReplicas { limit } => Some(*limit),
             _ => None,
         })?;
+
         let mut best: Option<Remedy> = None;
         for least in now + 1..=now.saturating_add(8).min(service.wanted()) {
             let mut spec = service.spec.clone();
@@ -249,14 +258,11 @@ impl<'a> PendingFixes<'a> {
 
     /// Suggests adding copies of the largest node that is eligible but full.
     fn add_nodes(&self, service: &Service, reasons: &[Reason]) -> Option<Remedy> {
-        let is_full = |it: &&Reason| it.refusals.iter().all(|it| FILTERS[it.filter].changes);
+        let is_full =
+            |reason: &&Reason| reason.refusals.iter().all(|it| FILTERS[it.filter].changes);
         let nodes = reasons.iter().filter(is_full).flat_map(|it| &it.nodes);
-        let size = |it: &&u32| {
-            let node = &self.empty.cluster.nodes[**it as usize];
-            let amount = |it: &Option<Spanned<i64>>| it.as_ref().map_or(i64::MAX, |it| it.value);
-            (amount(&node.memory_bytes), amount(&node.nano_cpus), std::cmp::Reverse(**it))
-        };
-        let like = *nodes.max_by_key(size)?;
+        let like = largest_node(self.empty.cluster, nodes.copied())?;
+
         let mut cluster = self.empty.cluster.clone();
         let mut best: Option<Remedy> = None;
         for count in 1..=service.waiting().min(MAX_NODES) {
@@ -291,6 +297,7 @@ pub(super) fn largest_fitting(now: i64, step: i64, fits: impl Fn(i64) -> bool) -
     if high <= low || !fits(low * step) {
         return None;
     }
+
     while low + 1 < high {
         let middle = low + (high - low) / 2;
         if fits(middle * step) { low = middle } else { high = middle }
@@ -314,6 +321,15 @@ fn label(text: &str) -> Option<(String, String)> {
         Key::NodeLabel(name) => Some((name, it.value.text)),
         _ => None,
     }
+}
+
+/// Returns the one of `nodes` with the most memory, and then the most CPUs. The first wins a tie.
+pub(super) fn largest_node(cluster: &Cluster, nodes: impl Iterator<Item = u32>) -> Option<u32> {
+    let amount = |known: &Option<Spanned<i64>>| known.as_ref().map_or(i64::MAX, |it| it.value);
+    nodes.max_by_key(|&index| {
+        let node = &cluster.nodes[index as usize];
+        (amount(&node.memory_bytes), amount(&node.nano_cpus), std::cmp::Reverse(index))
+    })
 }
 
 /// Returns a copy of `node` that is named `new-<number>`.

@@ -39,14 +39,17 @@ fn job(index: usize, service: &Service, settled: &Settled, conditions: Condition
         let all = (service.running() + service.waiting()) as u64;
         (all, all)
     };
+
     if total > MAX_TASKS {
         return None;
     }
+
     let work = Fault { kind: FaultKind::Complete, after: conditions.assumptions.work, first: None };
     let times = Behaviour { fault: Some(work), ..conditions.usual(service.spec) };
     let containers =
         Containers { services: [(service.name.to_owned(), times)].into(), ..Containers::default() };
     let timeline = settled.create(service.spec, containers);
+
     let at = timeline.services.iter().position(|it| it.service == service.name)? as u32;
     let ends = timeline.events.iter().filter(|it| {
         it.service == Some(at) && matches!(it.what, What::State(_, TaskState::Complete, ..))

@@ -43,6 +43,7 @@ pub(super) fn loads(cluster: &Cluster, services: &[Service], options: &Options) 
         let resources = service.spec.task_template.resources.as_ref();
         let limits = resources.and_then(|it| it.limits.as_ref());
         let (cpus, memory) = limits.map_or((0, 0), |it| (it.nano_cpus, it.memory_bytes));
+
         for task in service.tasks.iter().filter(|it| is_running(it)) {
             let Some(load) = task.node.and_then(|it| loads.get_mut(it as usize)) else { continue };
             load.tasks += 1;
@@ -73,6 +74,7 @@ fn empty(node: &Node) -> Load {
             None => generic.push((it.kind.clone(), total(Some(count)))),
         }
     }
+
     Load {
         cpus: total(node.nano_cpus.as_ref().map(|it| it.value)),
         memory: total(node.memory_bytes.as_ref().map(|it| it.value)),

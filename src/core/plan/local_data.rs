@@ -36,7 +36,7 @@ pub fn host_directory(mount: &Mount) -> Option<&str> {
     let is_bind =
         driver.options.get("o")?.split(',').any(|it| matches!(it.trim(), "bind" | "rbind"));
     let is_local = matches!(driver.name.as_str(), "" | "local");
-    driver.options.get("device").filter(|_| is_bind && is_local).map(String::as_str)
+    if is_bind && is_local { driver.options.get("device").map(String::as_str) } else { None }
 }
 
 /// Whether a path of a node is its root, or is in one of its system directories.
@@ -55,6 +55,7 @@ fn is_local_data(mount: &Mount) -> bool {
     if let Some(path) = host_directory(mount) {
         return !is_system_path(path);
     }
+
     let driver = mount.volume_options.as_ref().and_then(|it| it.driver_config.as_ref());
     mount.kind == "volume"
         && driver.is_none_or(|driver| {

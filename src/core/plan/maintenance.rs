@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::cluster::{Availability, Cluster, NodeStatus};
 use crate::plan::assumptions::Conditions;
 use crate::plan::failure::FailureSimulator;
-use crate::plan::{Failure, Lost, Move, Outcome, Plan, Service, budget, is_running, place};
+use crate::plan::{Failure, Lost, Move, Outcome, Plan, Quorum, Service, budget, is_running, place};
 use crate::scheduler::{self, Fate, Options};
 use crate::swarm::facts::SpecFacts;
 use crate::swarm::lifetime::Lifetime;
@@ -59,6 +59,7 @@ impl Plan<'_> {
         if size.saturating_mul(self.cluster.nodes.len()) > MAX_WORK {
             return None;
         }
+
         let mut swarm = Swarm {
             services: self.services.clone(),
             settled: place::settled_cluster(&self.services, self.cluster, &BTreeMap::new()),
@@ -67,27 +68,19 @@ impl Plan<'_> {
             given_up: BTreeSet::new(),
         };
         let conditions = Conditions { assumptions: self.assumptions, facts };
-        let mut steps = Vec::new();
-        let mut nodes = order(self.cluster, leader);
+
         // An interrupted maintenance continues with the node that it has drained.
+        let mut nodes = order(self.cluster, leader);
         nodes.sort_by_cached_key(|node| swarm.activated(*node).is_none());
+
+        let mut steps = Vec::new();
         let mut limited = BTreeSet::new();
         for node in nodes {
-            let Swarm { services, settled, options, .. } = &swarm;
-            let mut drain =
-                FailureSimulator::new(settled, services, options, &self.quorum, conditions)
-                    .lose(Lost::Asked { down: Vec::new(), drain: vec![node] });
-            let stays = |at: usize| Lifetime::of_spec(services[at].spec, []) != Lifetime::OneShot;
-            drain.moves.retain(|it| stays(it.service));
-            drain.hits.retain(|it| stays(it.service));
+            let mut drain = swarm.simulate_drain(node, &self.quorum, conditions);
             limited.extend(swarm.count_restarts(&mut drain));
-            swarm.drain_and_restore(&drain.moves);
-            let (active, awaited_by) = swarm.activated(node).unzip();
-            swarm = active.unwrap_or(swarm);
-            let restored =
-                drain.hits.iter().map(|it| swarm.services[it.service].running()).collect();
-            steps.push(Step { node, drain, restored, awaited_by: awaited_by.unwrap_or_default() });
+            steps.push(swarm.apply_step(node, drain));
         }
+
         let [before, after]: [Vec<Placement>; 2] =
             [&self.services, &swarm.services].map(|all| all.iter().map(placement).collect());
         let is_uneven = |index: &usize| {
@@ -139,15 +132,43 @@ struct Swarm<'a> {
 type Slot = (usize, Option<u64>);
 
 impl Swarm<'_> {
+    /// Returns the effect of draining a node on all services but one-shots.
+    fn simulate_drain(&self, node: u32, quorum: &Quorum, conditions: Conditions) -> Failure {
+        let Self { services, settled, options, .. } = self;
+        let mut simulator = FailureSimulator::new(settled, services, options, quorum, conditions);
+        let mut drain = simulator.lose(Lost::Asked { down: Vec::new(), drain: vec![node] });
+
+        let stays = |at: usize| Lifetime::of_spec(services[at].spec, []) != Lifetime::OneShot;
+        drain.moves.retain(|it| stays(it.service));
+        drain.hits.retain(|it| stays(it.service));
+        drain
+    }
+
+    /// Drains a node and makes it active again.
+    fn apply_step(&mut self, node: u32, drain: Failure) -> Step {
+        self.drain_and_restore(&drain.moves);
+
+        let mut awaited_by = Vec::new();
+        if let Some((active, waiting)) = self.activated(node) {
+            *self = active;
+            awaited_by = waiting;
+        }
+
+        let restored = drain.hits.iter().map(|it| self.services[it.service].running()).collect();
+        Step { node, drain, restored, awaited_by }
+    }
+
     /// Returns the swarm after a drained node is made active, and the services that wait for that, each with its
     /// new number of running tasks. Returns `None` if the node is not drained, or no service waits for it.
     fn activated(&self, node: u32) -> Option<(Self, Vec<(usize, usize)>)> {
         if self.settled.nodes[node as usize].availability.value != Availability::Drain {
             return None;
         }
+
         let mut active = self.clone();
         active.settled.nodes[node as usize].value.availability.value = Availability::Active;
         active.drain_and_restore(&[]);
+
         // A global service gains a task on any node, but waits only if it has none.
         let waits = |it: &Service| it.waiting() > 0 || it.running() == 0;
         let pairs = self.services.iter().zip(&active.services).enumerate();
@@ -168,15 +189,20 @@ impl Swarm<'_> {
                 continue;
             };
             limited.push(task.service);
+
             let restarts = self.restarts.entry((task.service, task.slot)).or_default();
             *restarts += 1;
             if *restarts <= most || policy.and_then(|it| it.window).is_some_and(|it| it > 0) {
                 continue;
             }
-            let hit = drain.hits.iter_mut().find(|it| it.service == task.service);
-            if let Some(hit) = hit.filter(|_| matches!(task.outcome, Outcome::To(_))) {
+
+            if matches!(task.outcome, Outcome::To(_))
+                && let Some(hit) = drain.hits.iter_mut().find(|it| it.service == task.service)
+            {
                 hit.after -= 1;
-                hit.back_after = hit.back_after.filter(|_| hit.after > hit.at_once);
+                if hit.after <= hit.at_once {
+                    hit.back_after = None;
+                }
             }
             task.outcome = Outcome::NotRestarted;
             self.given_up.insert((task.service, task.slot));
@@ -194,16 +220,19 @@ impl Swarm<'_> {
                 match outcomes.get(&(task.slot, task.node)) {
                     Some(Outcome::To(node)) => task.node = Some(*node),
                     Some(Outcome::Pending(..)) => {
-                        (task.node, task.fate) = (None, Fate::Pending(None));
+                        task.node = None;
+                        task.fate = Fate::Pending(None);
                     }
                     Some(Outcome::Gone | Outcome::NotRestarted) => task.fate = Fate::Leaving,
                     Some(Outcome::NoQuorum | Outcome::NotMoved) | None => {}
                 }
             }
         }
+
         let drained = place::settled_cluster(&self.services, &self.settled, &BTreeMap::new());
         let specs: Vec<&ServiceSpec> = self.services.iter().map(|it| it.spec).collect();
         let schedule = scheduler::schedule(&specs, &drained, &self.options);
+
         for (at, (service, scheduled)) in
             self.services.iter_mut().zip(schedule.services).enumerate()
         {

@@ -33,6 +33,7 @@ pub mod moved;
 mod order;
 mod pending;
 mod place;
+mod planner;
 mod policy;
 mod problem;
 mod quorum;
@@ -88,12 +89,8 @@ pub use why::{Spread, Why};
 use crate::cluster::Cluster;
 use crate::cluster::running::shortfall::matching_nodes;
 use crate::plan::assumptions::Conditions;
-use crate::plan::deploy::DeployInput;
-use crate::plan::failure::FailureSimulator;
-use crate::plan::fix::PendingFixes;
-use crate::plan::place::Placed;
-use crate::rollout::Settled;
-use crate::scheduler::{self, EmptyCluster, OrderMatters};
+use crate::plan::planner::Planner;
+use crate::scheduler::{self, OrderMatters};
 use crate::swarm::facts::SpecFacts;
 use crate::swarm::spec::{Mode, Specs};
 
@@ -152,9 +149,6 @@ pub struct Plan<'a> {
     pub is_abridged: bool,
 }
 
-/// The maximum number of nodes and tasks for a full plan. Larger plans are abridged.
-const MAX_FULL_PLAN_SIZE: usize = 20_000;
-
 /// Plans a deploy. The result is deterministic.
 pub fn plan<'a>(request: &Request<'a>) -> Plan<'a> {
     watched(request, &|_| {})
@@ -176,96 +170,21 @@ pub fn full<'a>(
     watch: &dyn Fn(Progress),
 ) -> Plan<'a> {
     watch(Progress { stage: Stage::Placing, done: 0, of: 0 });
-    let Request { stack, specs, cluster, policy, what_if, assumptions } = *request;
-    let conditions = Conditions { assumptions, facts };
-    let wanted = stacks.specs();
-    let options = stacks.options(specs, cluster);
-    let mut placed = place::of_stacks(stacks, cluster, &wanted, &options, conditions);
-    let size = placed.size();
-    let is_abridged = size > MAX_FULL_PLAN_SIZE;
-    let mut order = None;
-    if !is_abridged && placed.timeline.is_none() {
-        place::varies(&wanted, cluster, &options, &mut placed.services);
-        order = scheduler::order_matters(&wanted, cluster, &options)
-            .filter(|_| stacks.leave_order_to_chance(cluster, &options, conditions));
-    }
-    let order_waits = order.as_ref().and_then(|it| order::waits(&wanted, cluster, &options, it));
-    let order_remedies = order.as_ref().map(|it| order::remedies(&wanted, cluster, &options, it));
-    if placed.timeline.is_some() && !is_abridged {
-        let Placed { services, existing, .. } = &mut placed;
-        let wanted = &wanted;
-        let options = &options;
-        placed.random_timelines = DeployInput { wanted, existing, cluster, options, conditions }
-            .simulate_random_orders(services, size);
-    }
-    let loads = load::loads(cluster, &placed.services, &options);
-    let addresses = address::addresses(&placed.services, specs, cluster);
-    let specs = placed.specs();
-    let schedule =
-        EmptyCluster::for_services(&placed.settled, &specs, &options).schedule(&specs, &options);
-    let has_fixes = !is_abridged && placed.services.iter().any(|it| it.waiting() > 0);
-    let fixes = has_fixes.then(|| PendingFixes::new(&wanted, cluster, &options, conditions));
-    let pending = pending::pending(&placed, &schedule, fixes.as_ref());
-    let capacities = capacity::capacities(&placed.services, &schedule, &addresses);
-    let explained = if is_abridged { &[][..] } else { &placed.services };
-    let whys = explained.iter().enumerate().map(|(at, it)| why::of(at, it, &schedule));
-    let whys: Vec<Option<Why>> = whys.collect();
-    let (mut updates, jobs) = if is_abridged {
-        (Vec::new(), Vec::new())
-    } else {
-        let deploy = DeployInput {
-            wanted: &wanted,
-            existing: &placed.existing,
-            cluster,
-            options: &options,
-            conditions,
-        };
-        let settled = Settled::new(&placed.settled, &schedule, &options.networks);
-        let updates =
-            update_simulation::updates(&placed, &deploy, &schedule, &settled, is_shown, watch);
-        (updates, job::jobs(&placed.services, &settled, conditions))
-    };
-    drop(schedule);
+    let planner = Planner::new(request, facts, stacks);
+    let mut placed = planner.place();
+    let mut plan = Plan { is_abridged: planner::is_too_large(&placed), ..Plan::empty(request) };
 
-    let quorum = Quorum::of(cluster);
-    let Placed { mut services, settled, .. } = placed;
-    for (service, why) in services.iter_mut().zip(whys) {
-        service.why = why;
-        rejected::record(service, cluster, facts);
+    if !plan.is_abridged {
+        planner.try_other_orders(&mut placed, &mut plan);
     }
-    // The simulation assumes that new tasks start, so its timeline is wrong if they are rejected.
-    updates.retain(|it| !(it.is_deploy && services[it.service].is_rejected()));
-    let (candidates, failures_left_out) = failure::candidates(cluster, size, policy);
-    let mut simulator = FailureSimulator::new(&settled, &services, &options, &quorum, conditions);
-    let of = candidates.len();
-    let mut failures: Vec<Failure> = Vec::with_capacity(of);
-    for it in candidates {
-        watch(Progress { stage: Stage::Losses, done: failures.len(), of });
-        failures.push(simulator.lose(it));
-    }
-    let what_if = what_if.lost().map(|it| simulator.lose(it));
-    let breaches = policy::breaches(policy, cluster, &services, &failures, &updates);
-    Plan {
-        stack,
-        cluster,
-        services,
-        loads,
-        pending,
-        order,
-        order_waits,
-        order_remedies: order_remedies.unwrap_or_default(),
-        quorum,
-        failures,
-        failures_left_out,
-        what_if,
-        addresses,
-        capacities,
-        updates,
-        jobs,
-        assumptions,
-        breaches,
-        is_abridged,
-    }
+    planner.analyze_placement(&mut placed, &mut plan, is_shown, watch);
+    planner.record_rejections(&mut placed, &mut plan);
+    planner.simulate_losses(&placed, &mut plan, watch);
+
+    let Request { policy, cluster, .. } = *request;
+    let services = placed.services;
+    let breaches = policy::breaches(policy, cluster, &services, &plan.failures, &plan.updates);
+    Plan { services, breaches, ..plan }
 }
 
 /// Returns the cluster as it is after deploying `specs`.
@@ -285,7 +204,32 @@ pub fn after_deploys(stacks: &Stacks, specs: &Specs, cluster: Cluster) -> Cluste
     Cluster { services, tasks, ..cluster }
 }
 
-impl Plan<'_> {
+impl<'a> Plan<'a> {
+    /// Returns an abridged plan without any service or result.
+    fn empty(request: &Request<'a>) -> Self {
+        Self {
+            stack: request.stack,
+            cluster: request.cluster,
+            services: Vec::new(),
+            loads: Vec::new(),
+            pending: Vec::new(),
+            order: None,
+            order_waits: None,
+            order_remedies: Vec::new(),
+            quorum: Quorum::of(request.cluster),
+            failures: Vec::new(),
+            failures_left_out: 0,
+            what_if: None,
+            addresses: Vec::new(),
+            capacities: Vec::new(),
+            updates: Vec::new(),
+            jobs: Vec::new(),
+            assumptions: request.assumptions,
+            breaches: Vec::new(),
+            is_abridged: true,
+        }
+    }
+
     /// Returns the deployed global services that match no node, and so have no task.
     #[doc(hidden)]
     pub fn without_node(&self) -> impl Iterator<Item = &Service<'_>> {
@@ -311,36 +255,16 @@ pub fn brief<'a>(request: &Request<'a>) -> Plan<'a> {
 /// Like [`brief`], with the arguments of [`full`].
 #[doc(hidden)]
 pub fn brief_with<'a>(request: &Request<'a>, facts: &SpecFacts, stacks: &Stacks<'a>) -> Plan<'a> {
-    let Request { stack, specs, cluster, assumptions, .. } = *request;
-    let conditions = Conditions { assumptions, facts };
-    let wanted = stacks.specs();
-    let options = stacks.options(specs, cluster);
-    let placed = place::of_stacks(stacks, cluster, &wanted, &options, conditions);
+    let planner = Planner::new(request, facts, stacks);
+    let placed = planner.place();
+
     let all = placed.specs();
-    let schedule = scheduler::schedule(&all, &placed.settled, &options);
+    let schedule = scheduler::schedule(&all, &placed.settled, &planner.options);
     let pending = pending::pending(&placed, &schedule, None);
     drop(schedule);
-    Plan {
-        stack,
-        cluster,
-        updates: update_simulation::of_deploy(&placed),
-        services: placed.services,
-        loads: Vec::new(),
-        pending,
-        order: None,
-        order_waits: None,
-        order_remedies: Vec::new(),
-        quorum: Quorum::of(cluster),
-        failures: Vec::new(),
-        failures_left_out: 0,
-        what_if: None,
-        addresses: Vec::new(),
-        capacities: Vec::new(),
-        jobs: Vec::new(),
-        assumptions,
-        breaches: Vec::new(),
-        is_abridged: true,
-    }
+
+    let updates = update_simulation::of_deploy(&placed);
+    Plan { services: placed.services, pending, updates, ..Plan::empty(request) }
 }
 
 /// The current stage of planning, and how many of its items are done.

@@ -1,7 +1,7 @@
 //! Explains why the order of deploying services matters, and finds changes that make it irrelevant.
 
 use crate::cluster::Cluster;
-use crate::plan::fix::{Fix, Remedy};
+use crate::plan::fix::{Fix, Remedy, largest_fitting};
 use crate::plan::local_data::left_behind;
 use crate::plan::pending::{Reason, grouped};
 use crate::scheduler::{self, Options, OrderMatters};
@@ -42,7 +42,11 @@ pub(super) fn waits(
     options: &Options,
     matters: &OrderMatters,
 ) -> Option<Waits> {
-    let affected = matters.waiting.first().filter(|_| !matters.is_luck)?.0;
+    if matters.is_luck {
+        return None;
+    }
+    let &(affected, _) = matters.waiting.first()?;
+
     let options = Options { deploy: scheduler::Deploy::Sequential, ..options.clone() };
     let ordered: Vec<&ServiceSpec> = matters.worse.iter().map(|it| wanted[*it]).collect();
     let schedule = scheduler::schedule(&ordered, cluster, &options);
@@ -81,11 +85,13 @@ pub(super) fn remedies(
         [(one, _)] if matters.better_pending == 0 && size <= MAX_SIZE => *one,
         _ => return Vec::new(),
     };
+
     let mut remedies = Vec::new();
     let mut offer = |fix: Option<Fix>| {
         remedies.extend(fix.map(|fix| Remedy { fix, leaves: 0 }));
     };
     offer(fixes.keep_off(affected, &schedule));
+
     let cpus =
         Reservable { step: 10_000_000, get: |it| it.nano_cpus, set: |it, to| it.nano_cpus = to };
     let memory = Reservable {
@@ -96,6 +102,7 @@ pub(super) fn remedies(
     let service = affected;
     offer(fixes.reserve(affected, &cpus).map(|(now, most)| Fix::CpusOf { service, now, most }));
     offer(fixes.reserve(affected, &memory).map(|(now, most)| Fix::MemoryOf { service, now, most }));
+
     if fixes.is_safe_first(affected) {
         offer(Some(Fix::DeployFirst { service: affected }));
     }
@@ -141,24 +148,16 @@ impl OrderFixes<'_> {
     fn reserve(&self, affected: usize, amount: &Reservable) -> Option<(i64, i64)> {
         let resources = self.wanted[affected].task_template.resources.as_ref()?;
         let now = (amount.get)(resources.reservations.as_ref()?);
-        let fits = |steps: i64| {
+
+        let fits = |reserved: i64| {
             let mut spec = self.wanted[affected].clone();
             let resources = spec.task_template.resources.as_mut();
             if let Some(it) = resources.and_then(|it| it.reservations.as_mut()) {
-                (amount.set)(it, steps * amount.step);
+                (amount.set)(it, reserved);
             }
             self.fits_with(affected, &spec)
         };
-        let mut low = 1;
-        let mut high = now / amount.step;
-        if high <= low || !fits(low) {
-            return None;
-        }
-        while low + 1 < high {
-            let middle = low + (high - low) / 2;
-            if fits(middle) { low = middle } else { high = middle }
-        }
-        Some((now, low * amount.step))
+        Some((now, largest_fitting(now, amount.step, fits)?))
     }
 
     /// Whether all tasks are placed if this service is deployed before the others.
@@ -169,6 +168,7 @@ impl OrderFixes<'_> {
         let by_name: Vec<&ServiceSpec> = [first].into_iter().chain(rest.iter().copied()).collect();
         let reverse: Vec<&ServiceSpec> =
             [first].into_iter().chain(rest.iter().rev().copied()).collect();
+
         let trials = (0..RANDOM_TRIALS)
             .map(|seed| if seed % 2 == 0 { (seed, &by_name) } else { (seed, &reverse) });
         trials.into_iter().all(|(seed, order)| {

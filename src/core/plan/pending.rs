@@ -50,27 +50,11 @@ pub(super) fn pending(
     schedule: &Schedule,
     fixes: Option<&PendingFixes>,
 ) -> Vec<Pending> {
-    let mut found = Vec::new();
-    for (index, service) in placed.services.iter().enumerate() {
-        let waiting: Vec<_> = service.tasks.iter().filter(|it| is_pending(it)).collect();
-        if waiting.is_empty() {
-            continue;
-        }
-        let mut messages: Vec<(Sentence, usize)> = Vec::new();
-        for task in &waiting {
-            let message = service.sentence_of(task).unwrap_or_default();
-            match messages.iter_mut().find(|it| it.0 == message) {
-                Some((_, count)) => *count += 1,
-                None => messages.push((message, 1)),
-            }
-        }
-        let Some(scheduled) = schedule.service_at(index, service.name) else { continue };
-        // A task of a global service is bound to a node, so only that node matters.
-        let own: Vec<u32> = waiting.iter().filter_map(|it| it.node).collect();
-        let reasons = reasons(schedule, scheduled, &own);
-        found.push(Pending::new(index, messages, reasons));
-    }
+    let services = placed.services.iter().enumerate();
+    let mut found: Vec<Pending> =
+        services.filter_map(|(index, service)| explain(index, service, schedule)).collect();
     let Some(fixes) = fixes else { return found };
+
     let most = max_fixed_services(&placed.settled, &placed.services);
     for (turn, at) in fix_order(&found).into_iter().enumerate() {
         let it = &mut found[at];
@@ -82,6 +66,28 @@ pub(super) fn pending(
         };
     }
     found
+}
+
+/// Explains the pending tasks of one service, or returns `None` if it has none.
+fn explain(index: usize, service: &Service, schedule: &Schedule) -> Option<Pending> {
+    let waiting: Vec<_> = service.tasks.iter().filter(|it| is_pending(it)).collect();
+    if waiting.is_empty() {
+        return None;
+    }
+
+    let mut messages: Vec<(Sentence, usize)> = Vec::new();
+    for task in &waiting {
+        let message = service.sentence_of(task).unwrap_or_default();
+        match messages.iter_mut().find(|(known, _)| *known == message) {
+            Some((_, count)) => *count += 1,
+            None => messages.push((message, 1)),
+        }
+    }
+
+    let scheduled = schedule.service_at(index, service.name)?;
+    // A task of a global service is bound to a node, so only that node matters.
+    let own: Vec<u32> = waiting.iter().filter_map(|it| it.node).collect();
+    Some(Pending::new(index, messages, reasons(schedule, scheduled, &own)))
 }
 
 /// Returns the indices of `found` in the order in which to try fixes. It goes round-robin over the
@@ -96,7 +102,7 @@ fn fix_order(found: &[Pending]) -> Vec<usize> {
         *seen += 1;
     }
     turns.sort_unstable();
-    turns.into_iter().map(|it| it.1).collect()
+    turns.into_iter().map(|(_, at)| at).collect()
 }
 
 /// Returns why nodes reject the extra task of an update. For a global service, only the nodes that

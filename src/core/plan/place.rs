@@ -83,6 +83,7 @@ pub(super) fn place_on<'a>(
         Some(it) => it.schedule(&wanted, options),
         None => scheduler::schedule(&wanted, cluster, options),
     };
+
     let deploy = DeployInput { wanted: &wanted, existing: &existing, cluster, options, conditions };
     let (services, timeline) = final_tasks(&specs_by_name(&wanted, cluster), &deploy, &first);
     let old = timeline.as_ref().map(|it| stalled_specs(it, &existing)).unwrap_or_default();
@@ -110,6 +111,7 @@ pub(super) fn waiting(
         let others = (0..wanted.len()).filter(|it| *it != service);
         return (first.pending(service), others.map(|it| first.pending(it)).sum());
     }
+
     let first = first.finish();
     let deploy = DeployInput { wanted: &wanted, existing: &existing, cluster, options, conditions };
     let (services, _) = final_tasks(&specs_by_name(&wanted, cluster), &deploy, &first);
@@ -143,6 +145,7 @@ fn final_tasks<'a>(
     let DeployInput { existing, cluster, options, .. } = *deploy;
     let mut services: Vec<Service<'a>> =
         first.services.iter().filter_map(|it| Some(Service::of(it, specs.get(it.name)?))).collect();
+
     for service in &mut services {
         service.change = existing.get(service.name).map(|before| Change {
             fields: before.fields.clone(),
@@ -154,14 +157,18 @@ fn final_tasks<'a>(
             refused: before.refused,
         });
     }
+
     let timeline = deploy.should_simulate().then(|| {
         let timeline = deploy.simulate(None, &deploy.containers(), Choice::ByName);
         deploy::apply_timeline(&mut services, &timeline, cluster);
         timeline
     });
+
     for service in &mut services {
         service.down = current_shortfall(service, cluster);
     }
+
+    // Without a rollout, a second pass gives pending tasks the room that removed tasks release.
     let is_freed =
         |it: &Service| it.tasks.iter().any(|it| matches!(it.fate, Fate::Removed | Fate::Leaving));
     if timeline.is_none()
@@ -228,9 +235,10 @@ fn apply_second_schedule(services: &mut [Service], second: &Schedule) {
         let mut found: FxHashMap<_, _> = FxHashMap::default();
         for task in later.tasks.iter().filter(|it| it.fate == Fate::Placed) {
             // A task of a global service is identified by its node instead of a slot.
-            let node = task.node.filter(|_| task.slot.is_none());
+            let node = if task.slot.is_none() { task.node } else { None };
             found.insert((task.slot, node), task);
         }
+
         for task in service.tasks.iter_mut().filter(|it| is_pending(it)) {
             if let Some(it) = found.remove(&(task.slot, task.node)) {
                 task.clone_from(it);
@@ -262,6 +270,23 @@ pub(super) fn settled_cluster(
     cluster: &Cluster,
     old: &BTreeMap<&str, &ServiceSpec>,
 ) -> Cluster {
+    let running = |service: &Service| {
+        let spec = old.get(service.name).copied().unwrap_or(service.spec).clone();
+        Named { name: unspanned(service.name), value: Running { spec, ..Running::default() } }
+    };
+
+    Cluster {
+        nodes: cluster.nodes.clone(),
+        volumes: cluster.volumes.clone(),
+        networks: cluster.networks.clone(),
+        services: Some(services.iter().map(running).collect()),
+        tasks: Some(settled_tasks(services, cluster)),
+        ..Cluster::default()
+    }
+}
+
+/// Returns the tasks that the cluster lists once `services` run as planned.
+fn settled_tasks(services: &[Service], cluster: &Cluster) -> Vec<Task> {
     let names: FxHashSet<&str> = services.iter().map(|it| it.name).collect();
     let mut tasks: Vec<Task> = Vec::new();
     for it in cluster.tasks.iter().flatten() {
@@ -272,6 +297,7 @@ pub(super) fn settled_cluster(
             tasks.push(it.clone());
         }
     }
+
     for service in services {
         for task in &service.tasks {
             let Some(node) = task.node else { continue };
@@ -293,21 +319,8 @@ pub(super) fn settled_cluster(
             });
         }
     }
-    let running = |it: &Service| Named {
-        name: unspanned(it.name),
-        value: Running {
-            spec: old.get(it.name).copied().unwrap_or(it.spec).clone(),
-            ..Running::default()
-        },
-    };
-    Cluster {
-        nodes: cluster.nodes.clone(),
-        volumes: cluster.volumes.clone(),
-        networks: cluster.networks.clone(),
-        services: Some(services.iter().map(running).collect()),
-        tasks: Some(tasks),
-        ..Cluster::default()
-    }
+
+    tasks
 }
 
 fn unspanned(text: &str) -> Spanned<String> {

@@ -46,6 +46,13 @@ pub enum Breach {
 }
 
 impl Policy {
+    /// Returns the minimum number of tasks of a service if `running` is below it.
+    fn missed_minimum(&self, service: &Service, running: u64) -> Option<u64> {
+        let by_name = self.min_available.get(service.name);
+        let wanted = *by_name.or_else(|| self.min_available.get(service.key?))?;
+        (running < wanted).then_some(wanted)
+    }
+
     /// Returns the first entry of `survive` that covers a loss.
     pub(super) fn covering(&self, lost: &Lost, cluster: &Cluster) -> Option<&Survive> {
         self.survive.iter().find(|it| it.covers(lost, cluster))
@@ -119,42 +126,41 @@ pub(super) fn breaches(
     updates: &[Update],
 ) -> Vec<Breach> {
     let mut found = Vec::new();
-    let least = |service: &Service| {
-        let wanted = policy.min_available.get(service.name);
-        wanted.or_else(|| policy.min_available.get(service.key?)).copied()
-    };
-    for (index, service) in services.iter().enumerate() {
-        let runs = service.running() as u64;
-        if let Some(wanted) = least(service).filter(|it| runs < *it) {
-            let service = index;
-            let least = runs;
+    let missed_minimum =
+        |service: usize, least| policy.missed_minimum(services.get(service)?, least);
+
+    for (service, planned) in services.iter().enumerate() {
+        let least = planned.running() as u64;
+        if let Some(wanted) = missed_minimum(service, least) {
             found.push(Breach::Available { service, wanted, least, failure: None, lasts: None });
         }
     }
-    for it in updates {
-        let runs = it.course.min_running;
-        if let Some(wanted) = services.get(it.service).and_then(least).filter(|it| runs < *it) {
-            let service = it.service;
-            let lasts = it.below(wanted);
-            found.push(Breach::Update { service, wanted, least: runs, lasts });
+
+    for update in updates {
+        let service = update.service;
+        let least = update.course.min_running;
+        if let Some(wanted) = missed_minimum(service, least) {
+            found.push(Breach::Update { service, wanted, least, lasts: update.below(wanted) });
         }
     }
+
     for (number, failure) in failures.iter().enumerate() {
         let Some(covering) = policy.covering(&failure.lost, cluster) else { continue };
         if !failure.is_survived() {
             let policy = covering.word().to_owned();
             found.push(Breach::Failure { policy, failure: number });
         }
+
         for hit in &failure.hits {
-            let runs = hit.at_once as u64;
-            let wanted = services.get(hit.service).and_then(least);
-            if let Some(wanted) = wanted.filter(|it| runs < *it) {
-                let service = hit.service;
+            let service = hit.service;
+            let least = hit.at_once as u64;
+            if let Some(wanted) = missed_minimum(service, least) {
                 let failure = Some(number);
-                let lasts = hit.back_after.filter(|_| hit.after as u64 >= wanted);
-                found.push(Breach::Available { service, wanted, least: runs, failure, lasts });
+                let lasts = if hit.after as u64 >= wanted { hit.back_after } else { None };
+                found.push(Breach::Available { service, wanted, least, failure, lasts });
             }
         }
     }
+
     found
 }

@@ -60,9 +60,11 @@ impl Plan<'_> {
     pub fn problems(&self) -> Vec<Problem> {
         let mut found = Vec::new();
         let mut add = |cause: Cause, at: usize| found.push(Problem { cause, at });
+
         if !self.quorum.is_kept() {
             add(Cause::NoQuorum, 0);
         }
+
         for (at, it) in self.services.iter().enumerate() {
             if it.is_refused() {
                 add(Cause::Refused, at);
@@ -74,9 +76,12 @@ impl Plan<'_> {
                 add(Cause::NotRunning, at);
             }
         }
-        for (at, it) in self.updates.iter().enumerate().filter(|it| self.is_stuck(it.1)) {
+
+        for (at, it) in self.updates.iter().enumerate().filter(|(_, update)| self.is_stuck(update))
+        {
             add(if it.is_deploy { Cause::UpdateStuck } else { Cause::NextUpdateStuck }, at);
         }
+
         for (at, it) in self.addresses.iter().enumerate() {
             if it.is_exhausted() {
                 add(Cause::NoAddresses, at);
@@ -84,6 +89,7 @@ impl Plan<'_> {
                 add(Cause::AddressesInUpdate, at);
             }
         }
+
         if !self.breaches.is_empty() {
             add(Cause::Policy, 0);
         }
@@ -93,6 +99,7 @@ impl Plan<'_> {
         if self.order.is_some() {
             add(Cause::OrderMatters, 0);
         }
+
         found.sort();
         found
     }

@@ -26,6 +26,7 @@ impl Quorum {
             if node.role.value != Role::Manager {
                 continue;
             }
+
             quorum.managers.push(index);
             if node.has_vote() {
                 quorum.reachable.push(index);
@@ -72,7 +73,10 @@ impl Quorum {
 
     /// Returns the zones whose loss would break the quorum.
     pub fn deciding_zones(&self) -> impl Iterator<Item = &str> {
-        self.zones.iter().filter(|it| self.decide(it.1)).map(|it| it.0.as_str())
+        self.zones
+            .iter()
+            .filter(|(_, managers)| self.decide(managers))
+            .map(|(zone, _)| zone.as_str())
     }
 
     /// Whether the quorum holds now but would break without these managers.
@@ -96,7 +100,7 @@ impl Quorum {
 
     /// Returns the hosts that run more than one reachable manager.
     pub fn shared_hosts(&self) -> impl Iterator<Item = (&str, &[u32])> {
-        let shared = self.hosts.iter().filter(|it| it.1.len() > 1);
+        let shared = self.hosts.iter().filter(|(_, managers)| managers.len() > 1);
         shared.map(|(name, managers)| (name.as_str(), managers.as_slice()))
     }
 }

@@ -17,6 +17,7 @@ pub(super) fn record(service: &mut Service, cluster: &Cluster, facts: &SpecFacts
     if !starts_tasks(service) {
         return;
     }
+
     let unknown = facts.of(service.spec).unknown.as_ref();
     let is_certain =
         |it: &Rejection| unknown.is_none_or(|unknown| !unknown.names.are_in(&it.to_string()));

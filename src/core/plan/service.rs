@@ -105,7 +105,7 @@ impl<'a> Service<'a> {
             return 0;
         }
         // Tasks of global services have a node instead of a slot.
-        let place = |it: &Task| (it.slot, it.node.filter(|_| it.slot.is_none()));
+        let place = |it: &Task| (it.slot, if it.slot.is_none() { it.node } else { None });
         let running: FxHashSet<_> =
             self.tasks.iter().filter(|it| is_running(it)).map(place).collect();
         let waiting = self.tasks.iter().filter(|it| is_pending(it));

@@ -4,7 +4,7 @@ use rustc_hash::FxHashSet;
 
 use crate::cluster::Cluster;
 use crate::plan::assumptions::Conditions;
-use crate::plan::{Breach, Failure, Move, Plan, is_pending, place};
+use crate::plan::{Breach, Failure, INGRESS, Move, Plan, Service, is_pending, place};
 use crate::scheduler::{self, Options};
 use crate::swarm::spec::{ServiceSpec, Specs};
 
@@ -27,7 +27,7 @@ impl<'a> Stacks<'a> {
 
     /// The specs of all services, in order.
     pub fn specs(&self) -> Vec<&'a ServiceSpec> {
-        self.services.iter().flatten().map(|it| it.1).collect()
+        self.services.iter().flatten().map(|(_, spec)| *spec).collect()
     }
 
     /// The options of the scheduler. `specs` has the networks of all stacks.
@@ -49,13 +49,15 @@ impl<'a> Stacks<'a> {
         if !self.is_ordered || self.services.len() < 2 {
             return true;
         }
+
         let options = Options { deploy: scheduler::Deploy::Together, ..options.clone() };
         let mut cluster = cluster.clone();
         self.services.iter().any(|stack| {
-            let specs: Vec<_> = stack.iter().map(|it| it.1).collect();
+            let specs: Vec<_> = stack.iter().map(|(_, spec)| *spec).collect();
             let matters = scheduler::order_matters(&specs, &cluster, &options).is_some();
             let settled = place::place(&specs, &cluster, &options, conditions).settled;
-            (cluster.services, cluster.tasks) = (settled.services, settled.tasks);
+            cluster.services = settled.services;
+            cluster.tasks = settled.tasks;
             matters
         })
     }
@@ -66,52 +68,73 @@ impl Plan<'_> {
     /// room. A failure that leaves no room for one of them concerns every service that reserves some.
     #[doc(hidden)]
     pub fn keep(&mut self, names: &FxHashSet<&str>) {
-        let is_hidden = |it: &crate::plan::Service| it.key.is_some() && !names.contains(it.name);
+        let is_hidden = |it: &Service| it.key.is_some() && !names.contains(it.name);
         let hidden: Vec<bool> = self.services.iter().map(is_hidden).collect();
         if !hidden.contains(&true) {
             return;
         }
+
         for service in self.services.iter_mut().filter(|it| is_hidden(it)) {
-            service.tasks.retain(|it| !is_pending(it));
-            (service.key, service.message, service.change) = (None, None, None);
-            (service.down, service.why, service.rejected) = (None, None, None);
+            clear_results(service);
         }
+
         let competes = self.services.iter().any(|it| it.key.is_some() && reserves(it.spec));
-        let filter = |failure: &mut Failure| {
-            let lacks_room = |it: &Move| {
-                competes
-                    && it
-                        .outcome
-                        .message()
-                        .is_some_and(|it| it.to_string().contains("insufficient resources"))
-            };
-            let crowded: FxHashSet<usize> =
-                failure.moves.iter().filter(|it| lacks_room(it)).map(|it| it.service).collect();
-            failure.moves.retain(|it| !hidden[it.service] || crowded.contains(&it.service));
-            failure.hits.retain(|it| !hidden[it.service] || crowded.contains(&it.service));
-        };
-        self.failures.iter_mut().chain(&mut self.what_if).for_each(filter);
+        for failure in self.failures.iter_mut().chain(&mut self.what_if) {
+            drop_hidden_moves(failure, &hidden, competes);
+        }
+
         self.pending.retain(|it| !hidden[it.service]);
         self.updates.retain(|it| !hidden[it.service]);
         self.jobs.retain(|it| !hidden[it.service]);
         self.capacities.retain(|it| !hidden[it.service]);
+
         let failures = &self.failures;
         self.breaches.retain(|it| match it {
             Breach::Failure { failure, .. } => !failures[*failure].is_survived(),
             Breach::Available { service, .. } | Breach::Update { service, .. } => !hidden[*service],
         });
+
         let own = self.services.iter().filter(|it| it.key.is_some());
         let networks: FxHashSet<&str> = own
             .flat_map(|it| &it.spec.task_template.networks)
             .map(|it| it.target.as_str())
             .collect();
-        self.addresses
-            .retain(|it| it.name == crate::plan::INGRESS || networks.contains(it.name.as_str()));
-        if self.order.as_ref().is_some_and(|it| it.waiting.iter().all(|it| hidden[it.0])) {
-            (self.order, self.order_waits) = (None, None);
+        self.addresses.retain(|it| it.name == INGRESS || networks.contains(it.name.as_str()));
+
+        if let Some(order) = &self.order
+            && order.waiting.iter().all(|(service, _)| hidden[*service])
+        {
+            self.order = None;
+            self.order_waits = None;
             self.order_remedies.clear();
         }
     }
+}
+
+/// Turns a deployed service into one that only takes room.
+fn clear_results(service: &mut Service) {
+    service.tasks.retain(|it| !is_pending(it));
+    service.key = None;
+    service.message = None;
+    service.change = None;
+    service.down = None;
+    service.why = None;
+    service.rejected = None;
+}
+
+/// Removes the `hidden` services from a failure. If a shown service `competes` for resources, those
+/// that lack room stay.
+fn drop_hidden_moves(failure: &mut Failure, hidden: &[bool], competes: bool) {
+    let lacks_room = |task: &Move| {
+        let message = task.outcome.message();
+        message.is_some_and(|it| it.to_string().contains("insufficient resources"))
+    };
+    let crowded: FxHashSet<usize> =
+        failure.moves.iter().filter(|it| competes && lacks_room(it)).map(|it| it.service).collect();
+
+    let is_shown = |service: usize| !hidden[service] || crowded.contains(&service);
+    failure.moves.retain(|it| is_shown(it.service));
+    failure.hits.retain(|it| is_shown(it.service));
 }
 
 /// Whether the tasks of a service reserve CPUs, memory or other resources.

@@ -17,16 +17,19 @@ use crate::value::image;
 pub(super) fn as_stored(spec: &ServiceSpec, new: &ServiceSpec) -> ServiceSpec {
     let mut spec = spec.clone();
     without_defaults(&mut spec, new);
+
     let task = &mut spec.task_template;
     let wanted = &new.task_template;
     // A deploy preserves the `ForceUpdate` counter.
     task.force_update = wanted.force_update;
     "container".clone_into(&mut task.runtime);
+
     let image = &mut task.container_spec.image;
     let next = &wanted.container_spec.image;
     if is_same_image(image, next) {
         image.clone_from(next);
     }
+
     container(&mut task.container_spec);
     if let Some(policy) = &mut task.restart_policy {
         default_if_empty(&mut policy.condition, "any");
@@ -35,6 +38,7 @@ pub(super) fn as_stored(spec: &ServiceSpec, new: &ServiceSpec) -> ServiceSpec {
     task.resources.get_or_insert_default();
     platforms(task.placement.get_or_insert_default(), wanted.placement.as_ref());
     networks(&mut task.networks, &wanted.networks);
+
     mode(&mut spec.mode);
     spec.update_config.iter_mut().for_each(update);
     spec.rollback_config.iter_mut().for_each(update);
@@ -84,6 +88,7 @@ fn without_defaults(spec: &mut ServiceSpec, new: &ServiceSpec) {
     if !is_filled_in {
         return;
     }
+
     let usual = RestartPolicy {
         condition: "any".to_owned(),
         delay: Some(RESTART_DELAY),
@@ -189,6 +194,7 @@ fn tied_ports(own: &mut Vec<PortConfig>, wanted: Option<&EndpointSpec>) {
     let Some(wanted) = wanted.filter(|it| it.ports.len() > PORTS_IN_KNOWN_ORDER) else { return };
     let mut wanted = wanted.clone();
     endpoint(&mut wanted);
+
     let without_order = |ports: &[PortConfig]| {
         let mut ports = ports.to_vec();
         for tie in ports.chunk_by_mut(|a, b| a.published_port == b.published_port) {

@@ -18,7 +18,8 @@ impl AddressPool {
         if text.contains(':') {
             return None;
         }
-        Some(Self { text: text.to_owned(), size: range(text).and_then(|it| addresses(it.2)) })
+        let size = range(text).and_then(|(_, _, prefix)| addresses(prefix));
+        Some(Self { text: text.to_owned(), size })
     }
 }
 
@@ -29,9 +30,14 @@ pub(super) fn of_network(network: &NetworkSpec) -> Vec<AddressPool> {
 }
 
 fn of_config(config: &IpamConfig) -> Option<AddressPool> {
-    let subnet = AddressPool::of(&config.subnet).filter(|_| !config.subnet.is_empty())?;
+    if config.subnet.is_empty() {
+        return None;
+    }
+
+    let subnet = AddressPool::of(&config.subnet)?;
     let within = range(&config.ip_range).zip(range(&config.subnet));
     let Some(((low, high, _), (first, last, _))) = within else { return Some(subnet) };
+
     // The subnet's first and last addresses are reserved, and the gateway takes one more.
     let low = if low == first { low + 1 } else { low };
     let high = if high == last { high.saturating_sub(1) } else { high };

@@ -30,10 +30,14 @@ impl<'t> TimelineIndex<'t> {
                 it.events.push(event);
             }
         }
+
         let starts = (0..).zip(timeline.tasks.iter().zip(&timeline.starts));
-        for (task, (name, _)) in starts.filter(|(_, it)| it.1.1 == TaskState::Running) {
-            all[name.service as usize].initially_running.push(task);
+        for (task, (name, &(_, state))) in starts {
+            if state == TaskState::Running {
+                all[name.service as usize].initially_running.push(task);
+            }
         }
+
         // Reversed, so that the first of several services with the same name wins.
         let services = all.into_iter().rev().map(|it| (it.course.service.as_str(), it));
         Self { timeline, services: services.collect() }
@@ -50,6 +54,7 @@ impl<'t> TimelineIndex<'t> {
         let mut steps = Vec::new();
         let mut up: FxHashSet<u32> = own.initially_running.iter().copied().collect();
         let mut running = running;
+
         for event in &own.events {
             let Some(id) = event.task else { continue };
             let Some(task) = self.timeline.tasks.get(id as usize) else { continue };
@@ -64,6 +69,7 @@ impl<'t> TimelineIndex<'t> {
                 What::Deleted if up.contains(&id) => Happens::Stopped,
                 _ => continue,
             };
+
             match what {
                 Happens::Runs => running += u64::from(up.insert(id)),
                 Happens::Stopped | Happens::Fails => {
@@ -83,12 +89,14 @@ impl<'t> TimelineIndex<'t> {
         let end = timeline.events.last().map_or(0, |it| it.at);
         let mut since: BTreeMap<u32, u64> =
             own.initially_running.iter().map(|it| (*it, 0)).collect();
+
         let mut runs: BTreeMap<Place, Vec<(u64, u64, bool)>> = BTreeMap::new();
         let mut ended = |task: u32, from: u64, until: u64| {
             let it = &timeline.tasks[task as usize];
             let is_new = task as usize >= timeline.starts.len();
             runs.entry(it.place).or_default().push((from, until, is_new));
         };
+
         for event in &own.events {
             let Some(task) = event.task else { continue };
             let is_over = match event.what {
@@ -103,6 +111,7 @@ impl<'t> TimelineIndex<'t> {
                 ended(task, from, event.at);
             }
         }
+
         for (task, from) in since {
             ended(task, from, end);
         }

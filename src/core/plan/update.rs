@@ -50,11 +50,13 @@ impl Update {
     ) -> Option<Self> {
         let course = timeline.course(&spec.name)?.clone();
         course.update.as_ref()?;
+
         let config = spec.update_config.as_ref();
         let all = course.initial_running;
         let at_once = config.map_or(1, |it| it.parallelism);
         let dead_ends = rollout::dead_ends(spec, &course);
         let overlaps = dead_ends.iter().any(|it| it.kind == DeadEndKind::Overlap);
+
         Some(Self {
             service,
             start_first: config.is_some_and(|it| it.order == "start-first"),
@@ -80,7 +82,8 @@ impl Update {
         let mut below = 0;
         for it in &self.steps {
             below += if running < wanted { it.at - since } else { 0 };
-            (running, since) = (it.running, it.at);
+            running = it.running;
+            since = it.at;
         }
         (running >= wanted).then_some(below)
     }

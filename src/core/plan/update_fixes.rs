@@ -23,60 +23,33 @@ pub(super) struct UpdateRemedies {
 
 /// Returns the changes that let the update of a service finish, starting with the least invasive.
 pub(super) fn remedies(service: &Service, stuck: &Update, deploy: &DeployInput) -> UpdateRemedies {
-    let changed_spec = |change: &dyn Fn(&mut ServiceSpec)| {
-        let mut spec = service.spec.clone();
-        change(&mut spec);
-        spec
-    };
     let empty = EmptyCluster::for_services(deploy.cluster, deploy.wanted, deploy.options);
     let fixes = UpdateFixes { service, deploy, empty };
-    let mut remedies = Vec::new();
-    let mut offer = |fix: Option<Fix>| {
-        remedies.extend(fix.map(|fix| Remedy { fix, leaves: 0 }));
-    };
-    let all = stuck.course.initial_running;
+    let is_stuck_on = |kind| stuck.dead_ends.iter().any(|it| it.kind == kind);
+
+    let mut found = Vec::new();
     if stuck.start_first {
-        let spec = changed_spec(&|it| "stop-first".clone_into(&mut config(it).order));
-        let least = fixes.min_running_if_finished(&[&spec], None);
-        offer(least.map(|least| Fix::StopFirst { least, of: all }));
+        found.extend(fixes.stop_first(stuck.course.initial_running));
     }
     if stuck.at_once > 1 {
-        let spec = changed_spec(&|it| config(it).parallelism = 1);
-        offer(fixes.min_running_if_finished(&[&spec], None).map(|_| Fix::OneAtATime));
+        found.extend(fixes.one_at_a_time());
     }
-    let lacks_resources = stuck.dead_ends.iter().any(|it| it.kind == DeadEndKind::StartFirstNoRoom);
-    let less = if lacks_resources { fixes.smaller_reservation(&stuck.reasons) } else { None };
-    let less_is_no_help = lacks_resources && less.is_none();
-    offer(less);
-    let is_full = stuck.dead_ends.iter().any(|it| it.kind == DeadEndKind::StartFirstMaxReplicas);
-    if let Some(now) = max_replicas(service.spec).filter(|_| is_full) {
-        let spec = changed_spec(&|it| {
-            it.task_template.placement.get_or_insert_default().max_replicas = now + 1;
-        });
-        let min_running = fixes.min_running_if_finished(&[&spec], None);
-        offer(min_running.map(|_| Fix::MaxReplicas { now, least: now + 1 }));
+
+    let mut less_is_no_help = false;
+    if is_stuck_on(DeadEndKind::StartFirstNoRoom) {
+        let less = fixes.smaller_reservation(&stuck.reasons);
+        less_is_no_help = less.is_none();
+        found.extend(less);
     }
-    if let Some(fewer) = with_one_replica_fewer(service.spec) {
-        let min_running = fixes.min_running_if_finished(&[&fewer], None);
-        offer(
-            min_running
-                .map(|_| Fix::Replicas { now: service.wanted(), most: service.wanted() - 1 }),
-        );
+    if is_stuck_on(DeadEndKind::StartFirstMaxReplicas) {
+        found.extend(fixes.higher_max_replicas());
     }
-    let others = deploy.wanted.iter().enumerate().filter(|(_, it)| it.name != service.name);
-    let others = others.filter(|(_, it)| reserves(it)).take(MAX_OTHER_SERVICES);
-    for (index, other) in others {
-        let Some(spec) = with_one_replica_fewer(other) else { continue };
-        let min_running = fixes.min_running_if_finished(&[&spec], None);
-        let now = replicas(other).unwrap_or_default();
-        offer(min_running.map(|_| Fix::OtherReplicas { service: index, now, most: now - 1 }));
-    }
-    if let Some(like) = fixes.largest_node() {
-        let mut cluster = deploy.cluster.clone();
-        cluster.nodes.push(fix::copy_of_node(&deploy.cluster.nodes[like as usize], 1));
-        let min_running = fixes.min_running_if_finished(&[], Some(&cluster));
-        offer(min_running.map(|_| Fix::Nodes { count: 1, like }));
-    }
+
+    found.extend(fixes.fewer_replicas());
+    found.extend(fixes.fewer_replicas_of_others());
+    found.extend(fixes.another_node());
+
+    let remedies = found.into_iter().map(|fix| Remedy { fix, leaves: 0 }).collect();
     UpdateRemedies { remedies, less_is_no_help }
 }
 
@@ -88,25 +61,84 @@ struct UpdateFixes<'b, 'a> {
 }
 
 impl UpdateFixes<'_, '_> {
+    fn stop_first(&self, tasks: u64) -> Option<Fix> {
+        let mut spec = self.service.spec.clone();
+        "stop-first".clone_into(&mut config(&mut spec).order);
+        let least = self.min_running_if_finished(&[&spec], None)?;
+        Some(Fix::StopFirst { least, of: tasks })
+    }
+
+    fn one_at_a_time(&self) -> Option<Fix> {
+        let mut spec = self.service.spec.clone();
+        config(&mut spec).parallelism = 1;
+        self.finishes_with(&spec).then_some(Fix::OneAtATime)
+    }
+
+    fn higher_max_replicas(&self) -> Option<Fix> {
+        let now = max_replicas(self.service.spec)?;
+        let least = now + 1;
+        let mut spec = self.service.spec.clone();
+        spec.task_template.placement.get_or_insert_default().max_replicas = least;
+        self.finishes_with(&spec).then_some(Fix::MaxReplicas { now, least })
+    }
+
+    fn fewer_replicas(&self) -> Option<Fix> {
+        let spec = with_one_replica_fewer(self.service.spec)?;
+        let now = self.service.wanted();
+        self.finishes_with(&spec).then(|| Fix::Replicas { now, most: now - 1 })
+    }
+
+    /// Suggests each other service that frees enough resources if it loses one replica.
+    fn fewer_replicas_of_others(&self) -> Vec<Fix> {
+        let all = self.deploy.wanted.iter().enumerate();
+        let others = all.filter(|(_, it)| it.name != self.service.name && reserves(it));
+
+        let mut found = Vec::new();
+        for (service, other) in others.take(MAX_OTHER_SERVICES) {
+            if with_one_replica_fewer(other).is_some_and(|spec| self.finishes_with(&spec)) {
+                let now = replicas(other).unwrap_or_default();
+                found.push(Fix::OtherReplicas { service, now, most: now - 1 });
+            }
+        }
+        found
+    }
+
+    /// Suggests adding a copy of the largest node that runs the service.
+    fn another_node(&self) -> Option<Fix> {
+        let like = self.largest_node()?;
+        let mut cluster = self.deploy.cluster.clone();
+        cluster.nodes.push(fix::copy_of_node(&self.deploy.cluster.nodes[like as usize], 1));
+
+        let finishes = self.min_running_if_finished(&[], Some(&cluster)).is_some();
+        finishes.then_some(Fix::Nodes { count: 1, like })
+    }
+
+    /// Whether the update finishes if one service of the deploy has this spec.
+    fn finishes_with(&self, spec: &ServiceSpec) -> bool {
+        self.min_running_if_finished(&[spec], None).is_some()
+    }
+
     /// Suggests the largest CPU or memory reservation for the new version that lets the update
     /// finish.
     fn smaller_reservation(&self, reasons: &[Reason]) -> Option<Fix> {
         let resources = self.service.spec.task_template.resources.as_ref()?;
         let reserved = resources.reservations.as_ref()?;
         let lacks = || reasons.iter().flat_map(|it| &it.refusals).flat_map(|it| &it.lacks);
-        let cpus = || {
+
+        if lacks().any(|it| matches!(it, Lack::Cpus { .. })) {
             let set = |it: &mut Reservations, most| it.nano_cpus = most;
-            let most = self.largest_reservation(reserved.nano_cpus, 10_000_000, set)?;
-            Some(Fix::Cpus { now: reserved.nano_cpus, most })
-        };
-        let memory = || {
+            if let Some(most) = self.largest_reservation(reserved.nano_cpus, 10_000_000, set) {
+                return Some(Fix::Cpus { now: reserved.nano_cpus, most });
+            }
+        }
+
+        if lacks().any(|it| matches!(it, Lack::Memory { .. })) {
             let set = |it: &mut Reservations, most| it.memory_bytes = most;
-            let most = self.largest_reservation(reserved.memory_bytes, 16 << 20, set)?;
-            Some(Fix::Memory { now: reserved.memory_bytes, most })
-        };
-        let lacks_cpus = lacks().any(|it| matches!(it, Lack::Cpus { .. }));
-        let lacks_memory = lacks().any(|it| matches!(it, Lack::Memory { .. }));
-        lacks_cpus.then(cpus).flatten().or_else(|| lacks_memory.then(memory).flatten())
+            if let Some(most) = self.largest_reservation(reserved.memory_bytes, 16 << 20, set) {
+                return Some(Fix::Memory { now: reserved.memory_bytes, most });
+            }
+        }
+        None
     }
 
     /// Returns the largest multiple of `step` that can be reserved so that the update finishes.
@@ -122,7 +154,7 @@ impl UpdateFixes<'_, '_> {
             if let Some(it) = resources.and_then(|it| it.reservations.as_mut()) {
                 set(it, most);
             }
-            self.min_running_if_finished(&[&spec], None).is_some()
+            self.finishes_with(&spec)
         })
     }
 
@@ -139,14 +171,18 @@ impl UpdateFixes<'_, '_> {
         let wanted: Vec<&ServiceSpec> =
             self.deploy.wanted.iter().map(|it| changed(it).unwrap_or(it)).collect();
         let DeployInput { options, conditions, .. } = *self.deploy;
+
         let placed = place::place_on(Some(&empty), &wanted, empty.cluster, options, conditions);
         if placed.waiting(name) > 0 {
             return None;
         }
+
         let course = placed.timeline.as_ref().and_then(|it| it.course(name));
         if let Some(it) = course.filter(|it| it.update.is_some()) {
             return it.done_at.map(|_| it.min_running);
         }
+
+        // The deploy does not update the service, so its next update decides.
         let specs = placed.specs();
         let schedule = empty.with_tasks_of(&placed.settled).schedule(&specs, options);
         let next = update_simulation::with_next_image(wanted.iter().find(|it| it.name == name)?);
@@ -158,15 +194,9 @@ impl UpdateFixes<'_, '_> {
 
     /// Returns the largest node that runs the service.
     fn largest_node(&self) -> Option<u32> {
-        let nodes = &self.deploy.cluster.nodes;
+        let cluster = self.deploy.cluster;
         let runs = self.service.tasks.iter().filter_map(|it| it.node);
-        runs.filter(|it| (*it as usize) < nodes.len()).max_by_key(|&it| {
-            let node = &nodes[it as usize];
-            let amount = |it: &Option<crate::source::Spanned<i64>>| {
-                it.as_ref().map_or(i64::MAX, |it| it.value)
-            };
-            (amount(&node.memory_bytes), amount(&node.nano_cpus), std::cmp::Reverse(it))
-        })
+        fix::largest_node(cluster, runs.filter(|it| (*it as usize) < cluster.nodes.len()))
     }
 }
 

@@ -45,6 +45,7 @@ pub(super) fn updates(
     let simulator = UpdateSimulator { placed, deploy, size, settled, timelines };
     let mut fix_budget = 0..max_fixed_services(deploy.cluster, &placed.services);
     let mut updates = Vec::new();
+
     for (index, service) in placed.services.iter().enumerate() {
         watch(Progress { stage: Stage::Updates, done: index, of: placed.services.len() });
         if service.key.is_none()
@@ -54,6 +55,7 @@ pub(super) fn updates(
         {
             continue;
         }
+
         let update = simulator
             .deployed_update(index, service)
             .or_else(|| simulator.future_update(index, service));
@@ -63,11 +65,13 @@ pub(super) fn updates(
             if size <= MAX_TASKS && fix_budget.next().is_some() {
                 let UpdateRemedies { remedies, less_is_no_help } =
                     update_fixes::remedies(service, &update, deploy);
-                (update.remedies, update.less_is_no_help) = (remedies, less_is_no_help);
+                update.remedies = remedies;
+                update.less_is_no_help = less_is_no_help;
             }
         }
         updates.push(update);
     }
+
     updates
 }
 
@@ -78,7 +82,7 @@ pub(super) fn of_deploy(placed: &Placed) -> Vec<Update> {
         let is_running = placed.existing.contains_key(it.name) && !it.is_refused();
         it.key.is_some() && is_running && !it.spec.mode.is_job()
     };
-    let services = placed.services.iter().enumerate().filter(|it| is_updated(it.1));
+    let services = placed.services.iter().enumerate().filter(|(_, service)| is_updated(service));
     let made = services.filter_map(|(index, it)| {
         let update = Update::of(index, it.spec, &usual, Crash::default())?;
         Some(Update { is_deploy: true, ..update })
@@ -115,15 +119,18 @@ impl UpdateSimulator<'_> {
         if !(1..=MAX_TASKS).contains(&service.running()) {
             return None;
         }
+
         let spec = with_next_image(service.spec);
         let containers = self.containers(service);
         let simulate = |choice| self.settled.update(&spec, containers.clone(), choice);
         let usual = simulate(Choice::ByName);
+
         // The budget for random orders is shared among all services.
         let orders = random_order_count(self.size * self.placed.services.len());
         let random = (0..orders).map(|it| Choice::random(it as u64));
         let others = [Choice::Reverse].into_iter().chain(random).map(simulate);
         let worse = worst_order(usual.course(service.name)?, others, |it| it.course(service.name));
+
         let timeline = TimelineIndex::new(worse.as_ref().unwrap_or(&usual));
         Update::of(index, &spec, &timeline, self.crash_alone(service))
     }
@@ -143,6 +150,7 @@ impl UpdateSimulator<'_> {
             // Too large to simulate, or running tasks of the new version show that it works.
             return Crash::default();
         }
+
         if existing.effect != Effect::Replace {
             // The deploy only resumes an unfinished update, so the service's current image crashes.
             let image = &service.spec.task_template.container_spec.image;
@@ -154,9 +162,11 @@ impl UpdateSimulator<'_> {
             let containers = crashing(deploy.containers(), service.name, image);
             return crash(&old, service, |choice| deploy.simulate(None, &containers, choice));
         }
+
         if tasks * self.placed.services.len() > CRASH_BUDGET {
             return self.crash_alone(service);
         }
+
         let spec = with_next_image(service.spec);
         let containers = crashing(deploy.containers(), service.name, NEXT_IMAGE);
         let old: Vec<&ServiceSpec> = outdated.chain([&existing.spec]).collect();

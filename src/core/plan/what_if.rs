@@ -5,7 +5,6 @@ use crate::plan::Lost;
 use crate::source::{Named, Place, Spanned};
 use crate::value::constraint::Role;
 use crate::value::{cpus, size};
-use std::collections::BTreeMap;
 
 /// The nodes to take down or drain after the deploy.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -24,6 +23,7 @@ impl WhatIf {
         if let Some(index) = cluster.node(word) {
             return vec![index as u32];
         }
+
         let Some((key, value)) = word.split_once('=') else { return Vec::new() };
         let label = key.strip_prefix("node.labels.").unwrap_or(key);
         let matches = |node: &Node| {
@@ -36,6 +36,7 @@ impl WhatIf {
                 own.into_iter().chain(node.labels.get(label)).chain(node.engine_labels.get(key));
             values.any(|it| it == value)
         };
+
         (0..)
             .zip(&cluster.nodes)
             .filter(|(_, node)| matches(node))
@@ -58,65 +59,65 @@ const MAX_ADDED_NODES: usize = 1_000;
 ///
 /// Returns a message for the user if the description is invalid.
 pub fn add_nodes(cluster: &mut Cluster, text: &str) -> Result<(), String> {
-    let mut parts = text.split(',').map(str::trim);
-    let shape = parts.next().unwrap_or_default();
-    let (count, shape) = match shape.split_once('x') {
-        Some((count, shape)) => {
-            let count = count.parse().ok().filter(|it| (1..=MAX_ADDED_NODES).contains(it));
-            (
-                count.ok_or_else(|| {
-                    format!("`{text}`: add between 1 and {MAX_ADDED_NODES} nodes")
-                })?,
-                shape,
-            )
+    let (count, node) =
+        parse_nodes(text, cluster).map_err(|reason| format!("`{text}`: {reason}"))?;
+
+    let total = cluster.nodes.len() + count;
+    let mut number = 0;
+    while cluster.nodes.len() < total {
+        number += 1;
+        let name = unspanned(format!("new-{number}"));
+        if cluster.node(&name.value).is_none() {
+            let value = Node { id: name.clone(), hostname: name.clone(), ..node.clone() };
+            cluster.nodes.push(Named { name, value });
         }
-        None => (1, shape),
+    }
+    Ok(())
+}
+
+/// Parses a description into the number of nodes and a node without a name, or returns why it is invalid.
+fn parse_nodes(text: &str, cluster: &Cluster) -> Result<(usize, Node), String> {
+    let mut parts = text.split(',').map(str::trim);
+    let first = parts.next().unwrap_or_default();
+    let (count, shape) = first.split_once('x').unwrap_or(("1", first));
+
+    let Ok(count @ 1..=MAX_ADDED_NODES) = count.parse::<usize>() else {
+        return Err(format!("add between 1 and {MAX_ADDED_NODES} nodes"));
     };
-    let wrong = || format!("`{text}`: write it as `2x4cpu8GiB`, with labels as `,storage=ssd`");
-    let (cores, memory) = shape.split_once("cpu").ok_or_else(wrong)?;
-    let nano_cpus = cpus::read(cores).ok().filter(|it| *it > 0).ok_or_else(wrong)?;
-    let memory = size::read(memory.trim_start_matches('s')).ok();
-    let memory_bytes = memory.filter(|it| *it > 0).ok_or_else(wrong)?;
-    let default = |it: &Option<Spanned<String>>, or: &str| {
-        it.as_ref().map_or_else(|| or.to_owned(), |it| it.value.clone())
+    let Some(mut node) = node_of_size(shape, cluster) else {
+        return Err("write it as `2x4cpu8GiB`, with labels as `,storage=ssd`".to_owned());
     };
-    let mut node = Node {
-        nano_cpus: Some(unspanned(nano_cpus)),
-        memory_bytes: Some(unspanned(memory_bytes)),
-        platform: Some(Platform {
-            os: default(&cluster.defaults.os, "linux"),
-            arch: default(&cluster.defaults.arch, "x86_64"),
-        }),
-        ..Node::default()
-    };
+
     for part in parts {
         match part.split_once('=') {
             Some((name, value)) if !name.is_empty() => {
                 if name == "zone" {
                     node.zone = Some(unspanned(value.to_owned()));
                 }
-                node.labels.extend(BTreeMap::from([(name.to_owned(), value.to_owned())]));
+                node.labels.insert(name.to_owned(), value.to_owned());
             }
             None if part == "manager" => node.role = unspanned(Role::Manager),
             None if part == "worker" => node.role = unspanned(Role::Worker),
-            _ => return Err(format!("`{text}`: `{part}` is neither NAME=VALUE nor a role")),
+            _ => return Err(format!("`{part}` is neither NAME=VALUE nor a role")),
         }
     }
-    let mut number = 0;
-    for _ in 0..count {
-        let mut name;
-        loop {
-            number += 1;
-            name = format!("new-{number}");
-            if cluster.node(&name).is_none() {
-                break;
-            }
-        }
-        let name = unspanned(name);
-        let value = Node { id: name.clone(), hostname: name.clone(), ..node.clone() };
-        cluster.nodes.push(Named { name, value });
-    }
-    Ok(())
+    Ok((count, node))
+}
+
+/// Returns a node of a size such as `4cpu8GiB`, with the default platform of the cluster.
+fn node_of_size(shape: &str, cluster: &Cluster) -> Option<Node> {
+    let (cores, memory) = shape.split_once("cpu")?;
+    let nano_cpus = cpus::read(cores).ok().filter(|it| *it > 0)?;
+    let memory_bytes = size::read(memory.trim_start_matches('s')).ok().filter(|it| *it > 0)?;
+
+    let os = cluster.defaults.os.as_ref().map_or("linux", |it| it.value.as_str());
+    let arch = cluster.defaults.arch.as_ref().map_or("x86_64", |it| it.value.as_str());
+    Some(Node {
+        nano_cpus: Some(unspanned(nano_cpus)),
+        memory_bytes: Some(unspanned(memory_bytes)),
+        platform: Some(Platform { os: os.to_owned(), arch: arch.to_owned() }),
+        ..Node::default()
+    })
 }
 
 fn unspanned<T>(value: T) -> Spanned<T> {

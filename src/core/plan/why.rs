@@ -43,47 +43,65 @@ pub struct Spread {
 /// Explains the placement of the service at index `place`. Returns `None` if it is not part of the
 /// stack or its update is rejected.
 pub(super) fn of(place: usize, service: &Service, schedule: &Schedule) -> Option<Why> {
-    let is_explained = service.key.is_some() && !service.is_refused();
-    let scheduled = schedule.service_at(place, service.name).filter(|_| is_explained)?;
+    if service.key.is_none() || service.is_refused() {
+        return None;
+    }
+
+    let scheduled = schedule.service_at(place, service.name)?;
     Some(why(service, schedule, scheduled))
 }
 
 fn why(service: &Service, schedule: &Schedule, scheduled: &Scheduled) -> Why {
-    let mut why = Why::default();
-    let mut constraints: BTreeMap<String, usize> = BTreeMap::new();
+    let mut why = exclusions(schedule, scheduled);
+
     let mut full: Vec<Room> = Vec::new();
     let mut most = 0;
-    for it in schedule.candidates(scheduled) {
-        why.candidates.push(it.node);
-        most = most.max(it.own_tasks);
-        full.extend((!it.is_free).then_some(it));
+    for room in schedule.candidates(scheduled) {
+        why.candidates.push(room.node);
+        most = most.max(room.own_tasks);
+        if !room.is_free {
+            full.push(room);
+        }
     }
+    why.spread = spread(service, schedule, scheduled, &why.candidates);
+
+    if matches!(service.spec.mode, Mode::Replicated(_) | Mode::ReplicatedJob(_)) {
+        // A full node explains something only if it has less than an even share of the tasks.
+        full.retain(|it| most > 0 && (it.own_tasks == 0 || it.own_tasks + 1 < most));
+        why.full = pending::grouped(full.iter().map(|it| schedule.verdict(scheduled, it.node)));
+    }
+
+    let mut running = service.tasks.iter().filter(|it| is_running(it)).peekable();
+    why.stays = running.peek().is_some() && running.all(|it| it.fate == Fate::Kept);
+    why
+}
+
+/// Counts the nodes that are not eligible, by reason. Sets no other field.
+fn exclusions(schedule: &Schedule, scheduled: &Scheduled) -> Why {
+    let mut why = Why::default();
+    let mut constraints: BTreeMap<String, usize> = BTreeMap::new();
     for (node, count) in schedule.state.excluded(&scheduled.demand) {
         let verdict = schedule.verdict(scheduled, node);
         let lasting = verdict.refusals.iter().filter(|it| !FILTERS[it.filter].changes);
         // If a drained node also fails another filter, report that filter instead.
         why.closed += count * usize::from(lasting.clone().all(|it| it.name() == "ready"));
+
         for lack in lasting.flat_map(|it| &it.lacks) {
             match lack {
                 Lack::Ready { .. } | Lack::Active { .. } => {}
                 Lack::Constraint { text } => *constraints.entry(text.clone()).or_default() += count,
-                other => match why.lacks.iter_mut().find(|it| it.0 == *other) {
+                other => match why.lacks.iter_mut().find(|(known, _)| known == other) {
                     Some((_, nodes)) => *nodes += count,
                     None => why.lacks.push((other.clone(), count)),
                 },
             }
         }
     }
+
     // Keep the order of the stack file.
     let written = scheduled.demand.constraints.iter().map(ToString::to_string);
     why.constraints = written.filter_map(|it| constraints.remove_entry(&it)).collect();
-    why.spread = spread(service, schedule, scheduled, &why.candidates);
-    if matches!(service.spec.mode, Mode::Replicated(_) | Mode::ReplicatedJob(_)) {
-        full.retain(|it| most > 0 && (it.own_tasks == 0 || it.own_tasks + 1 < most));
-        why.full = pending::grouped(full.iter().map(|it| schedule.verdict(scheduled, it.node)));
-    }
-    let mut running = service.tasks.iter().filter(|it| is_running(it)).peekable();
-    why.stays = running.peek().is_some() && running.all(|it| it.fate == Fate::Kept);
+
     why
 }
 
@@ -97,6 +115,7 @@ fn spread(
     if !has_slots || scheduled.demand.preferences.is_empty() {
         return Vec::new();
     }
+
     let kinds = schedule.state.tasks_by_kind(&scheduled.live, candidates);
     let one = |preference: &Preference| {
         let mut values: BTreeMap<String, usize> = BTreeMap::new();
@@ -109,9 +128,11 @@ fn spread(
                 (None, _) => _ = idle.insert(value),
             }
         }
+
         let idle = idle.into_iter().filter(|it| !values.contains_key(*it));
         let idle = idle.map(str::to_owned).collect();
         Spread { label: preference.to_string(), values, idle }
     };
+
     scheduled.demand.preferences.iter().map(one).collect()
 }

@@ -92,6 +92,7 @@ impl Comparison<'_> {
         if old == new {
             return;
         }
+
         let nothing = Value::Null;
         let a = old.unwrap_or(&nothing);
         let b = new.unwrap_or(&nothing);
@@ -118,36 +119,30 @@ impl Comparison<'_> {
         for (name, value) in a {
             self.values(&at(name), Some(value), b.get(name));
         }
-        for (name, value) in b.iter().filter(|it| !a.contains_key(it.0)) {
+        for (name, value) in b.iter().filter(|(name, _)| !a.contains_key(*name)) {
             self.values(&at(name), None, Some(value));
         }
     }
 
     fn lists(&mut self, at: &FieldPath, keyed: Keyed, old: &Value, new: &Value) {
-        let a = items(old, keyed);
-        let b = items(new, keyed);
-        let (Some(a), Some(b)) = (a, b) else {
-            return self.record(
-                at,
-                non_empty(Some(old), false),
-                non_empty(Some(new), false),
-                false,
-            );
+        let (Some(old_items), Some(new_items)) = (items(old, keyed), items(new, keyed)) else {
+            // Without unique keys, the lists can only be compared as a whole.
+            let old = non_empty(Some(old), false);
+            let new = non_empty(Some(new), false);
+            return self.record(at, old, new, false);
         };
-        let in_b: FxHashMap<&str, &Value> = b.iter().map(|(key, it)| (key.as_str(), it)).collect();
-        let in_a: FxHashMap<&str, &Value> = a.iter().map(|(key, it)| (key.as_str(), it)).collect();
-        for (key, value) in &a {
-            self.items(&at.item(key), Some(value), in_b.get(key.as_str()).copied());
+        let in_old = by_key(&old_items);
+        let in_new = by_key(&new_items);
+
+        for (key, value) in &old_items {
+            self.items(&at.item(key), Some(value), in_new.get(key.as_str()).copied());
         }
-        for (key, value) in b.iter().filter(|it| !in_a.contains_key(it.0.as_str())) {
+        for (key, value) in new_items.iter().filter(|(key, _)| !in_old.contains_key(key.as_str())) {
             self.items(&at.item(key), None, Some(value));
         }
-        let kept = |them: &[(String, Value)], other: &FxHashMap<&str, &Value>| {
-            let keys = them.iter().map(|it| it.0.clone());
-            keys.filter(|it| other.contains_key(it.as_str())).collect::<Vec<_>>()
-        };
-        let before = kept(&a, &in_b);
-        let after = kept(&b, &in_a);
+
+        let before = shared_keys(&old_items, &in_new);
+        let after = shared_keys(&new_items, &in_old);
         if before != after {
             self.record(at, Some(&before.into()), Some(&after.into()), true);
         }
@@ -167,6 +162,16 @@ impl Comparison<'_> {
         let new = new.cloned();
         self.found.push(Difference { path, field, keys, old, new, is_order });
     }
+}
+
+fn by_key(items: &[(String, Value)]) -> FxHashMap<&str, &Value> {
+    items.iter().map(|(key, value)| (key.as_str(), value)).collect()
+}
+
+/// Returns the keys that `other` also has, in the order of `items`.
+fn shared_keys(items: &[(String, Value)], other: &FxHashMap<&str, &Value>) -> Vec<String> {
+    let keys = items.iter().map(|(key, _)| key);
+    keys.filter(|key| other.contains_key(key.as_str())).cloned().collect()
 }
 
 /// Returns `None` for null, an empty list or an empty map, which Docker treats as absent.
@@ -211,6 +216,7 @@ fn items(list: &Value, keyed: Keyed) -> Option<Vec<(String, Value)>> {
         }
         found.push((key, value));
     }
+
     Some(found)
 }
 

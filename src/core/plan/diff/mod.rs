@@ -69,11 +69,16 @@ impl Request<'_> {
         name: &str,
         labels: &BTreeMap<String, String>,
     ) -> Option<Refusal> {
-        refusals.into_iter().filter(|_| self.stack.unknown.is_final()).find(|refusal| {
+        if !self.stack.unknown.is_final() {
+            return None;
+        }
+
+        refusals.into_iter().find(|refusal| {
             let is_of_name =
                 matches!(refusal.reason, Refused::ObjectName(..)) && name.contains("${");
-            (self.stack.given.is_empty() || !is_of_name && !refusal.to_string().contains("${"))
-                && !is_from_guessed_name(self.stack, refusal, name, labels)
+            let depends_on_variable =
+                !self.stack.given.is_empty() && (is_of_name || refusal.to_string().contains("${"));
+            !depends_on_variable && !is_from_guessed_name(self.stack, refusal, name, labels)
         })
     }
 }

@@ -3,7 +3,7 @@
 
 use crate::plan::diff::revealed;
 use crate::plan::stored_spec::as_stored;
-use crate::swarm::spec::{NetworkSpec, ServiceSpec};
+use crate::swarm::spec::{Ipam, NetworkSpec, ServiceSpec};
 
 /// Normalizes a service spec for comparison with `new`.
 pub(super) fn service(spec: &ServiceSpec, new: &ServiceSpec) -> ServiceSpec {
@@ -20,38 +20,44 @@ pub(super) fn network(spec: &NetworkSpec, new: &NetworkSpec) -> NetworkSpec {
         "overlay".clone_into(&mut spec.driver);
     }
     spec.scope.clear();
+
     if new.enable_ipv4.is_none() {
         spec.enable_ipv4 = None;
     }
     if new.enable_ipv6.is_none() && spec.enable_ipv6 == Some(false) {
         spec.enable_ipv6 = None;
     }
+
     if let Some(options) = &mut spec.options {
         options.remove(VXLAN);
     }
     spec.options = spec.options.filter(|it| !it.is_empty());
-    let has_addresses = new.ipam.as_ref().and_then(|it| it.config.as_ref()).is_some();
-    if let Some(ipam) = &mut spec.ipam {
-        if ipam.driver == "default" {
-            ipam.driver.clear();
-        }
-        ipam.options = None;
-        if !has_addresses && is_allocated(ipam) {
-            ipam.config = None;
-        }
-        for it in ipam.config.iter_mut().flatten() {
-            it.gateway.clear();
-        }
-    }
-    spec.ipam = spec.ipam.filter(|it| {
-        let has_subnets = it.config.as_ref().is_some_and(|it| !it.is_empty());
-        has_subnets || !it.driver.is_empty()
-    });
+
+    spec.ipam = spec.ipam.and_then(|ipam| configured_ipam(ipam, new));
     spec.config_from = spec.config_from.filter(|it| !it.network.is_empty());
     spec
 }
 
+/// Removes what the Engine has added to the address settings. Returns `None` if nothing remains.
+fn configured_ipam(mut ipam: Ipam, new: &NetworkSpec) -> Option<Ipam> {
+    if ipam.driver == "default" {
+        ipam.driver.clear();
+    }
+    ipam.options = None;
+
+    let has_addresses = new.ipam.as_ref().is_some_and(|it| it.config.is_some());
+    if !has_addresses && is_allocated(&ipam) {
+        ipam.config = None;
+    }
+    for subnet in ipam.config.iter_mut().flatten() {
+        subnet.gateway.clear();
+    }
+
+    let has_subnets = ipam.config.as_ref().is_some_and(|it| !it.is_empty());
+    (has_subnets || !ipam.driver.is_empty()).then_some(ipam)
+}
+
 /// Whether every subnet has a gateway, which indicates that the Engine has allocated it.
-fn is_allocated(ipam: &crate::swarm::spec::Ipam) -> bool {
+fn is_allocated(ipam: &Ipam) -> bool {
     ipam.config.iter().flatten().all(|it| !it.gateway.is_empty())
 }

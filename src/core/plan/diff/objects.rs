@@ -43,6 +43,7 @@ pub(super) fn networks(request: &Request) -> Vec<Change> {
     let spans: FxHashMap<String, Span> = written
         .map(|it| (real_name(request, it, it.value.name.as_ref()), it.name.place.span))
         .collect();
+
     for (name, spec) in &request.specs.networks {
         let span = spans.get(name).copied();
         let change = |outcome| Change { span, ..Change::of(Object::Network, name, outcome) };
@@ -51,6 +52,7 @@ pub(super) fn networks(request: &Request) -> Vec<Change> {
             let text = format!("failed to create network {name}: {prefix}: {reason}");
             change(Outcome::Fails).with_message(Some(text.into()))
         };
+
         let refusal = request.first_certain(validate::network(spec), &spec.name, &spec.labels);
         changes.push(match (request.running.networks.get(name), refusal) {
             (Some(it), _) if is_of(&it.spec.labels, request.name) => {
@@ -79,6 +81,7 @@ fn network_fields(
         // The Engine has not allocated a subnet yet, so assume that it will use the configured one.
         spec.ipam.clone_from(&new.ipam);
     }
+
     let old = normal::network(&spec, new);
     let new = normal::network(new, new);
     let a = services::json(&old);
@@ -94,9 +97,11 @@ pub(super) fn changes(request: &Request, kind: DataKind) -> Vec<Change> {
     let name = |it: &Named<FileObject>| real_name(request, it, it.value.name.as_ref());
     let by_name: FxHashMap<String, &Named<FileObject>> =
         written.iter().rev().map(|it| (name(it), it)).collect();
+
     let sent = sent(request, kind);
     let own = sent.iter().map(|it| change(request, kind, it, by_name.get(it.name).copied()));
     let mut changes: Vec<Change> = own.collect();
+
     for problem in problems(request.stack, stage) {
         let stack::Fact::FileUnreadable { path, .. } = &problem.fact else { continue };
         let own = written.iter().filter(|it| text(it.file.as_ref()) == path);
@@ -108,6 +113,7 @@ pub(super) fn changes(request: &Request, kind: DataKind) -> Vec<Change> {
             changes.push(Change { key, span, ..refused });
         }
     }
+
     changes.sort_by(|a, b| a.name.cmp(&b.name));
     changes.dedup_by(|a, b| a.name == b.name);
     changes
@@ -131,6 +137,7 @@ fn change(
         let text = format!("failed to {verb} {word} {name}: Error response from daemon: {reason}");
         Some(text.into())
     };
+
     let Some(old) = kind.running(request).get(sent.name) else {
         if kind.is_unseen(request) {
             return Change { outcome: Outcome::Unknown, remarks: vec![Remark::Unseen], ..base };
@@ -142,22 +149,27 @@ fn change(
         let message = refused("create", &refusal.to_string());
         return Change { outcome: Outcome::Fails, ..base }.with_message(message);
     };
+
     let mut change =
         Change { fields: object_fields(old, sent, base.span), ..base }.with_worst_outcome();
     if change.outcome >= Outcome::Unknown {
         let reason = "rpc error: code = InvalidArgument desc = only updates to Labels are allowed";
         change = change.with_message(refused("update", reason));
-        let running = request.running.services.values().map(|it| &it.spec);
-        let all = running.chain(request.specs.services.values());
-        let services = users(all, object, &[sent.name]);
-        if !services.is_empty() && !change.is_unread() {
-            change.remarks.push(Remark::UsedBy { services });
-        }
+        change.remarks.extend(users_remark(request, &change));
     }
+
     if !is_of(&old.labels, request.name) {
         change.remarks.push(Remark::TakenOver);
     }
     change
+}
+
+/// Lists the services that use an object whose content changes, before or after the deploy.
+fn users_remark(request: &Request, change: &Change) -> Option<Remark> {
+    let running = request.running.services.values().map(|it| &it.spec);
+    let all = running.chain(request.specs.services.values());
+    let services = users(all, change.object, &[&change.name]);
+    (!services.is_empty() && !change.is_unread()).then_some(Remark::UsedBy { services })
 }
 
 /// Finds an existing object of the stack with the same content and a name that contains this one's
@@ -176,6 +188,7 @@ fn same_content_remark(
         };
         is_same && name.contains(key.as_str()) && is_of(&it.labels, request.name)
     };
+
     let (name, _) = kind.running(request).iter().find(is_twin)?;
     Some(Remark::SameContent { name: name.clone() })
 }
@@ -186,11 +199,13 @@ fn object_fields(old: &RunningObject, new: &SentObject, span: Option<Span>) -> V
         "Templating": driver(old.templating.as_ref()) });
     let b = json!({ "Labels": new.labels, "Driver": driver(new.driver),
         "Templating": driver(new.templating) });
+
     let all = compare(&a, &b, &effect::keyed).into_iter();
     let mut fields: Vec<Field> = all.map(|it| field(effect::OBJECT, it, span)).collect();
     for it in fields.iter_mut().filter(|it| it.outcome == Outcome::Ignored) {
         it.note = Some(FieldNote::ObjectKept);
     }
+
     let (outcome, note) = match (&old.content, &new.content) {
         // A secret from a driver has no content to compare.
         (_, Content::None) => return fields,
@@ -200,6 +215,7 @@ fn object_fields(old: &RunningObject, new: &SentObject, span: Option<Span>) -> V
         }
         _ => (Outcome::Fails, None),
     };
+
     fields.insert(
         0,
         Field {
@@ -232,6 +248,7 @@ fn field(table: &'static [Row], it: Difference, span: Option<Span>) -> Field {
         Some(Effect::Refused) => Outcome::Fails,
         _ => Outcome::Ignored,
     };
+
     Field {
         name: row.map_or_else(|| it.path.clone(), |row| name(row, &it)),
         unit: row.map_or(Unit::Plain, |it| it.unit),

@@ -31,6 +31,7 @@ fn locate(service: &Named<Service>, it: &Difference, name: &str) -> Option<Place
         ("deploy", _) => deploy(service, name, key),
         _ => None,
     };
+
     let short = name.starts_with("deploy.restart_policy").then_some("restart");
     exact.or_else(|| service.key(top)).or_else(|| service.key(short?))
 }

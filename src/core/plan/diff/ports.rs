@@ -13,21 +13,15 @@ use crate::swarm::spec::{PortConfig, ServiceSpec};
 /// Marks services as failing if they wait for each other's ports in a cycle. Whichever Docker
 /// updates first finds its port still taken.
 pub(super) fn refuse_swaps(changes: &mut [Change]) {
-    let waits: BTreeMap<String, BTreeSet<String>> = changes
-        .iter()
-        .map(|it| {
-            let by = it.remarks.iter().filter_map(|it| match it {
-                Remark::PortFreed { by, .. } => Some(by.clone()),
-                _ => None,
-            });
-            (it.name.clone(), by.collect())
-        })
-        .collect();
+    let waits: BTreeMap<String, BTreeSet<String>> =
+        changes.iter().map(|it| (it.name.clone(), direct_waits(it))).collect();
+
     for it in changes.iter_mut().filter(|it| it.may_fail()) {
         let own = transitive_waits(&it.name, &waits);
         if !own.contains(it.name.as_str()) {
             continue;
         }
+
         it.outcome = Outcome::Fails;
         it.is_port_taken = true;
         for note in &mut it.remarks {
@@ -38,6 +32,15 @@ pub(super) fn refuse_swaps(changes: &mut [Change]) {
             }
         }
     }
+}
+
+/// Returns the services that must release a port before this change can succeed.
+fn direct_waits(change: &Change) -> BTreeSet<String> {
+    let holders = change.remarks.iter().filter_map(|remark| match remark {
+        Remark::PortFreed { by, .. } => Some(by.clone()),
+        _ => None,
+    });
+    holders.collect()
 }
 
 /// Returns the services whose ports `name` waits for, directly or transitively.
@@ -66,6 +69,7 @@ pub(super) fn taken(
     if pair.is_some_and(|it| !it.changes_ports()) {
         return None;
     }
+
     let request = &context.request;
     let verb = if pair.is_some() { "update" } else { "create" };
     let mut taken = None;
@@ -75,15 +79,17 @@ pub(super) fn taken(
         let users = context.ports.get(&(port.published_port, port.transport()));
         for other in users.into_iter().flatten().filter(|it| it.name != new.name) {
             let name = other.name.as_str();
-            let Some(held) = conflicting_port(other, port).filter(|_| seen.insert(name)) else {
-                continue;
-            };
-            if request.prune && context.removed_services.contains(&name) {
+            let Some(held) = conflicting_port(other, port) else { continue };
+            let is_first_conflict = seen.insert(name);
+            let is_pruned = request.prune && context.removed_services.contains(&name);
+            if !is_first_conflict || is_pruned {
                 continue;
             }
+
             let later = context.keys.get(name).and_then(|key| request.specs.services.get(*key));
             let words = in_use(port, held, name, &request.running.services[name].id);
-            if later.is_some_and(|it| conflicting_port(it, port).is_none()) {
+            let is_released = later.is_some_and(|it| conflicting_port(it, port).is_none());
+            if is_released {
                 let port = format!("{}/{}", port.published_port, port.transport());
                 change.remarks.push(Remark::PortFreed { port, by: name.to_owned() });
                 change.outcome = change.outcome.max(Outcome::Unknown);
@@ -95,6 +101,7 @@ pub(super) fn taken(
             }
         }
     }
+
     taken
 }
 

@@ -15,6 +15,7 @@ pub(super) fn diff<'a>(request: &Request<'a>, facts: Circumstances<'a>) -> Diff<
     let mut diff = DiffContext::new(&Request { prune: true, ..*request }, facts).diff();
     let emptied = request.running.without_stack(request.name);
     let fresh = DiffContext::new(&Request { running: &emptied, ..*request }, facts).diff();
+
     for (step, fresh) in diff.steps.iter_mut().zip(fresh.steps) {
         if step.stage != Stage::Prune {
             let updates = step.changes.drain(..).map(|it| (it.name.clone(), it));
@@ -26,6 +27,7 @@ pub(super) fn diff<'a>(request: &Request<'a>, facts: Circumstances<'a>) -> Diff<
             step.changes = fresh.changes.into_iter().map(combined).collect();
         }
     }
+
     Diff { halt: fresh.halt, left: Vec::new(), ..diff }
 }
 
@@ -34,6 +36,7 @@ fn recreated(mut creation: Change, update: Change) -> Change {
     if update.outcome == Outcome::Create {
         return creation;
     }
+
     let is_same = update.outcome == Outcome::None || update.is_unread();
     if creation.object == Object::Service {
         creation.outcome = Outcome::Restart;
@@ -42,9 +45,11 @@ fn recreated(mut creation: Change, update: Change) -> Change {
     } else if is_same {
         return Change { outcome: Outcome::None, ..creation };
     }
+
     creation.fields = update.fields;
     for field in creation.fields.iter_mut().filter(|it| it.outcome != Outcome::Unknown) {
-        (field.outcome, field.note) = (creation.outcome, None);
+        field.outcome = creation.outcome;
+        field.note = None;
     }
     creation
 }

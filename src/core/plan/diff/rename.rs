@@ -25,6 +25,7 @@ pub(super) fn renamed<'a>(
     if removed_services.len() > MAX_SERVICES || new.len() > MAX_SERVICES {
         return FxHashMap::default();
     }
+
     let mut pairs = Vec::new();
     for &name in removed_services {
         let Some(old) = running.services.get(name) else { continue };
@@ -34,6 +35,8 @@ pub(super) fn renamed<'a>(
             }
         }
     }
+
+    // The most similar pairs are matched first.
     pairs.sort_unstable();
     let mut renamed = FxHashMap::default();
     let mut taken = FxHashSet::default();
@@ -55,6 +58,7 @@ fn differences(old: &ServiceSpec, new: &ServiceSpec) -> Option<usize> {
     if image(old) != image(new) {
         return None;
     }
+
     let mut a = normal::service(old, new);
     let mut b = normal::service(new, new);
     for it in [&mut a, &mut b] {

@@ -13,14 +13,16 @@ pub fn revealed(spec: &ServiceSpec, new: &ServiceSpec) -> ServiceSpec {
     if spec == new {
         return spec.clone();
     }
+
     let env = spec.task_template.container_spec.env.iter();
-    let mut texts = env.filter_map(|it| Some(it.split_once('=')?.1));
+    let mut texts = env.filter_map(|it| it.split_once('=')).map(|(_, value)| value);
     let is_hashed = texts.any(|it| digits(it).is_some());
     let json = |it: &ServiceSpec| serde_json::to_value(it).unwrap_or_default();
     let old = json(spec);
     if !is_hashed && !holds_hash(&old, "") {
         return spec.clone();
     }
+
     let new = json(new);
     let known = reveal(&old, &new, &hidden(&new));
     serde_json::from_value(known).unwrap_or_else(|_| spec.clone())
@@ -39,7 +41,7 @@ fn holds_hash(value: &Value, key: &str) -> bool {
 /// Returns the byte range of the first `sha256:` hash in `text`.
 pub(super) fn hash_in(text: &str) -> Option<std::ops::Range<usize>> {
     const LENGTH: usize = 71;
-    let starts = text.match_indices("sha256:").map(|it| it.0);
+    let starts = text.match_indices("sha256:").map(|(at, _)| at);
     starts.map(|at| at..at + LENGTH).find(|it| text.get(it.clone()).and_then(digits).is_some())
 }
 
@@ -48,32 +50,37 @@ fn reveal(old: &Value, new: &Value, hidden: &Value) -> Value {
     if old == hidden {
         return new.clone();
     }
+
     match (old, new, hidden) {
-        (Value::Object(old), Value::Object(new), Value::Object(hidden)) => old
-            .iter()
-            .map(|(key, it)| {
-                let pair = new.get(key).zip(hidden.get(key));
-                let known =
-                    pair.map_or_else(|| it.clone(), |(new, hidden)| reveal(it, new, hidden));
-                (key.clone(), known)
-            })
-            .collect(),
-        (Value::Array(old), Value::Array(new), Value::Array(hidden)) => {
-            let by_text: FxHashMap<String, &Value> =
-                hidden.iter().zip(new).map(|(hidden, new)| (hidden.to_string(), new)).collect();
-            let pairs = old.iter().enumerate().map(|(at, it)| {
-                if let Some(known) = by_text.get(&it.to_string()) {
-                    return (*known).clone();
-                }
-                match new.get(at).zip(hidden.get(at)) {
-                    Some((new, hidden)) => reveal(it, new, hidden),
-                    None => it.clone(),
-                }
+        (Value::Object(old), Value::Object(new), Value::Object(hidden)) => {
+            let entries = old.iter().map(|(key, value)| match new.get(key).zip(hidden.get(key)) {
+                Some((new, hidden)) => (key.clone(), reveal(value, new, hidden)),
+                None => (key.clone(), value.clone()),
             });
-            pairs.collect()
+            entries.collect()
+        }
+        (Value::Array(old), Value::Array(new), Value::Array(hidden)) => {
+            reveal_items(old, new, hidden)
         }
         _ => old.clone(),
     }
+}
+
+/// Like [`reveal`] for a list. An item may have moved, so it is matched by content before position.
+fn reveal_items(old: &[Value], new: &[Value], hidden: &[Value]) -> Value {
+    let by_text: FxHashMap<String, &Value> =
+        hidden.iter().zip(new).map(|(hidden, new)| (hidden.to_string(), new)).collect();
+
+    let items = old.iter().enumerate().map(|(at, item)| {
+        if let Some(known) = by_text.get(&item.to_string()) {
+            return (*known).clone();
+        }
+        match new.get(at).zip(hidden.get(at)) {
+            Some((new, hidden)) => reveal(item, new, hidden),
+            None => item.clone(),
+        }
+    });
+    items.collect()
 }
 
 #[cfg(test)]

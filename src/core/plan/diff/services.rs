@@ -69,6 +69,7 @@ impl Pair<'_> {
         if old == new {
             return false;
         }
+
         let before = self.before();
         let after = normal::service(self.new, self.new);
         let certain = unknown::differences(self, &before, &after).certain;
@@ -96,6 +97,7 @@ impl Pair<'_> {
             new: Some(new.as_str().into()),
             is_order: false,
         };
+
         let is_resolved = self.new.task_template.container_spec.image.contains('@');
         let outcome = if is_resolved { Outcome::InPlace } else { Outcome::Unknown };
         Some(Field { outcome, ..self.field(difference, rollout::Effect::Replace) })
@@ -108,14 +110,17 @@ impl Pair<'_> {
         let after = normal::service(self.new, self.new);
         let mut whole = rollout::effect(&before, &after);
         let Differences { mut certain, open, names } = unknown::differences(self, &before, &after);
+
         if self.changes_mode() {
             certain.retain(|it| !it.path.starts_with("Mode"));
             let [a, b] = [&before, &after].map(|it| serde_json::json!({ "Mode": word(&it.mode) }));
             certain.splice(0..0, compare(&a, &b, &effect::keyed));
         }
+
         if !open.is_empty() && !certain.iter().any(|it| effect_of(it) == Effect::Restart) {
             whole = rollout::Effect::Keep;
         }
+
         let open = open.into_iter().map(|it| Field {
             outcome: Outcome::Unknown,
             note: None,
@@ -175,6 +180,7 @@ impl Pair<'_> {
         if !field.contains("Constraints") {
             return (Outcome::InPlace, Some(FieldNote::NewTasksOnly));
         }
+
         let old = constraints(&self.old.spec);
         let new = constraints(self.new);
         if new.iter().all(|it| old.contains(it)) {
@@ -233,6 +239,8 @@ pub(super) fn name(row: &Row, it: &Difference) -> String {
     let mut keys = it.keys.iter();
     let known = row.field.matches("[]").count();
     words.extend(keys.by_ref().take(known).cloned());
+
+    // The row names only the start of the path. Each further level adds a word.
     let mut at = row.field.len();
     let mut above = "";
     while let Some(rest) = it.field.get(at..).filter(|it| !it.is_empty()) {
@@ -240,10 +248,14 @@ pub(super) fn name(row: &Row, it: &Difference) -> String {
             // An item of a plain list is its own key. It is shown as the value, so the name omits
             // it.
             let is_word = matches!(effect::keyed(&it.field[..at]), Some(Keyed::Words));
-            words.extend(keys.next().filter(|_| !is_word).cloned());
+            let key = keys.next();
+            if !is_word {
+                words.extend(key.cloned());
+            }
             at += 2;
             continue;
         }
+
         let rest = rest.trim_start_matches('.');
         let end = rest.find(['.', '[']).unwrap_or(rest.len());
         let level = &rest[..end];
@@ -255,6 +267,7 @@ pub(super) fn name(row: &Row, it: &Difference) -> String {
         above = level;
         at = it.field.len() - rest.len() + end;
     }
+
     words.retain(|it| !it.is_empty());
     let dotted = row.field.matches("[]").count() == 0 && it.keys.is_empty();
     words.join(if dotted { "." } else { " " })
@@ -283,9 +296,10 @@ fn snake(name: &str) -> String {
         ("IPAM", "ipam"),
         ("EnableIPv6", "enable_ipv6"),
     ];
-    if let Some((_, word)) = known.iter().find(|it| it.0 == name) {
+    if let Some((_, word)) = known.iter().find(|(field, _)| *field == name) {
         return (*word).to_owned();
     }
+
     let mut text = String::new();
     for c in name.chars() {
         if c.is_ascii_uppercase() && !text.is_empty() {

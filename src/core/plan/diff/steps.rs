@@ -48,76 +48,64 @@ impl<'a> DiffContext<'a> {
         let services = request.specs.services.iter();
         let keys: FxHashMap<&str, &str> =
             services.map(|(key, it)| (it.name.as_str(), key.as_str())).collect();
-        let own = request.running.services_of(request.name);
-        let removed_services: Vec<&str> =
-            own.map(|it| it.0).filter(|it| !keys.contains_key(it)).collect();
-        let renamed = rename::renamed(&request, &removed_services);
+        let own = request.running.services_of(request.name).map(|(name, _)| name);
+        let removed_services: Vec<&str> = own.filter(|name| !keys.contains_key(name)).collect();
+
         // Reversed, so that the first of several services with the same name wins.
         let written = request.stack.services.iter().rev();
-        let mut unconverted = FxHashMap::default();
-        for it in problems(request.stack, Stage::Services) {
-            if let (Some(service), Some(answer)) = (&it.service, it.answer()) {
-                unconverted.entry(service.as_str()).or_insert(answer);
-            }
-        }
-        let mut ports: FxHashMap<_, Vec<&ServiceSpec>> = FxHashMap::default();
-        for spec in request.running.services.values().map(|it| &it.spec) {
-            for port in spec.endpoint_spec.iter().flat_map(|it| &it.ports) {
-                let users = ports.entry((port.published_port, port.transport())).or_default();
-                users.push(spec);
-            }
-        }
-        let written = written.map(|it| (it.name.value.as_str(), it)).collect();
         let nodes = request.cluster.iter().flat_map(|it| &it.nodes);
-        let nodes = nodes.map(|it| (it.value.id.value.as_str(), &it.value)).collect();
-        let listed = tasks::by_service(request.cluster);
+
         Self {
             request,
             facts,
             earlier,
             keys,
+            renamed: rename::renamed(&request, &removed_services),
             removed_services,
-            renamed,
-            written,
-            unconverted,
-            ports,
-            nodes,
-            listed,
+            written: written.map(|it| (it.name.value.as_str(), it)).collect(),
+            unconverted: conversion_errors(request.stack),
+            ports: services_by_port(request.running),
+            nodes: nodes.map(|it| (it.value.id.value.as_str(), &it.value)).collect(),
+            listed: tasks::by_service(request.cluster),
         }
     }
 
     pub(super) fn diff(&self) -> Diff<'a> {
-        let steps: Vec<Step> = Stage::ALL
-            .into_iter()
-            .map(|stage| {
-                let changes = match stage {
-                    Stage::Prune => self.prune(),
-                    Stage::Networks => self.networks(),
-                    Stage::Secrets => objects::changes(&self.request, DataKind::Secret),
-                    Stage::Configs => objects::changes(&self.request, DataKind::Config),
-                    Stage::Services => update::changes(self),
-                };
-                Step { stage, changes: changes.into_iter().map(Change::with_notes).collect() }
-            })
-            .collect();
+        let steps: Vec<Step> = Stage::ALL.into_iter().map(|stage| self.step(stage)).collect();
+
         let halt = steps.iter().find(|it| it.changes.iter().any(is_refused)).map(|it| Halt {
             stage: it.stage,
             before: problems(self.request.stack, it.stage).next().is_some(),
         });
+
         let Request { name, running, specs, .. } = self.request;
         let left = leftovers::objects(self);
         let volumes = leftovers::volumes(self);
         Diff { name, running, specs, steps, halt, left, volumes, tags: tags(specs) }
     }
 
+    fn step(&self, stage: Stage) -> Step {
+        let changes = match stage {
+            Stage::Prune => self.prune(),
+            Stage::Networks => self.networks(),
+            Stage::Secrets => objects::changes(&self.request, DataKind::Secret),
+            Stage::Configs => objects::changes(&self.request, DataKind::Config),
+            Stage::Services => update::changes(self),
+        };
+        Step { stage, changes: changes.into_iter().map(Change::with_notes).collect() }
+    }
+
     fn prune(&self) -> Vec<Change> {
-        let removed_services = self.removed_services.iter().filter(|_| self.request.prune);
+        if !self.request.prune {
+            return Vec::new();
+        }
+
         let change = |name: &&str| {
             let spec = &self.request.running.services.get(*name)?.spec;
             let tasks = tasks::listed(spec, self);
             Some(Change { tasks, ..Change::of(Object::Service, name, Outcome::Delete) })
         };
-        removed_services.filter_map(change).collect()
+        self.removed_services.iter().filter_map(change).collect()
     }
 
     fn networks(&self) -> Vec<Change> {
@@ -134,6 +122,29 @@ impl<'a> DiffContext<'a> {
     }
 }
 
+/// Returns the first error that the Docker CLI reports when it converts each service, by key.
+fn conversion_errors(stack: &stack::Stack) -> FxHashMap<&str, Sentence> {
+    let mut errors = FxHashMap::default();
+    for problem in problems(stack, Stage::Services) {
+        if let Some(service) = &problem.service
+            && let Some(answer) = problem.answer()
+        {
+            errors.entry(service.as_str()).or_insert(answer);
+        }
+    }
+    errors
+}
+
+fn services_by_port(running: &Running) -> FxHashMap<(u32, &'static str), Vec<&ServiceSpec>> {
+    let mut ports: FxHashMap<_, Vec<&ServiceSpec>> = FxHashMap::default();
+    for spec in running.services.values().map(|it| &it.spec) {
+        for port in spec.endpoint_spec.iter().flat_map(|it| &it.ports) {
+            ports.entry((port.published_port, port.transport())).or_default().push(spec);
+        }
+    }
+    ports
+}
+
 /// Returns a diff in which no object changes.
 pub(super) fn unchanged<'a>(name: &'a str, specs: &'a Specs, running: &'a Running) -> Diff<'a> {
     let same = |object, name: &String| Change::of(object, name, Outcome::None);
@@ -142,6 +153,7 @@ pub(super) fn unchanged<'a>(name: &'a str, specs: &'a Specs, running: &'a Runnin
         tasks: tasks::wanted(spec),
         ..same(Object::Service, &spec.name)
     };
+
     let step = |stage| {
         let changes = match stage {
             Stage::Prune => Vec::new(),
@@ -156,6 +168,7 @@ pub(super) fn unchanged<'a>(name: &'a str, specs: &'a Specs, running: &'a Runnin
         };
         Step { stage, changes }
     };
+
     let steps = Stage::ALL.map(step).into();
     let left = Vec::new();
     let volumes = Vec::new();
@@ -178,10 +191,11 @@ pub(super) fn problems(stack: &stack::Stack, stage: Stage) -> impl Iterator<Item
         Stage::Configs => Some(stack::Step::Configs),
         Stage::Services => Some(stack::Step::Services),
     };
+
     // Another file or an earlier step may repair the stack.
-    let step = step.filter(|_| stack.unknown.is_final());
-    let refused = move |it: &&Problem| {
-        it.refusal.as_ref().is_some_and(|it| step.is_some_and(|step| it.step == step))
+    let is_certain = stack.unknown.is_final();
+    let refused = move |problem: &&Problem| {
+        is_certain && problem.refusal.as_ref().is_some_and(|it| Some(it.step) == step)
     };
     stack.problems.iter().chain(&stack.incomplete).filter(refused)
 }

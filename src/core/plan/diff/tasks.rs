@@ -91,8 +91,8 @@ fn depends_on_guessed_nodes(pair: &Pair, constraints: &[String]) -> bool {
 /// Returns the number of tasks on nodes that fail `constraints`, or `None` if that depends on unknown
 /// nodes.
 pub(super) fn moved(pair: &Pair, constraints: &[String]) -> Option<u64> {
-    let Some(tasks) = current_tasks(pair).filter(|_| pair.cluster.is_some()) else {
-        return count(pair).filter(|_| leaves_all_nodes(pair));
+    let (Some(tasks), Some(_)) = (current_tasks(pair), pair.cluster) else {
+        return if leaves_all_nodes(pair) { count(pair) } else { None };
     };
     if depends_on_guessed_nodes(pair, constraints) {
         return None;
@@ -114,6 +114,7 @@ pub(super) fn started_and_stopped(pair: &Pair) -> Option<(u64, u64)> {
             && !shortfall::matches(node, old)
             && !occupied.contains(&std::ptr::from_ref(*node))
     };
+
     let started = pair.cluster?.nodes.iter().map(|it| &it.value).filter(gains_task).count();
     Some((started as u64, moved(pair, &new)?))
 }
@@ -130,40 +131,50 @@ pub(super) fn replaced(pair: &Pair) -> Option<u64> {
             _ => Some(all.min(wanted(pair.new).unwrap_or(all))),
         };
     };
+
     let constraints = pair.constraints();
     if own == Effect::KeepWhereAllowed && depends_on_guessed_nodes(pair, &constraints) {
         return None;
     }
 
-    let is_global = matches!(pair.new.mode, Mode::Global(_));
-    let mut others: Vec<(&TaskSpec, Effect)> = Vec::new();
+    // Comparing specs is slow, and many tasks share a template.
+    let mut effects: Vec<(Option<&TaskSpec>, Effect)> = vec![(None, own)];
+    let mut effect_on = |template| {
+        if let Some((_, known)) = effects.iter().find(|(other, _)| *other == template) {
+            return *known;
+        }
+        let effect = effect(pair, template, &after);
+        effects.push((template, effect));
+        effect
+    };
+
     let mut replaced: u64 = 0;
-    for it in after_scaling(tasks, wanted(pair.new)) {
-        let effect = match it.template {
-            None => own,
-            Some(template) => {
-                let known = others.iter().find(|it| it.0 == template).map(|it| it.1);
-                known.unwrap_or_else(|| {
-                    let effect = effect(pair, Some(template), &after);
-                    others.push((template, effect));
-                    effect
-                })
-            }
-        };
-        let is_replaced = match effect {
-            Effect::Keep => false,
-            // A task of a global service stops if its node no longer matches, and gets no successor.
-            _ if is_global && !is_allowed(it.node, &constraints) => false,
-            Effect::Replace => true,
-            Effect::KeepWhereAllowed if is_global => false,
-            Effect::KeepWhereAllowed if pair.cluster.is_some() => {
-                !is_allowed(it.node, &constraints)
-            }
-            Effect::KeepWhereAllowed => leaves_all_nodes(pair).then_some(true)?,
-        };
-        replaced = replaced.saturating_add(if is_replaced { it.count } else { 0 });
+    for task in after_scaling(tasks, wanted(pair.new)) {
+        if is_replaced(pair, task.node, effect_on(task.template), &constraints)? {
+            replaced = replaced.saturating_add(task.count);
+        }
     }
     Some(replaced)
+}
+
+/// Whether an update with this effect replaces a task on `node`, or `None` if that depends on unknown nodes.
+fn is_replaced(
+    pair: &Pair,
+    node: Option<&Node>,
+    effect: Effect,
+    constraints: &[String],
+) -> Option<bool> {
+    let is_global = matches!(pair.new.mode, Mode::Global(_));
+    match effect {
+        Effect::Keep => Some(false),
+        // A task of a global service stops if its node no longer matches, and gets no successor.
+        _ if is_global && !is_allowed(node, constraints) => Some(false),
+        Effect::Replace => Some(true),
+        Effect::KeepWhereAllowed if is_global => Some(false),
+        Effect::KeepWhereAllowed if pair.cluster.is_some() => Some(!is_allowed(node, constraints)),
+        Effect::KeepWhereAllowed if leaves_all_nodes(pair) => Some(true),
+        Effect::KeepWhereAllowed => None,
+    }
 }
 
 /// Returns the effect of the update on a task with this template, or with the service's if it is
@@ -181,6 +192,7 @@ fn effect(pair: &Pair, template: Option<&TaskSpec>, after: &ServiceSpec) -> Effe
 fn after_scaling(mut tasks: Vec<CurrentTask>, replicas: Option<u64>) -> Vec<CurrentTask> {
     let Some(mut left) = replicas else { return tasks };
     tasks.sort_by_key(|it| (!it.is_up, it.slot));
+
     let mut copies: BTreeMap<*const Node, u64> = BTreeMap::new();
     let mut order: Vec<(u64, CurrentTask)> = Vec::new();
     for it in tasks {
@@ -191,7 +203,8 @@ fn after_scaling(mut tasks: Vec<CurrentTask>, replicas: Option<u64>) -> Vec<Curr
         });
         order.push((copy, it));
     }
-    order.sort_by_key(|it| it.0);
+    order.sort_by_key(|(copy, _)| *copy);
+
     let mut staying = Vec::new();
     for (_, it) in order {
         let count = it.count.min(left);
@@ -216,12 +229,13 @@ fn current_tasks<'a>(pair: &Pair<'a>) -> Option<Vec<CurrentTask<'a>>> {
                 node: pair.nodes.get(running.node.as_str()).copied(),
                 is_up: running.is_up(),
                 // After a finished update, a task can differ from its service only in placement.
-                template: running.template.as_deref().filter(|_| is_half_updated),
+                template: if is_half_updated { running.template.as_deref() } else { None },
             };
             tasks.wanted().map(task).collect()
         }
         None => in_cluster(&pair.old.spec.name, pair.cluster?, pair.listed)?,
     };
+
     let is_known = !tasks.is_empty() || wanted(&pair.old.spec).is_none();
     is_known.then_some(tasks)
 }

@@ -8,6 +8,7 @@ use crate::plan::diff::compare::{Difference, compare};
 use crate::plan::diff::normal;
 use crate::plan::diff::services::{Pair, effect_of};
 use crate::plan::effect::{self, Effect};
+use crate::stack::placeholder::Placeholders;
 use crate::swarm::spec::ServiceSpec;
 use crate::swarm::unknown::{fill, may_equal};
 
@@ -28,46 +29,68 @@ pub(super) fn differences(pair: &Pair, before: &ServiceSpec, after: &ServiceSpec
     if is_known && pair.facts.written.is_none() && before == after {
         return Differences::default();
     }
+
     let [old, new] = [pair.earlier, pair.facts].map(|it| it.unknown.clone().unwrap_or_default());
     let names = old.names.and(&new.names);
     let as_written = old.complete(before);
     let after = new.complete(after);
+
     // Unknown values of the old version may have been what the new one says.
     let mut before = as_written.clone();
     fill(&mut before, &after, &names);
-    let mut open = compare(&as_written, &before, &effect::keyed);
+    let mut assumed = compare(&as_written, &before, &effect::keyed);
     if let Some((spec, unknown)) = pair.facts.written.as_deref() {
-        open.extend(compare(
-            &after,
-            &unknown.complete(&normal::service(spec, spec)),
-            &effect::keyed,
-        ));
+        let written = unknown.complete(&normal::service(spec, spec));
+        assumed.extend(compare(&after, &written, &effect::keyed));
     }
-    let text = |it: &Difference| Value::from([it.old.clone(), it.new.clone()].to_vec()).to_string();
-    // An unknown item lists only some of its fields, and its key may be unknown too, so that it looks
-    // like one item that is removed and one that is added.
-    let (items, others): (Vec<_>, _) =
-        open.into_iter().filter(|it| !it.is_order).partition(|it| names.are_in(&text(it)));
-    let mut open = items;
-    for other in others.into_iter().filter(|it| it.old.is_none() || it.new.is_none()) {
-        let is_counterpart = |it: &&mut Difference| {
-            it.field == other.field
-                && it.old.is_some() == other.new.is_some()
-                && it.new.is_some() == other.old.is_some()
-        };
-        if let Some(item) = open.iter_mut().find(is_counterpart) {
-            (item.old, item.new) = (item.old.take().or(other.old), item.new.take().or(other.new));
-        }
-    }
-    let is_open = |it: &Difference| match (&it.old, &it.new) {
-        _ if !names.are_in(&text(it)) => false,
-        _ if matches!(effect_of(it), Effect::WhereAllowed | Effect::Scale) => true,
-        (Some(old), Some(new)) => may_equal(old, new, &names),
-        _ => !it.field.ends_with("[]"),
-    };
-    let (more, certain): (Vec<_>, _) =
-        compare(&before, &after, &effect::keyed).into_iter().partition(is_open);
+    let mut open = with_unknown_values(assumed, &names);
+
+    let remaining = compare(&before, &after, &effect::keyed).into_iter();
+    let (more, certain): (Vec<_>, _) = remaining.partition(|it| is_open(it, &names));
     open.extend(more);
+
     let names_in = |it| names.names_in(&text(it)).map(str::to_owned).collect::<Vec<_>>();
     Differences { certain, names: open.iter().flat_map(names_in).collect(), open }
+}
+
+/// Keeps the differences that contain an unknown value.
+///
+/// An unknown item lists only some of its fields, and its key may be unknown too, so that it looks
+/// like one item that is removed and one that is added. Such pairs are joined.
+fn with_unknown_values(all: Vec<Difference>, names: &Placeholders) -> Vec<Difference> {
+    let (mut open, others): (Vec<_>, _) =
+        all.into_iter().filter(|it| !it.is_order).partition(|it| names.are_in(&text(it)));
+
+    for other in others.into_iter().filter(|it| it.old.is_none() || it.new.is_none()) {
+        let is_counterpart = |item: &&mut Difference| {
+            item.field == other.field
+                && item.old.is_some() == other.new.is_some()
+                && item.new.is_some() == other.old.is_some()
+        };
+        if let Some(item) = open.iter_mut().find(is_counterpart) {
+            item.old = item.old.take().or(other.old);
+            item.new = item.new.take().or(other.new);
+        }
+    }
+    open
+}
+
+/// Whether an unknown value decides if the difference exists, or what it does.
+fn is_open(difference: &Difference, names: &Placeholders) -> bool {
+    if !names.are_in(&text(difference)) {
+        return false;
+    }
+    if matches!(effect_of(difference), Effect::WhereAllowed | Effect::Scale) {
+        return true;
+    }
+
+    match (&difference.old, &difference.new) {
+        (Some(old), Some(new)) => may_equal(old, new, names),
+        _ => !difference.field.ends_with("[]"),
+    }
+}
+
+/// Returns both values as one string, in which to search for placeholders.
+fn text(difference: &Difference) -> String {
+    Value::from(vec![difference.old.clone(), difference.new.clone()]).to_string()
 }

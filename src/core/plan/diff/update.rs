@@ -4,7 +4,8 @@ use crate::cluster::running::{RunningService, Shortfall, is_of, shortfall};
 use crate::plan::diff::services::{IMAGE_PATH, Pair};
 use crate::plan::diff::steps::DiffContext;
 use crate::plan::diff::{
-    Change, Field, FieldNote, Object, Outcome, Remark, ServiceNote, normal, ports, retry, tasks,
+    Change, Field, FieldNote, Object, Outcome, Remark, Request, ServiceNote, normal, ports, retry,
+    tasks,
 };
 use crate::sentence::Sentence;
 use crate::swarm::facts::ServiceFacts;
@@ -22,6 +23,7 @@ pub(super) fn changes(context: &DiffContext) -> Vec<Change> {
                 _ => None,
             })
             .collect();
+
     let services = context.request.specs.services.iter();
     let mut changes: Vec<Change> =
         services.map(|(key, spec)| change(context, key, spec, &clashes)).collect();
@@ -40,96 +42,121 @@ fn change(
     let mut new = new.clone();
     let passed_over = newer::pass_over(&mut new, request.running.api);
     let new = &new;
+
     let written = context.written.get(key).copied();
-    let there = request.running.services.get(&new.name);
-    let own = there.filter(|it| is_of(&it.spec.labels, request.name));
-    let is_unseen = request.running.unseen.networks;
-    let own = own
-        .map(|it| if is_unseen { Cow::Owned(in_networks_of(it, new)) } else { Cow::Borrowed(it) });
+    let own = own_service(request, new);
+    let pair = own.as_deref().map(|old| Pair {
+        old,
+        new,
+        facts: context.facts.of(new),
+        earlier: context.earlier.of(&old.spec),
+        written,
+        cluster: request.cluster,
+        nodes: &context.nodes,
+        listed: &context.listed,
+    });
+
     let mut change = Change {
         key: Some(key.to_owned()),
         span: written.map(|it| it.name.place.span),
         tasks: tasks::wanted(new),
         ..Change::of(Object::Service, &new.name, Outcome::Create)
     };
-    let cluster = request.cluster;
-    let nodes = &context.nodes;
-    let listed = &context.listed;
-    let facts = context.facts.of(new);
-    let pair = own.as_deref().map(|old| Pair {
-        old,
-        new,
-        facts,
-        earlier: context.earlier.of(&old.spec),
-        written,
-        cluster,
-        nodes,
-        listed,
-    });
     if let Some(pair) = &pair {
         change = updated(pair, change);
     }
-    let has_no_node = matches!(new.mode, Mode::Global(_) | Mode::GlobalJob(_))
-        && cluster
-            .is_some_and(|it| !it.nodes.is_empty() && shortfall::matching_nodes(new, it) == 0)
-        && !change.remarks.iter().any(|it| matches!(it, Remark::NotRunning { .. }))
-        && (pair.is_none() || change.tasks == Some(0) || stops_all_tasks(&change));
-    change.service_notes.extend(has_no_node.then_some(ServiceNote::NoNode));
+
+    note_no_node(request, new, pair.as_ref(), &mut change);
     change.remarks.extend(
         passed_over.iter().map(|it| Remark::PassedOver { field: it.name, docker: it.docker }),
     );
-    if let Some(old) = context.renamed.get(new.name.as_str()) {
-        let old = (*old).to_owned();
-        let runs_on = !request.prune;
-        change.remarks.push(Remark::RenamedFrom { old, runs_on });
+    if let Some(&old) = context.renamed.get(new.name.as_str()) {
+        change.remarks.push(Remark::RenamedFrom { old: old.to_owned(), runs_on: !request.prune });
     }
+
+    match first_error(context, key, new, pair.as_ref(), clashes.get(key), &mut change) {
+        Some(error) => Change { outcome: Outcome::Fails, ..change }.with_message(Some(error)),
+        None => change,
+    }
+}
+
+/// Returns the running version of a service, if it belongs to this stack.
+fn own_service<'a>(request: &Request<'a>, new: &ServiceSpec) -> Option<Cow<'a, RunningService>> {
+    let running = request.running;
+    let own = running.services.get(&new.name).filter(|it| is_of(&it.spec.labels, request.name))?;
+    Some(if running.unseen.networks {
+        Cow::Owned(in_networks_of(own, new))
+    } else {
+        Cow::Borrowed(own)
+    })
+}
+
+/// Notes that a global service matches no node, and so has no task after the deploy.
+fn note_no_node(request: &Request, new: &ServiceSpec, pair: Option<&Pair>, change: &mut Change) {
+    let Some(cluster) = request.cluster else { return };
+    let is_global = matches!(new.mode, Mode::Global(_) | Mode::GlobalJob(_));
+    if !is_global || cluster.nodes.is_empty() || shortfall::matching_nodes(new, cluster) > 0 {
+        return;
+    }
+
+    let is_reported = change.remarks.iter().any(|it| matches!(it, Remark::NotRunning { .. }));
+    let has_no_task = pair.is_none() || change.tasks == Some(0) || stops_all_tasks(change);
+    if has_no_task && !is_reported {
+        change.service_notes.push(ServiceNote::NoNode);
+    }
+}
+
+/// Returns the error with which Docker refuses a service, and records conflicts over ports in `change`.
+/// `clash` is its conflict with another service of the stack.
+fn first_error(
+    context: &DiffContext,
+    key: &str,
+    new: &ServiceSpec,
+    pair: Option<&Pair>,
+    clash: Option<&Refusal>,
+    change: &mut Change,
+) -> Option<Sentence> {
+    let request = &context.request;
+    let name = &new.name;
     let verb = if pair.is_some() { "update" } else { "create" };
     let daemon_error = |reason: String| {
-        let prefix = format!("failed to {verb} service {}", new.name);
+        let prefix = format!("failed to {verb} service {name}");
         Sentence::from(format!("{prefix}: Error response from daemon: {reason}"))
     };
-    let mut is_port_taken = false;
-    let refused = (context
-        .unconverted
-        .get(key)
-        .filter(|_| !facts.has_refused_default)
-        .map(ToOwned::to_owned))
-    .or_else(|| {
-        context
-            .request
-            .first_certain(validate::service(new), &new.name, &new.labels)
-            .filter(|_| !facts.has_refused_default)
-            .map(|it| daemon_error(it.to_string()))
-    })
-    .or_else(|| {
-        // The ports of an existing service are checked again only if they change.
-        let is_checked = pair.as_ref().is_none_or(Pair::changes_ports);
-        let clash = clashes.get(key).filter(|_| is_checked)?;
-        is_port_taken = matches!(clash.reason, Refused::PortTaken { .. });
-        Some(daemon_error(clash.to_string()))
-    })
-    .or_else(|| {
-        let taken = ports::taken(context, new, pair.as_ref(), &mut change)?;
-        is_port_taken = true;
-        Some(daemon_error(taken))
-    })
-    .or_else(|| {
-        let is_other = pair.as_ref().is_some_and(Pair::changes_mode);
-        let mode = "rpc error: code = Unimplemented desc = service mode change is not allowed";
-        is_other.then(|| daemon_error(mode.to_owned()))
-    })
-    .or_else(|| {
-        let name = &new.name;
-        let taken = format!(
-            "rpc error: code = AlreadyExists desc = name conflicts with an existing object: \
-                 service {name} already exists"
-        );
-        (there.is_some() && own.is_none()).then(|| daemon_error(taken))
-    });
-    if refused.is_some() {
-        return Change { outcome: Outcome::Fails, is_port_taken, ..change }.with_message(refused);
+
+    if !context.facts.of(new).has_refused_default {
+        if let Some(error) = context.unconverted.get(key) {
+            return Some(error.to_owned());
+        }
+        if let Some(refusal) = request.first_certain(validate::service(new), name, &new.labels) {
+            return Some(daemon_error(refusal.to_string()));
+        }
     }
-    change
+
+    // The ports of an existing service are checked again only if they change.
+    if let Some(clash) = clash
+        && pair.is_none_or(Pair::changes_ports)
+    {
+        change.is_port_taken = matches!(clash.reason, Refused::PortTaken { .. });
+        return Some(daemon_error(clash.to_string()));
+    }
+    if let Some(taken) = ports::taken(context, new, pair, change) {
+        change.is_port_taken = true;
+        return Some(daemon_error(taken));
+    }
+
+    if pair.is_some_and(Pair::changes_mode) {
+        let mode = "rpc error: code = Unimplemented desc = service mode change is not allowed";
+        return Some(daemon_error(mode.to_owned()));
+    }
+
+    let is_name_taken = pair.is_none() && request.running.services.contains_key(name);
+    is_name_taken.then(|| {
+        daemon_error(format!(
+            "rpc error: code = AlreadyExists desc = name conflicts with an existing object: \
+             service {name} already exists"
+        ))
+    })
 }
 
 /// Adds what the update of a running service changes.
@@ -141,12 +168,14 @@ fn updated(pair: &Pair, mut change: Change) -> Change {
     if facts.drops_digest && pair.old.spec.task_template.container_spec.image.contains('@') {
         change.service_notes.push(ServiceNote::WithoutDigest);
     }
+
     drop_misleading_default_notes(&mut change.fields);
     drop_notes_of_replaced_volumes(&mut change.fields);
     if matches!(new.mode, Mode::Global(_)) && !pair.changes_mode() {
         apply_global_constraints(pair, &mut change);
     }
     change = change.with_worst_outcome();
+
     if new.mode.is_job() && !pair.changes_mode() {
         change.outcome = change.outcome.max(Outcome::Restart);
         change.remarks.push(Remark::RunsAgain);
@@ -156,6 +185,7 @@ fn updated(pair: &Pair, mut change: Change) -> Change {
     } else {
         change = with_tasks(pair, change);
     }
+
     note_lost_rollback(pair, &mut change);
     change.service_notes.extend(retry::note(pair, &change));
     change
@@ -164,7 +194,7 @@ fn updated(pair: &Pair, mut change: Change) -> Change {
 /// Adds the image to the changed fields if it only loses the digest that the stack file gave it.
 fn add_unpinned_image(pair: &Pair, change: &mut Change) {
     let is_listed = change.fields.iter().any(|it| it.path == IMAGE_PATH);
-    if let Some(field) = pair.unpinned_image().filter(|_| !is_listed) {
+    if !is_listed && let Some(field) = pair.unpinned_image() {
         change.fields.push(field);
         change.service_notes.push(ServiceNote::Unpinned);
     }
@@ -198,18 +228,22 @@ fn apply_global_constraints(pair: &Pair, change: &mut Change) {
         field.path.contains("Placement.Constraints")
             && (field.outcome != Outcome::Unknown || field.note.is_some())
     };
+
     let mut has_changed = false;
     for field in change.fields.iter_mut().filter(is_constraint) {
         has_changed = true;
         // Without a note, another field restarts the tasks.
         if field.note.is_some() && counts != Some((0, 0)) {
-            (field.outcome, field.note) = (Outcome::Scale, None);
+            field.outcome = Outcome::Scale;
+            field.note = None;
         }
     }
+
     if has_changed && counts != Some((0, 0)) {
-        change.service_notes.push(counts.map_or(ServiceNote::GlobalTasksUnknown, |counts| {
-            ServiceNote::GlobalTasks { started: counts.0, stopped: counts.1 }
-        }));
+        change.service_notes.push(match counts {
+            Some((started, stopped)) => ServiceNote::GlobalTasks { started, stopped },
+            None => ServiceNote::GlobalTasksUnknown,
+        });
     }
 }
 
@@ -222,9 +256,11 @@ fn stops_all_tasks(change: &Change) -> bool {
 fn note_lost_rollback(pair: &Pair, change: &mut Change) {
     let old = pair.old;
     let keeps_tasks = matches!(change.outcome, Outcome::None | Outcome::InPlace | Outcome::Scale);
-    let Some(previous) = old.previous.as_ref().filter(|_| keeps_tasks) else {
+    if !keeps_tasks {
         return;
-    };
+    }
+    let Some(previous) = &old.previous else { return };
+
     let before = normal::service(previous, &old.spec).task_template;
     let now = normal::service(&old.spec, &old.spec).task_template;
     if before.container_spec.image != now.container_spec.image {
@@ -233,8 +269,9 @@ fn note_lost_rollback(pair: &Pair, change: &mut Change) {
     } else if before != now {
         let previous = RunningService { spec: previous.clone(), ..RunningService::default() };
         let facts = &ServiceFacts::default();
-        let fields =
-            Pair { old: &previous, new: &old.spec, facts, written: None, ..*pair }.fields().0;
+        let last_update = Pair { old: &previous, new: &old.spec, facts, written: None, ..*pair };
+        let (fields, _) = last_update.fields();
+
         let is_real = |field: &Field| {
             field.path.starts_with("TaskTemplate") && field.note != Some(FieldNote::Default)
         };
@@ -251,16 +288,20 @@ fn with_tasks(pair: &Pair, mut change: Change) -> Change {
     if pair.changes_mode() {
         return change;
     }
+
     let old = pair.old;
     let is_paused = old.update.ends_with("paused");
     let is_known = old.knows_versions();
+
     change.replacing = tasks::replaced(pair);
     match change.replacing {
+        // A field would restart tasks, but there is none to replace.
         Some(0) if change.outcome == Outcome::Restart => {
             let restarting = change.fields.iter_mut().filter(|it| it.outcome == Outcome::Restart);
             restarting.for_each(|it| it.outcome = Outcome::InPlace);
             change = change.with_worst_outcome();
         }
+        // No field restarts tasks, so these are left over from the last update.
         Some(tasks @ 1..) if change.outcome < Outcome::Unknown => {
             change.outcome = Outcome::Restart;
             change.remarks.push(Remark::Resumes { tasks });
@@ -271,7 +312,10 @@ fn with_tasks(pair: &Pair, mut change: Change) -> Change {
         }
         replaced if is_paused && change.outcome >= Outcome::Unknown => {
             change.remarks.push(Remark::WasPaused);
-            let left = change.tasks.zip(replaced).map_or(0, |it| it.0.saturating_sub(it.1));
+            let left = change
+                .tasks
+                .zip(replaced)
+                .map_or(0, |(all, replaced)| all.saturating_sub(replaced));
             let is_scaled = tasks::wanted(&old.spec) != tasks::wanted(pair.new);
             if is_known && left > 0 && !is_scaled && change.outcome == Outcome::Restart {
                 change.remarks.push(Remark::Stays { tasks: left });
@@ -279,8 +323,11 @@ fn with_tasks(pair: &Pair, mut change: Change) -> Change {
         }
         _ => {}
     }
+
     let is_new = change.fields.iter().any(|it| it.outcome == Outcome::Restart);
-    change.remarks.extend(not_running(pair).filter(|_| !is_new));
+    if !is_new {
+        change.remarks.extend(not_running(pair));
+    }
     change
 }
 
@@ -303,9 +350,12 @@ fn in_networks_of(old: &RunningService, new: &ServiceSpec) -> RunningService {
         let own = &mut task.networks;
         let wanted = &new.task_template.networks;
         if own.len() == wanted.len() {
-            own.iter_mut().zip(wanted).for_each(|it| it.0.target.clone_from(&it.1.target));
+            for (own, wanted) in own.iter_mut().zip(wanted) {
+                own.target.clone_from(&wanted.target);
+            }
         }
     };
+
     adopt(&mut old.spec.task_template);
     old.previous.iter_mut().for_each(|it| adopt(&mut it.task_template));
     let tasks = old.tasks.iter_mut().flat_map(|it| &mut it.all);

@@ -37,14 +37,17 @@ impl Diff<'_> {
         if left.object == Object::Service || !running.is_whole || running.unseen.services {
             return None;
         }
+
         let is_replaced = |name: &str| {
             let removed = self.changes().any(|it| it.outcome == Outcome::Delete && it.name == name);
             removed || self.specs.services.values().any(|it| it.name == name)
         };
         // If the deploy fails, any service may keep its old spec.
-        let stays = |it: &(&String, _)| self.halt.is_some() || !is_replaced(it.0);
-        let others = running.services.iter().filter(stays).map(|it| &it.1.spec);
-        let network = running.networks.get(&left.name).filter(|_| left.object == Object::Network);
+        let stays = |(name, _): &(&String, _)| self.halt.is_some() || !is_replaced(name);
+        let others = running.services.iter().filter(stays).map(|(_, service)| &service.spec);
+
+        let network =
+            if left.object == Object::Network { running.networks.get(&left.name) } else { None };
         let id = network.map(|it| it.id.as_str()).filter(|it| !it.is_empty());
         let names: Vec<&str> = id.into_iter().chain([left.name.as_str()]).collect();
         Some(users(self.specs.services.values().chain(others), left.object, &names))

@@ -1,0 +1,163 @@
+//! The steps that fill in a plan.
+
+use crate::plan::assumptions::Conditions;
+use crate::plan::deploy::{DeployInput, ExistingServices};
+use crate::plan::failure::{self, FailureSimulator};
+use crate::plan::fix::PendingFixes;
+use crate::plan::place::{self, Placed};
+use crate::plan::{
+    Plan, Progress, Request, Stacks, Stage, address, capacity, job, load, order, pending, rejected,
+    update_simulation, why,
+};
+use crate::rollout::Settled;
+use crate::scheduler::{self, EmptyCluster, Options};
+use crate::swarm::facts::SpecFacts;
+use crate::swarm::spec::ServiceSpec;
+
+/// The maximum number of nodes and tasks for a full plan. Larger plans are abridged.
+const MAX_FULL_PLAN_SIZE: usize = 20_000;
+
+/// Whether there are too many nodes and tasks for the slower simulations.
+pub(super) fn is_too_large(placed: &Placed) -> bool {
+    placed.size() > MAX_FULL_PLAN_SIZE
+}
+
+/// The inputs that all steps share.
+pub(super) struct Planner<'p, 'a> {
+    request: &'p Request<'a>,
+    stacks: &'p Stacks<'a>,
+    /// The specs that the deploy sends.
+    wanted: Vec<&'a ServiceSpec>,
+    pub(super) options: Options,
+    conditions: Conditions<'p>,
+}
+
+impl<'p, 'a> Planner<'p, 'a> {
+    pub(super) fn new(
+        request: &'p Request<'a>,
+        facts: &'p SpecFacts,
+        stacks: &'p Stacks<'a>,
+    ) -> Self {
+        Self {
+            request,
+            stacks,
+            wanted: stacks.specs(),
+            options: stacks.options(request.specs, request.cluster),
+            conditions: Conditions { assumptions: request.assumptions, facts },
+        }
+    }
+
+    /// Places the tasks in the default order.
+    pub(super) fn place(&self) -> Placed<'a> {
+        let cluster = self.request.cluster;
+        place::of_stacks(self.stacks, cluster, &self.wanted, &self.options, self.conditions)
+    }
+
+    /// Finds out which results depend on the random order of Docker and Swarm.
+    pub(super) fn try_other_orders(&self, placed: &mut Placed, plan: &mut Plan) {
+        let replaces_tasks = placed.timeline.is_some();
+        if replaces_tasks {
+            let size = placed.size();
+            let deploy = self.deploy(&placed.existing);
+            placed.random_timelines = deploy.simulate_random_orders(&mut placed.services, size);
+            return;
+        }
+
+        let Self { wanted, options, .. } = self;
+        let cluster = self.request.cluster;
+        place::varies(wanted, cluster, options, &mut placed.services);
+
+        if let Some(order) = scheduler::order_matters(wanted, cluster, options)
+            && self.stacks.leave_order_to_chance(cluster, options, self.conditions)
+        {
+            plan.order_waits = order::waits(wanted, cluster, options, &order);
+            plan.order_remedies = order::remedies(wanted, cluster, options, &order);
+            plan.order = Some(order);
+        }
+    }
+
+    /// Adds the loads, pending tasks and capacities of the swarm after the deploy. A full plan also gets
+    /// its updates, its jobs, and the reasons for each placement.
+    pub(super) fn analyze_placement(
+        &self,
+        placed: &mut Placed,
+        plan: &mut Plan,
+        is_shown: &dyn Fn(&str) -> bool,
+        watch: &dyn Fn(Progress),
+    ) {
+        let Self { wanted, options, .. } = self;
+        let cluster = self.request.cluster;
+        plan.loads = load::loads(cluster, &placed.services, options);
+        plan.addresses = address::addresses(&placed.services, self.request.specs, cluster);
+
+        let specs = placed.specs();
+        let schedule =
+            EmptyCluster::for_services(&placed.settled, &specs, options).schedule(&specs, options);
+        let has_fixes = !plan.is_abridged && placed.services.iter().any(|it| it.waiting() > 0);
+        let fixes = has_fixes.then(|| PendingFixes::new(wanted, cluster, options, self.conditions));
+        plan.pending = pending::pending(placed, &schedule, fixes.as_ref());
+        plan.capacities = capacity::capacities(&placed.services, &schedule, &plan.addresses);
+        if plan.is_abridged {
+            return;
+        }
+
+        let services = placed.services.iter().enumerate();
+        let whys: Vec<_> = services.map(|(at, service)| why::of(at, service, &schedule)).collect();
+
+        let deploy = self.deploy(&placed.existing);
+        let settled = Settled::new(&placed.settled, &schedule, &options.networks);
+        plan.updates =
+            update_simulation::updates(placed, &deploy, &schedule, &settled, is_shown, watch);
+        plan.jobs = job::jobs(&placed.services, &settled, self.conditions);
+
+        // Both borrow the services.
+        drop(settled);
+        drop(schedule);
+        for (service, why) in placed.services.iter_mut().zip(whys) {
+            service.why = why;
+        }
+    }
+
+    /// Marks the services whose new tasks the nodes reject.
+    pub(super) fn record_rejections(&self, placed: &mut Placed, plan: &mut Plan) {
+        for service in &mut placed.services {
+            rejected::record(service, self.request.cluster, self.conditions.facts);
+        }
+
+        // The simulation assumes that new tasks start, so its timeline is wrong if they are rejected.
+        plan.updates.retain(|it| !(it.is_deploy && placed.services[it.service].is_rejected()));
+    }
+
+    /// Adds the result of each loss of nodes, including the one that the user asked about.
+    pub(super) fn simulate_losses(
+        &self,
+        placed: &Placed,
+        plan: &mut Plan,
+        watch: &dyn Fn(Progress),
+    ) {
+        let Request { cluster, policy, what_if, .. } = *self.request;
+        let (candidates, left_out) = failure::candidates(cluster, placed.size(), policy);
+        plan.failures_left_out = left_out;
+
+        let Placed { settled, services, .. } = placed;
+        let mut simulator =
+            FailureSimulator::new(settled, services, &self.options, &plan.quorum, self.conditions);
+        let of = candidates.len();
+        for (done, lost) in candidates.into_iter().enumerate() {
+            watch(Progress { stage: Stage::Losses, done, of });
+            plan.failures.push(simulator.lose(lost));
+        }
+
+        plan.what_if = what_if.lost().map(|lost| simulator.lose(lost));
+    }
+
+    fn deploy<'d>(&'d self, existing: &'d ExistingServices) -> DeployInput<'d> {
+        DeployInput {
+            wanted: &self.wanted,
+            existing,
+            cluster: self.request.cluster,
+            options: &self.options,
+            conditions: self.conditions,
+        }
+    }
+}
