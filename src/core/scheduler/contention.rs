@@ -29,6 +29,7 @@ pub(super) fn is_contention_free(
         {
             return false;
         }
+
         let count = match &service.mode {
             Mode::Replicated(mode) => mode.replicas.unwrap_or(1),
             Mode::Global(_) => cluster.nodes.len() as u64,
@@ -41,6 +42,7 @@ pub(super) fn is_contention_free(
     if total.cpus == 0 && total.memory == 0 {
         return true;
     }
+
     let each_node_fits_all = |state: &State| {
         state.nodes.iter().all(|node| {
             node.nano_cpus.is_none_or(|free| free >= total.cpus)
@@ -52,6 +54,7 @@ pub(super) fn is_contention_free(
         let before = Run::new(&[], EmptyCluster::new(cluster), options, Choice::ByName);
         return each_node_fits_all(&before.deploy(options).state);
     }
+
     let mut state = State::new(cluster);
     each_node_fits_all(&state)
         || services
@@ -96,11 +99,13 @@ impl TotalReservations {
         if !demand.reserves() {
             return true;
         }
+
         // A global task needs one particular node, so the argument does not apply. Placement
         // preferences do not affect it: tasks that do not fit in one branch go to the others.
         let Mode::Replicated(mode) = &service.mode else { return false };
         let other_replicas = mode.replicas.unwrap_or(1).saturating_sub(1);
         let at_replica_limit = other_replicas.checked_div(demand.max_replicas).unwrap_or_default();
+
         let results = state.filter_results(demand);
         let mut usable_nodes = 0_u32;
         let mut min_spare_cpus = i64::MAX;
@@ -119,6 +124,7 @@ impl TotalReservations {
                 min_spare_memory = min_spare_memory.min(spare_memory);
             }
         }
+
         // A spare amount of zero gives infinity or NaN. Both fail the comparison, which is safe.
         let out_of_cpus = self.cpus as f64 / min_spare_cpus as f64;
         let out_of_memory = self.memory as f64 / min_spare_memory as f64;

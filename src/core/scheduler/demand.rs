@@ -62,6 +62,7 @@ impl<'a> Demand<'a> {
         let platforms = placement.map_or(&[][..], |it| &it.platforms);
         let preferences = placement.map_or(&[][..], |it| &it.preferences);
         let ports = spec.endpoint_spec.as_ref().map_or(&[][..], |it| &it.ports);
+
         Self {
             service: &spec.name,
             nano_cpus: reserved.map_or(0, |it| it.nano_cpus),
@@ -176,11 +177,13 @@ fn network_drivers<'a>(spec: &'a ServiceSpec, networks: &'a NetworkDrivers) -> V
         (None, "none") => "null",
         (None, _) => "overlay",
     };
+
     let attached = spec.task_template.networks.iter().map(|it| driver(&it.target));
     let endpoint = spec.endpoint_spec.as_ref();
     let has_ports = endpoint.is_some_and(|it| it.ports.iter().any(PortConfig::is_ingress));
     // A port in the routing mesh attaches the task to the ingress network.
     let ingress = has_ports && endpoint.is_some_and(|it| it.mode != "dnsrr");
+
     let mut drivers: Vec<_> = attached.chain(ingress.then_some("overlay")).collect();
     drivers.retain(|it| !it.is_empty());
     drivers.sort_unstable();

@@ -50,6 +50,7 @@ pub(super) fn tasks<'a>(
         let slots = taken.entry(&entry.service.value).or_default();
         slots.extend(entry.slot);
     }
+
     let mut tasks: BTreeMap<String, Vec<ExistingTask>> = BTreeMap::new();
     let mut next: BTreeMap<&str, u64> = BTreeMap::new();
     let mut room = MAX_TASKS;
@@ -57,6 +58,7 @@ pub(super) fn tasks<'a>(
         let Some(node) = entry.node_index else { continue };
         let count = entry.count.min(room);
         room -= count;
+
         let name = entry.service.value.as_str();
         let next = next.entry(name).or_insert_with(|| u64::from(!is_job(name)));
         let taken = taken.get(name);
@@ -67,6 +69,7 @@ pub(super) fn tasks<'a>(
             *next += 1;
             *next - 1
         };
+
         let old = tasks.entry(name.to_owned()).or_default();
         for _ in 0..count {
             old.push(ExistingTask {
@@ -103,6 +106,7 @@ pub(super) fn may_stay(cluster: &Cluster, spec: &ServiceSpec, demand: &Demand, n
     if node.is_lost() {
         return false;
     }
+
     // Only the global orchestrator checks constraints again.
     let is_global = matches!(spec.mode, Mode::Global(_));
     let facts = node.facts();
@@ -120,6 +124,7 @@ pub(super) fn enforce(cluster: &Cluster, services: &mut [(&Demand, &mut Vec<Exis
             }
         }
     }
+
     for (node, tasks) in cluster.nodes.iter().zip(by_node) {
         if node.availability.value != Availability::Active {
             continue;

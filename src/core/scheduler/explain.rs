@@ -63,7 +63,8 @@ impl Schedule<'_> {
         let filters = DynamicFilters::of(demand);
         let filter_results = self.state.peek_filter_results(demand);
         let nodes = service.live.on_each(0..self.state.nodes.len() as u32);
-        let nodes = nodes.filter(move |it| filter_results.first_failure[it.0 as usize] == ADMITTED);
+        let nodes =
+            nodes.filter(move |&(node, _)| filter_results.first_failure[node as usize] == ADMITTED);
         nodes.map(move |(node, own_tasks)| {
             let candidate = self.state.candidate(node, own_tasks);
             let is_free = filters.admit(demand, &candidate);
@@ -120,8 +121,8 @@ pub(super) fn refused_by(filter: usize) -> Sentence {
 /// order.
 fn explanation(refused: &RejectionCounts) -> String {
     let mut counts: Vec<(usize, usize)> = refused.iter().copied().enumerate().collect();
-    counts.retain(|it| it.1 > 0);
-    counts.sort_by_key(|it| std::cmp::Reverse(it.1));
+    counts.retain(|&(_, nodes)| nodes > 0);
+    counts.sort_by_key(|&(_, nodes)| std::cmp::Reverse(nodes));
     let words = |&(filter, nodes): &(usize, usize)| (filters::ALL[filter].explain)(nodes);
     counts.iter().map(words).collect::<Vec<_>>().join("; ")
 }

@@ -66,6 +66,7 @@ impl<'a> State<'a> {
         if let Some(cached) = self.cached_filter_results(demand) {
             return cached;
         }
+
         let results = self.run_static_filters(demand);
         if !self.has_cache_space() {
             self.filter_cache.results = Arc::default();
@@ -100,6 +101,7 @@ impl<'a> State<'a> {
             let failed = filters.iter().find(|(_, it)| !(it.admits)(demand, &candidate));
             failed.map_or(ADMITTED, |&(index, _)| index as u8)
         };
+
         // Nodes of one kind get the same result, unless a constraint selects individual nodes.
         let first_failure: Arc<[u8]> = if has_identity_constraint(demand) {
             (0..self.nodes.len() as u32).map(evaluate).collect()
@@ -107,6 +109,7 @@ impl<'a> State<'a> {
             let by_kind: Vec<u8> = self.kinds.first.iter().copied().map(evaluate).collect();
             self.kinds.expand(&by_kind)
         };
+
         let mut allowed = NodeSet::default();
         for (&node, rank) in self.by_name.iter().zip(0..) {
             if first_failure[node as usize] == ADMITTED {
@@ -123,6 +126,7 @@ impl<'a> State<'a> {
         if let Some((_, shape)) = shapes.iter().find(|(key, _)| key == preferences) {
             return shape.clone();
         }
+
         let nodes = self.kinds.first.iter().map(|&it| self.nodes[it as usize].node);
         let nodes: Vec<&Node> = nodes.collect();
         let shape = Arc::new(TreeShape::new(preferences, &nodes, &self.kinds, &self.by_name));

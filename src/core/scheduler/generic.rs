@@ -83,6 +83,7 @@ pub(super) fn take<'a>(pools: &mut Vec<Pool<'a>>, wants: &[GenericDemand]) -> Ve
                 names.is_empty()
             }
         };
+
         if is_gone {
             pools.remove(at);
         }
@@ -103,6 +104,7 @@ pub(super) fn give<'a>(
             None => pools.push(Pool { kind: named.kind, left: Left::Names([named.name].into()) }),
         }
     }
+
     for want in wants {
         let Some(count) = want.count.filter(|it| *it > 0) else { continue };
         let is_named = names.iter().any(|it| it.kind == want.kind);

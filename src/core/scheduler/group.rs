@@ -107,8 +107,9 @@ pub(crate) fn place<'a>(
         skip_random_numbers(state, demand, live, count, choice);
         return GroupResult { refused, ..GroupResult::default() };
     }
-    let many: Vec<(u32, u32)> =
-        failures.iter().map(|it| (*it.0, *it.1)).filter(|it| it.1 >= MANY_FAILURES).collect();
+
+    let failures = failures.iter().map(|(&node, &count)| (node, count));
+    let many: Vec<(u32, u32)> = failures.filter(|&(_, count)| count >= MANY_FAILURES).collect();
     if count == 1
         && !counts_ties
         && let Some(node) = state.best_node(demand, live, choice, &many)
@@ -116,6 +117,7 @@ pub(crate) fn place<'a>(
         let placed = vec![state.put(node, demand, Some(live))];
         return GroupResult { placed, ..GroupResult::default() };
     }
+
     let group = Group::new(state, demand, live, &many, count, choice);
     let sampling = group.sampling(counts_ties);
     group.run(sampling, counts_ties)
@@ -165,12 +167,14 @@ impl<'g, 'a> Group<'g, 'a> {
         for (node, count) in live.all() {
             own[node as usize] = count;
         }
+
         let mut failures = if fails.is_empty() { Vec::new() } else { vec![0; own.len()] };
         for &(node, count) in fails {
             if let Some(slot) = failures.get_mut(node as usize) {
                 *slot = count;
             }
         }
+
         Self {
             filter_results: state.filter_results(demand),
             state,
@@ -192,6 +196,7 @@ impl<'g, 'a> Group<'g, 'a> {
     /// nodes, as Swarm does.
     pub(super) fn run(mut self, sampling: Option<Sampling>, counts_ties: bool) -> GroupResult<'a> {
         if sampling.is_some() {
+            // The order of all nodes matters only for Swarm's message, so it is computed on demand.
             let mut order = self.choice.clone();
             self.choice.pass(self.own.len());
             self.state.sort_by_tasks();
@@ -205,6 +210,7 @@ impl<'g, 'a> Group<'g, 'a> {
             nodes.retain(|&it| self.first_rejection(it) == ADMITTED);
             self.fill(nodes, None, counts_ties);
         }
+
         self.live.update(&self.outcome.placed, &self.own);
         if self.outcome.placed.is_empty() {
             self.state.cache_rejections(self.demand);
@@ -314,11 +320,12 @@ impl<'g, 'a> Group<'g, 'a> {
 
 /// The minimum number of nodes per task for the shortlist to be used.
 const SPARSE: u64 = 4;
-/// The largest clusters in which a random order shuffles all nodes:
-/// `(with few services, with many services)`. Sampling is equally random, but uses the random
-/// numbers differently and so finds different rare outcomes. These limits keep it from changing the
-/// results for small clusters.
-const SHUFFLED: (usize, usize) = (1_000, 64);
+/// The largest cluster in which a random order shuffles all nodes. Sampling is equally random, but
+/// uses the random numbers differently and so finds different rare outcomes. This limit keeps it
+/// from changing the results for small clusters.
+const MAX_SHUFFLED: usize = 1_000;
+/// Like [`MAX_SHUFFLED`], if there are many services.
+const MAX_SHUFFLED_WITH_MANY_SERVICES: usize = 64;
 
 /// Selects which of several equally good nodes go on the shortlist.
 pub(super) enum Sampling {
@@ -337,7 +344,12 @@ impl Group<'_, '_> {
         if self.size > self.own.len() as u64 / SPARSE || !self.demand.volumes.is_empty() {
             return None;
         }
-        let shuffled = if self.state.has_many_services { SHUFFLED.1 } else { SHUFFLED.0 };
+
+        let shuffled = if self.state.has_many_services {
+            MAX_SHUFFLED_WITH_MANY_SERVICES
+        } else {
+            MAX_SHUFFLED
+        };
         match &*self.choice {
             Choice::Random(_) if counts_ties || self.own.len() <= shuffled => None,
             Choice::Random(numbers) => Some(Sampling::Any(numbers.clone())),
@@ -357,6 +369,7 @@ impl Group<'_, '_> {
             ranks: Vec::with_capacity(self.size as usize),
             missing: self.size,
         };
+
         let mut level = NodeSet::default();
         for nodes in self.state.load_index.ascending() {
             level.intersect(among, nodes);
@@ -365,6 +378,7 @@ impl Group<'_, '_> {
                 break;
             }
         }
+
         shortlist.ranks.sort_unstable();
         if matches!(self.choice, Choice::Reverse) {
             shortlist.ranks.reverse();
@@ -397,6 +411,7 @@ impl Shortlist<'_, '_, '_> {
                 }
             }
         }
+
         for rank in nodes.ranks() {
             self.consider(rank);
             if self.missing == 0 && matches!(sampling, Sampling::First) {
@@ -439,7 +454,9 @@ impl<'a> State<'a> {
         choice: &mut Choice,
     ) -> Pass<'a> {
         // `nodes` is public, so the caller may have changed it without updating the caches.
-        (self.rejection_cache, self.load_index) = (RejectionCache::default(), LoadIndex::default());
+        self.rejection_cache = RejectionCache::default();
+        self.load_index = LoadIndex::default();
+
         let outcome = group::place(self, demand, live, failures, count, choice, false);
         Pass::new(outcome.placed, no_suitable_node(&outcome.refused))
     }

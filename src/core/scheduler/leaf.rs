@@ -11,17 +11,33 @@ pub(super) struct Leaf {
     pub(super) nodes: Vec<u32>,
     pub(super) visited: bool,
     /// The nodes with their keys at the first visit, best first.
-    ranked: Vec<(Key, u32)>,
+    ranked: Vec<RankedNode>,
     /// The number of nodes that tie with the last one in `ranked`, but were cut off because there
     /// are fewer tasks than nodes.
     outside: u32,
+}
+
+/// A node with the key that it had before the group placed any task on it.
+#[derive(Debug)]
+struct RankedNode {
+    key: Key,
+    node: u32,
+}
+
+impl RankedNode {
+    /// Returns the number of tasks that the node has received from the group.
+    fn gained(&self, group: &Group) -> u32 {
+        let (_, own_before, _) = self.key;
+        group.own[self.node as usize] - own_before
+    }
 }
 
 /// A [`Key`] and a list position packed into one integer for fast comparison. The position makes
 /// the sort stable.
 type Rank = u128;
 
-fn rank((failures, own, all): Key, at: u32) -> Rank {
+fn rank(key: Key, at: u32) -> Rank {
+    let (failures, own, all) = key;
     [failures, own, all, at].into_iter().fold(0, |rank, it| rank << 32 | Rank::from(it))
 }
 
@@ -46,9 +62,11 @@ impl Leaf {
         if self.visited {
             self.nodes.retain(|&node| group.admits(node));
         }
+
         group.choice.arrange(&mut self.nodes);
         let mut ranks: Vec<Rank> =
             (0..).zip(&self.nodes).map(|(at, &node)| rank(group.key(node), at)).collect();
+
         // Swarm keeps as many nodes as there are tasks.
         let kept = usize::try_from(group.size).unwrap_or(usize::MAX).min(ranks.len());
         if !ranks.is_sorted() {
@@ -57,24 +75,26 @@ impl Leaf {
             }
             ranks[..kept].sort_unstable();
         }
+
         let (ranks, outside) = ranks.split_at(kept);
         // Drop the list position to compare only the keys.
         let worst = ranks.last().map(|it| it >> 32);
         self.nodes = ranks.iter().map(|&it| self.nodes[it as u32 as usize]).collect();
         if !self.visited {
             self.outside = outside.iter().filter(|&it| Some(it >> 32) == worst).count() as u32;
-            self.ranked = self.nodes.iter().map(|&it| (group.key(it), it)).collect();
+            self.ranked =
+                self.nodes.iter().map(|&node| RankedNode { key: group.key(node), node }).collect();
         }
         self.visited = true;
+
         assign_tasks(&self.nodes, wanted, group)
     }
 
     /// Counts the tasks that the leaf received and its nodes that still have capacity.
     pub(super) fn gain(&self, group: &Group) -> PlacementTotals {
-        let got = |&(key, node): &(Key, u32)| i64::from(group.own[node as usize] - key.1);
         PlacementTotals {
-            tasks: self.ranked.iter().map(got).sum(),
-            with_room: self.ranked.iter().filter(|it| group.has_room(it.1)).count() as u32,
+            tasks: self.ranked.iter().map(|it| i64::from(it.gained(group))).sum(),
+            with_room: self.ranked.iter().filter(|it| group.has_room(it.node)).count() as u32,
         }
     }
 
@@ -82,29 +102,33 @@ impl Leaf {
     /// `others` is the number of such nodes in other leaves.
     pub(super) fn record_ties(&self, others: u32, group: &mut Group) {
         if others > 0 {
-            let got = |it: &&(Key, u32)| group.own[it.1 as usize] > it.0.1;
-            let ahead: Vec<u32> = self.ranked.iter().filter(got).map(|it| it.1).collect();
-            for node in ahead {
-                group.tie(node, others);
+            for ranked in &self.ranked {
+                if ranked.gained(group) > 0 {
+                    group.tie(ranked.node, others);
+                }
             }
         }
-        let mut rest = self.ranked.as_slice();
-        while let Some(&(key, _)) = rest.first() {
-            let (equals, others) = rest.split_at(rest.partition_point(|it| it.0 == key));
-            rest = others;
-            let outside = if others.is_empty() { self.outside } else { 0 };
-            let gained = |node: u32| group.own[node as usize] - key.1;
-            let most = equals.iter().map(|it| gained(it.1)).max().unwrap_or_default();
-            let behind = equals.iter().filter(|it| gained(it.1) < most && group.has_room(it.1));
-            let behind = behind.count() as u32 + outside;
-            if most == 0 || behind == 0 {
-                continue;
-            }
-            let ahead = equals.iter().map(|it| it.1).filter(|&it| gained(it) == most);
-            let ahead: Vec<u32> = ahead.collect();
-            for node in ahead {
-                group.tie(node, behind);
-            }
+
+        let mut sets = self.ranked.chunk_by(|a, b| a.key == b.key).peekable();
+        while let Some(equals) = sets.next() {
+            let is_worst = sets.peek().is_none();
+            record_ties_among(equals, if is_worst { self.outside } else { 0 }, group);
+        }
+    }
+}
+
+/// Records the ties among nodes with the same key. `outside` more of them were never considered.
+fn record_ties_among(equals: &[RankedNode], outside: u32, group: &mut Group) {
+    let most = equals.iter().map(|it| it.gained(group)).max().unwrap_or_default();
+    let behind = equals.iter().filter(|it| it.gained(group) < most && group.has_room(it.node));
+    let behind = behind.count() as u32 + outside;
+    if most == 0 || behind == 0 {
+        return;
+    }
+
+    for ranked in equals {
+        if ranked.gained(group) == most {
+            group.tie(ranked.node, behind);
         }
     }
 }
@@ -121,6 +145,7 @@ fn assign_tasks(nodes: &[u32], wanted: u64, group: &mut Group) -> u64 {
     let mut queue: VecDeque<_> = nodes.iter().copied().zip(rivals).collect();
     let most = wanted.min(group.left);
     let mut placed = 0;
+
     while placed < most
         && let Some((node, rival)) = queue.pop_front()
     {

@@ -28,12 +28,27 @@ impl LoadIndex {
 
     /// Returns the levels, least loaded first, as of the last [`State::sort_by_tasks`].
     pub(super) fn ascending(&self) -> impl Iterator<Item = &NodeSet> {
-        self.all.iter().map(|it| &it.1)
+        self.all.iter().map(|(_, nodes)| nodes)
+    }
+
+    fn insert(&mut self, tasks: u32, rank: u32) {
+        let at = self.level(tasks);
+        let (_, nodes) = &mut self.all[at];
+        nodes.insert(rank);
+    }
+
+    fn remove(&mut self, tasks: u32, rank: u32) {
+        let at = self.level(tasks);
+        let (_, nodes) = &mut self.all[at];
+        nodes.remove(rank);
+        if nodes.is_empty() {
+            self.all.remove(at);
+        }
     }
 
     /// Returns the position of the level for `tasks`, inserting the level if necessary.
     fn level(&mut self, tasks: u32) -> usize {
-        self.all.binary_search_by_key(&tasks, |it| it.0).unwrap_or_else(|at| {
+        self.all.binary_search_by_key(&tasks, |(tasks, _)| *tasks).unwrap_or_else(|at| {
             self.all.insert(at, (tasks, NodeSet::default()));
             at
         })
@@ -48,22 +63,17 @@ impl State<'_> {
             let listed = self.nodes.iter().map(|it| it.tasks).collect();
             *load_index = LoadIndex { listed, ..LoadIndex::default() };
             for (&node, rank) in self.by_name.iter().zip(0..) {
-                let at = load_index.level(load_index.listed[node as usize]);
-                load_index.all[at].1.insert(rank);
+                load_index.insert(load_index.listed[node as usize], rank);
             }
         }
+
         while let Some(node) = load_index.changed.pop() {
             let now = self.nodes[node as usize].tasks;
             let rank = self.ranks[node as usize];
             let before = std::mem::replace(&mut load_index.listed[node as usize], now);
             if before != now {
-                let at = load_index.level(before);
-                load_index.all[at].1.remove(rank);
-                if load_index.all[at].1.is_empty() {
-                    load_index.all.remove(at);
-                }
-                let at = load_index.level(now);
-                load_index.all[at].1.insert(rank);
+                load_index.remove(before, rank);
+                load_index.insert(now, rank);
             }
         }
     }

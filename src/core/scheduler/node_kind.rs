@@ -39,7 +39,8 @@ impl<'a> State<'a> {
         let firsts = self.kinds.first.iter();
         let mut kinds: Vec<_> = firsts.map(|&it| (self.nodes[it as usize].node, None)).collect();
         for (node, tasks) in live.on_each(nodes.iter().copied()) {
-            *kinds[self.kinds.of[node as usize] as usize].1.get_or_insert(0) += tasks as usize;
+            let (_, sum) = &mut kinds[self.kinds.of[node as usize] as usize];
+            *sum.get_or_insert(0) += tasks as usize;
         }
         kinds
     }
@@ -52,16 +53,20 @@ impl<'a> State<'a> {
             demand.constraints.iter().filter(|it| is_identity_constraint(it)).collect();
         let are_alike =
             |a, b| by_name.iter().all(|it| it.matches(&facts(a)) == it.matches(&facts(b)));
+
         let mut groups: Vec<(u32, usize)> = Vec::new();
         // The index of the most recent group of each kind.
         let mut newest = vec![usize::MAX; self.kinds.first.len()];
-        for (node, _) in (0..)
-            .zip(&*self.peek_filter_results(demand).first_failure)
-            .filter(|it| *it.1 != ADMITTED)
-        {
+        for (node, &failure) in (0..).zip(&*self.peek_filter_results(demand).first_failure) {
+            if failure == ADMITTED {
+                continue;
+            }
+
             let newest = &mut newest[self.kinds.of[node as usize] as usize];
-            if let Some(group) = groups.get_mut(*newest).filter(|it| are_alike(it.0, node)) {
-                group.1 += 1;
+            if let Some((first, size)) = groups.get_mut(*newest)
+                && are_alike(*first, node)
+            {
+                *size += 1;
             } else {
                 *newest = groups.len();
                 groups.push((node, 1));

@@ -7,7 +7,7 @@ use crate::scheduler::existing::{ExistingTask, MAX_TASKS, is_restarted};
 use crate::scheduler::explain::no_suitable_node;
 use crate::scheduler::filter::ADMITTED;
 use crate::scheduler::node_state::NodeState;
-use crate::scheduler::run::{Run, Service};
+use crate::scheduler::run::{NewTask, Run, Service};
 use crate::scheduler::schedule::Options;
 use crate::scheduler::state::Live;
 use crate::scheduler::volumes::Volumes;
@@ -67,6 +67,7 @@ impl<'a> Standing<'a> {
                 tasks[old.node as usize].push((service, task));
             }
         }
+
         let unsettled = (0..run.services.len()).filter(|&it| is_unsettled(&mut run, it)).collect();
         run.counts_ties = false;
         run.state.lost = vec![false; cluster.nodes.len()];
@@ -97,8 +98,10 @@ impl<'a> Standing<'a> {
                 );
             }
         }
+
         self.run.place_all();
         self.run.room = MAX_TASKS;
+
         let mut next = BTreeMap::new();
         for &service in lost_tasks.keys() {
             self.collect_replacements(service, &mut next);
@@ -131,20 +134,24 @@ impl<'a> Standing<'a> {
         let entry = &self.run.services[service];
         let is_followed = matches!(entry.spec.mode, Mode::Replicated(_))
             && is_restarted(entry.spec, TaskState::Running);
-        let slots = tasks.iter().filter(|_| is_followed).map(|&task| entry.old[task].slot);
-        let mut slots: Vec<u64> = slots.collect();
+        if !is_followed {
+            return Vec::new();
+        }
+
+        let mut slots: Vec<u64> = tasks.iter().map(|&task| entry.old[task].slot).collect();
         slots.sort_unstable();
         slots
     }
 
     fn collect_replacements(&mut self, service: usize, next: &mut BTreeMap<(usize, u64), Next>) {
         let entry = &self.run.services[service];
-        for (slot, held, _) in &entry.placed {
+        for NewTask { slot, held, .. } in &entry.placed {
             next.extend(slot.map(|slot| ((service, slot), Next::On(held.node))));
         }
         if entry.slots.is_empty() {
             return;
         }
+
         let filter_results = self.run.state.filter_results(&entry.demand);
         let mut nodes = filter_results.first_failure.iter().zip(&self.run.state.lost);
         let is_full =
@@ -160,6 +167,7 @@ impl<'a> Standing<'a> {
             self.run.state.lost[node as usize] = false;
             self.run.state.rejection_cache.touch(node);
         }
+
         for (&service, tasks) in lost_tasks {
             for &task in tasks {
                 let entry = &mut self.run.services[service];
@@ -168,6 +176,7 @@ impl<'a> Standing<'a> {
                 entry.live.restore(old.node, &self.live[service]);
             }
         }
+
         for service in lost_tasks.keys().chain(&self.unsettled.clone()) {
             self.reset(*service);
         }
@@ -177,15 +186,17 @@ impl<'a> Standing<'a> {
         let Service { live, placed, old, surplus, .. } = &mut self.run.services[service];
         let placed = std::mem::take(placed);
         let surplus = std::mem::take(surplus);
+
         let changed =
-            placed.iter().map(|it| it.1.node).chain(surplus.iter().map(|it| old[*it].node));
+            placed.iter().map(|it| it.held.node).chain(surplus.iter().map(|it| old[*it].node));
         for node in changed {
             live.restore(node, &self.live[service]);
             self.run.state.rejection_cache.touch(node);
             self.run.state.load_index.touch(node);
             self.run.state.nodes[node as usize].clone_from(&self.nodes[node as usize]);
         }
-        if placed.iter().any(|it| it.1.own.is_some()) {
+
+        if placed.iter().any(|it| it.held.own.is_some()) {
             self.run.state.volumes.clone_from(&self.volumes);
         }
         self.run.set_pending(service, Vec::new(), Vec::new());
@@ -203,6 +214,7 @@ fn is_unsettled(run: &mut Run, index: usize) -> bool {
             return true;
         }
     }
+
     let has_slots = !matches!(spec.mode, Mode::Global(_) | Mode::GlobalJob(_));
     let mut taken = FxHashSet::default();
     let is_double = |it: &ExistingTask| it.live && !taken.insert(it.slot);

@@ -62,6 +62,33 @@ struct Slot {
 }
 
 fn replicated(spec: &ServiceSpec, old: &[ExistingTask], replicas: u64, room: u64) -> TaskChanges {
+    let mut slots = occupied_slots(spec, old);
+    let mut work = TaskChanges::default();
+
+    let wanted = usize::try_from(replicas).unwrap_or(usize::MAX);
+    if slots.len() > wanted {
+        for number in surplus(&slots, old, wanted) {
+            work.surplus.extend(slots.remove(&number).map(|it| it.live).unwrap_or_default());
+        }
+    }
+
+    // A replacement keeps its slot, and new replicas take the lowest free ones.
+    let restarted = slots.iter().filter(|(_, slot)| slot.waits && slot.live.is_empty());
+    work.slots = restarted.map(|(&number, _)| number).collect();
+
+    let missing = replicas.saturating_sub(slots.len() as u64);
+    let planned = missing.min(room.saturating_sub(work.slots.len() as u64));
+    work.beyond = missing - planned;
+
+    let free = (1..).filter(|number| !slots.contains_key(number));
+    work.slots.reserve(planned as usize);
+    work.slots.extend(free.take(planned as usize));
+    work.slots.sort_unstable();
+    work
+}
+
+/// Returns the slots that count as replicas, by number.
+fn occupied_slots(spec: &ServiceSpec, old: &[ExistingTask]) -> BTreeMap<u64, Slot> {
     let mut slots: BTreeMap<u64, Slot> = BTreeMap::new();
     for (index, task) in old.iter().enumerate() {
         let restarts = is_restarted(spec, task.state);
@@ -70,6 +97,7 @@ fn replicated(spec: &ServiceSpec, old: &[ExistingTask], replicas: u64, room: u64
         if task.desired == TaskState::Remove || (!task.is_wanted() && restarts) {
             continue;
         }
+
         let slot = slots.entry(task.slot).or_default();
         if task.live {
             slot.live.push(index);
@@ -78,24 +106,8 @@ fn replicated(spec: &ServiceSpec, old: &[ExistingTask], replicas: u64, room: u64
             slot.waits |= restarts;
         }
     }
-    let mut work = TaskChanges::default();
-    let wanted = usize::try_from(replicas).unwrap_or(usize::MAX);
-    if slots.len() > wanted {
-        for number in surplus(&slots, old, wanted) {
-            work.surplus.extend(slots.remove(&number).map(|it| it.live).unwrap_or_default());
-        }
-    }
-    let waiting = slots.iter().filter(|(_, it)| it.waits && it.live.is_empty());
-    let mut made: Vec<u64> = waiting.map(|(&number, _)| number).collect();
-    let missing = replicas.saturating_sub(slots.len() as u64);
-    let planned = missing.min(room.saturating_sub(made.len() as u64));
-    work.beyond = missing - planned;
-    let free = (1..).filter(|number| !slots.contains_key(number));
-    made.reserve(planned as usize);
-    made.extend(free.take(planned as usize));
-    made.sort_unstable();
-    work.slots = made;
-    work
+
+    slots
 }
 
 /// Returns the numbers of the slots to remove, so that `wanted` remain.
@@ -104,7 +116,7 @@ fn surplus(slots: &BTreeMap<u64, Slot>, old: &[ExistingTask], wanted: usize) -> 
         node: if let [only] = slot.live[..] { Some(old[only].node) } else { None },
         is_running: slot.is_running,
     });
-    order.into_iter().skip(wanted).map(|it| *it.0).collect()
+    order.into_iter().skip(wanted).map(|(&number, _)| number).collect()
 }
 
 fn job(old: &[ExistingTask], at_once: u64, total: u64, room: u64) -> TaskChanges {
@@ -112,6 +124,7 @@ fn job(old: &[ExistingTask], at_once: u64, total: u64, room: u64) -> TaskChanges
     let running = old.iter().filter(|it| it.live).count() as u64;
     let todo = total.saturating_sub(done.count() as u64).saturating_sub(running);
     let wanted = at_once.saturating_sub(running).min(todo);
+
     let is_taken = |it: &&ExistingTask| it.live || it.state == TaskState::Complete;
     let taken: FxHashSet<u64> = old.iter().filter(is_taken).map(|it| it.slot).collect();
     let free = (0..).filter(|it| !taken.contains(it));
@@ -134,12 +147,14 @@ fn nodes(
     let is_done = |it: &ExistingTask| !it.occupies() && !is_restarted(spec, it.state);
     let has = |it: &&ExistingTask| it.live || (is_done(it) && it.desired != TaskState::Remove);
     let has: FxHashSet<u32> = old.iter().filter(has).map(|it| it.node).collect();
+
     // A task that was already pending for a paused node stays pending.
     let is_pending = |it: &&ExistingTask| it.state <= TaskState::Pending && it.is_wanted();
     let waiting: FxHashSet<u32> = old.iter().filter(is_pending).map(|it| it.node).collect();
     let keeps = |index: &u32, node: &crate::cluster::Node| {
         node.availability.value == Availability::Pause && waiting.contains(index)
     };
+
     let wants = |index: &u32| {
         let node = &cluster.nodes[*index as usize];
         let facts = node.facts();

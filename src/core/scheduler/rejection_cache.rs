@@ -58,6 +58,7 @@ impl<'a> State<'a> {
         if !demand.volumes.is_empty() || self.rejection_cache.entries.contains_key(&key) {
             return;
         }
+
         let mut entry = Rejections {
             demand: demand.clone(),
             filter_results: self.filter_results(demand),
@@ -101,6 +102,7 @@ impl<'a> State<'a> {
         if self.rejection_cache.entries.is_empty() {
             return None;
         }
+
         let key = demand.fingerprint();
         let entry = self
             .rejection_cache
@@ -111,6 +113,7 @@ impl<'a> State<'a> {
         if changed.is_empty() {
             return Some(entry.clone());
         }
+
         let mut entry = self.rejection_cache.entries.remove(&key)?;
         // If the log is longer than the list of nodes, evaluating every node once is cheaper.
         let nodes = if changed.len() < self.nodes.len() { changed } else { &self.by_name };
@@ -133,6 +136,7 @@ impl Rejections<'_> {
             };
             let now =
                 static_failure.min(filters.first_rejection(demand, &state.candidate(node, 0)));
+
             match std::mem::replace(&mut self.first_failure[node as usize], now) {
                 before if before == now => continue,
                 ADMITTED => _ = self.admitted.remove(&node),
@@ -143,6 +147,7 @@ impl Rejections<'_> {
                 _ => self.refused[now as usize] += 1,
             }
         }
+
         self.applied_changes = state.rejection_cache.changed.len();
     }
 }

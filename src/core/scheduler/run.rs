@@ -60,43 +60,16 @@ impl<'a> Run<'a> {
         choice: Choice,
     ) -> Self {
         let cluster = empty.cluster;
-        // The names are needed only if the cluster already has services or tasks.
-        let sought =
-            if cluster.services.is_some() || cluster.tasks.is_some() { services } else { &[] };
-        let names: FxHashSet<&str> = sought.iter().map(|it| it.name.as_str()).collect();
-        let running: BTreeMap<&str, &ServiceSpec> = cluster
-            .services
-            .iter()
-            .flatten()
-            .map(|it| (it.name.value.as_str(), &it.value.spec))
-            .collect();
-        // Other services can be simulated only if their tasks are known.
-        let others = running.iter().filter(|(name, _)| !names.contains(*name));
-        let others: Vec<_> = others.filter(|_| cluster.tasks.is_some()).map(|it| *it.1).collect();
-        let all = services.iter().chain(&others).enumerate();
-        // A deployed spec overrides the running spec of the same name.
-        let jobs: FxHashMap<&str, bool> = running
-            .values()
-            .chain(sought.iter().rev())
-            .map(|it| (it.name.as_str(), it.mode.is_job()))
-            .collect();
-        let mut old = existing::tasks(cluster, |name| jobs.get(name).is_some_and(|it| *it));
-        let services = all.map(|(index, &spec)| {
-            let before = running.get(spec.name.as_str()).filter(|_| index < services.len());
-            Service {
-                old: old.remove(&spec.name).unwrap_or_default(),
-                one_by_one: options.one_by_one.contains(&spec.name),
-                old_demand: before.map(|it| empty.demand(it, options)),
-                ..Service::new(spec, empty.demand(spec, options), index < services.len(), options)
-            }
-        });
-        let services: Vec<Service> = services.collect();
+        let mut services = all_services(services, &empty, options);
+        let unknown_tasks = assign_existing_tasks(&mut services, cluster);
+
         let mut by_name: Vec<usize> = (0..services.len()).collect();
         by_name.sort_by_key(|&it| services[it].spec.name.as_str());
         let mut ranks = vec![0; services.len()];
         for (rank, &index) in by_name.iter().enumerate() {
             ranks[index] = rank;
         }
+
         let mut run = Self {
             cluster,
             state: State { has_many_services: services.len() > MANY_SERVICES, ..empty.state },
@@ -109,10 +82,11 @@ impl<'a> Run<'a> {
             counts_ties: true,
             room: MAX_TASKS,
         };
+
         run.enforce(options);
         run.add_existing_tasks();
         // Tasks of unknown services have no known reservations, but still add to the load.
-        for task in old.into_values().flatten().filter(|it| it.is_wanted() && it.occupies()) {
+        for task in unknown_tasks.iter().filter(|it| it.is_wanted() && it.occupies()) {
             run.state.nodes[task.node as usize].tasks += 1;
         }
         run
@@ -182,6 +156,7 @@ impl<'a> Run<'a> {
         let demand = &service.demand;
         let work = orchestrate::work(spec, demand, &service.old, self.cluster, self.room);
         self.room -= work.slots.len() as u64;
+
         for &index in &work.surplus {
             self.state.retire(service.old[index].node, &mut service.live);
             service.surplus.insert(index);
@@ -202,9 +177,11 @@ impl<'a> Run<'a> {
                 waiting.insert(rank)
             };
         }
+
         slots.reverse();
         let service = &mut self.services[index];
-        (service.slots, service.nodes) = (slots, nodes);
+        service.slots = slots;
+        service.nodes = nodes;
     }
 
     /// Places pending tasks until no more fit.
@@ -222,15 +199,18 @@ impl<'a> Run<'a> {
             order.extend(nodes.into_iter().map(|node| (index, node)));
         }
         self.choice.arrange(&mut order);
+
         for (index, node) in order {
             let Service { demand, live, placed, nodes, .. } = &mut self.services[index];
             if self.state.first_refusal(demand, live, node).is_none() {
-                placed.push((None, self.state.put(node, demand, Some(live)), 0));
+                let held = self.state.put(node, demand, Some(live));
+                placed.push(NewTask { slot: None, held, ties: 0 });
             } else {
                 nodes.push(node);
                 self.waiting_on_nodes.insert(self.ranks[index]);
             }
         }
+
         for &rank in &self.waiting_on_nodes {
             self.services[self.by_name[rank]].nodes.sort_unstable();
         }
@@ -243,6 +223,7 @@ impl<'a> Run<'a> {
         let mut order: Vec<usize> = order.into_iter().map(|it| self.by_name[it]).collect();
         // Swarm places individual tasks after the groups.
         order.sort_by_key(|&it| self.services[it].one_by_one);
+
         let mut moved = false;
         for index in order {
             while !self.services[index].slots.is_empty() {
@@ -262,18 +243,16 @@ impl<'a> Run<'a> {
     fn place_group(&mut self, index: usize) -> bool {
         let service = &mut self.services[index];
         let count = if service.one_by_one { 1 } else { service.slots.len() as u64 };
-        let state = &mut self.state;
-        let choice = &mut self.choice;
-        let counts_ties = self.counts_ties;
         let mut outcome = group::place(
-            state,
+            &mut self.state,
             &service.demand,
             &mut service.live,
             &service.failures,
             count,
-            choice,
-            counts_ties,
+            &mut self.choice,
+            self.counts_ties,
         );
+
         service.refused = outcome.refused;
         service.placed.reserve(outcome.placed.len());
         let moved = !outcome.placed.is_empty();
@@ -281,7 +260,7 @@ impl<'a> Run<'a> {
             let ties = outcome.ties(held.node);
             // If tasks arrive one by one, the next task can even out a tie.
             let ties = if service.one_by_one { 0 } else { ties };
-            service.placed.push((service.slots.pop(), held, ties));
+            service.placed.push(NewTask { slot: service.slots.pop(), held, ties });
         }
         moved
     }
@@ -297,6 +276,65 @@ impl<'a> Run<'a> {
         let services = self.services.into_iter().map(|it| it.finish(&state)).collect();
         Schedule { services, state }
     }
+}
+
+/// Returns the `deployed` services, followed by the other running services by name. None has tasks yet.
+fn all_services<'a>(
+    deployed: &[&'a ServiceSpec],
+    empty: &EmptyCluster<'a>,
+    options: &'a Options,
+) -> Vec<Service<'a>> {
+    let running = running_specs(empty.cluster);
+    let service =
+        |spec, is_deployed| Service::new(spec, empty.demand(spec, options), is_deployed, options);
+
+    let mut services = Vec::with_capacity(deployed.len());
+    for &spec in deployed {
+        let old_demand = running.get(spec.name.as_str()).map(|old| empty.demand(old, options));
+        services.push(Service { old_demand, ..service(spec, true) });
+    }
+
+    // Other services can be simulated only if their tasks are known.
+    if empty.cluster.tasks.is_some() {
+        let names: FxHashSet<&str> = deployed.iter().map(|it| it.name.as_str()).collect();
+        let others = running.into_iter().filter(|(name, _)| !names.contains(name));
+        services.extend(others.map(|(_, spec)| service(spec, false)));
+    }
+    services
+}
+
+fn running_specs(cluster: &Cluster) -> BTreeMap<&str, &ServiceSpec> {
+    let services = cluster.services.iter().flatten();
+    services.map(|it| (it.name.value.as_str(), &it.value.spec)).collect()
+}
+
+/// Gives each service the tasks that the cluster lists for it. Returns the tasks of unknown services.
+fn assign_existing_tasks<'a>(
+    services: &mut [Service<'a>],
+    cluster: &Cluster,
+) -> Vec<ExistingTask<'a>> {
+    if cluster.tasks.is_none() {
+        return Vec::new();
+    }
+
+    // Reversed, so that the first of several services with the same name wins.
+    let specs = services.iter().rev().map(|it| it.spec);
+    let jobs: FxHashMap<&str, bool> =
+        specs.map(|it| (it.name.as_str(), it.mode.is_job())).collect();
+    let mut tasks = existing::tasks(cluster, |name| jobs.get(name).is_some_and(|it| *it));
+
+    for service in services {
+        service.old = tasks.remove(&service.spec.name).unwrap_or_default();
+    }
+    tasks.into_values().flatten().collect()
+}
+
+/// A task that the deploy has placed.
+pub(super) struct NewTask<'a> {
+    pub(super) slot: Option<u64>,
+    pub(super) held: Held<'a>,
+    /// The number of equally good nodes that received fewer tasks.
+    ties: u32,
 }
 
 /// The state of one service during a simulated deploy.
@@ -315,8 +353,7 @@ pub(super) struct Service<'a> {
     pub(super) slots: Vec<u64>,
     /// The nodes with a pending task that is bound to them.
     pub(super) nodes: Vec<u32>,
-    /// The new tasks, as `(slot, resources, number of ties)`.
-    pub(super) placed: Vec<(Option<u64>, Held<'a>, u32)>,
+    pub(super) placed: Vec<NewTask<'a>>,
     pub(super) refused: RejectionCounts,
     pub(super) one_by_one: bool,
     pub(super) beyond: u64,
@@ -335,6 +372,7 @@ impl<'a> Service<'a> {
             let count: &mut u32 = failures.entry(failure.node as u32).or_default();
             *count = count.saturating_add(failure.count);
         }
+
         Self {
             spec,
             demand,
@@ -348,7 +386,7 @@ impl<'a> Service<'a> {
             nodes: Vec::new(),
             placed: Vec::new(),
             refused: RejectionCounts::default(),
-            one_by_one: false,
+            one_by_one: options.one_by_one.contains(&spec.name),
             beyond: 0,
         }
     }
@@ -372,10 +410,12 @@ impl<'a> Service<'a> {
             let slot = has_slots.then_some(old.slot);
             tasks.push(Task::of(slot, old.held.as_ref(), Some(old.node), fate));
         }
-        for (slot, held, ties) in &self.placed {
+
+        for NewTask { slot, held, ties } in &self.placed {
             let task = Task::of(*slot, Some(held), Some(held.node), Fate::Placed);
             tasks.push(Task { ties: *ties, ..task });
         }
+
         for &node in &self.nodes {
             let filter = state.first_refusal(&self.demand, &self.live, node).unwrap_or_default();
             let fate = Fate::Pending(Some(String::from(refused_by(filter)).into()));
@@ -383,6 +423,7 @@ impl<'a> Service<'a> {
         }
         let waiting = self.slots.iter().rev();
         tasks.extend(waiting.map(|&it| Task::of(Some(it), None, None, Fate::Pending(None))));
+
         tasks.sort_by_key(|it| (it.slot, it.node));
         Scheduled {
             name: &self.spec.name,

@@ -27,6 +27,7 @@ pub fn varies(
     let mut varies = vec![false; schedule.services.len()];
     let empty = EmptyCluster::for_services(cluster, services, options);
     let orders = (0..RANDOM_ORDERS).map(Choice::random);
+
     for choice in std::iter::once(Choice::Reverse).chain(orders) {
         let other = empty.try_out(services, options, choice);
         for (index, service) in schedule.services.iter().enumerate() {
@@ -84,6 +85,7 @@ pub fn order_matters(
     if is_contention_free(services, cluster, options) {
         return None;
     }
+
     let options = Options { deploy: Deploy::Sequential, ..options.clone() };
     let empty = &EmptyCluster::for_services(cluster, services, &options);
     let tried: Vec<Trial> = orders(services)
@@ -101,6 +103,7 @@ fn orders(services: &[&ServiceSpec]) -> Vec<Vec<usize>> {
     if services.len() <= MAX_PERMUTED_SERVICES {
         return permutations(&by_name);
     }
+
     let random = (0..RANDOM_ORDERS).map(Choice::random);
     let mut found: Vec<Vec<usize>> = Vec::new();
     for mut choice in [Choice::ByName, Choice::Reverse].into_iter().chain(random) {
@@ -149,8 +152,9 @@ impl Trial {
         let ordered: Vec<_> = order.iter().map(|&it| services[it]).collect();
         let schedule = empty.try_out(&ordered, options, choice);
         let waits = order.iter().zip(&schedule.services).map(|(at, it)| (*at, it.pending()));
-        let mut waiting: Vec<_> = waits.filter(|it| it.1 > 0).collect();
+        let mut waiting: Vec<_> = waits.filter(|&(_, tasks)| tasks > 0).collect();
         waiting.sort_unstable();
+
         let pending: usize = schedule.services.iter().map(Service::pending).sum();
         let tasks = pending
             + schedule.services.iter().map(|it| it.old.len() + it.placed.len()).sum::<usize>();
@@ -189,6 +193,7 @@ fn compare_random_trials(
     let by_lot = |order: &[usize], seed: u64| {
         Trial::of(order.to_vec(), services, empty, options, Choice::random(seed))
     };
+
     let mut tried: Vec<Trial> = Vec::new();
     let mut trial_count = if services.len() > 1 { MAX_RANDOM_TRIALS } else { 0 };
     while tried.len() < trial_count {
@@ -196,16 +201,19 @@ fn compare_random_trials(
         let mut order: Vec<usize> = (0..services.len()).collect();
         Choice::random(seed).arrange(&mut order);
         let trial = by_lot(&order, seed);
-        trial_count = trial_count
-            .min(MAX_RANDOM_TRIALS * 100 / (trial.tasks + empty.cluster.nodes.len()).max(100));
+
+        let size = trial.tasks + empty.cluster.nodes.len();
+        trial_count = trial_count.min(MAX_RANDOM_TRIALS * 100 / size.max(100));
         tried.push(trial);
     }
+
     let mut found = matters(&tried)?;
     let worst = |order: &[usize]| (0..CONFIRMATIONS).map(|seed| by_lot(order, seed).pending).max();
     // The best trial may owe its result to the seed and not to the order, so confirm it.
     let better = tried.iter().filter(|it| it.pending == found.better_pending).map(|it| &it.order);
     let safe =
         better.take(CONFIRMATIONS as usize).find(|it| worst(it) == Some(found.better_pending))?;
+
     found.better.clone_from(safe);
     found.is_luck = true;
     Some(found)

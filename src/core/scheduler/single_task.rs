@@ -33,6 +33,7 @@ impl<'a> State<'a> {
         if !demand.volumes.is_empty() || matches!(choice, Choice::Random(_)) {
             return None;
         }
+
         let filter_results = &*self.filter_results(demand);
         let shape = (!demand.preferences.is_empty()).then(|| self.shape(&demand.preferences));
         let admitted_nodes = if shape.is_none() {
@@ -40,46 +41,35 @@ impl<'a> State<'a> {
         } else {
             None
         };
+
         let all = self.nodes.len();
-        let without = live.without(all as u32);
-        let is_sparse = (all - without) * SPARSE <= all;
+        let is_sparse = (all - live.without(all as u32)) * SPARSE <= all;
         if is_sparse {
             self.sort_by_tasks();
         }
-        let best_key = (u64::MAX, u32::MAX);
-        let filters = DynamicFilters::of(demand);
-        let has_skipped_failing = false;
-        let best_node = None;
+
         let mut search = NodeSearch {
             state: self,
             demand,
             filter_results,
-            filters,
+            filters: DynamicFilters::of(demand),
             fails,
-            has_skipped_failing,
-            best_node,
-            best_key,
+            has_skipped_failing: false,
+            best_node: None,
+            best_key: (u64::MAX, u32::MAX),
         };
         if let Some(shape) = shape {
-            let choice = choice.clone();
-            let mut branches =
-                BranchSearch { search, live, shape: &shape, choice, is_sparse, is_certain: true };
-            spread(&shape, &shape.tasks(live), 1, &mut branches);
-            return branches.search.best_node.filter(|_| branches.is_certain);
+            return search.best_in_tree(&shape, live, choice.clone(), is_sparse);
         }
+
         if let Some(admitted_nodes) = admitted_nodes {
             for node in admitted_nodes {
                 search.consider(node, live.on(node));
             }
         } else if is_sparse {
             search.visit_least_loaded(&filter_results.allowed, live);
-        } else if without * DENSE <= all {
-            live.each_without(all as u32, &mut |it| search.consider(it, 0));
-            if search.best_node.is_none() {
-                live.all().for_each(|(node, own)| search.consider(node, own));
-            }
         } else {
-            live.on_each(0..all as u32).for_each(|(node, own)| search.consider(node, own));
+            search.visit_all(live);
         }
         search.best_node
     }
@@ -103,6 +93,7 @@ impl Fill for BranchSearch<'_, '_, '_> {
         if self.search.best_node.is_some() {
             return 0;
         }
+
         let leaf = &self.shape.branches[branch];
         if self.is_sparse {
             self.search
@@ -111,6 +102,7 @@ impl Fill for BranchSearch<'_, '_, '_> {
             let nodes = self.live.on_each(leaf.nodes.iter().copied());
             nodes.for_each(|(node, own)| self.search.consider(node, own));
         }
+
         let found = self.search.best_node.is_some();
         self.is_certain &= found || !self.search.has_skipped_failing;
         u64::from(found)
@@ -136,6 +128,36 @@ struct NodeSearch<'s, 'a> {
 }
 
 impl NodeSearch<'_, '_> {
+    /// Returns the best node of the branch that the preferences select, if that is certain.
+    fn best_in_tree(
+        self,
+        shape: &TreeShape,
+        live: &Live,
+        choice: Choice,
+        is_sparse: bool,
+    ) -> Option<u32> {
+        let mut branches =
+            BranchSearch { search: self, live, shape, choice, is_sparse, is_certain: true };
+        spread(shape, &shape.tasks(live), 1, &mut branches);
+
+        if branches.is_certain { branches.search.best_node } else { None }
+    }
+
+    /// Visits the nodes of a cluster in which many run the service.
+    fn visit_all(&mut self, live: &Live) {
+        let all = self.state.nodes.len();
+        if live.without(all as u32) * DENSE > all {
+            live.on_each(0..all as u32).for_each(|(node, own)| self.consider(node, own));
+            return;
+        }
+
+        // Few nodes lack the service, and each of them is better than all others.
+        live.each_without(all as u32, &mut |node| self.consider(node, 0));
+        if self.best_node.is_none() {
+            live.all().for_each(|(node, own)| self.consider(node, own));
+        }
+    }
+
     /// Visits nodes in order of load. Stops at the first that has room and does not run the
     /// service, because no later node can be better.
     fn visit_least_loaded(&mut self, among: &NodeSet, live: &Live) {
@@ -169,12 +191,13 @@ impl NodeSearch<'_, '_> {
         if self.filter_results.first_failure[at] != ADMITTED || self.state.is_lost(index) {
             return;
         }
-        if self.fails.iter().any(|it| it.0 == index) {
+        if self.fails.iter().any(|&(node, _)| node == index) {
             self.has_skipped_failing = true;
             return;
         }
         if self.filters.admit(self.demand, &self.state.candidate(index, own_tasks)) {
-            (self.best_node, self.best_key) = (Some(index), key);
+            self.best_node = Some(index);
+            self.best_key = key;
         }
     }
 }

@@ -78,7 +78,7 @@ impl Live {
     }
 
     fn find(&self, node: u32) -> Result<usize, usize> {
-        self.0.binary_search_by_key(&node, |it| it.0)
+        self.0.binary_search_by_key(&node, |&(node, _)| node)
     }
 
     /// Resets the count of `node` to its value in `from`.
@@ -106,7 +106,7 @@ impl Live {
                 self.add(task.node);
             }
         } else if !placed.is_empty() {
-            self.0 = (0..).zip(counts.iter().copied()).filter(|it| it.1 > 0).collect();
+            self.0 = (0..).zip(counts.iter().copied()).filter(|&(_, count)| count > 0).collect();
         }
     }
 
@@ -126,7 +126,7 @@ impl Live {
                 nodes.for_each(&mut *visit);
             } else if part.len() < nodes.len() {
                 let middle = part.start + part.len() / 2;
-                let node = self.0[middle].0;
+                let (node, _) = self.0[middle];
                 parts.push((middle + 1..part.end, node + 1..nodes.end));
                 parts.push((part.start..middle, nodes.start..node));
             }
@@ -140,8 +140,8 @@ impl Live {
     ) -> impl Iterator<Item = (u32, u32)> {
         let mut live = self.0.iter().peekable();
         nodes.map(move |node| {
-            while live.next_if(|it| it.0 < node).is_some() {}
-            (node, live.next_if(|it| it.0 == node).map_or(0, |it| it.1))
+            while live.next_if(|(other, _)| *other < node).is_some() {}
+            (node, live.next_if(|(other, _)| *other == node).map_or(0, |&(_, count)| count))
         })
     }
 
@@ -167,6 +167,7 @@ impl<'a> State<'a> {
         let mut kinds = KindsBuilder::default();
         let mut is_sorted = true;
         let mut last = "";
+
         // Do everything in one pass, because a large cluster does not fit in the CPU cache.
         let visit = |node: &'a source::Named<Node>| {
             is_sorted &= last <= node.name.value.as_str();
@@ -175,11 +176,13 @@ impl<'a> State<'a> {
             NodeState::new(&node.value)
         };
         let nodes = cluster.nodes.iter().map(visit).collect();
+
         if !is_sorted {
             by_name.sort_by_key(|&it| cluster.nodes[it as usize].name.value.as_str());
         }
         let by_name: Arc<[u32]> = by_name.into();
         let ranks = if is_sorted { by_name.clone() } else { invert(&by_name).into() };
+
         Self {
             nodes,
             volumes: Volumes::of(cluster),

@@ -19,15 +19,17 @@ pub(crate) fn by_priority<T>(slots: Vec<T>, describe: impl Fn(&T) -> Replica) ->
     };
     let mut entries: Vec<_> = slots.iter().enumerate().map(entry).collect();
     entries.sort_unstable();
+
     let mut ranks = vec![(0, false); slots.len()];
-    for neighbors in entries.chunk_by(|a, b| a.0 == b.0) {
+    for neighbors in entries.chunk_by(|(node, ..), (next, ..)| node == next) {
         for (turn, &(node, is_idle, position)) in neighbors.iter().enumerate() {
             ranks[position] = (node.map_or(usize::MAX, |_| turn), is_idle);
         }
     }
+
     let mut ranked: Vec<_> = ranks.into_iter().zip(slots).collect();
-    ranked.sort_by_key(|it| it.0);
-    ranked.into_iter().map(|it| it.1).collect()
+    ranked.sort_by_key(|(rank, _)| *rank);
+    ranked.into_iter().map(|(_, slot)| slot).collect()
 }
 
 #[cfg(test)]

@@ -55,6 +55,7 @@ impl Tree {
             let children = self.shape.branches[at].children.iter().map(|&it| gains[it]);
             gains[at] = children.fold(own, PlacementTotals::plus);
         }
+
         let mut behind = vec![0; self.leaves.len()];
         for (at, leaf) in self.leaves.iter().enumerate() {
             let children = &self.shape.branches[at].children;
@@ -82,7 +83,9 @@ struct GroupFill<'t, 'g, 'a> {
 impl Fill for GroupFill<'_, '_, '_> {
     fn fill(&mut self, branch: usize, wanted: u64) -> u64 {
         let leaf = &mut self.leaves[branch];
-        if let Some(sampling) = self.sampling.as_mut().filter(|_| !leaf.visited) {
+        if !leaf.visited
+            && let Some(sampling) = &mut self.sampling
+        {
             let among = self.shape.branches[branch].among(&self.group.filter_results.allowed);
             leaf.nodes = self.group.shortlist(&among, sampling);
         }
@@ -135,14 +138,9 @@ impl TreeShape {
         kinds: &Kinds,
         by_name: &[u32],
     ) -> Self {
-        let mut levels: Vec<&Preference> = Vec::new();
-        for preference in preferences {
-            let mut values = nodes.iter().map(|node| preference.value_of(node));
-            let first = values.next();
-            if !levels.contains(&preference) && values.any(|value| Some(value) != first) {
-                levels.push(preference);
-            }
-        }
+        let levels = effective_preferences(preferences, nodes);
+
+        // Each branch is identified by its edge: its parent, and the label value that leads to it.
         let mut found: FxHashMap<(usize, &str), usize> = FxHashMap::default();
         let mut edges = vec![(0, "")];
         let mut leaf_of = Vec::with_capacity(nodes.len());
@@ -157,14 +155,9 @@ impl TreeShape {
             }
             leaf_of.push(at as u32);
         }
-        let mut branches: Vec<Branch> =
-            edges.iter().map(|&(parent, _)| Branch { parent, ..Branch::default() }).collect();
-        for (at, (parent, _)) in edges.iter().enumerate().skip(1) {
-            branches[*parent].children.push(at);
-        }
-        for branch in &mut branches {
-            branch.children.sort_by_key(|&at| edges[at].1);
-        }
+
+        let mut branches = linked_branches(&edges);
+
         let leaf_of = kinds.expand(&leaf_of);
         for (&branch, node) in leaf_of.iter().zip(0..) {
             branches[branch as usize].nodes.push(node);
@@ -187,6 +180,37 @@ impl TreeShape {
         }
         tasks
     }
+}
+
+/// Returns the distinct preferences in whose values the nodes differ.
+fn effective_preferences<'p>(
+    preferences: &[Preference<'p>],
+    nodes: &[&Node],
+) -> Vec<Preference<'p>> {
+    let mut levels = Vec::new();
+    for preference in preferences {
+        let mut values = nodes.iter().map(|node| preference.value_of(node));
+        let first = values.next();
+        if !levels.contains(preference) && values.any(|value| Some(value) != first) {
+            levels.push(*preference);
+        }
+    }
+    levels
+}
+
+/// Returns a branch without nodes for each pair of parent and label value. The first is the root.
+fn linked_branches(edges: &[(usize, &str)]) -> Vec<Branch> {
+    let mut branches: Vec<Branch> =
+        edges.iter().map(|&(parent, _)| Branch { parent, ..Branch::default() }).collect();
+    for (at, (parent, _)) in edges.iter().enumerate().skip(1) {
+        branches[*parent].children.push(at);
+    }
+
+    for branch in &mut branches {
+        // Siblings have the same parent, so this sorts by label value.
+        branch.children.sort_by_key(|&at| edges[at]);
+    }
+    branches
 }
 
 /// Places tasks in the leaves of a preference tree on behalf of [`spread`].
@@ -216,6 +240,7 @@ pub(super) fn spread(shape: &TreeShape, tasks: &[i64], wanted: u64, fill: &mut i
             }
             None => path.pop().map(|it| (it.offer, it.taken)),
         };
+
         let Some(division) = path.last_mut() else { return };
         if let Some((offer, taken)) = answer {
             division.settle(offer, taken);

@@ -30,7 +30,7 @@ impl<'a> Vacated<'a> {
     /// Whether all affected nodes pass the static filters for `demand`.
     pub(crate) fn allows(&self, demand: &Demand) -> bool {
         let filter_results = self.state.peek_filter_results(demand);
-        self.nodes.iter().all(|it| filter_results.first_failure[it.0 as usize] == ADMITTED)
+        self.nodes.iter().all(|(node, _)| filter_results.first_failure[*node as usize] == ADMITTED)
     }
 
     /// Returns an upper bound on the number of tasks that fit on the affected nodes, capped at
@@ -38,9 +38,12 @@ impl<'a> Vacated<'a> {
     pub(crate) fn room(&self, demand: &Demand, live: &Live, most: usize) -> usize {
         let filter_results = self.state.peek_filter_results(demand);
         let filters = DynamicFilters::of(demand);
+
         let mut room = 0;
-        let allowed =
-            self.nodes.iter().filter(|it| filter_results.first_failure[it.0 as usize] == ADMITTED);
+        let allowed = self
+            .nodes
+            .iter()
+            .filter(|(node, _)| filter_results.first_failure[*node as usize] == ADMITTED);
         for (index, mut node) in allowed.cloned() {
             let there = self.state.candidate(index, live.on(index));
             while room < most && filters.admit(demand, &Candidate { node: &node, ..there }) {

@@ -104,6 +104,7 @@ impl VolumeState<'_> {
                 || (*sharing == Sharing::OneWriter && both_write)
                 || (!multi_node && user.node != index)
         };
+
         *availability == VolumeAvailability::Active
             && (wanted.read_only || *sharing != Sharing::ReadOnly)
             && self.is_reachable(node)

@@ -31,7 +31,8 @@ fn missing<'a>(
     let plugins = candidate.node.node.plugins.as_deref();
     // A node that lists no log driver at all is too old to report them.
     let reports_log_drivers = plugins.is_some_and(|it| it.iter().any(|it| it.kind == "Log"));
-    let log = demand.log_driver.filter(|_| reports_log_drivers);
+    let log = if reports_log_drivers { demand.log_driver } else { None };
+
     let volumes = demand.volume_drivers.iter().map(|it| ("Volume", *it));
     let networks = demand.network_drivers.iter().map(|it| ("Network", *it));
     let all = volumes.chain(networks).chain(log.map(|it| ("Log", it)));

@@ -31,6 +31,7 @@ fn lacks(demand: &Demand, candidate: &Candidate) -> Vec<Lack> {
     if let Some(free) = candidate.node.memory_bytes.filter(|free| demand.memory_bytes > *free) {
         lacks.push(Lack::Memory { wanted: demand.memory_bytes, free });
     }
+
     for want in demand.generic.iter().filter(|want| !generic::has(&candidate.node.generic, want)) {
         let pool = candidate.node.generic.iter().find(|it| it.kind == want.kind);
         let kind = want.kind.to_owned();
