@@ -29,6 +29,7 @@ impl Run<'_> {
         if record.is_deleted || !record.occupies() || record.agent.is_stopping {
             return;
         }
+
         let should_stop = record.desired > TaskState::Complete;
         let should_start = record.state == TaskState::Ready && record.desired >= TaskState::Running;
         if !should_stop && !should_start && record.state != TaskState::Assigned {
@@ -38,6 +39,7 @@ impl Run<'_> {
             self.block(task, false);
             return;
         }
+
         let behaviour = self.behaviour(task);
         if should_stop {
             self.world.tasks[task as usize].agent.is_stopping = true;
@@ -82,6 +84,7 @@ impl Run<'_> {
             self.block(task, true);
             return;
         }
+
         let record = &self.world.tasks[task as usize];
         let failed = "task: non-zero exit (1)";
         let (state, error) = match (record.state, record.agent.fault) {

@@ -38,7 +38,8 @@ impl<'c> Claims<'c> {
         for (_, node) in &vacated.nodes {
             for (at, free) in [node.nano_cpus, node.memory_bytes].into_iter().enumerate() {
                 let free = free.unwrap_or(i64::MAX).max(0);
-                (total[at], most[at]) = (total[at].saturating_add(free), most[at].max(free));
+                total[at] = total[at].saturating_add(free);
+                most[at] = most[at].max(free);
             }
         }
         Self { vacated, total, most, all: Vec::new() }
@@ -50,12 +51,15 @@ impl<'c> Claims<'c> {
         if !demand.generic.is_empty() || !demand.host_ports.is_empty() {
             return;
         }
-        let own = self.vacated.nodes.iter().map(|it| live.on(it.0)).max().unwrap_or_default();
+
+        let own =
+            self.vacated.nodes.iter().map(|(node, _)| live.on(*node)).max().unwrap_or_default();
         let part = |tasks: u64, of: Amounts| {
             [0, 1].map(|at| tasks as f64 * amounts(demand)[at] as f64 / of[at].max(1) as f64)
         };
         let on_one = demand.max_replicas.saturating_sub(own.into());
         let is_limited = demand.max_replicas > 0 && on_one < waiting as u64;
+
         self.all.push(Claim {
             turn,
             demand,
@@ -73,6 +77,7 @@ impl<'c> Claims<'c> {
                 && is_within(amounts(claim.demand), wanted)
                 && (claim.is_everywhere || claim.demand.allows_the_same_nodes(demand))
         });
+
         // If a node accepts this task, it would also have accepted the smaller tasks ahead of it.
         // So each of those services has either placed all its tasks or reached its limit on that
         // node. The former fit in the total capacity, and the latter in the capacity of that node.
@@ -88,6 +93,7 @@ impl<'c> Claims<'c> {
                 unlimited[at] > 1.0 || unlimited[at] + limited[at] > 2.0
             })
         };
+
         !is_within(wanted, self.most) || ahead.any(exceeds_capacity)
     }
 }

@@ -2,7 +2,6 @@
 
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
-use std::collections::binary_heap::PeekMut;
 
 /// A scheduled event. Timers that are due at the same time fire in the order of these variants.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -78,9 +77,13 @@ impl Clock {
         if at > until {
             return;
         }
+
         self.now = at;
-        while let Some(next) = self.timers.peek_mut().filter(|it| it.0.0 == at) {
-            due.push(PeekMut::pop(next).0.1);
+        while let Some(&Reverse((next, timer))) = self.timers.peek()
+            && next == at
+        {
+            self.timers.pop();
+            due.push(timer);
         }
     }
 }

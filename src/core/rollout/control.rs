@@ -22,6 +22,7 @@ impl<'a> Run<'a> {
             Action::Node(_) | Action::RemoveNode(_) => None,
         };
         self.world.record(named, None, What::Step(action.word()));
+
         let refused = match action {
             Action::Create(spec) => self.create(spec),
             Action::Update(name, spec) => self.change(name, spec),
@@ -38,6 +39,7 @@ impl<'a> Run<'a> {
                 None
             }
         };
+
         if let Some(words) = refused {
             self.world.record(named, None, What::Refused(words));
         }
@@ -56,6 +58,7 @@ impl<'a> Run<'a> {
         if let Some(refused) = self.refusal(spec, Some(service)) {
             return Some(refused);
         }
+
         let before = self.world.services[service as usize].spec;
         let refused =
             |message: &str| Some(format!("rpc error: code = Unimplemented desc = {message}"));
@@ -65,6 +68,7 @@ impl<'a> Run<'a> {
         if before.name != spec.name {
             return refused("renaming services is not supported");
         }
+
         let version = self.world.add_version(spec);
         self.world.conflicts.add(service, spec);
         let record = &mut self.world.services[service as usize];
@@ -84,9 +88,11 @@ impl<'a> Run<'a> {
                  previous spec"
             ));
         };
+
         record.previous = Some(record.version);
         record.version = previous;
         record.spec = self.world.versions[previous as usize].spec;
+
         let state = UpdateState::RollbackStarted;
         let status = Status::new(state, "manually requested rollback", None);
         self.world.report(service, Some(status));
@@ -116,6 +122,7 @@ impl<'a> Run<'a> {
                 self.world.set(task, TaskState::Orphaned, "");
             }
         }
+
         self.world.next_cluster();
         self.world.changes.push_back(Notification::NodeGone(node));
     }
@@ -127,24 +134,32 @@ impl<'a> Run<'a> {
         if let Some(refusal) = refusals.find(|it| !it.contains("${")) {
             return Some(refusal);
         }
-        let others: Vec<(u32, &ServiceSpec)> = if let Some(settled) = self.world.settled {
-            let conflicts = settled.conflicts.of(spec).into_iter();
-            let conflicts = conflicts.map(|it| (it, settled.services[it as usize].spec));
-            conflicts.filter(|it| it.1.name != spec.name).collect()
-        } else {
-            let conflicts = self.world.conflicts.of(spec).into_iter().filter(|it| Some(*it) != own);
-            let conflicts = conflicts.map(|it| (it, &self.world.services[it as usize]));
-            conflicts.filter(|it| !it.1.is_removed).map(|(at, it)| (at, it.spec)).collect()
-        };
-        let others = others.into_iter().map(|(at, it)| (format!("{at:010}"), it.clone()));
+
+        let others = self.possible_conflicts(spec, own).into_iter();
+        let others = others.map(|(at, it)| (format!("{at:010}"), it.clone()));
         let mut services: std::collections::BTreeMap<_, _> = others.collect();
         // This key sorts after the numeric ones, so a conflict is attributed to the new spec.
         let key = "new".to_owned();
         services.insert(key.clone(), spec.clone());
+
         let all = Specs { services, ..Specs::default() };
         let clashes = validate::stack(&all);
         let clash = clashes.iter().find(|it| it.subject == validate::Subject::Service(key.clone()));
         clash.map(|it| it.refusal.to_string())
+    }
+
+    /// Returns the other services that share a name or a port with `spec`, each with its index.
+    fn possible_conflicts(&self, spec: &ServiceSpec, own: Option<u32>) -> Vec<(u32, &ServiceSpec)> {
+        // A settled cluster also has the services that are not simulated.
+        if let Some(settled) = self.world.settled {
+            let conflicts = settled.conflicts.of(spec).into_iter();
+            let conflicts = conflicts.map(|at| (at, settled.services[at as usize].spec));
+            return conflicts.filter(|(_, other)| other.name != spec.name).collect();
+        }
+
+        let conflicts = self.world.conflicts.of(spec).into_iter().filter(|at| Some(*at) != own);
+        let conflicts = conflicts.map(|at| (at, &self.world.services[at as usize]));
+        conflicts.filter(|(_, other)| !other.is_removed).map(|(at, it)| (at, it.spec)).collect()
     }
 }
 

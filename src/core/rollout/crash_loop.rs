@@ -29,11 +29,13 @@ impl CrashLoop {
         {
             return false;
         }
+
         self.moments += 1;
         // Scanning all tasks at every instant would cost more than stopping early saves.
         if !self.moments.is_power_of_two() {
             return false;
         }
+
         let mut staying = 0;
         for task in service.places.values().flatten().map(|&it| &run.world.tasks[it as usize]) {
             if task.version == service.version || task.is_over() {

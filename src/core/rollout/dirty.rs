@@ -29,6 +29,7 @@ pub fn effect(old: &ServiceSpec, new: &ServiceSpec) -> Effect {
         }
         return Effect::Replace;
     }
+
     if before != *after || old.endpoint_spec != new.endpoint_spec {
         return Effect::Replace;
     }
@@ -44,6 +45,7 @@ impl Run<'_> {
         if old == version {
             return false;
         }
+
         let versions = &self.world.versions;
         let compare = || effect(versions[old as usize].spec, versions[version as usize].spec);
         match *self.effects.entry((old, version)).or_insert_with(compare) {

@@ -18,6 +18,7 @@ impl Run<'_> {
         if machine.availability.value != Availability::Active {
             return;
         }
+
         let mut room = FreeResources::of(machine);
         let mut rejected = Vec::new();
         for (task, record) in (0..).zip(&self.world.tasks) {
@@ -26,12 +27,14 @@ impl Run<'_> {
             if record.node != Some(node) || !is_live || !desired.contains(&record.desired) {
                 continue;
             }
+
             let version = self.world.services[record.service as usize].version;
             let demand = &self.world.versions[record.version as usize].demand;
             if !self.allows(Some(node), version) || !room.take(demand) {
                 rejected.push(task);
             }
         }
+
         for task in rejected {
             let error = "assigned node no longer meets constraints";
             self.world.set(task, TaskState::Rejected, error);
@@ -57,6 +60,7 @@ impl<'a> FreeResources<'a> {
             let sum = generic.entry(&resource.kind).or_default();
             *sum = sum.saturating_add(amount);
         }
+
         let cpus = node.nano_cpus.as_ref().map(|it| it.value);
         Self { cpus, memory: node.memory_bytes.as_ref().map(|it| it.value), generic }
     }
@@ -71,6 +75,7 @@ impl<'a> FreeResources<'a> {
         {
             return false;
         }
+
         self.cpus = self.cpus.map(|it| it.saturating_sub(demand.nano_cpus));
         self.memory = self.memory.map(|it| it.saturating_sub(demand.memory_bytes));
         for resource in &demand.generic {

@@ -26,7 +26,8 @@ impl Run<'_> {
         let describe =
             |node: u32| (node, self.standing(service, node), self.occupants(service, node));
         let mut nodes: Vec<_> = (0..self.world.nodes.len() as u32).map(describe).collect();
-        nodes.sort_by_key(|it| it.1 == Standing::Lost);
+        nodes.sort_by_key(|(_, standing, _)| *standing == Standing::Lost);
+
         let mut slots = Vec::new();
         for (node, standing, tasks) in nodes {
             let place = Place::Node(node);
@@ -41,6 +42,7 @@ impl Run<'_> {
                 }
             }
         }
+
         if !slots.is_empty() {
             self.choice.arrange(&mut slots);
             self.update(service, slots);

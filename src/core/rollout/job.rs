@@ -18,6 +18,7 @@ impl Run<'_> {
         let task = |id: &u32| &self.world.tasks[*id as usize];
         let (current, mut earlier): (Vec<u32>, Vec<u32>) =
             record.places.values().flatten().partition(|&it| task(it).version == version);
+
         let has_failed = |id: &u32| task(id).is_wanted() && task(id).state > TaskState::Complete;
         let failed: Vec<u32> = current.iter().copied().filter(has_failed).collect();
         earlier.retain(|it| {
@@ -25,11 +26,13 @@ impl Run<'_> {
                 && task(it).state <= TaskState::Running
                 && task(it).desired != TaskState::Remove
         });
+
         let places = match &spec.mode {
             Mode::ReplicatedJob(mode) => self.slots_to_run(mode, &current),
             Mode::GlobalJob(_) => self.nodes_to_run(version, &current),
             _ => return,
         };
+
         for place in places {
             self.world.create(service, place, TaskState::Complete);
         }
@@ -51,9 +54,11 @@ impl Run<'_> {
         let begun = counted.clone().count() as u64;
         let unfinished = counted.clone().filter(|it| it.state != TaskState::Complete).count();
         let taken: FxHashSet<Place> = counted.map(|it| it.place).collect();
+
         let missing = at_once.saturating_sub(unfinished as u64).min(total.saturating_sub(begun));
         let room = MOST_TASKS.saturating_sub(self.world.tasks.len()) as u64;
         self.is_cut |= missing > room;
+
         let free = (0..total).map(Place::Slot).filter(|it| !taken.contains(it));
         free.take(missing.min(room) as usize).collect()
     }

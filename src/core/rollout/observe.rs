@@ -47,30 +47,31 @@ impl Run<'_> {
     fn observe_task(&mut self, task: u32) {
         self.queue(task);
         self.notify_updater(task);
+
         let record = &self.world.tasks[task as usize];
         if record.is_over() {
             self.stopped(task);
         }
+
         let record = &self.world.tasks[task as usize];
         let is_slot = matches!(record.place, Place::Slot(_));
         let lost = |node: u32| is_lost(self.world.node(node));
         let is_job = self.world.services[record.service as usize].spec.mode.is_job();
-        if record.desired <= TaskState::Running
-            && !is_job
-            && !record.is_deleted
-            && (record.is_over() || is_slot && record.node.is_some_and(lost))
-        {
+        let should_run = record.desired <= TaskState::Running && !is_job && !record.is_deleted;
+        if should_run && (record.is_over() || is_slot && record.node.is_some_and(lost)) {
             self.ended.insert(task);
         }
         if record.is_over() && is_job {
             self.changed.insert(record.service);
         }
+
         self.drive_task(task);
     }
 
     fn observe_node(&mut self, node: u32) {
         self.waiting.is_due = true;
         let Some(machine) = self.world.node(node) else { return };
+
         if machine.state.value == NodeStatus::Down {
             self.lost_node(node);
         } else {
@@ -79,6 +80,7 @@ impl Run<'_> {
         if is_lost(Some(machine)) {
             self.end_tasks(node);
         }
+
         self.enforce(node);
         self.reconcile_node(node);
     }
@@ -104,16 +106,19 @@ impl Run<'_> {
         if self.ended.is_empty() && self.changed.is_empty() {
             return false;
         }
+
         for task in std::mem::take(&mut self.ended) {
             let record = &self.world.tasks[task as usize];
             if record.desired <= TaskState::Running && !record.is_deleted {
                 self.replace_ended_task(task);
             }
         }
+
         for service in std::mem::take(&mut self.changed) {
             let skipped_draws =
                 std::mem::take(&mut self.world.services[service as usize].skipped_draws);
             self.choice.pass(skipped_draws + 1);
+
             let record = &self.world.services[service as usize];
             match (record.is_removed, &record.spec.mode) {
                 (true, _) => {}
@@ -122,6 +127,7 @@ impl Run<'_> {
                 (false, Mode::ReplicatedJob(_) | Mode::GlobalJob(_)) => self.reconcile_job(service),
             }
         }
+
         let skipped_draws = std::mem::take(&mut self.world.skipped_draws);
         self.choice.pass(skipped_draws + 1);
         true
@@ -142,6 +148,7 @@ impl Run<'_> {
                 return;
             }
         }
+
         self.restart(task);
     }
 }

@@ -19,10 +19,19 @@ pub(super) struct Queues<'a> {
 #[derive(Debug)]
 struct Queue<'a> {
     demand: Arc<Demand<'a>>,
-    /// The services as `(index, number of pending tasks)`, sorted by index.
-    services: Vec<(usize, usize)>,
+    /// Sorted by index.
+    services: Vec<Queued>,
     /// The total number of pending tasks.
     tasks: usize,
+}
+
+/// A service in a queue.
+#[derive(Clone, Copy, Debug)]
+struct Queued {
+    /// An index into the settled services.
+    service: usize,
+    /// The number of its pending tasks.
+    waiting: usize,
 }
 
 impl<'a> Queues<'a> {
@@ -40,13 +49,18 @@ impl<'a> Queues<'a> {
         let is_limited = (1..replicas).contains(&demand.max_replicas);
         let at =
             if is_limited { new } else { *self.places.entry(demand.fingerprint()).or_insert(new) };
+
         if let Some(queue) =
             self.all.get_mut(at).filter(|it| it.demand.has_same_requirements(&demand))
         {
-            queue.services.push((service, waiting));
+            queue.services.push(Queued { service, waiting });
             queue.tasks += waiting;
         } else {
-            self.all.push(Queue { demand, services: vec![(service, waiting)], tasks: waiting });
+            self.all.push(Queue {
+                demand,
+                services: vec![Queued { service, waiting }],
+                tasks: waiting,
+            });
         }
     }
 
@@ -59,32 +73,36 @@ impl<'a> Queues<'a> {
         if self.all.is_empty() {
             return Vec::new();
         }
+
         let Settled { services, state, .. } = settled;
-        let gone = services[own].tasks.iter().map(|it| &it.1).collect();
+        let gone = services[own].tasks.iter().map(|(_, held)| held).collect();
         let vacated = Vacated::of(state, &services[own].demand, gone);
         let mut claims = Claims::new(&vacated);
         // Maps an index in a list of `all` items to its position in the scheduling order.
         let turn =
             |at: usize, all: usize| if let Choice::Reverse = choice { all - 1 - at } else { at };
+
         let mut heads = Vec::new();
         for at in 0..self.all.len() {
             let Queue { demand, services: queue, tasks } = &self.all[turn(at, self.all.len())];
-            if claims.exclude(turn(queue[turn(0, queue.len())].0, services.len()), demand) {
+            let first = queue[turn(0, queue.len())].service;
+            if claims.exclude(turn(first, services.len()), demand) {
                 continue;
             }
-            let room = vacated.room(demand, &services[queue[0].0].live, *tasks);
+            let room = vacated.room(demand, &services[queue[0].service].live, *tasks);
             if room == 0 {
                 continue;
             }
+
             let others = (0..queue.len()).map(|at| queue[turn(at, queue.len())]);
-            let others = others.filter(|it| it.0 != own);
+            let others = others.filter(|it| it.service != own);
             if let Choice::Random(_) = choice {
-                heads.extend(
-                    head(others.clone(), room).chain(head(others.rev(), room)).map(|it| it.0),
-                );
+                let both_ends = head(others.clone(), room).chain(head(others.rev(), room));
+                heads.extend(both_ends.map(|it| it.service));
                 continue;
             }
-            for (service, waiting) in head(others, room) {
+
+            for Queued { service, waiting } in head(others, room) {
                 let pending = &services[service];
                 let turn = turn(service, services.len());
                 if claims.exclude(turn, demand) {
@@ -94,6 +112,7 @@ impl<'a> Queues<'a> {
                 heads.push(service);
             }
         }
+
         // A later queue can hold services that are scheduled earlier, so check the claims again.
         heads.retain(|&it| !claims.exclude(turn(it, services.len()), &services[it].demand));
         heads
@@ -102,13 +121,10 @@ impl<'a> Queues<'a> {
 
 /// Returns the shortest prefix of `queue` that has more than `room` pending tasks, or the whole
 /// queue.
-fn head(
-    queue: impl Iterator<Item = (usize, usize)>,
-    room: usize,
-) -> impl Iterator<Item = (usize, usize)> {
-    queue.scan(0, move |before, (service, waiting)| {
+fn head(queue: impl Iterator<Item = Queued>, room: usize) -> impl Iterator<Item = Queued> {
+    queue.scan(0, move |before, queued| {
         let is_served = *before <= room;
-        *before += waiting;
-        is_served.then_some((service, waiting))
+        *before += queued.waiting;
+        is_served.then_some(queued)
     })
 }

@@ -93,11 +93,12 @@ impl Run<'_> {
         };
         let spent: Vec<u32> = all(Stage::Spent).take(excess).collect();
         // If there are enough spent tasks, the live ones that are newer than those do not count.
-        let cutoff = spent.last().filter(|_| spent.len() == excess);
+        let cutoff = if spent.len() == excess { spent.last() } else { None };
         let live = all(Stage::Live).filter(|it| cutoff.is_none_or(|last| it < last));
         if excess == 0 || live.count() < 2 {
             self.reaper.places.remove(&(service, place));
         }
+
         for task in spent {
             self.world.delete(task);
         }

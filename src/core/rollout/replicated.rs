@@ -32,10 +32,12 @@ impl Run<'_> {
     pub(super) fn reconcile_replicated(&mut self, service: u32) {
         let Scaling { mut kept, surplus, added, leftovers } = self.scaling(service);
         self.is_cut |= ((kept.len() + added.len()) as u64) < self.world.replicas(service);
+
         if surplus.is_empty() {
             self.choice.arrange(&mut kept);
         }
         self.update(service, kept);
+
         for place in added {
             self.world.create(service, place, TaskState::Running);
         }
@@ -54,12 +56,17 @@ impl Run<'_> {
         };
         let mut kept: Vec<Slot> = places.iter().filter_map(occupy).collect();
         let is_free = |place: &Place| kept.binary_search_by_key(place, |it| it.place).is_err();
+
         let wanted = usize::try_from(self.world.replicas(service)).unwrap_or(usize::MAX);
         let room = MOST_TASKS.saturating_sub(self.world.tasks.len());
         let missing = wanted.saturating_sub(kept.len()).min(room);
         let added: Vec<Place> = (1..).map(Place::Slot).filter(is_free).take(missing).collect();
-        let unused = places.iter().filter(|it| is_free(it.0) && added.binary_search(it.0).is_err());
-        let leftovers = unused.flat_map(|it| it.1).copied().collect();
+
+        let unused = places
+            .iter()
+            .filter(|(place, _)| is_free(place) && added.binary_search(place).is_err());
+        let leftovers = unused.flat_map(|(_, tasks)| tasks).copied().collect();
+
         if wanted < kept.len() {
             kept = by_priority(kept, |it| self.replica(it));
         }

@@ -58,12 +58,14 @@ impl Run<'_> {
             delay.is_over = true;
             return;
         }
+
         let old = &self.world.tasks[task as usize];
         let service = old.service;
         let place = old.place;
         if old.is_deleted || !old.is_wanted() || self.world.services[service as usize].is_removed {
             return;
         }
+
         self.world.want(task, TaskState::Shutdown);
         if self.may_restart(task) {
             let new = self.world.create(service, place, TaskState::Ready);
@@ -128,6 +130,7 @@ impl Run<'_> {
         let before = self.restarts.delays.remove(&task);
         let runs = |old: &u32| !self.world.tasks[*old as usize].is_over();
         let old = old.filter(|it| waits && runs(it));
+
         let turn = self.world.clock.turn();
         if let Some(old) = old {
             self.restarts.waiters.entry(old).or_default().push(task);
@@ -136,6 +139,7 @@ impl Run<'_> {
         if delay > 0 {
             self.world.clock.after(delay, Timer::RestartDelayOver { task, turn });
         }
+
         let is_delay_over = delay == 0;
         let is_old_stopped = old.is_none();
         let is_over = before.is_some_and(|it| it.is_over);
@@ -188,7 +192,7 @@ impl Run<'_> {
     }
 
     pub(super) fn forget_service(&mut self, service: u32) {
-        self.restarts.charges.retain(|it, _| it.0 != service);
+        self.restarts.charges.retain(|(owner, _), _| *owner != service);
     }
 
     fn start_if_due(&mut self, task: u32) {
@@ -197,6 +201,7 @@ impl Run<'_> {
         let is_over = delay.is_over;
         self.restarts.delays.remove(&task);
         self.world.changes.push_back(Notification::Started(task));
+
         let record = &self.world.tasks[task as usize];
         let is_job = self.world.services[record.service as usize].spec.mode.is_job();
         let wanted = if is_job { TaskState::Complete } else { TaskState::Running };

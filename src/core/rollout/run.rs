@@ -8,7 +8,7 @@ use crate::rollout::restart::Restarts;
 use crate::rollout::scenario::{Action, Older, Scenario, Step};
 use crate::rollout::scheduling::SchedulerQueue;
 use crate::rollout::task::{Service, Task};
-use crate::rollout::timeline::{Left, Stuck, Timeline};
+use crate::rollout::timeline::{Course, Left, Stuck, Timeline};
 use crate::rollout::updater::Updater;
 use crate::rollout::world::{Notification, World};
 use crate::scheduler::Choice;
@@ -38,9 +38,11 @@ pub fn play_by(scenario: &Scenario, choice: Choice) -> Timeline {
 /// Like [`play_by`], but some tasks start with an older spec, as after a paused update. The next
 /// update of their service replaces them.
 pub fn play_on(scenario: &Scenario, older: &[Older], choice: Choice) -> Timeline {
-    let changes = |it: &Step| matches!(it.action, Action::Node(_) | Action::RemoveNode(_));
-    let clusters = scenario.steps.iter().any(changes).then(|| clusters(scenario));
-    let clusters = clusters.as_deref().unwrap_or(std::slice::from_ref(scenario.cluster));
+    let changes_node = |it: &Step| matches!(it.action, Action::Node(_) | Action::RemoveNode(_));
+    // The nodes are copied only if a step changes one.
+    let copies = scenario.steps.iter().any(changes_node).then(|| clusters(scenario));
+    let clusters = copies.as_deref().unwrap_or(std::slice::from_ref(scenario.cluster));
+
     let mut run = Run::new(scenario, World::new(scenario, older, clusters));
     run.choice = choice;
     run.play();
@@ -59,6 +61,7 @@ pub(super) fn clusters(scenario: &Scenario) -> Vec<Cluster> {
     let mut nodes = scenario.cluster.nodes.clone();
     let cluster =
         |nodes| Cluster { nodes, volumes: scenario.cluster.volumes.clone(), ..Cluster::default() };
+
     let mut clusters = vec![cluster(nodes.clone())];
     for step in order(scenario) {
         match &scenario.steps[step].action {
@@ -83,6 +86,7 @@ fn left(tasks: &[Task], service: &Service) -> Vec<Left> {
     // The ended tasks of a job count too, because they are meant to end.
     let is_left = |it: &Task| it.is_wanted() && (!it.is_over() || service.spec.mode.is_job());
     let left = all.filter(|(_, it)| is_left(it));
+
     left.map(|(task, it)| Left {
         task,
         place: it.place,
@@ -149,12 +153,14 @@ impl<'a> Run<'a> {
         }
         let tasks = 0..self.world.tasks.len() as u32;
         self.world.changes.extend(tasks.map(Notification::Task));
+
         let mut due = Vec::new();
         loop {
             self.settle();
             if is_enough(self) {
                 break;
             }
+
             self.world.clock.advance(self.scenario.until, &mut due);
             if due.is_empty() || self.is_cut {
                 break;
@@ -189,6 +195,7 @@ impl<'a> Run<'a> {
             if had_changes {
                 self.debounce();
             }
+
             self.is_cut |= self.world.events.len() > MAX_EVENTS;
             if self.is_cut {
                 return;
@@ -217,47 +224,57 @@ impl<'a> Run<'a> {
         false
     }
 
+    /// Ends the simulation and returns its record.
     pub(super) fn finish(mut self) -> Timeline {
         let end = if self.is_cut { self.world.clock.now } else { self.scenario.until };
-        let mut services = Vec::new();
-        for (index, service) in (0..).zip(&mut self.world.services) {
-            service.count_time(end);
-            let mut course = std::mem::take(&mut service.course);
-            course.end_running = service.running;
-            course.update = service.status.take();
-            let tasks = service.places.values().flatten();
-            let wanted = tasks.filter(|&&it| self.world.tasks[it as usize].is_wanted());
-            course.last = wanted
-                .map(|&task| {
-                    let image = self.world.names[task as usize].image.clone();
-                    (self.world.tasks[task as usize].state, image)
-                })
-                .collect();
-            course.left = left(&self.world.tasks, service);
-            let awaited = self.updaters.get(&index).into_iter().flat_map(|it| it.awaited.keys());
-            course.stuck = awaited
-                .map(|&task| {
-                    let record = &self.world.tasks[task as usize];
-                    let refused = Vec::new();
-                    Stuck { task, state: record.state, message: record.message.clone(), refused }
-                })
-                .collect();
-            services.push(course);
-        }
+        let indexes = 0..self.world.services.len() as u32;
+        let services = indexes.map(|index| self.take_course(index, end)).collect();
+
         // In a settled cluster, skip copying the node names unless a global service needs them.
-        let needs_node_names =
-            self.world.settled.is_none() || self.world.services.iter().any(Service::is_on_nodes);
-        for stuck in services.iter_mut().flat_map(|it| &mut it.stuck) {
-            stuck.refused = self.world.refusals(stuck.task);
-        }
-        let nodes = self.world.nodes.iter().filter(|_| needs_node_names);
+        let world = self.world;
+        let nodes = if world.settled.is_none() || world.services.iter().any(Service::is_on_nodes) {
+            world.nodes.iter().map(|it| it.name.to_owned()).collect()
+        } else {
+            Vec::new()
+        };
+
         Timeline {
-            events: self.world.events,
+            events: world.events,
             services,
-            tasks: self.world.names,
-            starts: self.world.starts,
-            nodes: nodes.map(|it| it.name.to_owned()).collect(),
+            tasks: world.names,
+            starts: world.starts,
+            nodes,
             is_cut: self.is_cut,
         }
+    }
+
+    /// Completes the summary of a service with its state at the time `end`.
+    fn take_course(&mut self, index: u32, end: u64) -> Course {
+        let stuck = self.stuck_tasks(index);
+        let World { services, tasks, names, .. } = &mut self.world;
+        let service = &mut services[index as usize];
+        service.count_time(end);
+
+        let own = service.places.values().flatten().map(|&task| task as usize);
+        let wanted = own.filter(|&task| tasks[task].is_wanted());
+        Course {
+            last: wanted.map(|task| (tasks[task].state, names[task].image.clone())).collect(),
+            left: left(tasks, service),
+            stuck,
+            end_running: service.running,
+            update: service.status.take(),
+            ..std::mem::take(&mut service.course)
+        }
+    }
+
+    /// Returns the tasks that the updater of a service is still waiting for.
+    fn stuck_tasks(&self, service: u32) -> Vec<Stuck> {
+        let Some(updater) = self.updaters.get(&service) else { return Vec::new() };
+        let stuck = updater.awaited.keys().map(|&task| {
+            let record = &self.world.tasks[task as usize];
+            let refused = self.world.refusals(task);
+            Stuck { task, state: record.state, message: record.message.clone(), refused }
+        });
+        stuck.collect()
     }
 }

@@ -76,32 +76,14 @@ impl<'a> Scenario<'a> {
     ) -> Self {
         let known: FxHashMap<&str, bool> =
             running.iter().map(|it| (it.name.as_str(), it.mode.is_job())).collect();
+        let is_job = |name: &str| known.get(name) == Some(&true);
         let (mut tasks, others): (Vec<_>, Vec<_>) =
-            listed_as(cluster, |name| known.get(name).is_some_and(|is_job| *is_job))
-                .into_iter()
-                .partition(|it| known.contains_key(it.service));
-        // A node that is down never reports that its tasks have stopped.
-        for task in tasks.iter_mut().filter(|it| it.state <= TaskState::Running) {
-            let node = cluster.nodes.get(task.node as usize);
-            let is_node_down = node.is_some_and(|it| it.state.value == NodeStatus::Down);
-            if Activity::new(task.state, task.desired, is_node_down) == Activity::Ended {
-                task.state = TaskState::Shutdown;
-            }
-        }
-        let is_live = |task: &&Start| {
-            task.desired <= TaskState::Complete
-                && (TaskState::Assigned..=TaskState::Running).contains(&task.state)
-        };
-        let others = others.iter().filter(is_live).map(|it| it.node).collect();
-        let mut counts: FxHashMap<&str, usize> = FxHashMap::default();
-        for task in &tasks {
-            *counts.entry(task.service).or_default() += 1;
-        }
-        let until = wanted.iter().map(|spec| {
-            let own = counts.get(spec.name.as_str()).map_or(0, |it| *it as u64);
-            horizon(spec, own, &containers)
-        });
-        let until = until.max().unwrap_or_default();
+            listed_as(cluster, is_job).into_iter().partition(|it| known.contains_key(it.service));
+        mark_ended_tasks(&mut tasks, cluster);
+
+        let others = others.iter().filter(|it| is_live(it)).map(|it| it.node).collect();
+        let until = longest_horizon(wanted, &tasks, &containers);
+
         let step = |spec: &&'a ServiceSpec| {
             let is_there = known.contains_key(spec.name.as_str());
             let action =
@@ -113,6 +95,37 @@ impl<'a> Scenario<'a> {
     }
 }
 
+/// Corrects the state of tasks that have ended. A node that is down never reports that they have stopped.
+fn mark_ended_tasks(tasks: &mut [Start], cluster: &Cluster) {
+    for task in tasks.iter_mut().filter(|it| it.state <= TaskState::Running) {
+        let node = cluster.nodes.get(task.node as usize);
+        let is_node_down = node.is_some_and(|it| it.state.value == NodeStatus::Down);
+        if Activity::new(task.state, task.desired, is_node_down) == Activity::Ended {
+            task.state = TaskState::Shutdown;
+        }
+    }
+}
+
+/// Whether a task occupies its node and is not shutting down.
+fn is_live(task: &Start) -> bool {
+    task.desired <= TaskState::Complete
+        && (TaskState::Assigned..=TaskState::Running).contains(&task.state)
+}
+
+/// Returns the [`horizon`] of the slowest of the `wanted` services.
+fn longest_horizon(wanted: &[&ServiceSpec], tasks: &[Start], containers: &Containers) -> u64 {
+    let mut counts: FxHashMap<&str, u64> = FxHashMap::default();
+    for task in tasks {
+        *counts.entry(task.service).or_default() += 1;
+    }
+
+    let horizons = wanted.iter().map(|spec| {
+        let own = counts.get(spec.name.as_str()).copied().unwrap_or_default();
+        horizon(spec, own, containers)
+    });
+    horizons.max().unwrap_or_default()
+}
+
 /// Returns a duration that is long enough for a successful update of a service with `own` tasks.
 pub(super) fn horizon(spec: &ServiceSpec, own: u64, containers: &Containers) -> u64 {
     let image = containers.of(&spec.name, &spec.task_template.container_spec.image);
@@ -122,6 +135,7 @@ pub(super) fn horizon(spec: &ServiceSpec, own: u64, containers: &Containers) -> 
     let work = image.fault.map_or(0, |it| it.after);
     let times = [image.prepare, image.start, image.stop.min(PATIENCE), delay, work, SLOT_OVERHEAD];
     let slot = times.into_iter().fold(0, u64::saturating_add);
+
     let own = match &spec.mode {
         Mode::ReplicatedJob(it) => it.total_completions.or(it.max_concurrent).unwrap_or(1),
         _ => own,
@@ -198,6 +212,7 @@ fn listed_as(cluster: &Cluster, is_job: impl Fn(&str) -> bool) -> Vec<Start<'_>>
     for entry in all() {
         taken.entry(&entry.service.value).or_default().extend(entry.slot);
     }
+
     let mut next: BTreeMap<&str, u64> = BTreeMap::new();
     let mut tasks = Vec::new();
     for entry in all() {
@@ -212,6 +227,7 @@ fn listed_as(cluster: &Cluster, is_job: impl Fn(&str) -> bool) -> Vec<Start<'_>>
                 *next += 1;
                 *next - 1
             });
+
             let node = node as u32;
             let state = entry.state;
             let desired = entry.desired;

@@ -5,7 +5,8 @@
 use crate::cluster::TaskState;
 use crate::rollout::clock::Timer;
 use crate::rollout::run::Run;
-use crate::scheduler::{FILTERS, GroupResult, RejectionCounts, no_suitable_node, place};
+use crate::rollout::world::World;
+use crate::scheduler::{FILTERS, GroupResult, Held, RejectionCounts, no_suitable_node, place};
 use rustc_hash::FxHashMap;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -68,19 +69,20 @@ impl Run<'_> {
     /// Postpones the next run of the scheduler after a change, to batch it with further changes.
     pub(super) fn debounce(&mut self) {
         let now = self.world.clock.now;
-        let since = self.waiting.debounce.map_or(now, |it| it.0);
+        let since = self.waiting.debounce.map_or(now, |(since, _)| since);
         if now - since > MAX_LATENCY {
             self.waiting.debounce = None;
             self.schedule();
             return;
         }
+
         let turn = self.world.clock.turn();
         self.waiting.debounce = Some((since, turn));
         self.world.clock.after(DEBOUNCE, Timer::Schedule { turn });
     }
 
     pub(super) fn debounced(&mut self, turn: u64) {
-        if self.waiting.debounce.is_some_and(|it| it.1 == turn) {
+        if self.waiting.debounce.is_some_and(|(_, latest)| latest == turn) {
             self.waiting.debounce = None;
             self.schedule();
         }
@@ -92,6 +94,7 @@ impl Run<'_> {
         for task in on_nodes {
             self.place_on_node(task);
         }
+
         if std::mem::take(&mut self.waiting.is_due) {
             let mut groups: Vec<_> = self.waiting.groups.keys().copied().collect();
             self.choice.arrange(&mut groups);
@@ -112,11 +115,13 @@ impl Run<'_> {
             world.explain(task, &(FILTERS[filter].explain)(1).into());
             return;
         }
+
         self.waiting.on_nodes.remove(&task);
         world.occupy(task);
         world.set(task, TaskState::Assigned, "");
     }
 
+    /// Places the pending tasks of one version of a service, and explains those that find no node.
     fn place_group(&mut self, service: u32, version: u32) {
         let Some(Group { tasks, reported }) = self.waiting.groups.get_mut(&(service, version))
         else {
@@ -128,6 +133,7 @@ impl Run<'_> {
             tasks.clear();
             return;
         }
+
         let failures = failures(&world.failures, version, &world.nodes, world.clock.now);
         let demand = &world.versions[version as usize].demand;
         let count = tasks.len() as u64;
@@ -137,16 +143,11 @@ impl Run<'_> {
             place(state, demand, &mut owner.live, &failures, count, choice, false);
         let is_old = owner.version > version;
         let is_bystander = world.settled.is_some() && owner.status.is_none();
+
         for (held, task) in placed.into_iter().zip(std::iter::from_fn(|| tasks.pop_first())) {
-            let node = world.node_id_at(held.node);
-            let record = &mut world.tasks[task as usize];
-            if !record.is_wanted() {
-                world.state.retire(held.node, &mut world.services[service as usize].live);
-            }
-            record.node = node;
-            record.held = Some(held);
-            world.set(task, TaskState::Assigned, "");
+            assign(world, task, held);
         }
+
         if is_old {
             // The service has a newer spec, so Swarm does not retry these tasks.
             for task in std::mem::take(tasks) {
@@ -159,12 +160,25 @@ impl Run<'_> {
             let message = self.waiting.messages.entry(refused).or_insert_with(words);
             // The messages of other services are never read, and one change is enough to wake the
             // scheduler.
-            let first = tasks.last().copied().filter(|_| is_bystander).unwrap_or_default();
+            let first = if is_bystander { tasks.last().copied().unwrap_or_default() } else { 0 };
             for &task in tasks.range(first..) {
                 world.explain(task, message);
             }
         }
     }
+}
+
+/// Gives a task the node and the resources that the scheduler has reserved.
+fn assign<'a>(world: &mut World<'a>, task: u32, held: Held<'a>) {
+    let node = world.node_id_at(held.node);
+    let record = &mut world.tasks[task as usize];
+    if !record.is_wanted() {
+        world.state.retire(held.node, &mut world.services[record.service as usize].live);
+    }
+
+    record.node = node;
+    record.held = Some(held);
+    world.set(task, TaskState::Assigned, "");
 }
 
 /// Returns the number of recent failures of `version`, keyed by node index.

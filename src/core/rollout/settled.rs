@@ -13,7 +13,9 @@ use crate::rollout::run::Run;
 use crate::rollout::scenario::{Action, Scenario, Step, horizon};
 use crate::rollout::timeline::Timeline;
 use crate::rollout::world::World;
-use crate::scheduler::{Choice, Demand, Fate, Held, Live, NetworkDrivers, Schedule, State};
+use crate::scheduler::{
+    Choice, Demand, Fate, Held, Live, NetworkDrivers, Schedule, Scheduled, State,
+};
 use crate::swarm::spec::{Mode, ServiceSpec};
 use rustc_hash::FxHashSet;
 use std::collections::{BTreeMap, BTreeSet};
@@ -76,43 +78,54 @@ impl<'a> Settled<'a> {
             skipped_draws: vec![0],
             conflicts: ConflictIndex::default(),
         };
-        for (index, scheduled) in schedule.services.iter().enumerate() {
-            let demand = Arc::new(Demand::of(scheduled.spec, networks));
-            settled.state.prepare(&demand);
-            let mut live = Live::default();
-            let running =
-                scheduled.tasks.iter().filter(|it| matches!(it.fate, Fate::Kept | Fate::Placed));
-            let running = running.filter_map(|it| Some((it.slot.unwrap_or_default(), it.node?)));
-            let tasks: Vec<_> = running
-                .map(|(slot, node)| (slot, settled.state.put(node, &demand, Some(&mut live))))
-                .collect();
-            let service = SettledService { spec: scheduled.spec, demand, live, tasks };
-            let slots = service.slots(cluster);
-            // A job does not progress during another service's update, and an ended task that is
-            // not replaced leaves nothing to do. Such services change only if they have pending
-            // tasks.
-            let may_end = scheduled.spec.mode.is_job()
-                || scheduled.tasks.iter().any(|it| it.fate == Fate::Ended);
-            if slots.is_none() && (!may_end || scheduled.pending() > 0) {
-                settled.unsettled.insert(index);
-            }
-            let skipped_draws =
-                settled.skipped_draws[index] + slots.unwrap_or_default().saturating_sub(1);
-            settled.skipped_draws.push(skipped_draws);
-            settled.places.entry(scheduled.name).or_insert(index);
-            settled.conflicts.add(index as u32, scheduled.spec);
-            settled.services.push(service);
+        for scheduled in &schedule.services {
+            settled.add_service(scheduled);
         }
+
+        // Every simulation clones the state, and so inherits these caches.
         settled.state.sort_by_tasks();
         for &index in &settled.unsettled {
             settled.state.cache_rejections(&settled.services[index].demand);
         }
+
         if settled.unsettled.len() > MAX_UNSETTLED {
             let mut unsettled = std::mem::take(&mut settled.unsettled);
             unsettled.retain(|&it| !settled.queue(it, schedule.services[it].pending()));
             settled.unsettled = unsettled;
         }
         settled
+    }
+
+    /// Appends a service and reserves the resources of its running tasks.
+    fn add_service(&mut self, scheduled: &Scheduled<'a>) {
+        let index = self.services.len();
+        let demand = Arc::new(Demand::of(scheduled.spec, self.networks));
+        self.state.prepare(&demand);
+
+        let mut live = Live::default();
+        let mut tasks = Vec::new();
+        for task in scheduled.tasks.iter().filter(|it| matches!(it.fate, Fate::Kept | Fate::Placed))
+        {
+            let Some(node) = task.node else { continue };
+            let held = self.state.put(node, &demand, Some(&mut live));
+            tasks.push((task.slot.unwrap_or_default(), held));
+        }
+        let service = SettledService { spec: scheduled.spec, demand, live, tasks };
+        let slots = service.slots(self.cluster);
+
+        // A job does not progress during another service's update, and an ended task that is not
+        // replaced leaves nothing to do. Such services change only if they have pending tasks.
+        let may_end =
+            scheduled.spec.mode.is_job() || scheduled.tasks.iter().any(|it| it.fate == Fate::Ended);
+        if slots.is_none() && (!may_end || scheduled.pending() > 0) {
+            self.unsettled.insert(index);
+        }
+
+        let draws = slots.unwrap_or_default().saturating_sub(1);
+        self.skipped_draws.push(self.skipped_draws[index] + draws);
+        self.places.entry(scheduled.name).or_insert(index);
+        self.conflicts.add(index as u32, scheduled.spec);
+        self.services.push(service);
     }
 
     /// Queues a service if its `waiting` tasks are not bound to nodes and fit nowhere. Returns
@@ -122,6 +135,7 @@ impl<'a> Settled<'a> {
         if waiting == 0 || matches!(spec.mode, Mode::Global(_) | Mode::GlobalJob(_)) {
             return false;
         }
+
         let replicas = (tasks.len() + waiting) as u64;
         let waits = self.state.rejection_counts(demand, live).is_some();
         if waits {
@@ -181,6 +195,7 @@ impl<'a> Settled<'a> {
             containers,
             steps: vec![Step { at: 0, action }],
         };
+
         let mut run = Run::new(&scenario, World::from_settled(&scenario, self, own, &choice));
         run.choice = choice;
         go(&mut run);
@@ -194,6 +209,7 @@ impl<'a> Settled<'a> {
         all.extend(self.unsettled.iter().chain([&own]));
         all.sort_unstable();
         all.dedup();
+
         let mut done = 0;
         let mut simulated = Vec::new();
         for service in all {
@@ -213,7 +229,7 @@ impl SettledService<'_> {
     fn slots(&self, cluster: &Cluster) -> Option<usize> {
         match &self.spec.mode {
             Mode::Replicated(mode) => {
-                let slots: FxHashSet<u64> = self.tasks.iter().map(|it| it.0).collect();
+                let slots: FxHashSet<u64> = self.tasks.iter().map(|(slot, _)| *slot).collect();
                 let is_full = slots.len() == self.tasks.len()
                     && slots.len() as u64 == mode.replicas.unwrap_or(1);
                 is_full.then_some(slots.len())
@@ -233,6 +249,7 @@ impl SettledService<'_> {
             let is_allowed =
                 !is_lost && self.demand.constraints.iter().all(|it| it.matches(&facts));
             let is_paused = node.availability.value == Availability::Pause;
+
             match (is_allowed, is_paused, tasks) {
                 (false, _, 0) | (true, true, _) => {}
                 (true, false, 1) => slots += 1,

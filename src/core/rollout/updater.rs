@@ -112,11 +112,13 @@ impl Run<'_> {
         if self.updaters.get(&service).is_some_and(|it| it.spec == spec) {
             return;
         }
+
         self.updaters.remove(&service);
         slots.retain(|slot| match slot.tasks[..] {
             [only] => self.is_dirty(only.id, version),
             _ => true,
         });
+
         match (self.update_state(service), slots.is_empty()) {
             (UpdateState::Updating | UpdateState::RollbackStarted, true) => {
                 self.conclude(service, Outcome::Completed, None);
@@ -147,6 +149,7 @@ impl Run<'_> {
         let record = &self.world.tasks[task as usize];
         let Some(updater) = self.updaters.get_mut(&record.service) else { return };
         self.due.insert(record.service);
+
         if let Some(&worker) = updater.awaited.get(&task) {
             updater.ready.push_back(worker);
         }
@@ -172,48 +175,65 @@ impl Run<'_> {
         if updater.phase != UpdatePhase::Finishing
             && let Some(task) = updater.failures.pop_front()
         {
-            if let Some(outcome) = updater.count_failure(task, self.world.clock.now) {
-                // After a failed rollback, Swarm goes on and reports the update as completed.
-                updater.is_stopped |= outcome != Outcome::RollbackFailed;
-                self.conclude(updater.service, outcome, Some(task));
-                if updater.phase == UpdatePhase::Watching {
-                    self.end(updater);
-                } else {
-                    updater.phase = UpdatePhase::Finishing;
-                }
-            }
+            self.handle_failure(updater, task);
             return true;
         }
+
         if let Some(worker) = updater.ready.pop_front() {
             self.work(updater, worker);
             return true;
         }
-        if updater.phase == UpdatePhase::Dispatching {
-            if updater.next == updater.slots.len() {
-                updater.phase = UpdatePhase::Finishing;
-                return true;
+
+        let are_all_idle = updater.idle.len() == updater.worker_states.len();
+        match updater.phase {
+            UpdatePhase::Dispatching => self.dispatch(updater),
+            UpdatePhase::Finishing if are_all_idle => {
+                self.start_watching(updater);
+                true
             }
-            if let Some(worker) = updater.idle.pop_first() {
-                let slot = updater.slots[updater.next].clone();
-                updater.next += 1;
-                self.assign_slot(updater, worker, slot);
-                return true;
-            }
+            _ => false,
         }
-        if updater.phase == UpdatePhase::Finishing
-            && updater.idle.len() == updater.worker_states.len()
-        {
-            if updater.is_stopped {
-                updater.phase = UpdatePhase::Over;
-            } else {
-                updater.phase = UpdatePhase::Watching;
-                let service = updater.service;
-                let turn = updater.turn;
-                self.world.clock.after(updater.monitor, Timer::Watched { service, turn });
-            }
+    }
+
+    /// Counts a failed task, and applies the failure action if there are too many.
+    fn handle_failure(&mut self, updater: &mut Updater, task: u32) {
+        let Some(outcome) = updater.count_failure(task, self.world.clock.now) else { return };
+
+        // After a failed rollback, Swarm goes on and reports the update as completed.
+        updater.is_stopped |= outcome != Outcome::RollbackFailed;
+        self.conclude(updater.service, outcome, Some(task));
+
+        if updater.phase == UpdatePhase::Watching {
+            self.end(updater);
+        } else {
+            updater.phase = UpdatePhase::Finishing;
+        }
+    }
+
+    /// Hands the next slot to a worker, or ends the phase. Returns `false` if all workers are busy.
+    fn dispatch(&mut self, updater: &mut Updater) -> bool {
+        if updater.next == updater.slots.len() {
+            updater.phase = UpdatePhase::Finishing;
             return true;
         }
-        false
+
+        let Some(worker) = updater.idle.pop_first() else { return false };
+        let slot = updater.slots[updater.next].clone();
+        updater.next += 1;
+        self.assign_slot(updater, worker, slot);
+        true
+    }
+
+    /// Starts the final monitoring period, unless the update was stopped.
+    fn start_watching(&mut self, updater: &mut Updater) {
+        if updater.is_stopped {
+            updater.phase = UpdatePhase::Over;
+            return;
+        }
+
+        updater.phase = UpdatePhase::Watching;
+        let timer = Timer::Watched { service: updater.service, turn: updater.turn };
+        self.world.clock.after(updater.monitor, timer);
     }
 
     pub(super) fn watched(&mut self, service: u32, turn: u64) {
@@ -254,12 +274,14 @@ impl<'a> Updater<'a> {
         let config = if is_rollback { &spec.rollback_config } else { &spec.update_config };
         let usual = UpdateConfig { parallelism: 1, ..UpdateConfig::default() };
         let config = config.as_ref().unwrap_or(&usual);
+
         let delay = millis(config.delay);
         let monitor = if config.monitor == 0 { DEFAULT_MONITOR } else { millis(config.monitor) };
         let workers = match usize::try_from(config.parallelism) {
             Ok(0) | Err(_) => slots.len(),
             Ok(it) => it.min(slots.len()),
         };
+
         Self {
             service,
             version,
@@ -299,13 +321,16 @@ impl<'a> Updater<'a> {
         let started = self.created_tasks.get(&task)?.unwrap_or(now);
         let counts = now - started <= self.monitor && self.failed.insert(task);
         let is_tolerated = self.failed.len() as f32 / self.slots.len() as f32 <= self.ratio;
-        let outcome = match (self.action, self.is_rollback) {
+        if !counts || is_tolerated {
+            return None;
+        }
+
+        match (self.action, self.is_rollback) {
             (FailureAction::Continue, _) => None,
             (FailureAction::Pause, _) => Some(Outcome::Paused),
             (FailureAction::Rollback, false) => Some(Outcome::RolledBack),
             (FailureAction::Rollback, true) => Some(Outcome::RollbackFailed),
-        };
-        outcome.filter(|_| counts && !is_tolerated)
+        }
     }
 }
 
@@ -314,14 +339,22 @@ impl Run<'_> {
     /// restores the previous spec, and does not happen without one.
     fn conclude(&mut self, service: u32, outcome: Outcome, failed: Option<u32>) {
         let record = &mut self.world.services[service as usize];
-        let restored = record.previous.take_if(|_| outcome == Outcome::RolledBack);
-        let is_possible = restored.is_some() || outcome != Outcome::RolledBack;
-        let Some(before) = record.status.as_ref().filter(|_| is_possible) else { return };
+        let restored = if outcome == Outcome::RolledBack {
+            let Some(previous) = record.previous.take() else { return };
+            Some(previous)
+        } else {
+            None
+        };
+
+        let Some(before) = &record.status else { return };
         let (state, words) = outcome.status(before.state == UpdateState::RollbackStarted);
         if let Some(version) = restored {
-            (record.version, record.spec) = (version, self.world.versions[version as usize].spec);
+            record.version = version;
+            record.spec = self.world.versions[version as usize].spec;
         }
-        let cause = failed.map_or("", |_| " due to failure or early termination of task ");
+
+        let cause =
+            if failed.is_some() { " due to failure or early termination of task " } else { "" };
         self.world.report(service, Some(Status::new(state, [words, cause].concat(), failed)));
     }
 }
@@ -349,10 +382,12 @@ impl Run<'_> {
         // The tasks that must stop before the up-to-date one starts.
         let blockers: Vec<_> =
             slot.tasks.iter().copied().filter(|it| stops_first && is_old(it)).collect();
+
         let is_removed = self.world.services[updater.service as usize].is_removed;
         if (kept.is_none() && is_removed) || self.are_stopped_by_others(&blockers) {
             return self.pause_worker(updater, worker);
         }
+
         let awaited = match kept {
             Some(it) if it.desired == TaskState::Running => None,
             Some(it) => Some((it.id, WorkerState::Adopt { task: it.id })),
@@ -362,6 +397,7 @@ impl Run<'_> {
                 Some((task, WorkerState::Start { task, slot }))
             }
         };
+
         let last = self.stop_all(&blockers);
         let Some((task, state)) = awaited else { return self.pause_worker(updater, worker) };
         self.delay(last, task, 0, stops_first);
@@ -395,6 +431,7 @@ impl Run<'_> {
                     updater.worker_states[worker] = Some(WorkerState::Running { task, slot });
                     return;
                 }
+
                 updater.created_tasks.insert(task, Some(self.world.clock.now));
                 updater.awaited.remove(&task);
                 if updater.is_start_first && state == TaskState::Running {

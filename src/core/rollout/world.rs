@@ -5,7 +5,7 @@ use crate::rollout::agent::Agent;
 use crate::rollout::clock::Clock;
 use crate::rollout::conflict_index::ConflictIndex;
 use crate::rollout::scenario::{Action, Older, Scenario, Start};
-use crate::rollout::settled::Settled;
+use crate::rollout::settled::{Settled, SettledService};
 use crate::rollout::task::{Service, Task, Version};
 use crate::rollout::timeline::{Course, Event, Place, Status, TaskName, UpdateState, What};
 use crate::scheduler::{Choice, Demand, Live, NetworkDrivers, State};
@@ -77,6 +77,7 @@ impl<'a> World<'a> {
         for &spec in &scenario.services {
             world.add_service(spec);
         }
+
         let services = scenario.services.iter().enumerate().rev();
         let places: FxHashMap<&str, u32> =
             services.map(|(at, it)| (it.name.as_str(), at as u32)).collect();
@@ -87,6 +88,7 @@ impl<'a> World<'a> {
                 world.add_initial_task(service, start, older.get(&task).copied());
             }
         }
+
         world.record_initial_counts();
         world
     }
@@ -102,36 +104,52 @@ impl<'a> World<'a> {
         let clusters = std::slice::from_ref(settled.cluster);
         let mut world = Self::empty(clusters, settled.networks, &[], settled.state.clone());
         let (simulated, skipped_draws) = settled.simulated(own, choice);
-        (world.settled, world.skipped_draws) = (Some(settled), skipped_draws);
+        world.settled = Some(settled);
+        world.skipped_draws = skipped_draws;
+
         let is_new =
             scenario.steps.first().is_some_and(|it| matches!(it.action, Action::Create(_)));
         world.services.reserve(simulated.len());
         for selected in simulated {
             let source = &settled.services[selected.service];
             if is_new && selected.service == own {
-                let mut live = source.live.clone();
-                for (_, held) in &source.tasks {
-                    world.state.retire(held.node, &mut live);
-                    world.state.release(held, &source.demand);
-                }
+                world.release_tasks_of(source);
                 continue;
             }
-            let version = world.add_version_with(source.spec, source.demand.clone());
-            let service = world.add_service_of(version);
+
+            let service = world.add_settled_service(source, selected.skipped_draws);
             // The steps refer only to this service, so the others need no index entry.
             if selected.service == own {
                 world.conflicts.add(service, source.spec);
             }
-            for (slot, held) in &source.tasks {
-                let task = world.add_running(service, *slot, held.node, TaskState::Running);
-                world.tasks[task as usize].held = Some(held.clone());
-            }
-            let service = &mut world.services[service as usize];
-            service.skipped_draws = selected.skipped_draws;
-            service.live.clone_from(&source.live);
         }
+
         world.record_initial_counts();
         world
+    }
+
+    /// Frees the resources that a settled service holds.
+    fn release_tasks_of(&mut self, source: &SettledService<'a>) {
+        let mut live = source.live.clone();
+        for (_, held) in &source.tasks {
+            self.state.retire(held.node, &mut live);
+            self.state.release(held, &source.demand);
+        }
+    }
+
+    /// Adds a service with its running tasks, whose resources are already reserved. Returns its index.
+    fn add_settled_service(&mut self, source: &SettledService<'a>, skipped_draws: usize) -> u32 {
+        let version = self.add_version_with(source.spec, source.demand.clone());
+        let service = self.add_service_of(version);
+        for (slot, held) in &source.tasks {
+            let task = self.add_running(service, *slot, held.node, TaskState::Running);
+            self.tasks[task as usize].held = Some(held.clone());
+        }
+
+        let record = &mut self.services[service as usize];
+        record.skipped_draws = skipped_draws;
+        record.live.clone_from(&source.live);
+        service
     }
 
     fn empty(
@@ -174,6 +192,7 @@ impl<'a> World<'a> {
         if start.node as usize >= self.nodes.len() {
             return;
         }
+
         let task = self.add_running(service, start.slot, start.node, start.state);
         if let Some(spec) = older {
             self.set_older_spec(task, spec);
@@ -203,6 +222,7 @@ impl<'a> World<'a> {
         let task = self.add_task(service, place, Some(node), TaskState::Running);
         self.tasks[task as usize].state = state;
         self.starts.push((node, state));
+
         let owner = &mut self.services[service as usize];
         if self.tasks[task as usize].occupies() {
             owner.count_alive(true);
@@ -258,6 +278,7 @@ impl<'a> World<'a> {
             changed_at: self.clock.now,
             skipped_draws: 0,
         });
+
         let service = self.services.len() as u32 - 1;
         self.changes.push_back(Notification::Service(service));
         service
@@ -336,6 +357,7 @@ impl<'a> World<'a> {
         if record.state != TaskState::Pending {
             return Vec::new();
         }
+
         let own = record.node.and_then(|node| self.nodes[node as usize].at);
         let nodes = own.map_or(0..self.state.nodes.len() as u32, |at| at..at + 1);
         let demand = &self.versions[record.version as usize].demand;
@@ -377,10 +399,12 @@ impl World<'_> {
         let task = self.tasks.len() as u32;
         let record = &mut self.services[service as usize];
         record.places.entry(place).or_default().push(task);
+
         let number = record.numbers.entry(place).or_default();
         *number += 1;
         let image = self.versions[record.version as usize].image.clone();
         self.names.push(TaskName { service, place, number: *number, image });
+
         self.tasks.push(Task {
             service,
             place,
@@ -402,6 +426,7 @@ impl World<'_> {
         if record.desired == desired || record.is_deleted {
             return;
         }
+
         let before = record.desired;
         let service = record.service;
         record.desired = desired;
@@ -411,6 +436,7 @@ impl World<'_> {
         {
             self.state.retire(held.node, &mut self.services[service as usize].live);
         }
+
         self.record(Some(service), Some(task), What::Wanted(before, desired));
         self.changes.push_back(Notification::Task(task));
     }
@@ -423,6 +449,7 @@ impl World<'_> {
         let held_place = record.occupies();
         record.state = state;
         let holds_place = record.occupies();
+
         if (before == TaskState::Running) != (state == TaskState::Running) {
             self.services[service].count_running(self.clock.now, state == TaskState::Running);
         }
@@ -432,6 +459,7 @@ impl World<'_> {
         if held_place && !holds_place {
             self.vacate(task);
         }
+
         let is_placed_by_scheduler = matches!(self.tasks[task as usize].place, Place::Slot(_));
         if matches!(state, TaskState::Failed | TaskState::Rejected)
             && is_placed_by_scheduler
@@ -441,6 +469,7 @@ impl World<'_> {
             let failures = self.failures.entry(version).or_default();
             failures.entry(node).or_default().push_back(self.clock.now);
         }
+
         let what = What::State(before, state, node, error);
         self.record(Some(service as u32), Some(task), what);
         self.changes.push_back(Notification::Task(task));
@@ -463,6 +492,7 @@ impl World<'_> {
         if record.is_deleted {
             return;
         }
+
         let service = record.service;
         let place = record.place;
         let runs = record.state == TaskState::Running;
@@ -474,6 +504,7 @@ impl World<'_> {
             self.services[service as usize].count_alive(false);
             self.vacate(task);
         }
+
         self.tasks[task as usize].is_deleted = true;
         let places = &mut self.services[service as usize].places;
         if let Some(tasks) = places.get_mut(&place) {
@@ -482,6 +513,7 @@ impl World<'_> {
                 places.remove(&place);
             }
         }
+
         self.record(Some(service), Some(task), What::Deleted);
         self.changes.push_back(Notification::Deleted(task));
     }
