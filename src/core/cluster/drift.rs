@@ -2,7 +2,7 @@
 //! that the inventory omits.
 
 use crate::amount;
-use crate::cluster::{Amount, Cluster, Generic, Kind, Network, Node, Problem};
+use crate::cluster::{Amount, Cluster, Generic, Kind, Node, Problem};
 use crate::source::{Named, SourceId, Span, Spanned};
 use crate::value::constraint::Role;
 use rustc_hash::{FxHashMap, FxHashSet};
@@ -56,6 +56,37 @@ impl Property {
             Self::Plugins => "plugins",
         }
     }
+
+    /// Returns the value that a node has, in the form in which it is compared.
+    fn value(self, node: &Node) -> Option<String> {
+        let text = |it: &str| (!it.is_empty()).then(|| it.to_owned());
+        match self {
+            Self::Role => text(if node.role.value == Role::Manager { "manager" } else { "worker" }),
+            Self::Availability => text(node.availability.value.as_str()),
+            Self::State => text(node.state.value.as_str()),
+            Self::Address => text(&node.address.value),
+            Self::Os => text(&node.platform.as_ref()?.os),
+            Self::Arch => text(&node.platform.as_ref()?.arch),
+            Self::Cpus => Some(node.nano_cpus.as_ref()?.value.to_string()),
+            Self::Memory => Some(node.memory_bytes.as_ref()?.value.to_string()),
+            Self::GenericResources => text(&generic(&node.generic_resources)),
+            Self::Plugins => plugins(node),
+        }
+    }
+
+    /// Returns the location of the value in the inventory, if that is known.
+    fn span(self, node: &Node) -> Option<Span> {
+        let place = match self {
+            Self::Role => node.role.place,
+            Self::Availability => node.availability.place,
+            Self::State => node.state.place,
+            Self::Address => node.address.place,
+            Self::Cpus => node.nano_cpus.as_ref()?.place,
+            Self::Memory => node.memory_bytes.as_ref()?.place,
+            Self::Os | Self::Arch | Self::GenericResources | Self::Plugins => return None,
+        };
+        (!place.span.range().is_empty()).then_some(place.span)
+    }
 }
 
 /// Compares the inventory `file`, which was read from `source`, with the running swarm.
@@ -64,10 +95,34 @@ pub fn drift(file: &Cluster, source: SourceId, live: &Cluster) -> Vec<Problem> {
     let top = Span::new(source, 0, 0);
     let mut report =
         |drift: Drift, span: Span| found.push(Problem::new(Kind::Drift(Box::new(drift)), span));
+
+    nodes(file, live, top, &mut report);
+    objects(
+        "secret",
+        listed(file.secrets.as_deref()),
+        listed(live.secrets.as_deref()),
+        top,
+        &mut report,
+    );
+    objects(
+        "config",
+        listed(file.configs.as_deref()),
+        listed(live.configs.as_deref()),
+        top,
+        &mut report,
+    );
+    objects("network", swarm_networks(file), swarm_networks(live), top, &mut report);
+    objects("service", services(file), services(live), top, &mut report);
+    found
+}
+
+/// Reports the nodes that are gone, different or new. `top` is the start of the inventory.
+fn nodes(file: &Cluster, live: &Cluster, top: Span, report: &mut impl FnMut(Drift, Span)) {
     let ids: BTreeMap<&str, &Node> =
         live.nodes.iter().map(|it| (it.value.id.value.as_str(), &it.value)).collect();
     let hosts: FxHashMap<&str, &Node> =
         live.nodes.iter().map(|it| (it.value.hostname.value.as_str(), &it.value)).collect();
+
     let mut known = FxHashSet::default();
     for entry in &file.nodes {
         // If the inventory gives no matching ID, match by hostname.
@@ -79,41 +134,34 @@ pub fn drift(file: &Cluster, source: SourceId, live: &Cluster) -> Vec<Problem> {
             report(Drift::NodeGone { node }, entry.name.place.span);
             continue;
         };
+
         known.insert(same.id.value.as_str());
-        properties(entry, same, &mut report);
-        labels(entry, same, &mut report);
+        properties(entry, same, report);
+        generic_resources(entry, same, report);
+        labels(entry, same, report);
     }
+
     let last = file.nodes.last().map_or(top, |it| it.name.place.span);
     for added in live.nodes.iter().filter(|it| !known.contains(it.value.id.value.as_str())) {
         report(Drift::NodeNew { node: added.name.value.clone() }, last);
     }
-    let names = |them: &[Spanned<String>]| -> Vec<(String, Span)> {
-        them.iter().map(|it| (it.value.clone(), it.place.span)).collect()
-    };
-    let secrets = |it: &Cluster| it.secrets.as_deref().map(names);
-    let configs = |it: &Cluster| it.configs.as_deref().map(names);
-    let is_ours = |it: &&Named<Network>| it.value.scope.value == "swarm";
-    let networks = |cluster: &Cluster| {
-        let all = cluster.networks.as_deref()?;
-        Some(
-            all.iter()
-                .filter(is_ours)
-                .map(|it| (it.name.value.clone(), it.name.place.span))
-                .collect(),
-        )
-    };
-    let services = |cluster: &Cluster| {
-        let all = cluster.services.as_deref()?;
-        Some(all.iter().map(|it| (it.name.value.clone(), it.name.place.span)).collect())
-    };
-    objects("secret", secrets(file), secrets(live), top, &mut report);
-    objects("config", configs(file), configs(live), top, &mut report);
-    objects("network", networks(file), networks(live), top, &mut report);
-    objects("service", services(file), services(live), top, &mut report);
-    found
 }
 
-type Objects = Option<Vec<(String, Span)>>;
+/// The names of the objects of one kind, or `None` if they are unknown.
+type Objects<'a> = Option<Vec<&'a Spanned<String>>>;
+
+fn listed(names: Option<&[Spanned<String>]>) -> Objects<'_> {
+    Some(names?.iter().collect())
+}
+
+fn swarm_networks(cluster: &Cluster) -> Objects<'_> {
+    let all = cluster.networks.as_deref()?.iter();
+    Some(all.filter(|it| it.value.scope.value == "swarm").map(|it| &it.name).collect())
+}
+
+fn services(cluster: &Cluster) -> Objects<'_> {
+    Some(cluster.services.as_deref()?.iter().map(|it| &it.name).collect())
+}
 
 fn objects(
     what: &'static str,
@@ -123,12 +171,14 @@ fn objects(
     report: &mut impl FnMut(Drift, Span),
 ) {
     let (Some(file), Some(live)) = (file, live) else { return };
-    let there: BTreeSet<&str> = live.iter().map(|it| it.0.as_str()).collect();
-    let here: FxHashSet<&str> = file.iter().map(|it| it.0.as_str()).collect();
-    for (name, span) in file.iter().filter(|it| !there.contains(it.0.as_str())) {
-        report(Drift::Gone { what, name: name.clone() }, *span);
+    let there: BTreeSet<&str> = live.iter().map(|it| it.value.as_str()).collect();
+    let here: FxHashSet<&str> = file.iter().map(|it| it.value.as_str()).collect();
+
+    for name in file.iter().filter(|it| !there.contains(it.value.as_str())) {
+        report(Drift::Gone { what, name: name.value.clone() }, name.place.span);
     }
-    let last = file.last().map_or(top, |it| it.1);
+
+    let last = file.last().map_or(top, |it| it.place.span);
     // Every swarm has the ingress network, so inventories usually omit it.
     let is_new = |it: &&str| !here.contains(it) && *it != "ingress";
     for name in there.iter().copied().filter(is_new) {
@@ -136,81 +186,50 @@ fn objects(
     }
 }
 
-fn properties(named: &Named<Node>, live: &Node, report: &mut impl FnMut(Drift, Span)) {
-    let node = &named.name.value;
-    let file = &named.value;
-    let own = named.name.place.span;
-    let role = |it: Role| if it == Role::Manager { "manager" } else { "worker" };
-    let platform = |it: &Node| it.platform.clone().unwrap_or_default();
-    let number = |it: &Option<Spanned<i64>>| it.as_ref().map(|it| it.value.to_string());
-    let kinds = |it: &Node| Some(generic(&it.generic_resources)).filter(|it| !it.is_empty());
-    let plugins = |node: &Node| {
-        let mut all: Vec<_> = node
-            .plugins
-            .as_ref()?
-            .iter()
-            .map(|it| format!("{}/{}", it.kind.to_lowercase(), it.name))
-            .collect();
-        all.sort();
-        Some(all.join(", "))
-    };
-    let text = |it: &str| Some(it.to_owned()).filter(|it| !it.is_empty());
-    let place = |span: Span| if span.range().is_empty() { own } else { span };
-    let at = |it: &Option<Spanned<i64>>| it.as_ref().map_or(own, |it| it.place.span);
-    let ours = platform(file);
-    let theirs = platform(live);
-    let pairs = [
-        (
-            Property::Role,
-            text(role(file.role.value)),
-            text(role(live.role.value)),
-            file.role.place.span,
-        ),
-        (
-            Property::Availability,
-            text(file.availability.value.as_str()),
-            text(live.availability.value.as_str()),
-            file.availability.place.span,
-        ),
-        (
-            Property::State,
-            text(file.state.value.as_str()),
-            text(live.state.value.as_str()),
-            file.state.place.span,
-        ),
-        (
-            Property::Address,
-            text(&file.address.value),
-            text(&live.address.value),
-            file.address.place.span,
-        ),
-        (Property::Os, text(&ours.os), text(&theirs.os), own),
-        (Property::Arch, text(&ours.arch), text(&theirs.arch), own),
-        (Property::Cpus, number(&file.nano_cpus), number(&live.nano_cpus), at(&file.nano_cpus)),
-        (
-            Property::Memory,
-            number(&file.memory_bytes),
-            number(&live.memory_bytes),
-            at(&file.memory_bytes),
-        ),
-        (Property::Plugins, plugins(file), plugins(live), own),
-    ];
-    for (what, file, live, span) in pairs {
-        if let (Some(file), Some(live)) = (file, live)
+/// The properties that are compared only if both sides have a value, in the order of the report.
+const OPTIONAL_PROPERTIES: [Property; 9] = [
+    Property::Role,
+    Property::Availability,
+    Property::State,
+    Property::Address,
+    Property::Os,
+    Property::Arch,
+    Property::Cpus,
+    Property::Memory,
+    Property::Plugins,
+];
+
+fn properties(entry: &Named<Node>, live: &Node, report: &mut impl FnMut(Drift, Span)) {
+    for what in OPTIONAL_PROPERTIES {
+        if let Some(file) = what.value(entry)
+            && let Some(live) = what.value(live)
             && file != live
         {
-            report(Drift::Node { node: node.clone(), what, file, live }, place(span));
+            let span = what.span(entry).unwrap_or(entry.name.place.span);
+            report(Drift::Node { node: entry.name.value.clone(), what, file, live }, span);
         }
     }
-    if kinds(file) != kinds(live) {
-        let nothing = || "none".to_owned();
-        let file = kinds(file).unwrap_or_else(nothing);
-        let live = kinds(live).unwrap_or_else(nothing);
-        report(
-            Drift::Node { node: node.clone(), what: Property::GenericResources, file, live },
-            own,
-        );
+}
+
+/// Compares the generic resources. Unlike other properties, omitting them means that there are none.
+fn generic_resources(entry: &Named<Node>, live: &Node, report: &mut impl FnMut(Drift, Span)) {
+    let what = Property::GenericResources;
+    let value = |node: &Node| what.value(node).unwrap_or_else(|| "none".to_owned());
+    let file = value(&entry.value);
+    let live = value(live);
+
+    if file != live {
+        let node = entry.name.value.clone();
+        report(Drift::Node { node, what, file, live }, entry.name.place.span);
     }
+}
+
+fn plugins(node: &Node) -> Option<String> {
+    let plugins = node.plugins.as_ref()?.iter();
+    let mut names: Vec<_> =
+        plugins.map(|it| format!("{}/{}", it.kind.to_lowercase(), it.name)).collect();
+    names.sort();
+    Some(names.join(", "))
 }
 
 fn generic(them: &[Generic]) -> String {
@@ -233,14 +252,9 @@ fn labels(entry: &Named<Node>, live: &Node, report: &mut impl FnMut(Drift, Span)
             if file_has == live_has {
                 continue;
             }
-            // `label_places` lists node labels before engine labels.
-            let mut places = file.label_places.iter().filter(|it| it.name.value == *label);
-            let place = if engine && file.labels.contains_key(label) {
-                places.nth(1)
-            } else {
-                places.next()
-            };
-            let span = place.filter(|_| file_has.is_some()).map(|it| it.name.place.span);
+
+            let span = if file_has.is_some() { label_span(file, label, engine) } else { None };
+
             let drift = Drift::Label {
                 node: entry.name.value.clone(),
                 label: label.clone(),
@@ -251,6 +265,17 @@ fn labels(entry: &Named<Node>, live: &Node, report: &mut impl FnMut(Drift, Span)
             report(drift, span.unwrap_or(entry.name.place.span));
         }
     }
+}
+
+fn label_span(node: &Node, label: &str, is_engine_label: bool) -> Option<Span> {
+    // `label_places` lists node labels before engine labels.
+    let mut places = node.label_places.iter().filter(|it| it.name.value == label);
+    let place = if is_engine_label && node.labels.contains_key(label) {
+        places.nth(1)
+    } else {
+        places.next()
+    };
+    place.map(|it| it.name.place.span)
 }
 
 impl std::fmt::Display for Drift {

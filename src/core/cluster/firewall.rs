@@ -85,6 +85,7 @@ impl Ports {
             "esp" => return Some(Self::Esp),
             _ => {}
         }
+
         let (ports, transport) = text.split_once('/').unwrap_or((text, "tcp"));
         let transport = match transport {
             "tcp" => Transport::Tcp,
@@ -92,6 +93,7 @@ impl Ports {
             "sctp" => Transport::Sctp,
             _ => return None,
         };
+
         let (first, last) = ports.split_once('-').unwrap_or((ports, ports));
         let port = |text: &str| {
             let digits = text.bytes().all(|it| it.is_ascii_digit());

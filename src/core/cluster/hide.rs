@@ -65,6 +65,7 @@ pub fn in_task_errors(services: &[Value], tasks: &mut [Value], replacement: fn(&
     let services: FxHashMap<&str, &Value> =
         services.iter().filter_map(|it| Some((it.get("ID")?.as_str()?, it))).collect();
     let mut secrets_by_service: FxHashMap<&str, Vec<String>> = FxHashMap::default();
+
     for task in tasks {
         let Some(error) = task.pointer("/Status/Err").and_then(Value::as_str) else { continue };
         let mut secrets = secrets_of(&task["Spec"]);
@@ -73,24 +74,33 @@ pub fn in_task_errors(services: &[Value], tasks: &mut [Value], replacement: fn(&
             let known = secrets_by_service.entry(id).or_insert_with(|| secrets_of(service));
             secrets.extend(known.iter().cloned());
         }
+
         // A password such as `postgres` must not remove the name of the image from the error.
         let image = service.map(|(_, it)| &it["Spec"]["TaskTemplate"]["ContainerSpec"]["Image"]);
         let image = image.and_then(Value::as_str).unwrap_or_default();
         secrets.retain(|it| is_odd(it) || !image.contains(it.as_str()));
 
-        let mut found = secret::shapes(error);
-        found.extend(secret::suspects(error));
-        let lowercase = error.to_ascii_lowercase();
-        for form in
-            secrets.iter().flat_map(|it| [it.clone(), quote(it).trim_matches('"').to_owned()])
-        {
-            let form = form.to_ascii_lowercase();
-            found.extend(lowercase.match_indices(&form).map(|(at, it)| at..at + it.len()));
-        }
+        let found = in_error(error, &secrets);
         let mut error = error.to_owned();
         replace_with(&mut error, found, replacement);
         task["Status"]["Err"] = error.into();
     }
+}
+
+/// Returns the ranges of an error message that look like secrets, or that repeat one of `secrets`,
+/// even in another case or with escapes.
+fn in_error(error: &str, secrets: &[String]) -> Vec<Range<usize>> {
+    let mut found = secret::shapes(error);
+    found.extend(secret::suspects(error));
+
+    let lowercase = error.to_ascii_lowercase();
+    for secret in secrets {
+        for form in [secret.as_str(), quote(secret).trim_matches('"')] {
+            let form = form.to_ascii_lowercase();
+            found.extend(lowercase.match_indices(&form).map(|(at, it)| at..at + it.len()));
+        }
+    }
+    found
 }
 
 /// Returns the secrets in a service or in the spec of a task.
@@ -106,6 +116,7 @@ fn collect(value: &Value, key: &str, parent: &str, depth: usize, found: &mut Vec
     let mut add = |text: &str, ranges: Vec<Range<usize>>| {
         found.extend(ranges.into_iter().filter_map(|it| text.get(it)).map(str::to_owned));
     };
+
     match value {
         Value::Null | Value::Bool(_) | Value::Number(_) => {}
         Value::String(text) => add(text, in_scalar(text, key, parent)),
@@ -133,6 +144,7 @@ fn walk(value: &mut Value, key: &str, parent: &str, depth: usize, known: &[Strin
     let is_spec = ["Spec", "PreviousSpec"].contains(&key);
     let own = is_spec.then(|| secret_variables(value));
     let known = own.as_deref().unwrap_or(known);
+
     match value {
         Value::Null | Value::Bool(_) | Value::Number(_) => {}
         Value::String(text) => scalar(text, key, parent, known),
@@ -183,7 +195,7 @@ fn in_words(items: &[Value]) -> Vec<Vec<Range<usize>>> {
         found.extend(more);
     }
     // An argument with spaces is probably a script.
-    for (found, value) in found.iter_mut().zip(texts).filter(|it| it.1.contains(' ')) {
+    for (found, value) in found.iter_mut().zip(texts).filter(|(_, word)| word.contains(' ')) {
         found.extend(secret::in_deployed(&Text { name: None, value, context: Context::Command }));
     }
     found
@@ -213,11 +225,13 @@ fn in_scalar(text: &str, key: &str, parent: &str) -> Vec<Range<usize>> {
     if key.ends_with("ID") || matches!(key, "Id" | "sha256") {
         return Vec::new();
     }
+
     let (name, context) = match (key, parent) {
         (_, "Labels") => (Some(key), Context::Label),
         (_, "Options" | "DriverOpts" | "Sysctls") => (Some(key), Context::Option),
         _ => (None, Context::Other),
     };
+
     let mut found = secret::in_deployed(&Text { name, value: text, context });
     found.extend(secret::shapes(text));
     if let Some(name) = name {
@@ -243,17 +257,20 @@ fn replace_with(
     let mut out = String::new();
     let mut done = 0;
     let mut ranges = ranges.into_iter().peekable();
+
     while let Some(mut range) = ranges.next() {
         // Merge overlapping ranges.
         while let Some(next) = ranges.next_if(|it| it.start < range.end) {
             range.end = range.end.max(next.end);
         }
+
         let Some(part) = text.get(range.clone()).filter(|it| !it.is_empty()) else { continue };
         out.push_str(&text[done..range.start]);
         let is_hash = digits(part).is_some();
         out.push_str(&if is_hash { part.to_owned() } else { replacement(part.as_bytes()) });
         done = range.end;
     }
+
     if done > 0 {
         out.push_str(&text[done..]);
         *text = out;

@@ -14,6 +14,7 @@ pub(super) fn unusable_output(source: SourceId, text: &str) -> Option<Problem> {
     let body = text.trim_start_matches(|c: char| c.is_whitespace() || c == '\u{feff}');
     let mut lines = body.lines().take(3);
     let first = lines.clone().next()?.trim_end();
+
     let is_table = |line: &str| {
         let columns = ["HOSTNAME", "STATUS", "AVAILABILITY"];
         line.split_whitespace().filter(|it| columns.contains(it)).count() > 1
@@ -30,6 +31,7 @@ pub(super) fn unusable_output(source: SourceId, text: &str) -> Option<Problem> {
     } else {
         return None;
     };
+
     let start = text.len() - body.len();
     let span = Span::new(source, start, start + first.len());
     Some(Problem::new(Kind::Syntax, span).with_message(format!(
@@ -114,20 +116,11 @@ fn node(item: &yaml::Node) -> Node {
     };
     let platform = at(item, "Description.Platform")
         .map(|it| Platform { os: text(it, "OS").value, arch: text(it, "Architecture").value });
-    let plugins = at(item, "Description.Engine").map(|it| {
-        let plugin = |it| Plugin { kind: text(it, "Type").value, name: text(it, "Name").value };
-        items(it, "Plugins").map(plugin).collect()
-    });
-    let csi = |it| Csi {
-        plugin: text(it, "PluginName").value,
-        topology: labels(it, "AccessibleTopology.Segments"),
+    let csi = |driver| Csi {
+        plugin: text(driver, "PluginName").value,
+        topology: labels(driver, "AccessibleTopology.Segments"),
     };
-    let label_place = |entry: &yaml::Entry| Named {
-        name: Spanned::new(entry.key.text.clone(), Place::at(entry.key.span)),
-        value: Spanned::new(entry.node.as_text().unwrap_or_default().to_owned(), entry.node.place),
-    };
-    let places = ["Spec.Labels", "Description.Engine.Labels"].into_iter();
-    let places = places.filter_map(|it| at(item, it)?.as_map()).flat_map(|it| &it.entries);
+
     Node {
         id: text(item, "ID"),
         hostname: text(item, "Description.Hostname"),
@@ -142,12 +135,29 @@ fn node(item: &yaml::Node) -> Node {
         memory_bytes: amount("Description.Resources.MemoryBytes"),
         labels: labels(item, "Spec.Labels"),
         engine_labels: labels(item, "Description.Engine.Labels"),
-        label_places: places.map(label_place).collect(),
+        label_places: label_places(item),
         generic_resources: generic(item),
-        plugins,
+        plugins: at(item, "Description.Engine").map(plugins),
         csi: items(item, "Description.CSIInfo").map(csi).collect(),
         ..Node::default()
     }
+}
+
+fn plugins(engine: &yaml::Node) -> Vec<Plugin> {
+    let plugin = |it| Plugin { kind: text(it, "Type").value, name: text(it, "Name").value };
+    items(engine, "Plugins").map(plugin).collect()
+}
+
+/// Returns the node labels and then the engine labels, with their locations.
+fn label_places(item: &yaml::Node) -> Vec<Named<Spanned<String>>> {
+    let label = |entry: &yaml::Entry| Named {
+        name: Spanned::new(entry.key.text.clone(), Place::at(entry.key.span)),
+        value: Spanned::new(entry.node.as_text().unwrap_or_default().to_owned(), entry.node.place),
+    };
+
+    let paths = ["Spec.Labels", "Description.Engine.Labels"].into_iter();
+    let maps = paths.filter_map(|path| at(item, path)?.as_map());
+    maps.flat_map(|it| &it.entries).map(label).collect()
 }
 
 /// Reads the generic resources, merging entries of the same kind. The first entry decides whether
@@ -162,6 +172,7 @@ fn generic(item: &yaml::Node) -> Vec<Generic> {
         } else {
             continue;
         };
+
         match found.iter_mut().find(|it| it.kind == kind).map(|it| &mut it.amount) {
             None => found.push(Generic { kind, amount }),
             Some(Amount::Count(sum)) => {

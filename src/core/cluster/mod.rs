@@ -84,7 +84,8 @@ impl Cluster {
             .or_else(|| position(&|it| it.id.value == name))
             .or_else(|| position(&|it| it.hostname.value == name))?;
         let is_hostname = self.nodes[found].hostname.value == name;
-        Some(self.living_twin(found).filter(|_| is_hostname).unwrap_or(found))
+        let twin = if is_hostname { self.living_twin(found) } else { None };
+        Some(twin.unwrap_or(found))
     }
 
     /// Returns the index of the node under which the machine of a dead node has joined again.

@@ -84,6 +84,7 @@ impl Snapshot {
         let templates: FxHashMap<String, &Value> = (self.services.iter().flatten())
             .filter_map(|it| Some((text(it, "/ID"), it.pointer("/Spec/TaskTemplate")?)))
             .collect();
+
         for it in self.tasks.iter_mut().flatten() {
             let ended = ["complete", "shutdown", "failed", "rejected", "remove", "orphaned"];
 
@@ -91,11 +92,13 @@ impl Snapshot {
                 && !troubled.contains(&text(it, "/ServiceID"));
             let current = templates.get(&text(it, "/ServiceID")).copied();
             let Value::Object(task) = it else { continue };
-            let is_current = task.get("Spec").zip(current).is_some_and(|it| is_same(it.0, it.1));
+            let is_current =
+                task.get("Spec").zip(current).is_some_and(|(own, current)| is_same(own, current));
             if is_over || is_current {
                 task.shift_remove("Spec");
             }
         }
+
         self.task_specs = self.services.is_some() && self.tasks.is_some();
     }
 
@@ -135,10 +138,12 @@ impl Snapshot {
         if self.hashed {
             return self;
         }
+
         self.hashed = true;
         let services = self.services.as_deref().unwrap_or_default();
         hide::in_task_errors(services, self.tasks.as_deref_mut().unwrap_or_default(), hashed);
         hide::hide(&mut self.info);
+
         let lists = [
             &mut self.nodes,
             &mut self.services,
@@ -160,6 +165,7 @@ impl Snapshot {
                 plugins.sort_by_cached_key(|it| (text(it, "/Type"), text(it, "/Name")));
             }
         }
+
         let names: FxHashMap<String, String> = (self.services.iter().flatten())
             .map(|it| (text(it, "/ID"), text(it, "/Spec/Name")))
             .collect();
@@ -168,6 +174,7 @@ impl Snapshot {
             let slot = it.get("Slot").and_then(Value::as_u64).unwrap_or_default();
             (service, slot, text(it, "/NodeID"), text(it, "/ID"))
         };
+
         by_name(&mut self.nodes, "/Description/Hostname");
         by_name(&mut self.services, "/Spec/Name");
         self.tasks.iter_mut().for_each(|it| it.sort_by_cached_key(task));
@@ -181,10 +188,12 @@ impl Snapshot {
 /// containers.
 pub(super) fn is_same(one: &Value, other: &Value) -> bool {
     let (Value::Object(one), Value::Object(other)) = (one, other) else { return false };
-    let has = |it: &Map<String, Value>, name: &String, value: &Value| {
-        name == "Runtime" || it.get(name).unwrap_or(&Value::Null) == value
+    let is_within = |part: &Map<String, Value>, whole: &Map<String, Value>| {
+        part.iter().all(|(name, value)| {
+            name == "Runtime" || whole.get(name).unwrap_or(&Value::Null) == value
+        })
     };
-    one.iter().all(|it| has(other, it.0, it.1)) && other.iter().all(|it| has(one, it.0, it.1))
+    is_within(one, other) && is_within(other, one)
 }
 
 /// Returns the string at a JSON pointer, or an empty string if there is none.

@@ -30,7 +30,11 @@ impl Subnet {
         std::iter::successors(Some(self), |it| {
             let hosts = it.last - it.first;
             let most = if it.is_v6 { u128::MAX } else { u32::MAX.into() };
-            let wider = (hosts < most).then_some(hosts << 1 | 1)?;
+            if hosts >= most {
+                return None;
+            }
+
+            let wider = hosts << 1 | 1;
             Some(Self { first: it.first & !wider, last: it.last | wider, ..*it })
         })
     }

@@ -31,9 +31,11 @@ pub fn inventory(cluster: &Cluster, source: &str) -> String {
     let source = comment(source);
     // Writing to a string never fails.
     let _ = write!(out, "# The swarm of {source}, as `swarm-plan nodes export` found it.\n\n");
+
     settings(&cluster.settings, &mut out);
     out.push_str(MANUAL_SETTINGS_HINT);
     let names = node::all(cluster, &mut out);
+
     out.push_str(
         "\n# What exists. A list that is absent means \"not known\", an empty one \"none\".\n",
     );
@@ -46,6 +48,7 @@ pub fn inventory(cluster: &Cluster, source: &str) -> String {
             None => _ = writeln!(out, "# {key}: not known"),
         }
     }
+
     object::networks(cluster, &mut out);
     object::services(cluster, &mut out);
     object::tasks(cluster, &names, &mut out);
@@ -66,6 +69,7 @@ fn settings(settings: &Settings, out: &mut String) {
     if let Some(size) = &settings.subnet_size {
         lines.push(format!("subnet_size: {}", size.value));
     }
+
     if !lines.is_empty() {
         let _ = writeln!(out, "cluster:\n  {}\n", lines.join("\n  "));
     }

@@ -6,7 +6,7 @@ use std::fmt::Write;
 
 use crate::amount;
 use crate::cluster::export::scalar::{cpus, list, map, memory, scalar};
-use crate::cluster::{Amount, Availability, Cluster, Node, NodeStatus};
+use crate::cluster::{Amount, Availability, Cluster, Csi, Generic, Node, NodeStatus};
 use crate::value::constraint::Role;
 
 /// Writes the nodes, and returns the name that each one has in the inventory.
@@ -17,6 +17,7 @@ pub(super) fn all(cluster: &Cluster, out: &mut String) -> Vec<String> {
         out.push_str("nodes: {}\n");
         return names;
     }
+
     out.push_str("nodes:\n");
     for (at, (node, name)) in cluster.nodes.iter().zip(&names).enumerate() {
         let address = node.value.address.value.as_str();
@@ -33,6 +34,7 @@ fn names(cluster: &Cluster) -> Vec<String> {
     for node in &cluster.nodes {
         *counts.entry(&node.name.value).or_default() += 1;
     }
+
     let name = |node: &crate::source::Named<Node>| {
         let name = &node.name.value;
         let id = &node.value.id.value;
@@ -66,6 +68,7 @@ fn lines(node: &Node, name: &str, address: &str) -> Vec<String> {
             lines.push(format!("{key}: {}", scalar(value)));
         }
     };
+
     let platform = node.platform.clone().unwrap_or_default();
     text("id", &node.id.value, name);
     text("hostname", &node.hostname.value, name);
@@ -76,38 +79,50 @@ fn lines(node: &Node, name: &str, address: &str) -> Vec<String> {
     text("address", address, "");
     text("os", &platform.os, "linux");
     text("arch", &platform.arch, "x86_64");
+
     lines.extend(node.nano_cpus.as_ref().map(|it| cpus(it.value)));
-    lines.extend(node.memory_bytes.as_ref().map(|bytes| {
-        let rounded = amount::memory(bytes.value);
-        let line = memory(bytes.value);
-        if line.starts_with("memory_bytes") { format!("{line}  # {rounded}") } else { line }
-    }));
+    lines.extend(node.memory_bytes.as_ref().map(|it| memory_line(it.value)));
+
     for (key, labels) in [("labels", &node.labels), ("engine_labels", &node.engine_labels)] {
         if !labels.is_empty() {
             lines.push(format!("{key}: {}", map(labels)));
         }
     }
+
     if !node.generic_resources.is_empty() {
-        let generic = node.generic_resources.iter().map(|resource| match &resource.amount {
-            Amount::Count(count) => format!("{}: {}", scalar(&resource.kind), count.max(&0)),
-            Amount::Named(names) => {
-                format!("{}: {}", scalar(&resource.kind), list(names.iter().map(String::as_str)))
-            }
-        });
-        let generic: Vec<_> = generic.collect();
+        let generic: Vec<_> = node.generic_resources.iter().map(generic_entry).collect();
         lines.push(format!("generic_resources: {{{}}}", generic.join(", ")));
     }
+
     if let Some(plugins) = &node.plugins {
         let plugins = plugins.iter().map(|it| format!("{}/{}", it.kind.to_lowercase(), it.name));
         let plugins: Vec<_> = plugins.collect();
         lines.push(format!("plugins: {}", list(plugins.iter().map(String::as_str))));
     }
+
     if !node.csi.is_empty() {
-        let csi = node.csi.iter().map(|driver| {
-            format!("{{plugin: {}, topology: {}}}", scalar(&driver.plugin), map(&driver.topology))
-        });
-        let csi: Vec<_> = csi.collect();
+        let csi: Vec<_> = node.csi.iter().map(csi_entry).collect();
         lines.push(format!("csi: [{}]", csi.join(", ")));
     }
+
     lines
+}
+
+/// Formats the memory of a node. A number of bytes gets a comment with the rounded amount.
+fn memory_line(bytes: i64) -> String {
+    let rounded = amount::memory(bytes);
+    let line = memory(bytes);
+    if line.starts_with("memory_bytes") { format!("{line}  # {rounded}") } else { line }
+}
+
+fn generic_entry(resource: &Generic) -> String {
+    let kind = scalar(&resource.kind);
+    match &resource.amount {
+        Amount::Count(count) => format!("{kind}: {}", count.max(&0)),
+        Amount::Named(names) => format!("{kind}: {}", list(names.iter().map(String::as_str))),
+    }
+}
+
+fn csi_entry(driver: &Csi) -> String {
+    format!("{{plugin: {}, topology: {}}}", scalar(&driver.plugin), map(&driver.topology))
 }

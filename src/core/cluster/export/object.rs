@@ -16,6 +16,7 @@ pub(super) fn networks(cluster: &Cluster, out: &mut String) {
     // If two networks have the same name, keep the swarm-scoped one.
     let ours: FxHashSet<&str> =
         all.iter().filter(|it| is_swarm(&it.value)).map(|it| it.name.value.as_str()).collect();
+
     let mut seen = FxHashSet::default();
     let mut lines = String::new();
     for entry in all {
@@ -50,6 +51,7 @@ fn network(network: &Network) -> String {
     if let Some(subnet) = network.subnet.as_ref().filter(|it| !it.value.is_empty()) {
         parts.push(format!("subnet: {}", scalar(&subnet.value)));
     }
+
     parts.join(", ")
 }
 
@@ -71,6 +73,7 @@ fn service(service: &Service) -> String {
     if !image.is_empty() {
         fields.push(format!("image: {}", scalar(image)));
     }
+
     let (mode, count) = match &service.spec.mode {
         Mode::Replicated(mode) => (None, Some(mode.replicas.unwrap_or(1))),
         Mode::Global(_) => (Some("global"), None),
@@ -81,6 +84,7 @@ fn service(service: &Service) -> String {
     };
     fields.extend(mode.map(|it| format!("mode: {it}")));
     fields.extend(count.map(|it| format!("replicas: {}", it.min(i64::MAX as u64))));
+
     let placement = task.placement.clone().unwrap_or_default();
     if !placement.constraints.is_empty() {
         let constraints = list(placement.constraints.iter().map(String::as_str));
@@ -90,10 +94,12 @@ fn service(service: &Service) -> String {
         let most = placement.max_replicas.min(i64::MAX as u64);
         fields.push(format!("max_replicas_per_node: {most}"));
     }
+
     let reserved = task.resources.as_ref().and_then(|it| it.reservations.as_ref());
     if let Some(reserved) = reserved.map(reservations).filter(|it| !it.is_empty()) {
         fields.push(format!("reservations: {{{}}}", reserved.join(", ")));
     }
+
     let ports = service.spec.endpoint_spec.iter().flat_map(|it| &it.ports);
     let ports: Vec<_> = ports.filter_map(port).collect();
     if !ports.is_empty() {
@@ -103,6 +109,7 @@ fn service(service: &Service) -> String {
         let networks = list(task.networks.iter().map(|it| it.target.as_str()));
         fields.push(format!("networks: {networks}"));
     }
+
     fields.join(", ")
 }
 
@@ -114,6 +121,7 @@ fn reservations(reserved: &Reservations) -> Vec<String> {
     if reserved.memory_bytes > 0 {
         parts.push(memory(reserved.memory_bytes));
     }
+
     let kind = |resource: &GenericResource| {
         let counted = resource.discrete_resource_spec.as_ref()?;
         Some(format!("{}: {}", scalar(&counted.kind), counted.value.max(0)))
@@ -131,6 +139,7 @@ fn port(port: &PortConfig) -> Option<String> {
     if !is_port(port.published_port) {
         return None;
     }
+
     let mut parts = vec![format!("published: {}", port.published_port)];
     if is_port(port.target_port) {
         parts.push(format!("target: {}", port.target_port));
@@ -151,6 +160,7 @@ pub(super) fn tasks(cluster: &Cluster, names: &[String], out: &mut String) {
     let mut lines = String::new();
     for task in all.iter().filter(|it| !is_history(it)) {
         let Some(node) = task.node_index.and_then(|at| names.get(at)) else { continue };
+
         let _ =
             write!(lines, "  - {{service: {}, node: {}", scalar(&task.service.value), scalar(node));
         if let Some(slot) = task.slot {
@@ -166,6 +176,7 @@ pub(super) fn tasks(cluster: &Cluster, names: &[String], out: &mut String) {
         }
         lines.push_str("}\n");
     }
+
     block("tasks", "[]", &lines, out);
 }
 

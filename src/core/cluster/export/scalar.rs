@@ -12,6 +12,7 @@ pub(super) fn scalar(text: &str) -> String {
     if text.starts_with(starts) && text.chars().all(fits) && !reads_as_other(text) {
         return text.to_owned();
     }
+
     let mut out = String::from('"');
     for c in text.chars() {
         match c {

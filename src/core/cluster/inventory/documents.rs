@@ -45,6 +45,7 @@ impl Documents {
             let json_length = json_length(rest);
             let document = yaml::parse_json(source, &rest[..json_length.unwrap_or(rest.len())]);
             let second = document.second_document.map(Span::start);
+
             for error in &document.errors {
                 let problem = Problem::new(Kind::Syntax, shifted(error.span, start));
                 all.errors.push(problem.with_message(error.message()));
@@ -54,11 +55,13 @@ impl Documents {
                 let again = shifted(duplicate.again, start);
                 all.duplicates.push((duplicate.key, first, again));
             }
+
             let mut root = document.root;
             if start > 0 {
                 shift(&mut root, start);
             }
             all.add(root);
+
             match json_length.or(second) {
                 Some(length) if length > 0 && length < rest.len() => start += length,
                 _ => return all,
@@ -97,6 +100,7 @@ impl Documents {
         if map.entries.first().is_some_and(|it| !self.keys.contains_key(&id(&it.key))) {
             self.keys.extend(map.entries.iter().map(|it| (id(&it.key), it.key.span)));
         }
+
         for entry in more.entries {
             let name = entry.key.text.as_str();
             let span = entry.key.span;
@@ -105,6 +109,7 @@ impl Documents {
                 map.entries.push(entry);
                 continue;
             }
+
             let Some(known) = map.entries.iter_mut().find(|it| it.key.span == first) else {
                 continue;
             };
@@ -134,10 +139,12 @@ fn shifted(span: Span, offset: usize) -> Span {
 /// Moves all spans of a tree by `offset` bytes.
 fn shift(node: &mut Node, offset: usize) {
     let Place { span, via, written } = &mut node.place;
-    (*span, *via) = (shifted(*span, offset), via.map(|it| shifted(it, offset)));
+    *span = shifted(*span, offset);
+    *via = via.map(|it| shifted(it, offset));
     if let Written::Verbatim(at) = *written {
         *written = Written::verbatim(at as usize + offset);
     }
+
     match &mut node.value {
         Value::List(items) => items.iter_mut().for_each(|it| shift(it, offset)),
         Value::Map(map) => {

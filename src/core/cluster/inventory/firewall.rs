@@ -20,6 +20,7 @@ pub(super) fn read(reader: &mut Reader, node: &Node) -> Firewall {
         });
         (default, reader.items("allow", record.get("allow")))
     };
+
     let allow = rules.iter().map(|it| allow(reader, it)).collect();
     Firewall { default: default.unwrap_or_default(), allow }
 }
@@ -33,6 +34,7 @@ fn allow(reader: &mut Reader, node: &Node) -> Allow {
         let from = reader.text(record, "from").map(|it| it.map(|it| Peer::read(&it)));
         (from, reader.items("ports", record.get("ports")))
     };
+
     let mut all = Vec::new();
     for item in items {
         all.extend(ports(reader, item).into_iter().map(|it| Spanned::new(it, item.place)));

@@ -45,37 +45,16 @@ pub fn read_with_shared_paths(
     if let Some(problem) = inspect::unusable_output(source, text) {
         return (Cluster::default(), vec![problem]);
     }
+
     let document = Documents::read(source, text);
     let mut reader = Reader { text, problems: document.errors.clone() };
-    let cluster = if has_only_nodes(&document.root) {
-        let nodes = node::all(&mut reader, "nodes", Some(&document.root), &Defaults::default());
-        Cluster { nodes, ..Cluster::default() }
-    } else if matches!(document.root.value, Value::List(_)) {
-        let (cluster, problems) = inspect::nodes(&document.root);
-        reader.problems.extend(problems);
-        cluster
-    } else if snapshot::is_snapshot(&document.root) {
-        let (mut cluster, problems) = snapshot::cluster(&document.root);
-        let read = Snapshot::read(text).ok().filter(|it| it.services.is_some());
-        cluster.running = read.map(|it| Box::new(Running::of_snapshot(&it)));
-        reader.problems.extend(problems);
-        cluster
-    } else {
-        root(&mut reader, &document.root, shared)
-    };
+    let cluster = any_format(&mut reader, &document.root, shared);
+
     for (key, first, again) in document.duplicates {
-        let is_node = cluster
-            .nodes
-            .iter()
-            .any(|node| node.name.value == key && [first, again].contains(&node.name.place.span));
-        let kind = if is_node {
-            Kind::DuplicateNode { what: Twice::Name, value: key, first }
-        } else {
-            Kind::DuplicateKey { key, first }
-        };
-        reader.report(kind, again);
+        reader.report(duplicate_key(&cluster, key, first, again), again);
     }
     duplicates(&mut reader, &cluster);
+
     let mut problems = reader.problems;
     // After a syntax error, other problems may be false.
     if !document.errors.is_empty() {
@@ -83,6 +62,40 @@ pub fn read_with_shared_paths(
     }
     problems.sort_by_key(|it| (it.span.start(), it.span.end()));
     (cluster, problems)
+}
+
+/// Recognizes the format of a file and reads it: bare nodes, inspected nodes, a snapshot or an inventory.
+fn any_format(reader: &mut Reader, tree: &yaml::Node, shared: &mut SharedPaths) -> Cluster {
+    if has_only_nodes(tree) {
+        let nodes = node::all(reader, "nodes", Some(tree), &Defaults::default());
+        return Cluster { nodes, ..Cluster::default() };
+    }
+
+    if matches!(tree.value, Value::List(_)) {
+        let (cluster, problems) = inspect::nodes(tree);
+        reader.problems.extend(problems);
+        return cluster;
+    }
+
+    if snapshot::is_snapshot(tree) {
+        let (mut cluster, problems) = snapshot::cluster(tree);
+        let read = Snapshot::read(reader.text).ok().filter(|it| it.services.is_some());
+        cluster.running = read.map(|it| Box::new(Running::of_snapshot(&it)));
+        reader.problems.extend(problems);
+        return cluster;
+    }
+
+    root(reader, tree, shared)
+}
+
+/// Describes a key that is written twice, which may be the name of a node.
+fn duplicate_key(cluster: &Cluster, key: String, first: Span, again: Span) -> Kind {
+    let mut names = cluster.nodes.iter().map(|node| &node.name);
+    if names.any(|name| name.value == key && [first, again].contains(&name.place.span)) {
+        Kind::DuplicateNode { what: Twice::Name, value: key, first }
+    } else {
+        Kind::DuplicateKey { key, first }
+    }
 }
 
 /// Whether a file has a top-level key of an inventory, and cannot be a stack file, which shares some of them.
@@ -132,9 +145,10 @@ fn root(reader: &mut Reader, node: &yaml::Node, shared: &mut SharedPaths) -> Clu
     let root = reader.record("the inventory", node, &keys::ROOT);
     let mut cluster = Cluster { settings: settings(reader, root), ..Cluster::default() };
     cluster.defaults = defaults(reader, root);
-    for key in std::iter::once("nodes").chain(node::GROUPS.map(|it| it.0)) {
+    for key in std::iter::once("nodes").chain(node::GROUPS.map(|(key, _)| key)) {
         cluster.nodes.extend(node::all(reader, key, root.get(key), &cluster.defaults));
     }
+
     for path in reader.texts("shared-paths", root.get("shared-paths")) {
         if path.value.starts_with('/') {
             shared.add(&path.value);
@@ -144,6 +158,7 @@ fn root(reader: &mut Reader, node: &yaml::Node, shared: &mut SharedPaths) -> Clu
             reader.problems.push(Problem::new(kind, path.place.span).with_message(message));
         }
     }
+
     cluster.secrets = existing(reader, root, "secrets", |reader, it| reader.texts("secrets", it));
     cluster.configs = existing(reader, root, "configs", |reader, it| reader.texts("configs", it));
     cluster.volumes = existing(reader, root, "volumes", object::volumes);
@@ -215,6 +230,7 @@ fn duplicates(reader: &mut Reader, cluster: &Cluster) {
             let value = node.id.value.clone();
             reader.report(Kind::DuplicateNode { what: Twice::Id, value, first }, span(&node.id));
         }
+
         // A machine that has joined again has the address of its old entry, which is down.
         if node.state.value != NodeStatus::Ready {
             continue;

@@ -29,13 +29,15 @@ pub(super) fn all(
         let entries = reader.entries(key, nodes).iter();
         entries.flat_map(|it| of_entry(reader, it, defaults)).collect()
     };
+
     let role_of = |node: &Node| {
         let written = reader.text.get(node.role.span().range()).unwrap_or_default();
         written.trim_matches(['"', '\'']).to_ascii_lowercase()
     };
-    let of_group = GROUPS.iter().find(|it| it.0 == key);
+    let of_group = GROUPS.iter().find(|(group, _)| *group == key);
     // Next to workers, `follower` is Raft's word for a manager that does not lead.
     let has_workers = found.iter().any(|it| role_of(it) == "worker");
+
     for node in &mut found {
         match (role_of(node).as_str(), of_group) {
             ("" | "follower", Some((_, role))) => {
@@ -50,7 +52,7 @@ pub(super) fn all(
 
 /// Reads a node under its name, or the list of a group such as `managers`.
 fn of_entry(reader: &mut Reader, entry: &Entry, defaults: &Defaults) -> Vec<Named<Node>> {
-    if entry.node.as_list().is_some() && GROUPS.iter().any(|it| it.0 == entry.key.text) {
+    if entry.node.as_list().is_some() && GROUPS.iter().any(|(group, _)| *group == entry.key.text) {
         return all(reader, &entry.key.text, Some(&entry.node), defaults);
     }
     vec![keyed(reader, entry, defaults)]
@@ -82,12 +84,14 @@ fn listed(reader: &mut Reader, node: &yaml::Node, defaults: &Defaults) -> Option
     {
         return Some(keyed(reader, only, defaults));
     }
+
     let (record, name) = if node.as_text().is_some() {
         (Record::default(), Some(node))
     } else {
         let record = reader.record("a node", node, &NODE);
         (record, ["hostname", "id", "host"].into_iter().find_map(|it| record.get(it)))
     };
+
     let Some(name) = name else {
         reader.report(Kind::MissingKey { key: "name" }, node.span());
         return None;
@@ -107,14 +111,8 @@ fn one(
     record: Record,
     defaults: &Defaults,
 ) -> Named<Node> {
-    let or = |text: Option<Spanned<String>>, all: Option<&Spanned<String>>, usual: &str| {
-        text.or_else(|| all.cloned()).map_or_else(|| usual.to_owned(), |it| it.value)
-    };
-    let platform = Platform {
-        os: or(super::os(reader, record), defaults.os.as_ref(), "linux"),
-        arch: or(super::arch(reader, record), defaults.arch.as_ref(), "x86_64"),
-    };
     let mut node = Node {
+        platform: platform(reader, record, defaults),
         id: reader.text(record, "id").unwrap_or_else(|| name.clone()),
         hostname: reader.text(record, "hostname").unwrap_or_else(|| name.clone()),
         role: record.get("role").and_then(|it| role(reader, it)).unwrap_or_default(),
@@ -125,8 +123,6 @@ fn one(
             .word(record, "state", &NodeStatus::WORDS, NodeStatus::read)
             .unwrap_or_default(),
         address: address(reader, record).unwrap_or_default(),
-        // An empty `os` and `arch` represent a node that has not reported its description.
-        platform: Some(platform).filter(|it| !(it.os.is_empty() && it.arch.is_empty())),
         engine: reader.scalar(record, "engine"),
         zone: reader.scalar(record, "zone"),
         host: reader.scalar(record, "host"),
@@ -137,15 +133,38 @@ fn one(
             .and_then(|it| reader.whole(|reader| firewall::read(reader, it))),
         ..Node::default()
     };
+
+    read_resources(reader, record, &mut node);
+    read_labels(reader, record, &mut node);
+    read_plugins(reader, record, &mut node);
+    Named { name, value: node }
+}
+
+fn platform(reader: &mut Reader, record: Record, defaults: &Defaults) -> Option<Platform> {
+    let os = super::os(reader, record).or_else(|| defaults.os.clone());
+    let os = os.map_or_else(|| "linux".to_owned(), |it| it.value);
+    let arch = super::arch(reader, record).or_else(|| defaults.arch.clone());
+    let arch = arch.map_or_else(|| "x86_64".to_owned(), |it| it.value);
+
+    // An empty `os` and `arch` represent a node that has not reported its description.
+    if os.is_empty() && arch.is_empty() { None } else { Some(Platform { os, arch }) }
+}
+
+/// Reads the CPUs and the memory of a node, and the part that its system needs.
+fn read_resources(reader: &mut Reader, record: Record, node: &mut Node) {
     let resources = record.get("resources").map(|it| reader.record("resources", it, &RESERVED));
     let resources = resources.unwrap_or_default();
     node.nano_cpus = cpus(reader, record).or(reader.cpus(resources, "cpus"));
     node.memory_bytes = memory(reader, record).or(reader.memory(resources, "memory"));
+
     if let Some(reserved) = record.get("reserved") {
         let record = reader.record("reserved", reserved, &RESERVED);
         node.reserved_nano_cpus = reader.cpus(record, "cpus");
         node.reserved_memory_bytes = reader.memory(record, "memory");
     }
+}
+
+fn read_labels(reader: &mut Reader, record: Record, node: &mut Node) {
     for key in ["labels", "engine_labels"] {
         for (place, name, value) in reader.labels(key, record.get(key)) {
             let map = if key == "labels" { &mut node.labels } else { &mut node.engine_labels };
@@ -153,14 +172,18 @@ fn one(
             node.label_places.push(Named { name: Spanned::new(name, place), value });
         }
     }
+}
+
+/// Reads the Engine plugins and the CSI drivers of a node.
+fn read_plugins(reader: &mut Reader, record: Record, node: &mut Node) {
     let plugins = reader.whole(|reader| {
         let texts = reader.texts("plugins", record.get("plugins"));
         texts.into_iter().filter_map(|it| plugin(reader, &it)).collect()
     });
     node.plugins = record.get("plugins").and(plugins);
+
     let csi = reader.items("csi", record.get("csi"));
     node.csi = csi.iter().map(|it| driver(reader, it)).collect();
-    Named { name, value: node }
 }
 
 fn role(reader: &mut Reader, node: &yaml::Node) -> Option<Spanned<Role>> {

@@ -18,7 +18,8 @@ pub(super) fn networks(reader: &mut Reader, node: Option<&Node>) -> Vec<Named<Ne
 
 /// Returns the names if the section is a list instead of a mapping.
 fn names(reader: &mut Reader, key: &str, node: Option<&Node>) -> Option<Vec<Spanned<String>>> {
-    node.filter(|it| matches!(it.value, Value::List(_))).map(|_| reader.texts(key, node))
+    let is_list = matches!(node?.value, Value::List(_));
+    is_list.then(|| reader.texts(key, node))
 }
 
 fn network(reader: &mut Reader, name: &str, node: &Node) -> Network {
@@ -66,11 +67,13 @@ fn volume(reader: &mut Reader, name: &str, node: &Node) -> Volume {
             "drain" => Some(VolumeAvailability::Drain),
             _ => None,
         });
+
     let multi_node = reader.word(record, "scope", &["single", "multi"], |word| match word {
         "single" => Some(false),
         "multi" => Some(true),
         _ => None,
     });
+
     let words = ["none", "readonly", "onewriter", "all"];
     let sharing = reader.word(record, "sharing", &words, |word| match word {
         "none" => Some(Sharing::None),
@@ -79,6 +82,7 @@ fn volume(reader: &mut Reader, name: &str, node: &Node) -> Volume {
         "all" => Some(Sharing::All),
         _ => None,
     });
+
     let places = reader.items("topology", record.get("topology"));
     let place = |it: &Node| plain(reader.labels("topology", Some(it)));
     Volume {

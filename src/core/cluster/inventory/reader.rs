@@ -78,6 +78,7 @@ impl Reader<'_> {
     ) -> Record<'n> {
         let entries = self.entries(key, Some(node));
         let names = || keys.iter().map(|it| it.name);
+
         let mut known: BTreeMap<&str, (&str, Span)> = BTreeMap::new();
         for entry in entries {
             let key = &entry.key.text;
@@ -97,6 +98,7 @@ impl Reader<'_> {
                 }
             }
         }
+
         Record { map: node.as_map() }
     }
 
@@ -166,6 +168,7 @@ impl Reader<'_> {
         if let Some(value) = read(&word).or_else(|| read(spelling::word(&word)?)) {
             return Some(Spanned::new(value, text.place));
         }
+
         let key = key.to_owned();
         let word = text.value;
         let known = known.to_vec();
@@ -183,12 +186,13 @@ impl Reader<'_> {
         let number = match node.value {
             Value::Int(it) => u64::try_from(it).ok(),
             Value::Uint(it) => Some(it),
-            Value::Float(it) if it.fract() == 0.0 => Some(it as u64).filter(|_| it >= 0.0),
+            Value::Float(it) if it.fract() == 0.0 => (it >= 0.0).then_some(it as u64),
             _ => {
                 self.wrong(key, "a whole number", node);
                 return None;
             }
         };
+
         let number = number.filter(|it| range.contains(it));
         if number.is_none() {
             self.bad(key, plain(&node.value), node.span());
@@ -203,6 +207,7 @@ impl Reader<'_> {
             self.wrong(key, "a number", node);
             return None;
         };
+
         let text = spelling::cpus(&plain(&node.value));
         let fits = |it: &f64| (0.0..MAX_CPUS).contains(it);
         let rough = text.parse::<f64>().ok().is_none_or(|it| fits(&it));
@@ -220,6 +225,7 @@ impl Reader<'_> {
             self.wrong(key, "an amount of memory", node);
             return None;
         };
+
         let text = plain(&node.value);
         let number = size::read(&spelling::memory(&text)).ok().filter(|it| *it >= 0);
         let is_bare = !text.contains(|it: char| it.is_alphabetic());
@@ -229,6 +235,7 @@ impl Reader<'_> {
             self.report(kind, node.span());
             return None;
         }
+
         if number.is_none() {
             self.bad(key, text, node.span());
         }
@@ -245,6 +252,7 @@ impl Reader<'_> {
                 labels.extend(self.mapped_labels(key, Some(item)));
                 continue;
             };
+
             let (name, value) = text.split_once('=').unwrap_or((text, ""));
             // `db == true` is a constraint, and `a=1,b=2` is two labels. Neither is one label.
             if name.is_empty() || name.contains([' ', ',', ':']) || value.contains('=') {

@@ -36,6 +36,7 @@ fn record(keys: &'static [Key]) -> Value {
         value["description"] = json!(key.doc);
         properties.insert(key.name.to_owned(), value);
     }
+
     json!({
         "type": ["object", "null"],
         "properties": properties,
@@ -49,6 +50,7 @@ fn shape(shape: &'static Shape) -> Value {
     let map = |value: Value| json!({ "type": ["object", "null"], "additionalProperties": value });
     let labels = map(json!({ "type": ["string", "number", "boolean"] }));
     let port = json!({ "type": ["string", "integer"] });
+
     match shape {
         Shape::Text => json!({ "type": ["string", "null"] }),
         Shape::Scalar => json!({ "type": ["string", "number", "boolean", "null"] }),

@@ -89,12 +89,15 @@ fn short(reader: &mut Reader, name: &str, node: &Node) -> Service {
             .collect(),
         ..TaskSpec::default()
     };
+
     let image = reader.text(record, "image").map(|it| it.value);
     task_template.container_spec.image = image.unwrap_or_default();
+
     let ports = reader.items("ports", record.get("ports"));
     let ports: Vec<_> = ports.iter().map(|it| port(reader, it)).collect();
     let endpoint_spec =
         (!ports.is_empty()).then(|| EndpointSpec { ports, ..EndpointSpec::default() });
+
     let mode = mode(reader, record);
     let spec = ServiceSpec { task_template, mode, endpoint_spec, ..ServiceSpec::default() };
     Service { spec, id: String::new(), is_short: true }
@@ -132,6 +135,7 @@ fn reservations(reader: &mut Reader, record: Record) -> Option<Resources> {
         named_resource_spec: None,
         discrete_resource_spec: Some(DiscreteResource { kind, value }),
     };
+
     let generic = generic(reader, record.get("generic_resources")).into_iter().map(count);
     let reservations = Reservations {
         generic_resources: generic.map(resource).collect(),
@@ -146,6 +150,7 @@ fn port(reader: &mut Reader, node: &Node) -> PortConfig {
     let mut port = |key| reader.number(record, key, 1..=65535).map_or(0, |it| it.value as u32);
     let published_port = port("published");
     let target_port = port("target");
+
     let mut word = |key, known: &[&'static str]| {
         let read = |word: &str| known.contains(&word).then(|| word.to_owned());
         reader.word(record, key, known, read).map(|it| it.value).unwrap_or_default()

@@ -2,7 +2,7 @@
 
 use crate::cluster::inventory::service;
 use crate::cluster::snapshot::SCHEMA;
-use crate::cluster::{Cluster, Network, Problem, Settings, Task, TaskState, inspect};
+use crate::cluster::{Cluster, Network, Problem, Service, Settings, Task, TaskState, inspect};
 use crate::source::{Named, Place, Spanned};
 use crate::yaml::{Node, Value};
 use rustc_hash::FxHashMap;
@@ -14,41 +14,55 @@ pub(super) fn is_snapshot(root: &Node) -> bool {
 
 /// Converts a snapshot to a cluster, with a problem for each invalid node or service.
 pub(super) fn cluster(root: &Node) -> (Cluster, Vec<Problem>) {
-    let list = |key: &str| root.get(key).and_then(Node::as_list).unwrap_or_default();
-    let is_known = |key: &str| root.get(key).is_some_and(|it| it.as_list().is_some());
     let empty = Node::default();
     let (mut cluster, mut problems) = inspect::nodes(root.get("nodes").unwrap_or(&empty));
     cluster.settings = settings(root);
+
+    // A list that the snapshot lacks stays unknown.
+    let list = |key: &str| root.get(key).and_then(Node::as_list);
     let networks = list("networks");
-    let names: FxHashMap<&str, &str> = networks.iter().filter_map(id_and_name).collect();
+    cluster.networks = networks.map(|items| items.iter().filter_map(network).collect());
+    cluster.secrets = list("secrets").map(object_names);
+    cluster.configs = list("configs").map(object_names);
+
+    if let Some(items) = list("services") {
+        let services = services(items, networks.unwrap_or_default(), &mut problems);
+        cluster.tasks = list("tasks").map(|items| tasks(items, &services, &cluster));
+        cluster.services = Some(services);
+    }
+    (cluster, problems)
+}
+
+/// Reads the services, with the names of their networks instead of the IDs.
+fn services(items: &[Node], networks: &[Node], problems: &mut Vec<Problem>) -> Vec<Named<Service>> {
     let mut services = Vec::new();
-    for node in list("services") {
-        match service::inspected(node) {
-            Ok(mut it) => {
-                for network in &mut it.value.spec.task_template.networks {
-                    if let Some(name) = names.get(network.target.as_str()) {
-                        (*name).clone_into(&mut network.target);
-                    }
-                }
-                services.push(it);
-            }
+    for item in items {
+        match service::inspected(item) {
+            Ok(service) => services.push(service),
             Err(problem) => problems.push(problem),
         }
     }
+
+    let names: FxHashMap<&str, &str> = networks.iter().filter_map(id_and_name).collect();
+    for network in services.iter_mut().flat_map(|it| &mut it.value.spec.task_template.networks) {
+        if let Some(name) = names.get(network.target.as_str()) {
+            (*name).clone_into(&mut network.target);
+        }
+    }
+    services
+}
+
+fn tasks(items: &[Node], services: &[Named<Service>], cluster: &Cluster) -> Vec<Task> {
     let ids: FxHashMap<&str, &str> =
         services.iter().map(|it| (it.value.id.as_str(), it.name.value.as_str())).collect();
     let nodes: FxHashMap<&str, usize> =
         cluster.nodes.iter().enumerate().map(|(at, it)| (it.value.id.value.as_str(), at)).collect();
-    let tasks = list("tasks").iter().filter_map(|it| task(it, &ids, &nodes)).collect();
-    let object = |it: &Node| Some(named(it.get("Spec")?.get("Name")?));
-    let objects =
-        |key| is_known(key).then(|| list(key).iter().filter_map(object).collect::<Vec<_>>());
-    cluster.tasks = Some(tasks).filter(|_| is_known("tasks") && is_known("services"));
-    cluster.networks = is_known("networks").then(|| networks.iter().filter_map(network).collect());
-    cluster.secrets = objects("secrets");
-    cluster.configs = objects("configs");
-    cluster.services = Some(services).filter(|_| is_known("services"));
-    (cluster, problems)
+    items.iter().filter_map(|it| task(it, &ids, &nodes)).collect()
+}
+
+/// Returns the names of secrets or configs.
+fn object_names(items: &[Node]) -> Vec<Spanned<String>> {
+    items.iter().filter_map(|it| it.get("Spec")?.get("Name")).map(named).collect()
 }
 
 /// Reads the swarm-wide settings. A value of 0 means unset.
@@ -57,6 +71,7 @@ fn settings(root: &Node) -> Settings {
     let Some(node) = path.iter().try_fold(root, |node, key| node.get(key)) else {
         return Settings::default();
     };
+
     let number = |key: &str| match node.get(key).map(|it| (&it.value, it.place)) {
         Some((Value::Int(it), place)) if *it > 0 => Some(Spanned::new(*it, place)),
         _ => None,
@@ -64,6 +79,7 @@ fn settings(root: &Node) -> Settings {
     let pools = node.get("DefaultAddrPool").and_then(Node::as_list).unwrap_or_default();
     let port = number("DataPathPort").filter(|it| it.value <= 65535);
     let size = number("SubnetSize").filter(|it| it.value <= 32);
+
     Settings {
         data_path_port: port.map(|it| it.map(|it| it as u16)),
         default_addr_pool: pools.iter().map(named).collect(),
@@ -101,12 +117,14 @@ fn network(node: &Node) -> Option<Named<Network>> {
 fn task(node: &Node, ids: &FxHashMap<&str, &str>, nodes: &FxHashMap<&str, usize>) -> Option<Task> {
     let service = ids.get(text(node, "ServiceID"))?;
     let on = node.get("NodeID").filter(|it| it.as_text().is_some_and(|it| !it.is_empty()))?;
+
     let state = |word: &str| TaskState::read(word).unwrap_or(TaskState::New);
     let status = node.get("Status").map(|it| text(it, "State")).unwrap_or_default();
     let slot = match node.get("Slot").map(|it| &it.value) {
         Some(Value::Int(it)) => u64::try_from(*it).ok().filter(|it| *it > 0),
         _ => None,
     };
+
     let place = Place::at(node.span());
     Some(Task {
         service: Spanned::new((*service).to_owned(), place),

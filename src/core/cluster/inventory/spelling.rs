@@ -35,13 +35,13 @@ const CPUS: [&str; 6] = ["vcpus", "vcpu", "cpus", "cpu", "cores", "core"];
 
 /// Whether `written` is `name` or one of its aliases, ignoring case.
 pub(super) fn is_key(written: &str, name: &str) -> bool {
-    let means = |it: &(&str, &str)| it.1 == name && it.0.eq_ignore_ascii_case(written);
+    let means = |&(alias, key): &(&str, &str)| key == name && alias.eq_ignore_ascii_case(written);
     written.eq_ignore_ascii_case(name) || KEYS.iter().any(means)
 }
 
 /// Returns the canonical keyword for a lowercase alias.
 pub(super) fn word(written: &str) -> Option<&'static str> {
-    WORDS.iter().find(|it| it.0 == written).map(|it| it.1)
+    WORDS.iter().find(|(alias, _)| *alias == written).map(|&(_, word)| word)
 }
 
 /// Returns the name that nodes report for an architecture, or `None` if `name` is not an alias.

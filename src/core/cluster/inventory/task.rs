@@ -12,6 +12,7 @@ use std::collections::BTreeSet;
 pub(super) const MAX_COUNT: u64 = 1_000_000;
 
 pub(super) fn all(reader: &mut Reader, node: Option<&Node>, cluster: &Cluster) -> Vec<Task> {
+    // The name of a node takes precedence over the ID or the hostname of another.
     let mut nodes: FxHashMap<&str, usize> = FxHashMap::default();
     for (index, node) in cluster.nodes.iter().enumerate() {
         nodes.entry(&node.name.value).or_insert(index);
@@ -20,10 +21,12 @@ pub(super) fn all(reader: &mut Reader, node: Option<&Node>, cluster: &Cluster) -
         nodes.entry(&node.id.value).or_insert(index);
         nodes.entry(&node.hostname.value).or_insert(index);
     }
+
     let services: Option<BTreeSet<&str>> = cluster
         .services
         .as_ref()
         .map(|them| them.iter().map(|it| it.name.value.as_str()).collect());
+
     let items = reader.items("tasks", node);
     let mut tasks: Vec<Task> = items.iter().filter_map(|it| one(reader, it)).collect();
     for task in &mut tasks {
@@ -32,6 +35,7 @@ pub(super) fn all(reader: &mut Reader, node: Option<&Node>, cluster: &Cluster) -
             let name = task.node.value.clone();
             reader.report(Kind::UnknownNode { name }, task.node.place.span);
         }
+
         let Some(services) = &services else { continue };
         if !services.contains(task.service.value.as_str()) {
             let name = task.service.value.clone();

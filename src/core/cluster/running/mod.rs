@@ -74,9 +74,16 @@ pub struct RunningService {
 impl RunningService {
     /// Whether the last update did not finish, so that some tasks may run the previous version.
     pub fn is_half_updated(&self) -> bool {
-        !["", "completed", "rollback_completed"].contains(&self.update.as_str())
+        match self.update.as_str() {
+            "completed" | "rollback_completed" => false,
             // Another deploy clears the state of an update that hangs.
-            || self.update.is_empty() && self.previous.is_some() && !self.spec.mode.is_job() && self.outdated_tasks().next().is_some()
+            "" => {
+                self.previous.is_some()
+                    && !self.spec.mode.is_job()
+                    && self.outdated_tasks().next().is_some()
+            }
+            _ => true,
+        }
     }
 
     /// Returns the running and starting tasks of other versions. A new placement alone replaces no task.
@@ -154,12 +161,13 @@ impl Running {
     /// Returns the state after deploying `specs` to an empty swarm. Content for which `is_known`
     /// returns false is recorded as unknown.
     pub fn of_specs(name: &str, specs: &Specs, is_known: &dyn Fn(&Data) -> bool) -> Self {
-        let service = |it: &ServiceSpec| {
-            (it.name.clone(), RunningService { spec: it.clone(), ..RunningService::default() })
+        let service = |spec: &ServiceSpec| {
+            (spec.name.clone(), RunningService { spec: spec.clone(), ..RunningService::default() })
         };
-        let network = |it: &NetworkSpec| {
-            (it.name.clone(), RunningNetwork { spec: it.clone(), ..RunningNetwork::default() })
+        let network = |spec: &NetworkSpec| {
+            (spec.name.clone(), RunningNetwork { spec: spec.clone(), ..RunningNetwork::default() })
         };
+
         let content = |driver: &Option<Driver>, data: &Data| match driver {
             Some(_) => Content::None,
             None if is_known(data) => Content::of(data),
@@ -175,6 +183,7 @@ impl Running {
             };
             (secret.name.clone(), object)
         });
+
         let configs = specs.configs.iter().map(|config| {
             let object = RunningObject {
                 labels: config.labels.clone(),
@@ -184,6 +193,7 @@ impl Running {
             };
             (config.name.clone(), object)
         });
+
         Self {
             name: name.to_owned(),
             is_whole: false,
@@ -207,16 +217,9 @@ impl Running {
             networks: networks.iter().map(|it| (it.id.as_str(), it.spec.name.as_str())).collect(),
             configs: configs.iter().map(|(name, it)| (it.id.as_str(), name.as_str())).collect(),
         };
-        let mut tasks = tasks(snapshot, &names);
-        let services = snapshot.services.iter().flatten().filter_map(|it| service(it, &names));
-        let services = services.map(|it| {
-            let own = tasks.as_mut().map(|them| Tasks {
-                all: them.remove(&it.id).unwrap_or_default(),
-                has_templates: snapshot.task_specs,
-            });
-            (it.spec.name.clone(), RunningService { tasks: own, ..it })
-        });
-        let services = services.collect();
+
+        let services = services_with_tasks(snapshot, &names);
+
         let unseen = Unseen {
             services: snapshot.services.is_none(),
             networks: snapshot.networks.is_none(),
@@ -240,7 +243,7 @@ impl Running {
         &'a self,
         stack: &'a str,
     ) -> impl Iterator<Item = (&'a str, &'a RunningService)> {
-        let own = self.services.iter().filter(move |it| is_of(&it.1.spec.labels, stack));
+        let own = self.services.iter().filter(move |(_, it)| is_of(&it.spec.labels, stack));
         own.map(|(name, it)| (name.as_str(), it))
     }
 
@@ -285,7 +288,7 @@ fn version(value: &Value) -> Option<u64> {
 pub(crate) fn without_nulls(value: &Value) -> Value {
     match value {
         Value::Object(map) => {
-            let entries = map.iter().filter(|it| !it.1.is_null());
+            let entries = map.iter().filter(|(_, value)| !value.is_null());
             entries.map(|(key, it)| (key.clone(), without_nulls(it))).collect()
         }
         Value::Array(items) => items.iter().map(without_nulls).collect(),
@@ -307,6 +310,7 @@ impl Names<'_> {
                 (*name).clone_into(&mut it.target);
             }
         }
+
         let privileges = task.container_spec.privileges.as_mut();
         if let Some(it) = privileges.and_then(|it| it.credential_spec.as_mut())
             && let Some(name) = self.configs.get(it.config.as_str())
@@ -322,14 +326,30 @@ fn spec(value: Option<&Value>, names: &Names) -> Option<ServiceSpec> {
     Some(spec)
 }
 
+/// Reads the services by name, each with its tasks if those are known.
+fn services_with_tasks(snapshot: &Snapshot, names: &Names) -> BTreeMap<String, RunningService> {
+    let mut tasks = tasks(snapshot, names);
+
+    let mut services = BTreeMap::new();
+    for mut service in snapshot.services.iter().flatten().filter_map(|it| service(it, names)) {
+        if let Some(tasks) = &mut tasks {
+            let all = tasks.remove(&service.id).unwrap_or_default();
+            service.tasks = Some(Tasks { all, has_templates: snapshot.task_specs });
+        }
+        services.insert(service.spec.name.clone(), service);
+    }
+    services
+}
+
+/// Reads the `Spec` of a task. Returns `None` if it is invalid or has no image.
+fn template(value: &Value, names: &Names) -> Option<TaskSpec> {
+    let mut spec: TaskSpec = serde_json::from_value(without_nulls(value)).ok()?;
+    names.resolve_ids(&mut spec);
+    (!spec.container_spec.image.is_empty()).then_some(spec)
+}
+
 /// Groups the tasks by the id of their service, the oldest first. Skips the ended tasks of earlier runs of a job.
 fn tasks(snapshot: &Snapshot, names: &Names) -> Option<BTreeMap<String, Vec<RunningTask>>> {
-    let template = |it: &Value| {
-        let mut spec: TaskSpec = serde_json::from_value(without_nulls(it)).ok()?;
-        names.resolve_ids(&mut spec);
-        (!spec.container_spec.image.is_empty()).then_some(spec)
-    };
-    let mut tasks: BTreeMap<String, Vec<RunningTask>> = BTreeMap::new();
     let down_nodes = activity::down_nodes(snapshot.nodes.as_deref().unwrap_or_default());
     let iteration = |value: &Value, path: &str| value.pointer(path).and_then(Value::as_u64);
     let iterations: FxHashMap<String, u64> = (snapshot.services.iter().flatten())
@@ -344,9 +364,11 @@ fn tasks(snapshot: &Snapshot, names: &Names) -> Option<BTreeMap<String, Vec<Runn
     let mut values: Vec<&Value> = snapshot.tasks.as_ref()?.iter().collect();
     values.sort_by_key(|it| (it["CreatedAt"].as_str(), it["Status"]["Err"].is_null()));
 
+    let mut tasks: BTreeMap<String, Vec<RunningTask>> = BTreeMap::new();
     for value in values {
         let service = text(value, "ServiceID");
-        let mut task = task::read(value, &down_nodes, template);
+        let mut task = task::read(value, &down_nodes, |spec| template(spec, names));
+
         let is_older = |at: &&str| times::predates(&text(value, "CreatedAt"), at);
         // The scheduler keeps trying a task that is bound to its node.
         if task.lacks_node()
@@ -355,6 +377,7 @@ fn tasks(snapshot: &Snapshot, names: &Names) -> Option<BTreeMap<String, Vec<Runn
         {
             activity::FORGOTTEN.clone_into(&mut task.error);
         }
+
         let run = iteration(value, "/JobIteration/Index").unwrap_or_default();
         let is_of_earlier_run = iterations.get(&service).is_some_and(|it| run < *it);
         if task.is_wanted() || !is_of_earlier_run {
@@ -385,6 +408,7 @@ fn object(value: &Value, is_secret: bool) -> Option<(String, RunningObject)> {
     let spec = value.get("Spec")?;
     let driver = |key: &str| serde_json::from_value::<Driver>(without_nulls(spec.get(key)?)).ok();
     let named = |it: &Driver| !it.name.is_empty();
+
     let content = match spec.get("Data") {
         _ if is_secret && driver("Driver").as_ref().is_some_and(named) => Content::None,
         _ if is_secret => Content::Unknown,
@@ -396,6 +420,7 @@ fn object(value: &Value, is_secret: bool) -> Option<(String, RunningObject)> {
         },
         _ => Content::Unknown,
     };
+
     let labels = spec.get("Labels").map(without_nulls).unwrap_or_default();
     let object = RunningObject {
         id: text(value, "ID"),

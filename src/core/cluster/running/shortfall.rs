@@ -58,14 +58,14 @@ impl RunningService {
                 if positions.is_empty() && self.spec.mode.is_job() {
                     return None;
                 }
+
                 positions.retain(|(_, node), tasks| {
                     versions.state_of_tasks(tasks) == VersionState::Completed
                         || self.belongs_on(node, tasks, cluster)
                 });
+
                 if positions.is_empty() {
-                    let has_node = cluster.is_some_and(|it| matching_nodes(&self.spec, it) > 0);
-                    let error = (!has_node).then(|| NO_NODE.to_owned());
-                    return Some(Shortfall { error, ..Shortfall::default() });
+                    return Some(self.without_any_task(cluster));
                 }
                 positions.len() as u64
             }
@@ -76,10 +76,11 @@ impl RunningService {
         let has_ended = positions.values().any(|it| has_state(it, VersionState::Completed))
             && Lifetime::of_spec(&self.spec, others) == Lifetime::Server;
 
-        let (filled, missing): (Vec<_>, Vec<_>) = positions.into_values().partition(|it| {
-            has_state(it, VersionState::Serves)
-                || has_state(it, VersionState::Completed) && !has_ended
-        });
+        let is_filled = |tasks: &Vec<&RunningTask>| {
+            has_state(tasks, VersionState::Serves)
+                || has_state(tasks, VersionState::Completed) && !has_ended
+        };
+        let (filled, missing): (Vec<_>, Vec<_>) = positions.into_values().partition(is_filled);
         let running = filled.len() as u64;
         let error = most_common_error(missing.iter().flat_map(|it| explaining(it)));
         if running >= desired || (self.spec.mode.is_job() && error.is_none()) {
@@ -94,6 +95,13 @@ impl RunningService {
             self.limits_attempts() && failed.any(|tasks| tasks.iter().all(|it| !it.is_desired()));
 
         Some(Shortfall { running, desired, error, is_pending, has_ended, is_given_up })
+    }
+
+    /// Returns the shortfall of a global service that has no task.
+    fn without_any_task(&self, cluster: Option<&Cluster>) -> Shortfall {
+        let has_node = cluster.is_some_and(|it| matching_nodes(&self.spec, it) > 0);
+        let error = (!has_node).then(|| NO_NODE.to_owned());
+        Shortfall { error, ..Shortfall::default() }
     }
 
     /// Whether Swarm stops replacing tasks that fail. Each deploy gives a job new attempts.

@@ -147,6 +147,7 @@ pub(super) fn read(
     let read_state = |path: &str| TaskState::read(text(path)).unwrap_or(TaskState::New);
     let reported = read_state("/Status/State");
     let desired = read_state("/DesiredState");
+
     let (state, error) =
         match Activity::new(reported, desired, down_nodes.contains(text("/NodeID"))) {
             Activity::Stranded => (TaskState::Orphaned, NODE_DOWN),
@@ -154,6 +155,7 @@ pub(super) fn read(
             _ if value["Status"][crashes::MARK] == true => (reported, BETWEEN_CRASHES),
             _ => (reported, text("/Status/Err")),
         };
+
     RunningTask {
         slot: value.get("Slot").and_then(Value::as_u64).filter(|it| *it > 0),
         node: text("/NodeID").to_owned(),
