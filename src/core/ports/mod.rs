@@ -102,7 +102,46 @@ pub const DYNAMIC_PORTS: std::ops::RangeInclusive<u16> = 30_000..=32_767;
 const MAX_NODE_PAIRS: usize = 1_000_000;
 
 /// The ports of one publish mode with their services and nodes, keyed by transport and first port.
-type Published<'a> = BTreeMap<(u8, u16), (Ports, BTreeSet<&'a str>, BTreeSet<u32>)>;
+type Published<'a> = BTreeMap<(u8, u16), Publishers<'a>>;
+
+/// The services that publish some ports, and the nodes that they run on.
+struct Publishers<'a> {
+    ports: Ports,
+    services: BTreeSet<&'a str>,
+    nodes: BTreeSet<u32>,
+}
+
+/// The ports that clients need.
+#[derive(Default)]
+struct ClientPorts<'a> {
+    ingress: Published<'a>,
+    host: Published<'a>,
+    /// See [`Matrix::unforeseen`].
+    unforeseen: BTreeSet<&'a str>,
+}
+
+impl<'a> ClientPorts<'a> {
+    /// Adds the published ports of a service that runs on `nodes`.
+    fn add(&mut self, name: &'a str, spec: &ServiceSpec, nodes: &BTreeSet<u32>) {
+        for (ports, is_ingress) in published(spec) {
+            let Some(ports) = ports else {
+                self.unforeseen.insert(name);
+                continue;
+            };
+            let Ports::Of(transport, range) = &ports else { continue };
+
+            let of_mode = if is_ingress { &mut self.ingress } else { &mut self.host };
+            let key = (*transport as u8, *range.start());
+            let entry = of_mode.entry(key).or_insert_with(|| Publishers {
+                ports,
+                services: BTreeSet::new(),
+                nodes: BTreeSet::new(),
+            });
+            entry.services.insert(name);
+            entry.nodes.extend(nodes);
+        }
+    }
+}
 
 /// Computes the required ports for a swarm with its running and planned services.
 pub fn matrix<'a>(
@@ -124,11 +163,31 @@ pub fn matrix_of<'a>(
     services: &[&'a ServiceSpec],
     schedules: &[&Schedule<'a>],
 ) -> Matrix<'a> {
-    let all: Vec<u32> = (0..cluster.nodes.len() as u32).collect();
+    let all: BTreeSet<u32> = (0..cluster.nodes.len() as u32).collect();
+    let ClientPorts { ingress, host, unforeseen } = client_ports(services, schedules, &all);
+
     let mut rows = node_ports(specs, cluster);
-    let mut ingress = Published::new();
-    let mut host = Published::new();
-    let mut unforeseen = BTreeSet::new();
+    for Publishers { ports, services, .. } in ingress.into_values() {
+        let to = all.iter().copied().collect();
+        rows.push(Row { ports, purpose: Purpose::Ingress(services), to, closed: Vec::new() });
+    }
+    for Publishers { ports, services, nodes } in host.into_values() {
+        let to = nodes.into_iter().collect();
+        rows.push(Row { ports, purpose: Purpose::Host(services), to, closed: Vec::new() });
+    }
+
+    for row in &mut rows {
+        row.closed = closed(row, cluster);
+    }
+    Matrix { stack, cluster, rows, unforeseen }
+}
+
+/// Collects the published ports of `services`, and of the other services in the schedules.
+fn client_ports<'a>(
+    services: &[&'a ServiceSpec],
+    schedules: &[&Schedule<'a>],
+    all_nodes: &BTreeSet<u32>,
+) -> ClientPorts<'a> {
     let placed = || schedules.iter().flat_map(|it| &it.services);
     let mut nodes_of: BTreeMap<&str, BTreeSet<u32>> = BTreeMap::new();
     for service in placed() {
@@ -136,40 +195,15 @@ pub fn matrix_of<'a>(
             service.tasks.iter().filter(|it| matches!(it.fate, Fate::Kept | Fate::Placed));
         nodes_of.entry(service.name).or_default().extend(running.filter_map(|it| it.node));
     }
+
     let replaced: BTreeSet<&str> = services.iter().map(|it| it.name.as_str()).collect();
     let others = placed().filter(|it| !replaced.contains(it.name)).map(|it| (it.name, it.spec));
+
+    let mut ports = ClientPorts::default();
     for (name, spec) in services.iter().map(|it| (it.name.as_str(), *it)).chain(others) {
-        let nodes = nodes_of.get(name).cloned().unwrap_or_else(|| all.iter().copied().collect());
-        for (ports, is_ingress) in published(spec) {
-            let Some(ports) = ports else {
-                unforeseen.insert(name);
-                continue;
-            };
-            let Ports::Of(transport, range) = &ports else { continue };
-            let place = if is_ingress { &mut ingress } else { &mut host };
-            let key = (*transport as u8, *range.start());
-            let entry =
-                place.entry(key).or_insert_with(|| (ports, BTreeSet::new(), BTreeSet::new()));
-            entry.1.insert(name);
-            entry.2.extend(nodes.iter().copied());
-        }
+        ports.add(name, spec, nodes_of.get(name).unwrap_or(all_nodes));
     }
-    rows.extend(ingress.into_values().map(|(ports, services, _)| Row {
-        ports,
-        purpose: Purpose::Ingress(services),
-        to: all.clone(),
-        closed: Vec::new(),
-    }));
-    rows.extend(host.into_values().map(|(ports, services, nodes)| Row {
-        ports,
-        purpose: Purpose::Host(services),
-        to: nodes.into_iter().collect(),
-        closed: Vec::new(),
-    }));
-    for row in &mut rows {
-        row.closed = closed(row, cluster);
-    }
-    Matrix { stack, cluster, rows, unforeseen }
+    ports
 }
 
 /// Returns the rows of a [`matrix`] for the traffic between nodes.
@@ -184,21 +218,24 @@ pub fn between_nodes<'a>(specs: &'a Specs, cluster: &'a Cluster) -> Vec<Row<'a>>
 
 /// Returns the ports that nodes need to reach each other.
 fn node_ports<'a>(specs: &'a Specs, cluster: &'a Cluster) -> Vec<Row<'a>> {
-    let all: &[u32] = &Vec::from_iter(0..cluster.nodes.len() as u32);
+    let all: &[u32] = &(0..cluster.nodes.len() as u32).collect::<Vec<_>>();
     let port = |transport, it: u16| Ports::Of(transport, it..=it);
     let row =
         |ports, purpose, to: &[u32]| Row { ports, purpose, to: to.to_vec(), closed: Vec::new() };
+
     let is_manager = |index: &&u32| {
         cluster.nodes.get(**index as usize).is_some_and(|it| it.role.value == Role::Manager)
     };
     let managers: Vec<u32> = all.iter().filter(is_manager).copied().collect();
     let data_path = cluster.settings.data_path_port.as_ref().map_or(4789, |it| it.value);
+
     let mut rows = vec![
         row(port(Transport::Tcp, 2377), Purpose::Control, &managers),
         row(port(Transport::Tcp, 7946), Purpose::Gossip, all),
         row(port(Transport::Udp, 7946), Purpose::Gossip, all),
         row(port(Transport::Udp, data_path), Purpose::DataPath, all),
     ];
+
     let encrypted = encrypted(specs, cluster);
     if !encrypted.is_empty() {
         rows.push(row(Ports::Esp, Purpose::Encryption(encrypted), all));
@@ -229,6 +266,7 @@ fn published(spec: &ServiceSpec) -> Vec<(Option<Ports>, bool)> {
             // Swarm refuses ports above 65535.
             Err(_) => None,
         };
+
         (range.map(|it| Ports::Of(transport, it)), config.is_ingress())
     };
     ports.map(port).collect()
@@ -247,9 +285,10 @@ fn closed(row: &Row, cluster: &Cluster) -> Vec<Closed> {
             }
             continue;
         }
+
         let others = (0_u32..).zip(&cluster.nodes).filter(|(other, _)| *other != node);
         let others = others.take(max_peers).filter(|(_, it)| !lets_in(firewall, it, &row.ports));
-        let from: Vec<u32> = others.map(|it| it.0).collect();
+        let from: Vec<u32> = others.map(|(other, _)| other).collect();
         if !from.is_empty() {
             found.push(Closed { node, from });
         }
@@ -307,6 +346,7 @@ impl Matrix<'_> {
             else {
                 return false;
             };
+
             let follows = transport == other && range.end().checked_add(1) == Some(*more.start());
             let joins = is_alike && follows && *range != DYNAMIC_PORTS && *more != DYNAMIC_PORTS;
             if joins {

@@ -41,6 +41,7 @@ impl Declared {
                 Some(_) => {}
             }
         };
+
         for it in &stack.configs {
             add(Object::Config, &it.name.value, &it.value.external, it.value.name.as_ref());
         }
@@ -50,13 +51,8 @@ impl Declared {
         for it in &stack.networks {
             add(Object::Network, &it.name.value, &it.value.external, it.value.name.as_ref());
         }
-        let is_default = |name: &Spanned<String>| name.value == "default";
-        let has_default = |it: &Named<Service>| {
-            it.networks.is_empty() || it.networks.iter().any(|it| is_default(&it.name))
-        };
-        if !stack.networks.iter().any(|it| is_default(&it.name))
-            && stack.services.iter().any(has_default)
-        {
+
+        if has_implicit_default_network(stack) {
             add(Object::Network, "default", &None, None);
         }
     }
@@ -72,6 +68,15 @@ impl Declared {
             || self.patterns.get(object.word()).into_iter().flatten().any(|it| fits(it, name))
             || self.texts.iter().any(|it| it.contains(name))
     }
+}
+
+/// Whether a service uses the `default` network although the file does not declare it.
+fn has_implicit_default_network(stack: &Stack) -> bool {
+    let is_default = |name: &Spanned<String>| name.value == "default";
+    let uses_default = |service: &Named<Service>| {
+        service.networks.is_empty() || service.networks.iter().any(|it| is_default(&it.name))
+    };
+    !stack.networks.iter().any(|it| is_default(&it.name)) && stack.services.iter().any(uses_default)
 }
 
 /// Interpolates a name, and splits it at the unknown variables.

@@ -79,6 +79,7 @@ impl<'a> Users<'a> {
                 volume["ClusterVolume"]["Spec"]["Secrets"].as_array().into_iter().flatten();
             secrets.any(|it| it["Secret"] == object.id || it["Secret"] == object.name)
         };
+
         self.ids.contains(object.id.as_str())
             || self.of_last_good.contains(&object.id)
             || self.declared.has(object.object, &object.name)
@@ -95,6 +96,7 @@ pub fn removable(swarm: &Swarm) -> Vec<Unused> {
         (Object::Secret, &swarm.secrets),
         (Object::Network, &swarm.networks),
     ];
+
     let mut found = Vec::new();
     for (object, list) in lists {
         let all: Vec<(&Value, Unused)> =
@@ -102,6 +104,7 @@ pub fn removable(swarm: &Swarm) -> Vec<Unused> {
         let mut names = BTreeSet::new();
         let repeated: BTreeSet<_> =
             all.iter().map(|(_, it)| &it.name).filter(|it| !names.insert(*it)).collect();
+
         let mut free: Vec<Unused> = (all.iter())
             .filter(|(value, _)| object != Object::Network || is_removable_network(value))
             .map(|(_, it)| Unused { is_ambiguous: repeated.contains(&it.name), ..it.clone() })
@@ -119,6 +122,7 @@ fn used<'a>(swarm: &'a Swarm, down_nodes: &BTreeSet<String>) -> BTreeSet<&'a str
     let specs = swarm.services.iter().flat_map(|it| [it.get("Spec"), it.get("PreviousSpec")]);
     let tasks = swarm.tasks.iter().filter(|it| !has_ended(it, down_nodes)).map(Some);
     let mut left: Vec<&Value> = specs.chain(tasks).flatten().collect();
+
     while let Some(it) = left.pop() {
         match it {
             Value::String(text) => _ = found.insert(text.as_str()),

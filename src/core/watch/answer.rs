@@ -74,25 +74,32 @@ pub struct Task {
 /// The default `monitor` period of an update, in milliseconds.
 const MONITOR: u64 = 5_000;
 
+impl Kind {
+    fn of_spec(spec: &Value) -> Self {
+        if let Some(mode) = spec.pointer("/Mode/Replicated") {
+            Self::Replicated(mode.get("Replicas").and_then(Value::as_u64).unwrap_or(1))
+        } else if let Some(mode) = spec.pointer("/Mode/ReplicatedJob") {
+            let count = |key: &str| mode.get(key).and_then(Value::as_u64);
+            Self::Job(count("TotalCompletions").or(count("MaxConcurrent")).unwrap_or(1))
+        } else if spec.pointer("/Mode/GlobalJob").is_some() {
+            Self::GlobalJob
+        } else {
+            Self::Global
+        }
+    }
+}
+
 impl Service {
     /// Reads an item of `GET /services`. Returns `None` if it has no spec.
     pub fn read(value: &Value) -> Option<Self> {
         let number = |path: &str| value.pointer(path).and_then(Value::as_u64);
         let spec = value.get("Spec")?;
-        let kind = if let Some(it) = spec.pointer("/Mode/Replicated") {
-            Kind::Replicated(it.get("Replicas").and_then(Value::as_u64).unwrap_or(1))
-        } else if let Some(it) = spec.pointer("/Mode/ReplicatedJob") {
-            let count = |key: &str| it.get(key).and_then(Value::as_u64);
-            Kind::Job(count("TotalCompletions").or(count("MaxConcurrent")).unwrap_or(1))
-        } else if spec.pointer("/Mode/GlobalJob").is_some() {
-            Kind::GlobalJob
-        } else {
-            Kind::Global
-        };
+
         let max_attempts =
             number("/Spec/TaskTemplate/RestartPolicy/MaxAttempts").unwrap_or_default();
         let monitor = number("/Spec/UpdateConfig/Monitor").map(|it| it / 1_000_000);
         let message = text(value, "/UpdateStatus/Message");
+
         Some(Self {
             id: text(value, "/ID"),
             name: text(value, "/Spec/Name"),
@@ -101,9 +108,12 @@ impl Service {
                 .and_then(|it| Some(it.get(NAMESPACE_LABEL)?.as_str()?.into())),
             image: text(value, "/Spec/TaskTemplate/ContainerSpec/Image"),
             version: number("/Version/Index").unwrap_or_default(),
-            kind,
+            kind: Kind::of_spec(spec),
             update: text(value, "/UpdateStatus/State"),
-            culprit: message.rsplit_once("termination of task ").map_or("", |it| it.1).to_owned(),
+            culprit: message
+                .rsplit_once("termination of task ")
+                .map_or("", |(_, id)| id)
+                .to_owned(),
             monitor: monitor.filter(|it| *it > 0).unwrap_or(MONITOR),
             reacts: text(value, "/Spec/UpdateConfig/FailureAction") != "continue",
             restart: match text(value, "/Spec/TaskTemplate/RestartPolicy/Condition").as_str() {

@@ -91,21 +91,14 @@ impl Context {
         });
         self.programs = programs(&self.specs);
         self.rollbacks = by_id(services, Rollback::read);
+
         self.deployed_at = by_id(services, |it| deployed_at(it).map(str::to_owned));
         self.completed_at =
             by_id(services, |it| it["UpdateStatus"]["CompletedAt"].as_str().map(str::to_owned));
+
         let newest =
             services.iter().filter_map(|it| it["UpdateStatus"]["StartedAt"].as_str()).max();
-        let is_old = |it: &Value| {
-            let times = it["UpdateStatus"]["CompletedAt"].as_str().zip(newest);
-            times.and_then(|(end, newest)| between(end, newest)).is_some_and(|it| it > SAME_DEPLOY)
-        };
-        self.earlier = by_id(services, |it| match &it["PreviousSpec"] {
-            _ if is_old(it) => Earlier::Same,
-            Value::Null => Earlier::Absent,
-            spec if *spec == it["Spec"] => Earlier::Same,
-            spec => Earlier::Other(image(&spec["TaskTemplate"])),
-        });
+        self.earlier = by_id(services, |it| earlier_spec(it, newest));
     }
 
     /// Reads the items of `GET /tasks`.
@@ -177,13 +170,31 @@ fn by_id<T>(items: &[Value], read: impl Fn(&Value) -> T) -> BTreeMap<String, T> 
     items.iter().filter_map(|it| Some((it.get("ID")?.as_str()?.to_owned(), read(it)))).collect()
 }
 
+/// Describes the previous spec of a service. `newest` is when the last update of any service began.
+fn earlier_spec(service: &Value, newest: Option<&str>) -> Earlier {
+    let times = service["UpdateStatus"]["CompletedAt"].as_str().zip(newest);
+    let age = times.and_then(|(end, newest)| between(end, newest));
+    if age.is_some_and(|it| it > SAME_DEPLOY) {
+        return Earlier::Same;
+    }
+
+    match &service["PreviousSpec"] {
+        Value::Null => Earlier::Absent,
+        spec if *spec == service["Spec"] => Earlier::Same,
+        spec => Earlier::Other(image(&spec["TaskTemplate"])),
+    }
+}
+
 fn programs(specs: &BTreeMap<String, Arc<ServiceSpec>>) -> BTreeMap<String, Program> {
     let program = |spec: &ServiceSpec| {
         // Callers matter only if Swarm lets a task end, and finding them takes long in a large stack.
         let policy = spec.task_template.restart_policy.as_ref();
         let may_end = policy.is_some_and(|it| !matches!(it.condition.as_str(), "" | "any"));
-        let lifetime =
-            Lifetime::of_spec(spec, specs.values().map(Arc::as_ref).take_while(|_| may_end));
+        let lifetime = if may_end {
+            Lifetime::of_spec(spec, specs.values().map(Arc::as_ref))
+        } else {
+            Lifetime::of_spec(spec, [])
+        };
         Program { lifetime, has_health_check: has_health_check(spec) }
     };
     specs.iter().map(|(id, spec)| (id.clone(), program(spec))).collect()
@@ -198,11 +209,13 @@ impl Delays {
         let number = |path: &str| service.pointer(path)?.as_u64().filter(|it| *it > 0);
         let millis = |path: &str| number(path).map(|nanoseconds| nanoseconds / 1_000_000);
         let container = |key: &str| millis(&format!("/Spec/TaskTemplate/ContainerSpec/{key}"));
+
         let stop_grace_period = container("StopGracePeriod").unwrap_or(STOP_GRACE_PERIOD);
         let health_attempt = container("Healthcheck/Interval").unwrap_or(HEALTH_INTERVAL)
             + container("Healthcheck/Timeout").unwrap_or(HEALTH_INTERVAL);
         let retries = number("/Spec/TaskTemplate/ContainerSpec/Healthcheck/Retries");
         let start_period = container("Healthcheck/StartPeriod").unwrap_or(0);
+
         let delays = [
             Some(stop_grace_period),
             Some(health_attempt.saturating_mul(retries.unwrap_or(HEALTH_RETRIES))),

@@ -57,32 +57,51 @@ pub(super) struct FailureCount {
 }
 
 impl History {
-    /// Records the failures of this deploy. `tasks` are those of the service.
-    pub(super) fn record_failures(
+    /// Records the failures that say nothing about this deploy. `tasks` are those of the service.
+    fn record_earlier_failures(
         &mut self,
         service: &Service,
         tasks: &[&Task],
-        (answers, context): (&Answers, &Context),
-        now: u64,
+        answers: &Answers,
+        context: &Context,
     ) {
         let is_current = |task: &Task| answers.is_up_to_date(service, task);
         let failed = || tasks.iter().copied().filter(|it| is_failure(service, it));
         let at_start =
             self.failed_at_start.get_or_insert_with(|| failed().map(|it| it.id.clone()).collect());
+
         let retried = tasks.iter().filter(|it| it.is_wanted() || it.state == TaskState::Complete);
         let retried: BTreeSet<Slot> =
             retried.filter(|it| !is_failure(service, it)).map(|it| slot(service, it)).collect();
+
         // If Swarm has given up on a slot, its last failure is still the reason why no task runs.
         let is_earlier = |task: &&Task| {
             let is_over = at_start.contains(&task.id) && retried.contains(&slot(service, task));
             context.predates_deploy(task) && (is_over || !is_current(task))
         };
         self.earlier_failures.extend(failed().filter(is_earlier).map(|it| it.id.clone()));
+    }
+
+    /// Records the failures of this deploy. `tasks` are those of the service.
+    pub(super) fn record_failures(
+        &mut self,
+        service: &Service,
+        tasks: &[&Task],
+        answers: &Answers,
+        context: &Context,
+        now: u64,
+    ) {
+        self.record_earlier_failures(service, tasks, answers, context);
+
+        let is_current = |task: &Task| answers.is_up_to_date(service, task);
+        let failed = tasks.iter().copied().filter(|it| is_failure(service, it));
         let (earlier, own): (Vec<&Task>, Vec<&Task>) =
-            failed().partition(|it| self.earlier_failures.contains(&it.id));
+            failed.partition(|it| self.earlier_failures.contains(&it.id));
+
         for task in own.iter().filter(|it| is_current(it)) {
             self.failed.entry(task.id.clone()).or_insert_with(|| (slot(service, task), now));
         }
+
         if !service.culprit.is_empty() {
             self.culprit.clone_from(&service.culprit);
         }
@@ -91,6 +110,7 @@ impl History {
             self.failed_task = Some(task.clone());
             self.cause = Some(self.cause_of(service, task));
         }
+
         let last = earlier.into_iter().filter(|it| is_current(it)).max_by_key(|it| &it.created);
         self.earlier_cause = last.map(|it| self.cause_of(service, it));
     }
@@ -100,7 +120,7 @@ impl History {
         Cause {
             task: name(service, task),
             node: task.node.clone(),
-            exit_code: task.exit_code.filter(|_| task.state != TaskState::Rejected),
+            exit_code: if task.state == TaskState::Rejected { None } else { task.exit_code },
             error: task.error.clone(),
             failures: self.failed.values().filter(|(slot, _)| *slot == own_slot).count(),
         }

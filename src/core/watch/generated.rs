@@ -52,6 +52,7 @@ fn is_random(word: &str) -> bool {
     if word.bytes().all(|it| it.is_ascii_hexdigit()) {
         return has(u8::is_ascii_alphabetic) || word.len() >= 32;
     }
+
     let has_one_case = !has(u8::is_ascii_uppercase) || !has(u8::is_ascii_lowercase);
     let lowercase = word.to_ascii_lowercase();
     let unusual = lowercase.as_bytes().windows(2).filter(|it| !is_usual(it[0], it[1])).count();

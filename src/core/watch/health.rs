@@ -66,6 +66,7 @@ impl Lives {
         if !task.error.contains("unhealthy container") && !has_never_passed {
             return None;
         }
+
         let life = self.0.get(&task.id);
         let started_at = life.and_then(|it| it.started_at);
         let delays = life.map_or(delays, |it| it.delays);

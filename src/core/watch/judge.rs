@@ -54,23 +54,17 @@ pub(super) fn observe(
     answers: &Answers,
     context: &Context,
 ) -> Vec<(Progress, Details)> {
-    let mut tasks: FxHashMap<&str, Vec<&Task>> = FxHashMap::default();
-    for task in &answers.tasks {
-        tasks.entry(&task.service).or_default().push(task);
-    }
-    let mut views: BTreeMap<&str, ServiceView> = BTreeMap::new();
-    for service in &answers.services {
-        let own = tasks.remove(service.id.as_str()).unwrap_or_default();
-        views.insert(&service.id, ServiceView::new(service, own, answers, context));
-    }
+    let views = views_by_id(answers, context);
+
     let may_free_room = track_stopping(&mut watch.stopping, views.values(), now);
     for (id, history) in &mut watch.services {
         let Some(view) = views.get(id.as_str()) else { continue };
         let is_checked = context.program(view.service).has_health_check;
         history.lives.record(&view.tasks, context.delays(view.service), is_checked);
-        history.record_failures(view.service, &view.tasks, (answers, context), now);
+        history.record_failures(view.service, &view.tasks, answers, context, now);
         view.update_timers(history, may_free_room, now);
     }
+
     // A service that fails or is pending gives the others no reason to wait.
     let is_busy = |history: &History| {
         history.settled.is_none() && history.failed.is_empty() && history.pending.is_none()
@@ -79,20 +73,42 @@ pub(super) fn observe(
         .filter(|(id, history)| views.contains_key(id.as_str()) && is_busy(history))
         .map(|(id, _)| id.clone())
         .collect();
+
     let mut reports = Vec::new();
     for (id, history) in &mut watch.services {
         track(&mut history.alone, busy.iter().all(|it| it == id), now);
-        reports.push(views.get(id.as_str()).map_or_else(
-            || {
-                let service = history.name.clone();
-                let state = State::Removed;
-                (Progress { service, state, done: 0, tasks: 0, cause: None }, Details::default())
-            },
-            |view| view.report(history, now),
-        ));
+        reports.push(match views.get(id.as_str()) {
+            Some(view) => view.report(history, now),
+            None => report_of_removed(history),
+        });
     }
+
     reports.sort_by(|(a, _), (b, _)| a.service.cmp(&b.service));
     reports
+}
+
+/// Joins each service with its tasks.
+fn views_by_id<'a>(
+    answers: &'a Answers,
+    context: &'a Context,
+) -> BTreeMap<&'a str, ServiceView<'a>> {
+    let mut tasks: FxHashMap<&str, Vec<&Task>> = FxHashMap::default();
+    for task in &answers.tasks {
+        tasks.entry(&task.service).or_default().push(task);
+    }
+
+    let mut views = BTreeMap::new();
+    for service in &answers.services {
+        let own = tasks.remove(service.id.as_str()).unwrap_or_default();
+        views.insert(service.id.as_str(), ServiceView::new(service, own, answers, context));
+    }
+    views
+}
+
+fn report_of_removed(history: &History) -> (Progress, Details) {
+    let service = history.name.clone();
+    let progress = Progress { service, state: State::Removed, done: 0, tasks: 0, cause: None };
+    (progress, Details::default())
 }
 
 /// Records when each task began to stop. Returns whether one can still be expected to free its node.
@@ -152,6 +168,7 @@ impl<'a> ServiceView<'a> {
         let active = tasks.iter().copied().filter(|it| context.activity(it).is_active());
         let (fresh, old): (Vec<&Task>, Vec<&Task>) =
             active.partition(|it| answers.is_up_to_date(service, it));
+
         let mut ended = completed_tasks(service, &tasks);
         let mut completed = BTreeSet::new();
         if context.program(service).lifetime == Lifetime::Server {
@@ -161,6 +178,7 @@ impl<'a> ServiceView<'a> {
         } else {
             completed.extend(ended.drain(..).map(|it| slot(service, it)));
         }
+
         let running = fresh.iter().filter(|it| it.state == TaskState::Running);
         let filled = running.map(|it| slot(service, it)).chain(completed.iter().cloned()).collect();
         let is_claim = |task: &&&Task| task.is_wanted() && answers.is_up_to_date(service, task);
@@ -199,6 +217,7 @@ impl<'a> ServiceView<'a> {
         if let Kind::Replicated(count) | Kind::Job(count) = self.service.kind {
             return count;
         }
+
         let old: Vec<Slot> =
             self.old.iter().chain(&self.ended).map(|it| slot(self.service, it)).collect();
         let failing = self.failing_slots(history).into_iter().map(|(slot, _)| slot);
@@ -223,7 +242,8 @@ impl<'a> ServiceView<'a> {
 
     /// A task of a server that has ended for good, if the service lacks tasks.
     fn ended_task(&self, history: &History) -> Option<&'a Task> {
-        self.ended.first().copied().filter(|_| self.done() < self.desired(history))
+        let task = *self.ended.first()?;
+        (self.done() < self.desired(history)).then_some(task)
     }
 
     /// The tasks that hold their ports and reservations until they stop, even if they never ran.
@@ -234,9 +254,10 @@ impl<'a> ServiceView<'a> {
 
     /// A job's task on a node that is down. Swarm does not replace it.
     fn stranded(&self) -> Option<&'a Task> {
-        let is_stranded = |task: &&Task| self.context.activity(task) == Activity::Stranded;
-        let is_replicated_job = matches!(self.service.kind, Kind::Job(_));
-        self.tasks.iter().copied().find(is_stranded).filter(|_| is_replicated_job)
+        if !matches!(self.service.kind, Kind::Job(_)) {
+            return None;
+        }
+        self.tasks.iter().copied().find(|task| self.context.activity(task) == Activity::Stranded)
     }
 
     /// A task that the scheduler has found no node for.
@@ -253,13 +274,16 @@ impl<'a> ServiceView<'a> {
             || (self.unschedulable().is_some() && !may_free_room);
         let is_abandoned =
             self.failing_slots(history).iter().any(|(slot, _)| !self.claimed.contains(slot));
+
         track(&mut history.settled, is_settled, now);
         track(&mut history.pending, is_pending, now);
         track(&mut history.blocked, self.fresh.iter().any(|it| it.state == TaskState::New), now);
         track(&mut history.abandoned, is_abandoned, now);
+
         let fingerprint = self.fingerprint();
-        if history.last_change.0 != fingerprint {
-            history.last_change = (fingerprint, now);
+        if history.fingerprint != fingerprint {
+            history.fingerprint = fingerprint;
+            history.changed_at = now;
         }
     }
 
@@ -283,52 +307,65 @@ impl<'a> ServiceView<'a> {
             tasks: self.desired(history),
             cause: self.cause(history, state),
         };
-        let old_tasks = self.old.iter().filter(|it| it.state == TaskState::Running).count() as u64;
-        let stall =
-            self.stall(history, now).filter(|_| !state.is_final() && state != State::Watched);
-        // The cause of these states is a task that waits.
-        let is_waiting = matches!(state, State::Pending | State::NoNetwork);
-        let failed = history.failed_task.as_ref().filter(|_| !is_waiting);
-        let health =
-            failed.and_then(|it| history.lives.failure(it, self.context.delays(self.service)));
-        let program = self.context.program(self.service);
-        let ended = self.ended_task(history).filter(|_| !is_waiting);
-        let failed_task = ended.or(failed).map(|it| it.id.clone());
-        let ended = ended.map(|task| {
-            let is_unhealthy = program.has_health_check && !history.lives.has_run(task);
-            if is_unhealthy { EndedServer::Unhealthy } else { EndedServer::Stopped }
-        });
-        let images = self.images();
-        let earlier = self.context.earlier(self.service);
-        let is_rolling_back = self.service.update.starts_with("rollback");
-        let details = Details {
-            old_tasks,
-            stall,
-            failed_task,
-            health,
-            may_be_unhealthy: program.lifetime != Lifetime::OneShot
-                && failed
-                    .is_some_and(|it| history.lives.may_be_unhealthy(it, program.has_health_check)),
-            may_be_forgotten: earlier != Earlier::Absent
-                && self
-                    .unschedulable()
-                    .is_some_and(|it| it.node.is_empty() && self.context.predates_deploy(it)),
-            images,
-            earlier,
-            rollback: self.context.rollback(self.service),
-            spec: self.context.spec(self.service),
-            is_rolling_back,
-            has_recent_update: self.context.has_recent_update(self.service),
-            image: self.service.image.clone(),
-            is_one_shot: program.lifetime == Lifetime::OneShot || !self.completed.is_empty(),
-            ended,
-            completed: self.completed.len() as u64,
-            completed_after: self
-                .completed_after()
-                .filter(|_| program.lifetime == Lifetime::Unknown),
-            earlier_failure: history.earlier_cause.clone(),
-        };
+
+        let mut details = self.details(history);
+        if !state.is_final() && state != State::Watched {
+            details.stall = self.stall(history, now);
+        }
+        // The cause of these states is a task that waits, and not one that has failed.
+        if !matches!(state, State::Pending | State::NoNetwork) {
+            self.describe_failure(history, &mut details);
+        }
         (progress, details)
+    }
+
+    /// Returns the details that apply in every state.
+    fn details(&self, history: &History) -> Details {
+        let Self { service, context, .. } = *self;
+        let lifetime = context.program(service).lifetime;
+        let completed_after =
+            if lifetime == Lifetime::Unknown { self.completed_after() } else { None };
+
+        let earlier = context.earlier(service);
+        let was_pending = |task: &Task| task.node.is_empty() && context.predates_deploy(task);
+        let may_be_forgotten =
+            earlier != Earlier::Absent && self.unschedulable().is_some_and(was_pending);
+
+        Details {
+            old_tasks: self.old.iter().filter(|it| it.state == TaskState::Running).count() as u64,
+            may_be_forgotten,
+            images: self.images(),
+            earlier,
+            rollback: context.rollback(service),
+            spec: context.spec(service),
+            is_rolling_back: service.update.starts_with("rollback"),
+            has_recent_update: context.has_recent_update(service),
+            image: service.image.clone(),
+            is_one_shot: lifetime == Lifetime::OneShot || !self.completed.is_empty(),
+            completed: self.completed.len() as u64,
+            completed_after,
+            earlier_failure: history.earlier_cause.clone(),
+            ..Details::default()
+        }
+    }
+
+    /// Adds the task that failed last. A server that has ended for good takes its place.
+    fn describe_failure(&self, history: &History, details: &mut Details) {
+        let program = self.context.program(self.service);
+
+        if let Some(task) = &history.failed_task {
+            details.failed_task = Some(task.id.clone());
+            details.health = history.lives.failure(task, self.context.delays(self.service));
+            details.may_be_unhealthy = program.lifetime != Lifetime::OneShot
+                && history.lives.may_be_unhealthy(task, program.has_health_check);
+        }
+
+        if let Some(task) = self.ended_task(history) {
+            let is_unhealthy = program.has_health_check && !history.lives.has_run(task);
+            details.failed_task = Some(task.id.clone());
+            details.ended =
+                Some(if is_unhealthy { EndedServer::Unhealthy } else { EndedServer::Stopped });
+        }
     }
 
     /// Returns the longest life of a task that has completed, and is not replaced.
@@ -358,6 +395,7 @@ impl<'a> ServiceView<'a> {
             "rollback_started" => return State::RollingBack,
             _ => {}
         }
+
         let is_updating = self.service.update == "updating";
         if let Some(state) = self.failure(history, is_updating, now) {
             return state;
@@ -368,6 +406,7 @@ impl<'a> ServiceView<'a> {
         if has_lasted(history.blocked, MAX_BLOCKED, now) {
             return State::NoNetwork;
         }
+
         if history.settled.is_some() {
             let is_over = !is_updating && has_lasted(history.settled, self.monitor(), now);
             return if is_over { State::Converged } else { State::Watched };
@@ -375,6 +414,7 @@ impl<'a> ServiceView<'a> {
         if !history.failed.is_empty() {
             return State::Restarting;
         }
+
         // A new or scaled service only gains tasks.
         let replaces = is_updating || !self.old.is_empty() || self.stopping().next().is_some();
         if !replaces || self.service.is_job() { State::Starting } else { State::Updating }
@@ -382,15 +422,18 @@ impl<'a> ServiceView<'a> {
 
     /// Returns the final state if the tasks of a slot cannot be expected to run.
     fn failure(&self, history: &History, is_updating: bool, now: u64) -> Option<State> {
-        if self.ended_task(history).is_some() && !(is_updating && self.service.reacts) {
+        // During an update, Swarm's `failure_action` gives the verdict.
+        let swarm_decides = is_updating && self.service.reacts;
+        if !swarm_decides && self.ended_task(history).is_some() {
             return Some(State::Failed);
         }
+
         let failing = self.failing_slots(history);
         let lacks_image = |task: &&Task| lacks_image(task) && history.failed.contains_key(&task.id);
-        // During an update, Swarm's `failure_action` gives the verdict.
-        if !(is_updating && self.service.reacts) && self.tasks.iter().any(lacks_image) {
+        if !swarm_decides && self.tasks.iter().any(lacks_image) {
             return (!failing.is_empty()).then_some(State::NoImage);
         }
+
         if let Some(max) = max_tasks(self.service) {
             // A successor shows that Swarm is still trying, for example because of `window`.
             let has_successor =
@@ -402,12 +445,14 @@ impl<'a> ServiceView<'a> {
                 return Some(State::Failed);
             }
         }
+
         let first_failure = history.failed.values().map(|(_, seen_at)| *seen_at).min();
         if history.failed_task.as_ref().is_some_and(awaits_subnet)
             && !has_lasted(first_failure, MAX_BLOCKED, now)
         {
             return None;
         }
+
         let is_loop = |count: &FailureCount| {
             count.total >= CERTAIN_CRASH_LOOP
                 || (count.total >= CRASH_LOOP && count.alone >= CRASH_LOOP - 1)
@@ -451,6 +496,7 @@ impl<'a> ServiceView<'a> {
             error: error.to_owned(),
             ..Cause::default()
         };
+
         match state {
             State::Pending => Some(match (self.stranded(), self.unschedulable()) {
                 (Some(task), _) => waiting(task, NODE_DOWN),
@@ -473,10 +519,11 @@ impl<'a> ServiceView<'a> {
     }
 
     fn stall(&self, history: &History, now: u64) -> Option<Stall> {
-        let duration = now.saturating_sub(history.last_change.1);
+        let duration = now.saturating_sub(history.changed_at);
         if duration < STALL_NOTICE {
             return None;
         }
+
         let awaited = |task: &Task, state| AwaitedTask {
             name: name(self.service, task),
             node: task.node.clone(),
@@ -484,9 +531,11 @@ impl<'a> ServiceView<'a> {
         };
         let is_awaited = |task: &&&Task| self.must_complete() || task.state < TaskState::Running;
         let unfinished = self.fresh.iter().filter(is_awaited).max_by_key(|it| it.state);
+
         // A job can run for any length of time.
         let is_working = unfinished.is_some_and(|it| it.state == TaskState::Running);
         let limit = STALL_LIMIT.saturating_add(self.context.delays(self.service).total);
+
         let stopping = self.stopping().next().map(|it| awaited(it, "stopping"));
         let task = stopping.or_else(|| unfinished.map(|it| awaited(it, it.state.as_str())));
         Some(Stall { duration, is_hopeless: duration >= limit && !is_working, task })
@@ -503,6 +552,7 @@ fn completed_tasks<'a>(service: &Service, tasks: &[&'a Task]) -> Vec<&'a Task> {
     if matches!(service.restart, Restart::Always(_)) {
         return Vec::new();
     }
+
     let mut newest: BTreeMap<Slot, &Task> = BTreeMap::new();
     for &task in tasks {
         let known = newest.entry(slot(service, task)).or_insert(task);

@@ -77,29 +77,49 @@ fn last_lines(bytes: &[u8], secrets: LogSecrets, count: usize) -> Vec<String> {
         text.lines().rev().take(count).map(|it| cut(it, MAX_SEARCHED)).collect();
     lines.reverse();
     let text = replace(&COLOR, &lines.join("\n"), |_| String::new());
-    let parts = secrets.files.iter().flat_map(|it| secret_parts(it));
+
+    let text = mask_secret_files(&text, secrets.files);
+    let text = mask_secrets_of_specs(&text, secrets.specs);
+
+    // The values of other secrets cannot be read, so they are known only by their form.
+    mask_sentences(&text).lines().map(shown_line).collect()
+}
+
+fn mask_secret_files(text: &str, files: &[String]) -> String {
+    let parts = files.iter().flat_map(|it| secret_parts(it));
     let found = parts.flat_map(|it| text.match_indices(it)).map(|(at, it)| at..at + it.len());
-    let text = masked(&text, found.collect());
-    let service = json!({ "ID": "own", "Spec": secrets.specs.last(), "Versions": secrets.specs });
+    masked(text, found.collect())
+}
+
+/// Masks a log as if it were the error of a task whose service has these specs.
+fn mask_secrets_of_specs(text: &str, specs: &[Value]) -> String {
+    let service = json!({ "ID": "own", "Spec": specs.last(), "Versions": specs });
     let mut tasks = [json!({ "ServiceID": "own", "Status": { "Err": text } })];
     hide::in_task_errors(&[service], &mut tasks, |_| MASK.to_owned());
-    let text = tasks[0]["Status"]["Err"].as_str().unwrap_or_default();
-    // The values of other secrets cannot be read, so they are known only by their form.
-    let text = replace(&SENTENCE, text, |it| {
-        let is_word = it[2].trim_end_matches(['.', ',', ':']).chars().all(char::is_alphabetic);
-        let rest = &text[it.get(0).map_or(0, |it| it.end())..];
-        if is_word || it[2].starts_with('/') || is_missing_secret(&it[1], &it[2], rest) {
-            it[0].to_owned()
+    tasks[0]["Status"]["Err"].as_str().unwrap_or_default().to_owned()
+}
+
+/// Masks the value in each [`SENTENCE`], unless it is a plain word, a path or the name of a secret.
+fn mask_sentences(text: &str) -> String {
+    replace(&SENTENCE, text, |found| {
+        let before = &found[1];
+        let value = &found[2];
+        let after = &text[found.get(0).map_or(0, |it| it.end())..];
+
+        let is_word = value.trim_end_matches(['.', ',', ':']).chars().all(char::is_alphabetic);
+        if is_word || value.starts_with('/') || is_missing_secret(before, value, after) {
+            found[0].to_owned()
         } else {
-            format!("{}{MASK}", &it[1])
+            format!("{before}{MASK}")
         }
-    });
-    let shown = |line: &str| {
-        let mut found = in_command(line);
-        found.extend(generated::values(line));
-        cut(masked(line, found).trim_end(), MAX_SHOWN).replace('\t', "    ")
-    };
-    text.lines().map(shown).collect()
+    })
+}
+
+/// Masks the credentials of commands and the generated values in a line, and shortens it.
+fn shown_line(line: &str) -> String {
+    let mut found = in_command(line);
+    found.extend(generated::values(line));
+    cut(masked(line, found).trim_end(), MAX_SHOWN).replace('\t', "    ")
 }
 
 /// Whether the word between `before` and `after` is a name, as in `secret db_password2 not found`.
@@ -114,8 +134,9 @@ fn is_missing_secret(before: &str, word: &str, after: &str) -> bool {
 /// Returns the parts of a secret file that a program can print: each line, and the value that it assigns.
 fn secret_parts(content: &str) -> impl Iterator<Item = &str> {
     let parts = content.lines().flat_map(|line| {
-        let value =
-            line.split_once(['=', ':']).map(|it| it.1.trim_matches([' ', '"', '\'', ',', ';']));
+        let value = line
+            .split_once(['=', ':'])
+            .map(|(_, value)| value.trim_matches([' ', '"', '\'', ',', ';']));
         let credentials = secret::shapes(line).into_iter().filter_map(|it| line.get(it));
         [line.trim()].into_iter().chain(value).chain(credentials)
     });
@@ -138,6 +159,7 @@ fn in_command(line: &str) -> Vec<Range<usize>> {
 fn masked(text: &str, mut ranges: Vec<Range<usize>>) -> String {
     ranges.retain(|it| text.get(it.clone()).is_some_and(|it| !it.is_empty()));
     ranges.sort_unstable_by_key(|it| it.start);
+
     let mut out = String::new();
     let mut done = 0;
     for range in ranges {

@@ -225,8 +225,10 @@ struct History {
     alone: Option<u64>,
     /// Since when a slot with failures has had no successor task.
     abandoned: Option<u64>,
-    /// A hash of the states of the tasks, and when it last changed.
-    last_change: (u64, u64),
+    /// A hash of the states of the tasks.
+    fingerprint: u64,
+    /// When the fingerprint last changed.
+    changed_at: u64,
     /// The slot of each failed task and when it was first seen, by task id. Swarm keeps only the last few.
     failed: BTreeMap<String, (Slot, u64)>,
     /// The id of the task that made Swarm stop the update.

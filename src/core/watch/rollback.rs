@@ -30,6 +30,7 @@ impl Rollback {
         {
             return Self::default();
         }
+
         let at_once = config["Parallelism"].as_u64().unwrap_or(1);
         let replicas = spec["Mode"]["Replicated"]["Replicas"].as_u64();
         let image = previous.pointer(IMAGE_LABEL).and_then(Value::as_str).map(str::to_owned);
