@@ -382,6 +382,7 @@ impl From<Kind> for Fact {
                 related: related.map(|(span, text)| (span, text.into())),
                 repair: None,
             };
+
         match kind {
             Kind::SecondDocument => Self::SecondDocument,
             Kind::NotMapping { found } => Self::NotMapping { found },

@@ -105,6 +105,7 @@ impl Resolved {
         if strings.is_empty() {
             return Vec::new();
         }
+
         // A value can be a part of its string, as in `NAME=value`.
         let has_variable = |text: &Text| {
             let span = text.span();
@@ -112,6 +113,7 @@ impl Resolved {
                 strings.range(..=Span::new(span.source, span.start(), usize::MAX)).next_back();
             last.is_some_and(|it| it.source == span.source && span.start() < it.end())
         };
+
         let mut all = Vec::new();
         for service in &stack.services {
             let variables = (service.environment.iter())
@@ -128,6 +130,7 @@ impl Resolved {
                     });
                 }
             }
+
             let words = service.entrypoint.iter().chain(&service.command).flat_map(|it| it.iter());
             if words.clone().any(has_variable) {
                 all.push(Self::Command(words.map(|it| it.value.clone()).collect()));
@@ -166,14 +169,40 @@ struct ScannedFile {
     shown: Option<Range<usize>>,
 }
 
+impl ScannedFile {
+    /// Returns the byte ranges that may be secrets, given the `whole` text of the file.
+    fn search(&self, whole: &str) -> Vec<Range<usize>> {
+        let shown = self.shown.as_ref().map_or(0..whole.len(), |it| within(whole, it));
+        let start = shown.start;
+        let text = &whole[shown];
+
+        let mut found = secret::suspects(text);
+        found.extend(secret::shapes(text));
+        if self.is_misread {
+            found.extend(inline_secrets_by_line(text));
+            let leaks = exposure::in_file(self.source, text, Section::Config);
+            found.extend(
+                leaks.iter().map(|it| it.span.range()).filter(|it| !is_declaration(text, it)),
+            );
+        }
+        if self.is_unread {
+            found.extend(secret::in_commands(text));
+        }
+
+        found.iter().map(|it| start + it.start..start + it.end).collect()
+    }
+}
+
 impl Clues {
     /// Collects the clues. [`Stack::exposures`] must already be filled in.
     pub fn of(stack: &Stack, environment: &Environment) -> Self {
         let mut spans: Vec<Span> = stack.exposures.iter().map(|it| it.span).collect();
         spans.extend_from_slice(&stack.tool.hidden);
+
         let misread =
             !stack.incomplete.is_empty() || stack.problems.iter().any(|it| !is_harmless(&it.fact));
         let unread = stack.problems.iter().any(|it| matches!(it.fact, Fact::Interpolation { .. }));
+
         let mut files = Vec::new();
         for file in &stack.files {
             let has_errors = !file.document.errors.is_empty();
@@ -210,30 +239,16 @@ impl Clues {
         let mut add = |source: SourceId, ranges: Vec<Range<usize>>| {
             spans.extend(ranges.into_iter().map(|it| Span::new(source, it.start, it.end)));
         };
+
         for file in &self.files {
-            let whole = &sources.get(file.source).text;
-            let shown = file.shown.as_ref().map_or(0..whole.len(), |it| within(whole, it));
-            let start = shown.start;
-            let text = &whole[shown];
-            let mut found = secret::suspects(text);
-            found.extend(secret::shapes(text));
-            if file.is_misread {
-                found.extend(inline_secrets_by_line(text));
-                let leaks = exposure::in_file(file.source, text, Section::Config);
-                found.extend(
-                    leaks.iter().map(|it| it.span.range()).filter(|it| !is_declaration(text, it)),
-                );
-            }
-            if file.is_unread {
-                found.extend(secret::in_commands(text));
-            }
-            add(file.source, found.iter().map(|it| start + it.start..start + it.end).collect());
+            add(file.source, file.search(&sources.get(file.source).text));
         }
         for &file in &self.env_files {
             static SUSPECTS: Memo<Vec<Range<usize>>> = Memo::new();
             let text = &sources.get(file).text;
             add(file, SUSPECTS.of(text.as_bytes(), || secret::suspects(text)));
         }
+
         let resolved = self.resolved.iter().flat_map(Resolved::secrets);
         // The stand-in for an unknown value is no secret.
         let resolved: BTreeSet<_> = resolved.filter(|it| !it.contains("${")).collect();
@@ -242,6 +257,7 @@ impl Clues {
                 add(id, assignments(&source.text, &resolved));
             }
         }
+
         if let Some(inventory) = self.possible_inventory(sources) {
             spans.extend(in_inventory(inventory, sources).spans);
         }
@@ -326,31 +342,37 @@ fn inline_secrets_by_line(text: &str) -> Vec<Range<usize>> {
     if !text.contains("secrets:") {
         return Vec::new();
     }
+
     let mut found = Vec::new();
     let mut end = 0;
     let mut is_inside = false;
     // The indentation of the enclosing property, such as `labels`, whose children are skipped.
     let mut described = None;
+
     for line in text.split_inclusive(['\n', '\r']) {
         let start = end;
         end += line.len();
         if !is_inside && line.starts_with(' ') {
             continue;
         }
+
         let line = line.split(" #").next().unwrap_or_default().trim_end();
         let entry = line.trim_start_matches(|it: char| it.is_whitespace() || it == '-');
         if entry.is_empty() || entry.starts_with('#') {
             continue;
         }
+
         let depth = line[..line.len() - entry.len()].chars().count();
         if depth == 0 {
-            (is_inside, described) = (entry.trim_start_matches('\u{feff}') == "secrets:", None);
+            is_inside = entry.trim_start_matches('\u{feff}') == "secrets:";
+            described = None;
         } else if is_inside
             && described.is_none_or(|it| depth <= it)
             && let Some((key, value)) = entry.split_once([':', '='])
         {
             described =
                 is_secret_property(key.trim_matches(['"', '\'', ' ', '{'])).then_some(depth);
+
             let value = value.trim_start();
             // A password may begin like an alias or an anchor.
             let value = value.strip_prefix(['*', '&']).filter(|it| is_odd(it)).unwrap_or(value);
@@ -386,6 +408,7 @@ fn other_occurrences(sources: &Sources, spans: &[Span], values: &[String]) -> Ve
     if texts.is_empty() {
         return Vec::new();
     }
+
     let Some(finder) = searcher(&texts, Matching::Longest) else {
         return Vec::new();
     };

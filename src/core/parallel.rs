@@ -33,6 +33,7 @@ fn cpu_count() -> usize {
 pub fn in_parallel<T: Send, R: Send>(work: Vec<T>, each: impl Fn(T) -> R + Sync) -> Vec<R> {
     let count = work.len();
     let extra_threads = if count > 1 { cpu_count().min(count).min(MAX_THREADS) - 1 } else { 0 };
+
     let queue = Mutex::new(work.into_iter().enumerate());
     let next = || queue.lock().unwrap_or_else(PoisonError::into_inner).next();
     let drain_queue = || {
@@ -42,6 +43,7 @@ pub fn in_parallel<T: Send, R: Send>(work: Vec<T>, each: impl Fn(T) -> R + Sync)
         }
         results
     };
+
     // Worker threads must accept the same depth of YAML nesting as the main thread.
     let worker = || yaml::deeply(drain_queue);
     let mut results = thread::scope(|scope| {
@@ -51,6 +53,7 @@ pub fn in_parallel<T: Send, R: Send>(work: Vec<T>, each: impl Fn(T) -> R + Sync)
                 builder.spawn_scoped(scope, worker).ok()
             })
             .collect();
+
         let mut results = drain_queue();
         for handle in threads {
             match handle.join() {
@@ -60,6 +63,7 @@ pub fn in_parallel<T: Send, R: Send>(work: Vec<T>, each: impl Fn(T) -> R + Sync)
         }
         results
     });
+
     results.sort_unstable_by_key(|(at, _)| *at);
     results.into_iter().map(|(_, it)| it).collect()
 }

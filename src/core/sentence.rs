@@ -58,6 +58,7 @@ impl Sentence {
         if text.len() <= BEFORE + AFTER {
             return self;
         }
+
         let is_boundary = |at: &usize| text.is_char_boundary(*at);
         let start = (0..=BEFORE).rev().find(is_boundary).unwrap_or_default();
         let end = (text.len() - AFTER..text.len()).find(is_boundary).unwrap_or(text.len());

@@ -5,7 +5,11 @@ use crate::image::known;
 /// Returns which of `curl` and `wget` an image is known not to have.
 pub fn absent_programs(image: &str) -> Vec<&'static str> {
     // An unknown part of the tag may name a variant that has them.
-    let known = known(image).filter(|_| !image.contains('$'));
+    if image.contains('$') {
+        return Vec::new();
+    }
+
+    let known = known(image);
     ["curl", "wget"].into_iter().filter(|tool| known.is_some_and(|it| it.lacks(tool))).collect()
 }
 

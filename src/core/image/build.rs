@@ -81,18 +81,21 @@ pub fn may_equal(one: &str, other: &str) -> bool {
     fn ends(text: &str) -> (&str, &str) {
         (text.split('*').next().unwrap_or(text), text.rsplit('*').next().unwrap_or(text))
     }
+
     let fits = |pattern: &str, text: &str| {
-        text.starts_with(ends(pattern).0) && text.ends_with(ends(pattern).1)
+        let (start, end) = ends(pattern);
+        text.starts_with(start) && text.ends_with(end)
     };
+
     match (one.contains('*'), other.contains('*')) {
         (false, false) => one == other,
         (true, false) => fits(one, other),
         (false, true) => fits(other, one),
         (true, true) => {
-            let one = ends(one);
-            let other = ends(other);
-            (one.0.starts_with(other.0) || other.0.starts_with(one.0))
-                && (one.1.ends_with(other.1) || other.1.ends_with(one.1))
+            let (start, end) = ends(one);
+            let (other_start, other_end) = ends(other);
+            (start.starts_with(other_start) || other_start.starts_with(start))
+                && (end.ends_with(other_end) || other_end.ends_with(end))
         }
     }
 }
@@ -106,6 +109,7 @@ fn is_same(built: &str, used: &str) -> bool {
     else {
         return built == used && !is_open(used);
     };
+
     let is_named = match program.split_once('*').zip(program.rsplit_once('*')) {
         Some(((start, _), (_, end))) => {
             start.len() + end.len() > 1 && name.starts_with(start) && name.ends_with(end)

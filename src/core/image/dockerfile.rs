@@ -30,6 +30,7 @@ struct Stage {
 pub fn read(text: &str, target: Option<&str>, arguments: &Variables) -> Option<ImageConfig> {
     let mut globals = Variables::new();
     let mut stages: Vec<Stage> = Vec::new();
+
     for line in instructions(text) {
         let (keyword, rest) = first_word(&line);
         match (keyword.to_ascii_uppercase().as_str(), stages.last_mut()) {
@@ -52,6 +53,7 @@ pub fn read(text: &str, target: Option<&str>, arguments: &Variables) -> Option<I
             return None;
         }
     }
+
     let stage = match target {
         Some(name) => stages.into_iter().find(|it| it.name.eq_ignore_ascii_case(name)),
         None => stages.pop(),
@@ -65,10 +67,12 @@ impl Stage {
         let mut words = arguments.split_whitespace().filter(|it| !it.starts_with("--"));
         let base = words.next().and_then(|it| expand(it, globals)).unwrap_or_default();
         let name = words.nth(1).unwrap_or_default().to_owned();
+
         let is_base = |it: &&Self| !base.is_empty() && it.name.eq_ignore_ascii_case(&base);
         if let Some(stage) = earlier.iter().find(is_base) {
             return Self { name, ..stage.clone() };
         }
+
         let config = ImageConfig {
             absent_programs: absent_programs(&base),
             base: (base != "scratch").then_some(base),
@@ -120,11 +124,10 @@ impl Stage {
 
 /// Whether an instruction may add a program to the image or to its containers.
 fn may_install(keyword: &str, arguments: &str, program: &str) -> bool {
-    let is_separator = |it: char| it.is_whitespace() || "\"',;&|()[]".contains(it);
-    let words: Vec<_> = arguments.split(is_separator).filter(|it| !it.is_empty()).collect();
     let has = |names: &[&str]| {
         arguments.split(|it: char| !it.is_ascii_alphanumeric()).any(|it| names.contains(&it))
     };
+
     match keyword {
         _ if has(&[program, "busybox"]) => true,
         "RUN" => {
@@ -133,21 +136,29 @@ fn may_install(keyword: &str, arguments: &str, program: &str) -> bool {
                 || installs && (!has_plain_list(arguments) || has(&["xargs", "deb"]))
                 || runs_script(arguments)
         }
-        "ADD" | "COPY" => {
-            let Some((target, sources)) = words.split_last() else { return false };
-            let has_programs = matches!(
-                target.trim_end_matches(['/', '.']),
-                "/bin" | "/sbin" | "/usr" | "/usr/bin" | "/usr/local" | "/usr/local/bin"
-            ) || matches!(*target, "/" | "/.");
-            let is_one_file = |it: &&str| {
-                let extension = it.rsplit_once('.').map(|it| it.1);
-                it.starts_with("--")
-                    || matches!(extension, Some("jar" | "js" | "json" | "py" | "sh" | "txt"))
-            };
-            has_programs && !sources.iter().all(is_one_file)
-        }
+        "ADD" | "COPY" => may_copy_programs(arguments),
         _ => false,
     }
+}
+
+/// Whether `COPY` or `ADD` writes more than scripts and data to a directory that has programs.
+fn may_copy_programs(arguments: &str) -> bool {
+    let is_separator = |it: char| it.is_whitespace() || "\"',;&|()[]".contains(it);
+    let words: Vec<_> = arguments.split(is_separator).filter(|it| !it.is_empty()).collect();
+    let Some((target, sources)) = words.split_last() else { return false };
+
+    let has_programs = matches!(
+        target.trim_end_matches(['/', '.']),
+        "/bin" | "/sbin" | "/usr" | "/usr/bin" | "/usr/local" | "/usr/local/bin"
+    ) || matches!(*target, "/" | "/.");
+    let is_harmless = |word: &&str| {
+        word.starts_with("--")
+            || matches!(
+                word.rsplit_once('.'),
+                Some((_, "jar" | "js" | "json" | "py" | "sh" | "txt"))
+            )
+    };
+    has_programs && !sources.iter().all(is_harmless)
 }
 
 /// Whether no command that installs packages has a variable, a substitution or a pattern.
@@ -209,6 +220,7 @@ fn health_check(arguments: &str) -> Option<HealthCheck> {
         }
         (word, rest) = first_word(rest);
     }
+
     check.test = match word.to_ascii_uppercase().as_str() {
         "NONE" => vec!["NONE".to_owned()],
         "CMD" => match serde_json::from_str::<Vec<String>>(rest) {
@@ -230,6 +242,7 @@ fn expand(word: &str, variables: &Variables) -> Option<String> {
             Some(braced) => braced.split_once('}')?,
             None => part.split_at(end.unwrap_or(part.len())),
         };
+
         let (name, default) = expression.split_once(":-").unwrap_or((expression, ""));
         let value = variables.get(name)?.as_deref()?;
         expanded.push_str(if value.is_empty() { default } else { value });
@@ -256,6 +269,7 @@ fn instructions(text: &str) -> Vec<String> {
     let mut directives = text.lines().map_while(|it| it.strip_prefix('#'));
     let has_backtick = directives.any(|it| it.replace(' ', "").eq_ignore_ascii_case("escape=`"));
     let escape = if has_backtick { '`' } else { '\\' };
+
     let mut instructions = Vec::new();
     let mut current = String::new();
     let mut lines = text.lines().map(str::trim_end);
@@ -267,6 +281,7 @@ fn instructions(text: &str) -> Vec<String> {
             current.push_str(start);
             continue;
         }
+
         current.push_str(line);
         for delimiter in heredoc_delimiters(&current) {
             lines.find(|it| it.trim_start() == delimiter);
@@ -281,7 +296,8 @@ fn instructions(text: &str) -> Vec<String> {
 fn heredoc_delimiters(instruction: &str) -> Vec<&str> {
     leading_signs(instruction, '<')
         .filter_map(|at| instruction[at..].strip_prefix("<<"))
-        .map(|rest| first_word(rest.trim_start_matches('-')).0.trim_matches(['"', '\'']))
+        .map(|rest| first_word(rest.trim_start_matches('-')))
+        .map(|(word, _)| word.trim_matches(['"', '\'']))
         .filter(|name| name.starts_with(|it: char| it.is_ascii_alphabetic() || it == '_'))
         .collect()
 }

@@ -50,7 +50,7 @@ pub fn ended_by(image: &str, today: Option<Day>) -> Option<&'static str> {
     // The most specific matching version wins.
     let fits = |row: &str| Some(version(row)).filter(|it| found.starts_with(it)).map(|it| it.len());
     let rows = product.ends.iter().filter_map(|(row, day)| Some((fits(row)?, day.as_str())));
-    let (_, day) = rows.max_by_key(|it| it.0)?;
+    let (_, day) = rows.max_by_key(|(length, _)| *length)?;
     (*day < *today.unwrap_or(table().checked).to_string()).then_some(day)
 }
 
@@ -60,7 +60,8 @@ pub(super) fn supported(name: &str, today: Option<Day>) -> Vec<&'static str> {
     let product = table().product.iter().find(|it| it.images.iter().any(|it| it == name));
     let today = today.unwrap_or(table().checked).to_string();
     let rows = product.into_iter().flat_map(|it| &it.ends);
-    let mut found: Vec<_> = rows.filter(|it| *it.1 >= today).map(|it| it.0.as_str()).collect();
+    let mut found: Vec<_> =
+        rows.filter(|(_, end)| **end >= today).map(|(release, _)| release.as_str()).collect();
     found.sort_by_key(|it| std::cmp::Reverse(version(it)));
     found
 }

@@ -51,15 +51,18 @@ struct Row {
 /// Looks up a variable of an image, which may be written with registry, tag and digest.
 pub fn file_variable(image: &str, variable: &str) -> Option<FileVariable> {
     let tag = tag(image).unwrap_or_default();
+
     let mut rows = rows_of(image);
     let exact = rows.clone().find(|it| it.variable == variable);
     let matches = |it: &&Row| {
         it.variable.strip_suffix('*').is_some_and(|prefix| variable.starts_with(prefix))
     };
     let row = exact.or_else(|| rows.find(matches))?;
+
     if is_before(&version(tag), &row.since) {
         return None;
     }
+
     let name = match row.file.split_once('*') {
         // `GF_*__FILE` for `GF_*`, `FILE__*` for `*`.
         Some((before, after)) => {
@@ -69,6 +72,7 @@ pub fn file_variable(image: &str, variable: &str) -> Option<FileVariable> {
         }
         None => Some(row.file.to_owned()).filter(|it| !it.is_empty()),
     };
+
     Some(FileVariable {
         name,
         verified: row.verified,

@@ -1,6 +1,6 @@
 //! Recognizes public images in other registries. Checked on 2026-12-26 against the table of products.
 
-use crate::image::{end_of_life, name_and_tag, version, without_registry};
+use crate::image::{end_of_life, repository, version};
 
 /// The parts of a path behind which a cache has the names of Docker Hub.
 const HUB_PREFIXES: &[&str] = &[
@@ -34,10 +34,10 @@ const PUBLISHERS: &[&str] = &[
     "ubuntu",
 ];
 
-/// Like [`repository`](crate::image::repository), but also removes the address of a cache of Docker Hub,
+/// Like [`repository`], but also removes the address of a cache of Docker Hub,
 /// such as `registry.example.org/hub/library/`, and the namespace of an architecture, such as `arm64v8/`.
 pub fn upstream(image: &str) -> &str {
-    let name = without_cache(without_registry(name_and_tag(image).0));
+    let name = without_cache(repository(image));
     match name.split_once('/') {
         Some((namespace, rest)) if ARCHITECTURES.contains(&namespace) => rest,
         _ => name,
@@ -48,7 +48,7 @@ fn without_cache(name: &str) -> &str {
     if !has_host(name) {
         return name;
     }
-    let mut ends = name.bytes().enumerate().rev().filter(|it| it.1 == b'/').map(|it| &name[it.0..]);
+    let mut ends = name.rmatch_indices('/').map(|(at, _)| &name[at..]);
     ends.find_map(|end| HUB_PREFIXES.iter().find_map(|it| end.strip_prefix(it))).unwrap_or(name)
 }
 
@@ -56,7 +56,8 @@ fn without_cache(name: &str) -> &str {
 /// public image that was copied there.
 pub(super) fn possible_originals(name: &str) -> impl Iterator<Item = &str> {
     let is_published = name.split('/').any(|it| PUBLISHERS.contains(&it));
-    let ends = name.match_indices('/').filter(move |_| has_host(name)).map(|it| &name[it.0 + 1..]);
+    let searched = if has_host(name) { name } else { "" };
+    let ends = searched.match_indices('/').map(|(at, _)| &name[at + 1..]);
     ends.filter(move |it| it.contains('/') || !is_published)
 }
 

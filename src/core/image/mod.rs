@@ -61,7 +61,8 @@ pub use version::version;
 /// Returns an image's name without its tag, its digest, and the host of Docker Hub or a mirror of
 /// it.
 pub fn repository(image: &str) -> &str {
-    without_registry(name_and_tag(image).0)
+    let (name, _) = name_and_tag(image);
+    without_registry(name)
 }
 
 /// Removes the host of Docker Hub or a mirror, and `library/`, from a name without tag or digest.
@@ -106,5 +107,6 @@ pub fn full_name(image: &str) -> String {
 
 /// The tag of an image, as written.
 pub fn tag(image: &str) -> Option<&str> {
-    name_and_tag(image).1
+    let (_, tag) = name_and_tag(image);
+    tag
 }

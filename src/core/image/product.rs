@@ -7,7 +7,7 @@ use rustc_hash::FxHashMap;
 use crate::image::mirror::{is_release, possible_originals};
 use crate::image::program::{Program, Role, is_before};
 use crate::image::table::{self, Row, Rows};
-use crate::image::{name_and_tag, upstream, version};
+use crate::image::{tag, upstream, version};
 
 /// A well-known product and its images. The values come from the Dockerfile and entrypoint script
 /// of the variant that the tag names.
@@ -83,6 +83,7 @@ pub fn known(image: &str) -> Option<Known<'_>> {
         /// The latest answers, without their tags. Most rules ask about each service.
         static ANSWERS: RefCell<FxHashMap<String, Option<Known<'static>>>> = RefCell::default();
     }
+
     let known = ANSWERS.with_borrow(|it| it.get(image).copied()).unwrap_or_else(|| {
         let known = look_up(image);
         ANSWERS.with_borrow_mut(|answers| {
@@ -93,7 +94,7 @@ pub fn known(image: &str) -> Option<Known<'_>> {
         });
         known
     })?;
-    Some(Known { tag: name_and_tag(image).1, ..known })
+    Some(Known { tag: tag(image), ..known })
 }
 
 /// The number of answers of [`known`] that a thread keeps.
@@ -102,21 +103,24 @@ const MAX_ANSWERS: usize = 1024;
 /// Like [`known`], but leaves out the tag.
 fn look_up(image: &str) -> Option<Known<'static>> {
     let written = upstream(image);
-    let tag = name_and_tag(image).1;
+    let tag = tag(image);
     let public = table::named(written);
     let (name, rows) = public.or_else(|| possible_originals(written).find_map(table::named))?;
     let Row { program, product } = rows.for_tag(tag);
+
     let is_copy = public.is_none();
     // Applications are often named after the server that they are built on, but not after a data store.
     if is_copy && !name.contains('/') && !is_release(name, tag).unwrap_or(!product.ports.is_empty())
     {
         return None;
     }
+
     let newest = program.newest.as_ref().filter(|newest| {
         let is_followed =
             tag.is_none_or(|tag| tag == "latest" || newest.tags.iter().any(|it| it == tag));
         is_followed && !is_copy && program.names[0] == name && !image.contains('@')
     });
+
     let is_open = tag.map_or_else(|| image.contains('@'), |it| it.contains('$'));
     let newest = newest.map(|it| it.major);
     let open_variants = is_open.then_some(rows);
@@ -163,8 +167,9 @@ pub fn recognized(folder: &str, variables: &[&str]) -> Option<Known<'static>> {
 
 /// Returns a copy of the first single-writer product that stores its data in `folder`, and that `fits`.
 fn copy_with_data(folder: &str, fits: &dyn Fn(&Program) -> bool) -> Option<Known<'static>> {
-    let keeps =
-        |it: &Row| it.product.single_writer && it.product.data.iter().any(|it| it.1 == folder);
+    let keeps = |row: &Row| {
+        row.product.single_writer && row.product.data.iter().any(|(_, path)| *path == folder)
+    };
     let mut rows = table::with_path(folder).map(|it| it.usual);
     let Row { program, product } = rows.find(|it| keeps(it) && fits(it.program))?;
 
@@ -262,6 +267,7 @@ impl Known<'_> {
             "wget" => self.product.wget,
             _ => Tool::Unknown,
         };
+
         match tool {
             // Every variant on Alpine has the wget of BusyBox.
             Tool::Absent => program != "wget" || !self.is_alpine(),

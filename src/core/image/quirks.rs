@@ -23,14 +23,18 @@ pub fn sqlite_path<'a>(
 ) -> Option<&'a str> {
     let sqlite = program(image).or_else(|| program(namesake(image)?))?.sqlite.as_ref()?;
     let selects = |name: &str| sqlite.unless.as_ref().is_some_and(|it| name.starts_with(it));
-    let settings: Vec<_> = variables.filter(|it| selects(it.0)).collect();
+    let settings: Vec<_> = variables.filter(|(name, _)| selects(name)).collect();
+
     let file = settings.iter().find_map(|(name, value)| {
         let path = value.strip_prefix("sqlite://").unwrap_or(value);
         (name.ends_with("_URL") && !path.is_empty() && !path.contains([':', '$'])).then_some(path)
     });
+
     match file {
         Some(path) if path.starts_with('/') => Some(path),
-        None if !settings.is_empty() && !settings.iter().any(|it| it.1.starts_with("sqlite")) => {
+        None if !settings.is_empty()
+            && !settings.iter().any(|(_, value)| value.starts_with("sqlite")) =>
+        {
             None
         }
         _ => Some(&sqlite.path),

@@ -25,8 +25,9 @@ pub fn unread(image: &str, path: &str) -> Option<Unread> {
     let places = places(image).iter().filter(|it| !it.executable);
     if let Some(it) = places.clone().find(|it| it.path == folder && !it.suffixes.is_empty()) {
         let is_read = it.suffixes.iter().any(|it| name.ends_with(it));
-        return it.suffixes.first().filter(|_| !is_read).map(|it| Unread::End(it));
+        return (!is_read).then(|| Unread::End(&it.suffixes[0]));
     }
+
     let file = places.into_iter().find(|it| it.names.iter().any(|it| it == name))?;
     match file.path.as_str() {
         "" => Some(Unread::Command),
@@ -42,10 +43,10 @@ pub fn config_location(image: &str) -> Option<&'static str> {
 
 /// Whether the image skips the startup script at `path` unless it is executable.
 pub fn wants_executable(image: &str, path: &str) -> bool {
-    places(image).iter().any(|it| {
-        it.executable
-            && path.strip_prefix(&it.path).is_some_and(|it| it.starts_with('/'))
-            && it.suffixes.iter().any(|it| path.ends_with(it))
+    places(image).iter().any(|place| {
+        place.executable
+            && path.strip_prefix(&place.path).is_some_and(|it| it.starts_with('/'))
+            && place.suffixes.iter().any(|it| path.ends_with(it))
     })
 }
 

@@ -54,13 +54,13 @@ impl When {
 impl Rows {
     /// Returns the variant for a tag, or else the row itself.
     pub(super) fn for_tag(&self, tag: Option<&str>) -> Row {
-        let variant = tag.and_then(|tag| self.variants.iter().find(|it| it.0.fits(tag)));
-        variant.map_or(self.usual, |it| it.1)
+        let variant = tag.and_then(|tag| self.variants.iter().find(|(when, _)| when.fits(tag)));
+        variant.map_or(self.usual, |(_, row)| *row)
     }
 
     /// Whether a fact differs between the variants.
     pub(super) fn differ_in<T: PartialEq>(&self, fact: impl Fn(&'static Product) -> T) -> bool {
-        self.variants.iter().any(|it| fact(it.1.product) != fact(self.usual.product))
+        self.variants.iter().any(|(_, row)| fact(row.product) != fact(self.usual.product))
     }
 }
 
@@ -114,10 +114,15 @@ fn completed(mut own: Table, outer: &Table) -> Result<Table, toml::de::Error> {
         Some(toml::from_str::<Table>(&text.replace("[[program.", "[[")))
     };
     let mut fields: Table = match (other("like"), other("runs")) {
-        (Some(row), _) => row?.into_iter().filter(|it| !OF_NAMES.contains(&&*it.0)).collect(),
-        (_, Some(row)) => row?.into_iter().filter(|it| OF_PROGRAM.contains(&&*it.0)).collect(),
+        (Some(row), _) => {
+            row?.into_iter().filter(|(key, _)| !OF_NAMES.contains(&key.as_str())).collect()
+        }
+        (_, Some(row)) => {
+            row?.into_iter().filter(|(key, _)| OF_PROGRAM.contains(&key.as_str())).collect()
+        }
         _ => outer.clone(),
     };
+
     for key in &except {
         fields.remove(key);
     }

@@ -197,7 +197,8 @@ impl Key {
                 let ranges = word.trim_start_matches(['@', '~']).split(',');
                 let read = |text, missing| release(&super::version(text), missing);
                 let ends = ranges.filter_map(|it| it.split_once('-'));
-                self.releases = ends.map(|it| [read(it.0, 0), read(it.1, u32::MAX)]).collect();
+                self.releases =
+                    ends.map(|(first, last)| [read(first, 0), read(last, u32::MAX)]).collect();
             }
         }
     }
@@ -244,6 +245,7 @@ pub fn unknown_option(label: &str) -> Option<Unknown> {
     if !["http.", "tcp.", "udp."].iter().any(|it| rest.starts_with(it)) {
         return None;
     }
+
     let mut key = Key::routes();
     let mut start = root.len() + 1;
     for word in rest.split('.') {
@@ -251,7 +253,8 @@ pub fn unknown_option(label: &str) -> Option<Unknown> {
             let unknown = Unknown { range: start..start + word.len(), known: &key.names };
             return (!key.is_open).then_some(unknown);
         };
-        (key, start) = (child, start + word.len() + 1);
+        key = child;
+        start += word.len() + 1;
     }
     None
 }

@@ -19,9 +19,8 @@ const ON: &[&str] = &["1", "on", "true", "yes"];
 
 /// Whether a setting makes a program accept any certificate.
 pub fn accepts_any_certificate(setting: &str, value: &str) -> bool {
-    let is_one = |row: &&(&str, &[&str])| row.0.eq_ignore_ascii_case(setting);
-    let row = SETTINGS.iter().find(is_one);
-    row.is_some_and(|it| it.1.iter().any(|it| it.eq_ignore_ascii_case(value)))
+    let row = SETTINGS.iter().find(|(name, _)| name.eq_ignore_ascii_case(setting));
+    row.is_some_and(|(_, values)| values.iter().any(|it| it.eq_ignore_ascii_case(value)))
 }
 
 #[cfg(test)]

@@ -54,6 +54,7 @@ impl Upgrade {
         if to < from || self.by == Method::Dump && latest_old < to {
             return Some(Jump { from, to, skipped: None });
         }
+
         let next_major = Series { major: from.major.saturating_add(1), minor: None };
         let is_step = self.by == Method::Major && !self.divides(next_major.major);
         let steps = self.listed().chain(is_step.then_some(next_major));
@@ -75,7 +76,8 @@ impl Upgrade {
 
     fn series_of(&self, numbers: &[u32]) -> Option<Series> {
         let major = *numbers.first()?;
-        Some(Series { major, minor: numbers.get(1).copied().filter(|_| self.divides(major)) })
+        let minor = if self.divides(major) { numbers.get(1).copied() } else { None };
+        Some(Series { major, minor })
     }
 
     /// Completes a series that lacks its second number.

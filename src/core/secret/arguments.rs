@@ -33,13 +33,15 @@ fn by_option(program: &str, word: &Word, next: Option<&Word>, hits: &mut Vec<Hit
     if !(1..=2).contains(&dashes) || name.len() < 2 {
         return false;
     }
+
     if let Some((name, value)) = name.split_once('=') {
-        let name = name.strip_prefix('D').filter(|_| dashes == 1).unwrap_or(name);
+        let name = if dashes == 1 { name.strip_prefix('D').unwrap_or(name) } else { name };
         if !names_secret(program, name, value) {
             with_value(name, word, text.len() - value.len(), hits);
         }
         return true;
     }
+
     let level = level(name);
     let password = next.and_then(|it| after_user(name, &it.text));
     match (next, password) {
@@ -76,7 +78,7 @@ fn with_value(name: &str, word: &Word, from: usize, hits: &mut Vec<Hit>) {
     if let Some(password) = after_user(name, value) {
         report(name, word, end - password.len()..end, Level::Password, hits);
     } else {
-        let known = OPTIONS.iter().find(|it| it.0 == name).map(|it| it.1);
+        let known = OPTIONS.iter().find(|(option, _)| *option == name).map(|(_, level)| *level);
         report(name, word, from..end, known.unwrap_or_else(|| level(name)), hits);
     }
 }
@@ -93,12 +95,15 @@ fn after_user<'a>(name: &str, value: &'a str) -> Option<&'a str> {
 /// Checks `NAME=value` assignments and arguments, and headers such as `X-Api-Key: value`.
 fn by_name(word: &Word, hits: &mut Vec<Hit>) {
     let text = word.text.as_str();
-    let is_name = |it: &str| {
-        !it.is_empty()
-            && it.len() < 80
-            && it.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"_.-".contains(&byte))
+    let is_name = |name: &str| {
+        !name.is_empty()
+            && name.len() < 80
+            && name.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"_.-".contains(&byte))
     };
-    if let Some((name, value)) = text.split_once(": ").filter(|it| is_name(it.0)) {
+
+    if let Some((name, value)) = text.split_once(": ")
+        && is_name(name)
+    {
         report(name, word, text.len() - value.len()..text.len(), level(name), hits);
         return;
     }
@@ -106,11 +111,14 @@ fn by_name(word: &Word, hits: &mut Vec<Hit>) {
         report("-u", word, part, Level::Password, hits);
         return;
     }
+
     // Mount options separate pairs with commas, and Kafka encloses them in brackets.
     let has_list = text.contains("=[");
     let mut start = 0;
     for piece in text.split(|it| it == ',' || has_list && matches!(it, '[' | ']')) {
-        if let Some((name, value)) = piece.split_once('=').filter(|it| is_name(it.0)) {
+        if let Some((name, value)) = piece.split_once('=')
+            && is_name(name)
+        {
             let from = start + name.len() + 1;
             report(name, word, from..from + value.len(), level(name), hits);
         }
@@ -131,6 +139,7 @@ fn place_of_password(text: &str) -> Option<Range<usize>> {
     if id == "e" {
         id = fields.next()?;
     }
+
     let is_number = |it: &str| !it.is_empty() && it.bytes().all(|byte| byte.is_ascii_digit());
     let is_user = user.starts_with(|it: char| it.is_ascii_lowercase())
         && user.bytes().all(|it| it.is_ascii_alphanumeric() || b"_-".contains(&it));

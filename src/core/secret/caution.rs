@@ -27,16 +27,19 @@ pub fn suspects(text: &str) -> Vec<Range<usize>> {
     let mut found = Vec::new();
     let mut at = 0;
     let bytes = text.as_bytes();
+
     each_keyword(text, |hit| {
         if hit < at {
             return;
         }
+
         let start = hit - bytes[at..hit].iter().rev().take_while(|it| is_name(**it)).count();
         let length = bytes[start..].iter().take_while(|it| is_name(**it)).count();
         at = start + length;
         if length > LONGEST_NAME {
             return;
         }
+
         let name = &text[start..at];
         let Some(value) = value_after(text, at, name.starts_with('-')) else { return };
         let wanted =
@@ -46,6 +49,7 @@ pub fn suspects(text: &str) -> Vec<Range<usize>> {
         } else {
             written_out(text, value)
         };
+
         let word = &text[value.clone()];
         let is_shown = word.len() < SHORTEST || is_reference(word) || reads_file(word);
         // Classifying the name is the slowest check, so it comes last.
@@ -86,13 +90,17 @@ fn in_matchers(text: &str) -> impl Iterator<Item = Range<usize>> {
     const QUOTES: [char; 3] = ['`', '"', '\\'];
     memchr::memchr_iter(b'(', text.as_bytes()).filter_map(|at| {
         let matcher = text[..at].trim_end_matches("Regexp");
-        ["Header", "Headers", "Query"].iter().find(|it| matcher.ends_with(*it))?;
+        if !["Header", "Headers", "Query"].iter().any(|it| matcher.ends_with(it)) {
+            return None;
+        }
+
         let rest = text[at + 1..].trim_start().strip_prefix(QUOTES)?.trim_start_matches(QUOTES);
         let (name, rest) = rest.split_at(rest.bytes().position(|it| !is_name(it))?);
         let rest = rest.trim_start_matches(QUOTES).trim_start().strip_prefix([',', '='])?;
         let rest = rest.trim_start().trim_start_matches(QUOTES).trim_start_matches('^');
         let rest = rest.trim_start_matches("Bearer ").trim_start_matches("Basic ");
         let value = rest[..rest.find(['`', '"', '\n'])?].trim_end_matches(['\\', '$']);
+
         let lower = name.to_ascii_lowercase();
         let is_login = ["auth", "cookie", "key", "sig"].iter().any(|it| lower.contains(it))
             && value.bytes().any(|it| it.is_ascii_digit());
@@ -114,6 +122,7 @@ pub fn in_variable(name: &str, value: &str) -> Vec<Range<usize>> {
     if is_secret_name(name) && !is_reference(value) {
         return std::iter::once(0..value.len()).filter(|it| it.len() >= SHORTEST).collect();
     }
+
     let mut found = shapes(value);
     // Options, connection strings and JSON have names of their own.
     if value.contains(['=', ' ', '{']) {
@@ -134,6 +143,7 @@ pub fn in_variable(name: &str, value: &str) -> Vec<Range<usize>> {
 pub fn in_commands(text: &str) -> Vec<Range<usize>> {
     let is_syntax = |c: char| "[]{}\"',@*&!%$".contains(c);
     let plain: String = text.chars().map(|c| if is_syntax(c) { ' ' } else { c }).collect();
+
     let mut found = Vec::new();
     let mut start = 0;
     for line in plain.split('\n') {
@@ -164,6 +174,7 @@ fn value_after(text: &str, end: usize, is_option: bool) -> Option<Range<usize>> 
         let is_gap = |c: char| matches!(c, ' ' | '\t') || "\"'[]{},:=!@*&%|>?\\".contains(c);
         line[from..].find(|c| !is_gap(c)).map(|it| from + it)
     };
+
     let mut start = gap(0)?;
     let between = &line[..start];
     let is_meant = between.contains([':', '=']) || (is_option && start > 0);
@@ -174,6 +185,7 @@ fn value_after(text: &str, end: usize, is_option: bool) -> Option<Range<usize>> 
         // Skip a YAML tag.
         start = gap(start + line[start..].find([' ', '\t', '\n'])?)?;
     }
+
     // The text around a variable belongs to the value, unless the variable comes first.
     let mut last = None;
     let mut is_in_variable = false;

@@ -14,6 +14,7 @@ pub(super) fn agrees(kind: &str, token: &str) -> Option<bool> {
         _ => return None,
     };
     let (rest, sum) = token.split_at_checked(token.len().checked_sub(sum_length)?)?;
+
     Some(match kind {
         "crc32-base62" => {
             let body = rest.split_once('_').map_or(rest, |(_, it)| it);

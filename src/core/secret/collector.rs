@@ -20,9 +20,9 @@ pub(super) struct RawLeak {
 
 /// Whether the surroundings suggest that a value under a credential's name is not a credential.
 fn is_doubtful(written: &Written, leak: &RawLeak) -> bool {
-    let (Some(name), Some(value)) = (&leak.name, written.text.get(leak.range.clone())) else {
-        return false;
-    };
+    let Some(name) = &leak.name else { return false };
+    let Some(value) = written.text.get(leak.range.clone()) else { return false };
+
     // Java ships its store of public certificates with this password.
     if value == "changeit" && name.to_ascii_lowercase().contains("store") {
         return true;
@@ -50,6 +50,7 @@ impl LeakCollector {
         if is_example_key(value) {
             return self.take(range, None);
         }
+
         let has_shape = matches!(found.kind, LeakKind::Token { .. } | LeakKind::PrivateKey);
         let is_example = in_default && !has_shape && is_sample(value);
         let leak = Leak {

@@ -67,12 +67,12 @@ fn in_script(script: &Word, depth: usize) -> Vec<Hit> {
 /// If the first command is `echo` or `printf`, returns the entry of [`READERS`] that matches the
 /// next other command.
 fn reader(commands: &[Vec<Word>]) -> Option<&'static (&'static str, bool)> {
-    let writes = |it: &&Vec<Word>| {
-        it.first().is_some_and(|it| matches!(it.text.as_str(), "echo" | "printf"))
+    let writes = |command: &&Vec<Word>| {
+        command.first().is_some_and(|it| matches!(it.text.as_str(), "echo" | "printf"))
     };
     commands.first().filter(writes)?;
     let next = commands.iter().find(|it| !writes(it))?;
-    READERS.iter().find(|reader| next.iter().any(|it| it.text.ends_with(reader.0)))
+    READERS.iter().find(|(reader, _)| next.iter().any(|it| it.text.ends_with(reader)))
 }
 
 /// Adds the passwords that `echo` or `printf` writes to a pipe.
@@ -111,6 +111,7 @@ fn is_script(program: &str, command: &[Word], at: usize) -> bool {
         return true;
     }
     let Some(option) = at.checked_sub(1).map(|it| command[it].text.as_str()) else { return false };
+
     // Matches `-c`, `-ec` and `-lc`.
     let is_option = option.starts_with('-')
         && !option.starts_with("--")
@@ -143,6 +144,7 @@ pub(super) fn hit(
         Level::Secret => Confidence::Medium,
         _ => Confidence::Low,
     };
+
     let range = word.range(part.start, part.end);
     let kind = LeakKind::ProgramOption;
     let name = Some(name.to_owned());

@@ -38,6 +38,7 @@ pub(super) fn is_stray(text: &str, at: usize) -> bool {
     if name.is_empty() || name.contains('_') && !(has_lower && has_upper) {
         return false;
     }
+
     let before =
         (at.saturating_sub(CONTEXT)..at).find_map(|it| text.get(it..at)).unwrap_or_default();
     let is_separator = |c: char| c.is_whitespace() || "\"'`:=/,([{}".contains(c);
@@ -46,11 +47,13 @@ pub(super) fn is_stray(text: &str, at: usize) -> bool {
     if HASH_PREFIXES.iter().any(|it| text[at..].starts_with(it) || with_sign.contains(it)) {
         return true;
     }
+
     // Not an option as in `-p$word`, and not a name that is put together as in `shop-$stage`.
     let follows_text = before.contains(char::is_alphanumeric) && !before.starts_with('-');
     if is_random(name) {
         return follows_text || level(name) == Level::None;
     }
+
     let is_joined = before.ends_with(['-', '_', '.', '@']);
     let follows_variable =
         before.strip_prefix('$').is_some_and(|it| !is_random(&it[..name_length(it.as_bytes())]));

@@ -19,6 +19,7 @@ pub(super) fn find(name: &str, range: &Range<usize>, written: &Written, found: &
     if !is_base64 {
         return;
     }
+
     let auth = segments(name).iter().any(|it| it == "auth" || it == "basicauth");
     if (auth && is_user_and_password(value)) || (value.len() >= 24 && holds_credentials(value)) {
         let gravity = Gravity::Major;

@@ -17,7 +17,7 @@ pub(super) fn is_lookup(value: &str) -> bool {
         // The call can be inside a string.
         let arguments = arguments.trim_start().trim_start_matches('\\');
         if let Some(quote) = arguments.chars().next().filter(|it| matches!(it, '"' | '\'')) {
-            let after = arguments[1..].split_once(quote).map(|it| it.1.trim_start());
+            let after = arguments[1..].split_once(quote).map(|(_, after)| after.trim_start());
             return after.is_some_and(|it| it.is_empty() || it.starts_with([')', ']', ',']));
         }
         rest = arguments;
@@ -39,12 +39,13 @@ pub(super) fn is_expression(value: &str) -> bool {
 
 /// Whether the text names another setting, as `var.password` does.
 fn is_setting(text: &str) -> bool {
-    text.split_once('.').is_some_and(|it| NAMESPACES.contains(&it.0)) && is_path_of_names(text)
+    text.split_once('.').is_some_and(|(first, _)| NAMESPACES.contains(&first))
+        && is_path_of_names(text)
 }
 
 /// Splits `name(arguments…` or `name[arguments…` at the bracket.
 fn call(value: &str) -> Option<(&str, &str)> {
-    value.split_once(['(', '[']).filter(|it| is_path_of_names(it.0))
+    value.split_once(['(', '[']).filter(|(name, _)| is_path_of_names(name))
 }
 
 /// Whether the text consists of identifiers, joined by `.` or `::`.

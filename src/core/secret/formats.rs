@@ -23,6 +23,7 @@ pub(super) fn find(line: Range<usize>, written: &Written, found: &mut LeakCollec
         pgbouncer(text),
         turn(text),
     ];
+
     for (format, place) in places.into_iter().flatten() {
         let range = line.start + place.start..line.start + place.end;
         if let Some(gravity) = judge_password(&written.text[range.clone()]) {
@@ -67,6 +68,7 @@ fn sql(line: &str) -> Place {
     if !line.contains(['\'', '"']) {
         return None;
     }
+
     let lower = line.to_ascii_lowercase();
     let is_sql = ["create ", "alter ", "grant ", "set ", "identified "]
         .iter()
@@ -74,6 +76,7 @@ fn sql(line: &str) -> Place {
     if !is_sql {
         return None;
     }
+
     let at =
         ["identified by ", " password "].iter().find_map(|it| Some(lower.find(it)? + it.len()))?;
     let rest = line[at..].trim_start();
@@ -118,7 +121,8 @@ fn caddy(line: &str) -> Place {
 /// Matches Postfix: `[host]:587 user:password`.
 fn postfix(line: &str) -> Place {
     let rest = line.strip_prefix('[')?;
-    let (_, login) = rest.split_once(']')?.1.split_once(char::is_whitespace)?;
+    let (_, after_host) = rest.split_once(']')?;
+    let (_, login) = after_host.split_once(char::is_whitespace)?;
     let (_, word) = login.trim().split_once(':')?;
     let end = line.trim_end().len();
     (!word.is_empty() && !word.contains(char::is_whitespace))

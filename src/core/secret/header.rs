@@ -26,6 +26,7 @@ pub(super) fn find(written: &Written, found: &mut LeakCollector) {
     if text.len() < SHORTEST {
         return;
     }
+
     for finder in &*NAMES {
         for at in finder.find_iter(text.as_bytes()) {
             let from = at + finder.needle().len();
@@ -62,14 +63,18 @@ pub(super) fn find_scheme(
     let credential = rest.trim();
     let credential = credential.split_whitespace().next().unwrap_or_default();
     let credential = credential.trim_end_matches(['"', '\'']);
+
     let gravity = match scheme.to_ascii_lowercase().as_str() {
         "basic" => is_user_and_password(credential).then_some(Gravity::Major),
         "bearer" | "token" | "apikey" if credential.len() >= 8 => judge(credential, Level::Secret),
         _ => None,
     };
+
     // Outside an `Authorization` header, a lowercase word is prose, as in `token authentication`.
     let is_word = credential.bytes().all(|it| it.is_ascii_lowercase());
-    if let Some(gravity) = gravity.filter(|_| !is_word || name == "Authorization") {
+    if let Some(gravity) = gravity
+        && (!is_word || name == "Authorization")
+    {
         let start = range.start + scheme.len() + 1 + (rest.len() - rest.trim_start().len());
         let range = start..start + credential.len();
         let kind = LeakKind::Authorization;

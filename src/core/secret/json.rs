@@ -26,52 +26,74 @@ pub(super) fn find(range: &Range<usize>, written: &Written, found: &mut LeakColl
     if !is_json(text) {
         return false;
     }
+
     // Python dictionaries use single quotes.
     let quote = text.chars().find(|it| matches!(it, '"' | '\'')).unwrap_or('"');
-    let mut key: Option<&str> = None;
-    // The last `name` member, which names the value in `{"name": "DB_PASSWORD", "value": "…"}`.
-    let mut named: Option<&str> = None;
-    // The keys of the objects that enclose the current value.
-    let mut parents: Vec<&str> = Vec::new();
-    let mut keys = 0_usize;
+    let mut position = Position::default();
+    let mut has_keys = false;
     let mut at = 0;
+
     while let Some(open) = text[at..].find(quote).map(|it| at + it) {
-        let between = &text[at..open];
-        for sign in between.chars() {
-            match sign {
-                '{' => parents.push(key.take().unwrap_or_default()),
-                '}' => drop(parents.pop()),
-                ',' | '[' | ']' => key = None,
-                _ => {}
-            }
-        }
-        if between.contains('{') {
-            named = None;
-        }
+        position.pass(&text[at..open]);
         let Some(close) = closing_quote(text, open, quote) else { break };
         let string = &text[open + 1..close];
         at = close + 1;
+
         if text[at..].trim_start().starts_with(':') {
-            key = Some(string);
-            keys += 1;
-        } else if let Some(it) = key.take() {
-            // Keycloak has `{"type": "password", "value": "…"}`.
-            if it == "name" || it == "type" && string == "password" {
-                named = Some(string);
-            }
-            let parent = parents.last().copied().unwrap_or_default();
-            let name = match it {
-                "value" => named.unwrap_or(it),
-                // Matches `{"tokens": {"agent": "…"}}`.
-                _ if is_list_of_tokens(parent) && looks_random(string) => parent,
-                _ => it,
-            };
+            position.key = Some(string);
+            has_keys = true;
+        } else if let Some(name) = position.take_name(string) {
             let range = range.start + open + 1..range.start + close;
             pairs::find(&range, false, written, found);
             credential(name, range, LeakKind::Named, written, found);
         }
     }
-    keys > 0
+    has_keys
+}
+
+/// The names around the current string of a JSON text.
+#[derive(Default)]
+struct Position<'t> {
+    /// The key whose value comes next.
+    key: Option<&'t str>,
+    /// The last `name` member, which names the value in `{"name": "DB_PASSWORD", "value": "…"}`.
+    named: Option<&'t str>,
+    /// The keys of the objects that enclose the current value.
+    parents: Vec<&'t str>,
+}
+
+impl<'t> Position<'t> {
+    /// Follows the punctuation between two strings.
+    fn pass(&mut self, between: &str) {
+        for sign in between.chars() {
+            match sign {
+                '{' => {
+                    self.parents.push(self.key.take().unwrap_or_default());
+                    self.named = None;
+                }
+                '}' => drop(self.parents.pop()),
+                ',' | '[' | ']' => self.key = None,
+                _ => {}
+            }
+        }
+    }
+
+    /// Returns the name by which to judge a string, if it is the value of a key.
+    fn take_name(&mut self, value: &'t str) -> Option<&'t str> {
+        let key = self.key.take()?;
+        // Keycloak has `{"type": "password", "value": "…"}`.
+        if key == "name" || key == "type" && value == "password" {
+            self.named = Some(value);
+        }
+
+        let parent = self.parents.last().copied().unwrap_or_default();
+        Some(match key {
+            "value" => self.named.unwrap_or(key),
+            // Matches `{"tokens": {"agent": "…"}}`.
+            _ if is_list_of_tokens(parent) && looks_random(value) => parent,
+            _ => key,
+        })
+    }
 }
 
 /// Returns the offset of the quote that closes the string starting at `open`.

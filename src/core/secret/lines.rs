@@ -28,14 +28,14 @@ pub(super) fn find(context: Context, written: &Written, found: &mut LeakCollecto
     if text.starts_with("#!") {
         command::find(&(0..text.len()), written, found);
     }
-    let is_program = context == Context::Config && !written.is_script && is_program(text);
-    let has_users = text.contains("PlainLoginModule ") || text.contains("DigestLoginModule ");
+
+    let mut reader = Reader::new(context, written);
     let mut start = 0;
     let mut end_of_comment = 0;
-    let mut named: Option<&str> = None;
     // Lines already known to have no credential. Services in one file often repeat lines.
     let mut quiet: FxHashSet<&str> = FxHashSet::default();
     quiet.reserve(text.len().min(LONGEST) / 32);
+
     for line in text.split('\n') {
         let range = start..start + line.len();
         start += line.len() + 1;
@@ -43,46 +43,86 @@ pub(super) fn find(context: Context, written: &Written, found: &mut LeakCollecto
             continue;
         }
         end_of_comment = comment(&text[range.start..]).map_or(0, |it| range.start + it);
-        let follows_name = named.is_some();
+
+        let follows_name = reader.named.is_some();
         if line.len() > LONGEST || !follows_name && quiet.contains(line) {
             continue;
         }
+
+        // A line of a crontab can start with `*`, as a comment does.
         let job = if context == Context::Config { scheduled(line) } else { None };
-        if job.is_none() && is_comment(line) {
-            continue;
+        match job {
+            Some(job) => command::find(&(range.end - job.len()..range.end), written, found),
+            None if is_comment(line) => continue,
+            None => {}
         }
-        if context == Context::Config {
-            if let Some(job) = job {
-                command::find(&(range.end - job.len()..range.end), written, found);
-            }
-            formats::find(trimmed(text, range.clone(), &[]), written, found);
-        }
-        for (name, value) in settings(text, range.clone(), context) {
-            // The options of a command were checked above.
-            if written.is_script && (name.contains(" -") || is_empty_in_script(name, text, &value))
-                || is_switch_in_command(name, &text[value.clone()])
-                || is_upstream(name, text, &value)
-            {
-                continue;
-            }
-            let name = match name {
-                "value" => named.take().unwrap_or(name),
-                // Kafka's JAAS configuration lists passwords as `user_NAME="password"`.
-                _ if has_users && name.starts_with("user_") => "password",
-                _ => name,
-            };
-            // `- name: DB_PASSWORD` names the value on the next line.
-            named = (name == "name").then(|| &text[value.clone()]);
-            let is_quoted = text[..value.start].ends_with(['"', '\'', '`']);
-            let is_code =
-                || is_program || context == Context::Config && is_expression(&text[value.clone()]);
-            if is_quoted || !is_code() {
-                named::find(name, value, context, written, found);
-            }
-        }
-        if !follows_name && named.is_none() && found.is_free(written, &range) {
+        reader.line(range.clone(), found);
+
+        if !follows_name && reader.named.is_none() && found.is_free(written, &range) {
             quiet.insert(line);
         }
+    }
+}
+
+/// Checks the settings of one text, line by line.
+struct Reader<'a> {
+    context: Context,
+    written: &'a Written<'a>,
+    is_program: bool,
+    /// Whether it is Kafka's JAAS configuration, which lists passwords as `user_NAME="password"`.
+    has_users: bool,
+    /// The value of the last setting if that is `name`, as in `- name: DB_PASSWORD`.
+    named: Option<&'a str>,
+}
+
+impl<'a> Reader<'a> {
+    fn new(context: Context, written: &'a Written<'a>) -> Self {
+        let text: &str = &written.text;
+        Self {
+            context,
+            written,
+            is_program: context == Context::Config && !written.is_script && is_program(text),
+            has_users: text.contains("PlainLoginModule ") || text.contains("DigestLoginModule "),
+            named: None,
+        }
+    }
+
+    fn line(&mut self, range: Range<usize>, found: &mut LeakCollector) {
+        let text: &'a str = &self.written.text;
+        if self.context == Context::Config {
+            formats::find(trimmed(text, range.clone(), &[]), self.written, found);
+        }
+
+        for (name, value) in settings(text, range, self.context) {
+            if self.only_looks_like_setting(name, &value) {
+                continue;
+            }
+
+            let name = match name {
+                "value" => self.named.take().unwrap_or(name),
+                _ if self.has_users && name.starts_with("user_") => "password",
+                _ => name,
+            };
+            self.named = (name == "name").then(|| &text[value.clone()]);
+
+            let is_quoted = text[..value.start].ends_with(['"', '\'', '`']);
+            if is_quoted || !self.is_code(&text[value.clone()]) {
+                named::find(name, value, self.context, self.written, found);
+            }
+        }
+    }
+
+    fn only_looks_like_setting(&self, name: &str, value: &Range<usize>) -> bool {
+        let text: &str = &self.written.text;
+        // The options in a script are checked as parts of their commands.
+        self.written.is_script && (name.contains(" -") || is_empty_in_script(name, text, value))
+            || is_switch_in_command(name, &text[value.clone()])
+            || is_upstream(name, text, value)
+    }
+
+    /// Whether a value without quotes is computed.
+    fn is_code(&self, value: &str) -> bool {
+        self.is_program || self.context == Context::Config && is_expression(value)
     }
 }
 
@@ -98,16 +138,20 @@ fn is_program(text: &str) -> bool {
 /// Returns the command of a crontab line.
 fn scheduled(line: &str) -> Option<&str> {
     let is_time = |it: &str| it.bytes().all(|it| it.is_ascii_digit() || b"*/,-".contains(&it));
-    line.get(..1).filter(|it| is_time(it))?;
+    if !is_time(line.get(..1)?) {
+        return None;
+    }
+
     let mut fields = line.splitn(6, ' ');
     let is_job = fields.by_ref().take(5).filter(|it| !it.is_empty() && is_time(it)).count() == 5;
-    fields.next().filter(|_| is_job)
+    if is_job { fields.next() } else { None }
 }
 
 /// If `text` starts with a block comment, returns the offset of its closing delimiter.
 fn comment(text: &str) -> Option<usize> {
     let line = text.trim_start_matches([' ', '\t']);
-    let (_, close) = [("<!--", "-->"), ("/*", "*/")].iter().find(|it| line.starts_with(it.0))?;
+    let (_, close) =
+        [("<!--", "-->"), ("/*", "*/")].iter().find(|(open, _)| line.starts_with(open))?;
     text.find(close)
 }
 
@@ -132,6 +176,7 @@ fn settings(text: &str, range: Range<usize>, context: Context) -> Vec<(&str, Ran
     let start = start.or_else(|| Some(range.start + line.strip_prefix("//")?.find("/:_")? + 4));
     let range = start.unwrap_or(range.start)..range.end;
     let line = &text[range.clone()];
+
     if context == Context::EnvFile {
         return setting(text, range, &['=']).into_iter().collect();
     }
@@ -238,7 +283,9 @@ fn element<'a>(text: &'a str, range: &Range<usize>) -> Option<(&'a str, Range<us
 fn elements<'a>(text: &'a str, range: &Range<usize>) -> Vec<(&'a str, Range<usize>)> {
     let mut found = Vec::new();
     let mut line = &text[range.clone()];
-    while let Some((name, rest)) = line.split_once('<').and_then(|it| it.1.split_once('>')) {
+    while let Some((_, tag)) = line.split_once('<')
+        && let Some((name, rest)) = tag.split_once('>')
+    {
         let start = range.end - rest.len();
         if let Some(length) = rest.find('<').filter(|it| rest[*it..].starts_with("</")) {
             found.push((name, start..start + length));
@@ -271,6 +318,7 @@ fn directive<'a>(text: &'a str, range: &Range<usize>) -> Option<(&'a str, Range<
     let (name, rest) = header.unwrap_or(line).split_once(char::is_whitespace)?;
     let start = range.end - rest.len();
     let value = trimmed(text, start..range.end, &[';']);
+
     let is_name = name.bytes().all(|it| it.is_ascii_alphanumeric() || b"_-.".contains(&it));
     let one_word = !text[value.clone()].contains(char::is_whitespace);
     let quoted = text[value.clone()].starts_with(['"', '\'']);
@@ -295,11 +343,12 @@ fn unquoted(text: &str, range: Range<usize>) -> Range<usize> {
         let close = text[inner..range.end].find(quote).map_or(range.end, |it| inner + it);
         return inner..close;
     }
-    let begins = |it: &[u8]| {
-        matches!(it, [b' ' | b'\t', b'#', ..] | [b' ', b';', ..] | [b' ', b'/', b'/', ..])
+
+    let begins_comment = |rest: &[u8]| {
+        matches!(rest, [b' ' | b'\t', b'#', ..] | [b' ', b';', ..] | [b' ', b'/', b'/', ..])
     };
     let bytes = value.as_bytes();
-    let comment = (0..bytes.len()).find(|at| begins(&bytes[*at..]));
+    let comment = (0..bytes.len()).find(|at| begins_comment(&bytes[*at..]));
     let end = comment.map_or(range.end, |it| range.start + it);
     trimmed(text, range.start..end, &[',', ';'])
 }

@@ -67,9 +67,11 @@ pub fn find(text: &Text) -> Vec<Leak> {
     if text.context == Context::Other && text.value.len() < SHORTEST {
         return Vec::new();
     }
+
     let written = read(text.value, text.context);
     let mut found = LeakCollector::default();
     find_shapes(text, &written, &mut found);
+
     let whole = 0..written.text.len();
     match text.context {
         Context::Config | Context::EnvFile => lines::find(text.context, &written, &mut found),
@@ -98,12 +100,14 @@ pub fn find_in_words(words: &[&str]) -> Vec<(usize, Leak)> {
             found.insert(at, shapes);
         }
     }
+
     let texts: Vec<&str> = written.iter().map(|it| &*it.text).collect();
     for (item, hit) in command::in_words(&texts) {
         if let Some(written) = written.get(item) {
             found.entry(item).or_default().add(written, hit);
         }
     }
+
     let leaks =
         |(at, it): (usize, LeakCollector)| it.leaks().into_iter().map(move |leak| (at, leak));
     found.into_iter().flat_map(leaks).collect()

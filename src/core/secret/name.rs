@@ -166,6 +166,7 @@ pub(super) fn level(name: &str) -> Level {
     if name.is_ascii() && !keywords().is_any_in(name) {
         return Level::None;
     }
+
     let name = segments(name);
     let mut words: Vec<&str> = name.iter().collect();
     while words.last().is_some_and(|it| it.bytes().all(|byte| byte.is_ascii_digit())) {
@@ -175,6 +176,8 @@ pub(super) fn level(name: &str) -> Level {
     if lists().head_nouns.contains(last) && last_word_level(&words).is_none() {
         return Level::None;
     }
+
+    // The last keyword decides.
     let is_out_of_place = |end: &usize| words[end - 1] == ONLY_LAST && *end < words.len();
     let mut ends = (1..=words.len()).rev().filter(|it| !is_out_of_place(it));
     let found = ends.find_map(|end| Some((end, last_word_level(&words[..end])?)));
@@ -182,6 +185,7 @@ pub(super) fn level(name: &str) -> Level {
     if words[end..].iter().any(|it| LIFETIMES.contains(it)) {
         return Level::None;
     }
+
     let before = &words[..end - 1];
     // `PATH_SECRET` is more often the path of a secret than the secret of a path.
     let is_location = matches!(before, ["path" | "dir" | "directory", ..]);
@@ -203,6 +207,7 @@ fn last_word_level(words: &[&str]) -> Option<Level> {
     if let Some(row) = row {
         return Some(row.level);
     }
+
     let lists = lists();
     if lists.password.contains(word) {
         return Some(Level::Password);
@@ -239,11 +244,12 @@ fn keywords() -> &'static Prefilter {
         let listed = lists.password.iter().chain(&lists.secret).copied();
         let endings = PASSWORDS.into_iter().chain(SHORT_PASSWORDS).chain(SECRETS);
         let mut words: Vec<&str> = listed.chain(endings).collect();
-        for (row, ..) in PATTERNS.iter().filter(|it| it.2 > Level::None) {
+        for (row, ..) in PATTERNS.iter().filter(|(.., level)| *level > Level::None) {
             // One word of a sequence is enough. The longest gives the fewest false matches.
             let shortest = |it: &&str| it.split('|').map(str::len).min();
             words.extend(row.split(' ').max_by_key(shortest).unwrap_or_default().split('|'));
         }
+
         // Drop keywords that contain a shorter keyword, which matches wherever they do.
         words.sort_unstable_by_key(|it| (it.len(), *it));
         let mut least: Vec<&str> = Vec::new();

@@ -31,28 +31,22 @@ pub(super) fn find(
     if value.is_empty() {
         return;
     }
+
     token::find_named(name, &range, written, found);
     if context == Context::Label && is_label_of_users(name) {
         return users(name, range, written, found);
     }
+
     header::find_scheme(name, range.clone(), written, found);
     json::find(&range, written, found);
     pairs::find(&range, context == Context::Option, written, found);
     if has_options(value) || context == Context::Label && name.ends_with(".command") {
         command::find(&range, written, found);
     }
+
     let name_level = level(name);
-    if name.ends_with("users") || name.ends_with("USERS") {
-        let mut start = range.start;
-        for user in value.split([',', ' ']) {
-            user_and_password(name, &(start..start + user.len()), written, found);
-            start += user.len() + 1;
-        }
-    } else if name_level == Level::Evidence {
-        user_and_password(name, &range, written, found);
-    } else if name == "REDIS_HOSTS" {
-        redis_hosts(name, &range, written, found);
-    }
+    logins(name, name_level, &range, written, found);
+
     if context == Context::Label && name.starts_with("caddy") && name.ends_with("dns") {
         return dns_token(name, &range, written, found);
     }
@@ -61,6 +55,27 @@ pub(super) fn find(
     }
     encoded::find(name, &range, written, found);
     credential_at_level(name, name_level, range, LeakKind::Named, written, found);
+}
+
+/// Checks the values that have a password next to a user or a host.
+fn logins(
+    name: &str,
+    level: Level,
+    range: &Range<usize>,
+    written: &Written,
+    found: &mut LeakCollector,
+) {
+    if name.ends_with("users") || name.ends_with("USERS") {
+        let mut start = range.start;
+        for user in written.text[range.clone()].split([',', ' ']) {
+            user_and_password(name, &(start..start + user.len()), written, found);
+            start += user.len() + 1;
+        }
+    } else if level == Level::Evidence {
+        user_and_password(name, range, written, found);
+    } else if name == "REDIS_HOSTS" {
+        redis_hosts(name, range, written, found);
+    }
 }
 
 /// Reports the whole value if `name` suggests a credential and the value can be one.
@@ -101,6 +116,7 @@ fn credential_at_level(
         Level::Secret => (judge(value, level), Confidence::Medium),
         Level::Password => (judge(value, level), Confidence::High),
     };
+
     if let Some(gravity) = gravity {
         let range = trimmed(&written.text, range);
         found.add(
@@ -117,11 +133,10 @@ fn is_small_number(value: &str) -> bool {
 
 /// Whether a variable such as `DB_PASSWORD_FILE` has a value that looks like neither a path nor the name of a secret.
 pub(crate) fn may_replace_path(name: &str, value: &str) -> bool {
-    name.strip_suffix("_FILE").is_some_and(|it| {
-        !value.contains(['/', '\\', '.', '$'])
-            && !super::looks_like_name(value)
-            && level(it.trim_end_matches('_')) >= Level::Secret
-    })
+    let Some(stem) = name.strip_suffix("_FILE") else { return false };
+    !value.contains(['/', '\\', '.', '$'])
+        && !super::looks_like_name(value)
+        && level(stem.trim_end_matches('_')) >= Level::Secret
 }
 
 fn trimmed(text: &str, range: Range<usize>) -> Range<usize> {
@@ -132,9 +147,9 @@ fn trimmed(text: &str, range: Range<usize>) -> Range<usize> {
 
 /// Whether a value is a list of options, such as `-Xmx1g -Dpassword=…`.
 fn has_options(value: &str) -> bool {
-    let option = |it: &str| {
-        let rest = it.trim_start_matches('-');
-        it.len() - rest.len() < 3 && rest.starts_with(|it: char| it.is_ascii_alphabetic())
+    let option = |word: &str| {
+        let rest = word.trim_start_matches('-');
+        word.len() - rest.len() < 3 && rest.starts_with(|it: char| it.is_ascii_alphabetic())
     };
     value.starts_with('-') && option(value)
         || value
@@ -208,6 +223,7 @@ fn user_and_password(
     // `LIVEKIT_KEYS` has a space after the colon.
     let word = rest.strip_prefix(' ').unwrap_or(rest);
     let word = if separator == ':' { word.split(':').next().unwrap_or_default() } else { word };
+
     // Kafka's `User:name` is a principal, not a login.
     let is_user = !user.is_empty()
         && user != "User"
@@ -216,6 +232,7 @@ fn user_and_password(
         && !word.contains(['/', ' ', ','])
         && !words().booleans.contains(word.to_ascii_lowercase().as_str())
         && !word.bytes().all(|it| it.is_ascii_digit());
+
     if is_user && is_word {
         let start = range.start + user.len() + 1 + usize::from(rest.starts_with(' '));
         password(name, start..start + word.len(), written, found);

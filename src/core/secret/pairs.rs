@@ -20,6 +20,8 @@ pub(super) fn find(
     if !text.contains('=') {
         return with_colons(range, written, found);
     }
+
+    // Each way to split the text needs some number of pairs. The first that finds any wins.
     let least = if always { 1 } else { 2 };
     let query = text.find('?').map_or(text.len(), |it| it + 1);
     let ways = [
@@ -28,6 +30,7 @@ pub(super) fn find(
         (pieces(text, query, |it| it == '&'), 1),
         (words(text), least),
     ];
+
     for (pieces, least) in ways {
         // Count before parsing, as an address can precede the first name:
         // `jdbc:db2://db/shop:user=shop;`.
@@ -42,6 +45,7 @@ pub(super) fn find(
         if pairs.is_empty() {
             continue;
         }
+
         for (name, value) in pairs {
             if level(name) >= Level::Secret {
                 let value = range.start + value.start..range.start + value.end;
@@ -61,6 +65,7 @@ fn with_colons(range: &Range<usize>, written: &Written, found: &mut LeakCollecto
             name.len() > 1 && name.bytes().all(|it| it.is_ascii_lowercase() || it == b'_');
         is_name.then_some((name, range.start + piece.end - value.len()..range.start + piece.end))
     };
+
     let pairs: Option<Vec<_>> = pieces(text, 0, |it| it == ',').into_iter().map(pair).collect();
     for (name, value) in pairs.filter(|it| it.len() > 1).unwrap_or_default() {
         if level(name) >= Level::Secret {
@@ -77,6 +82,7 @@ fn pair(text: &str, piece: Range<usize>) -> Option<(&str, Range<usize>)> {
     let value = value.trim_end();
     let start = start + (value.len() - value.trim_start().len());
     let value = value.trim_start();
+
     let is_name = name.len() < 60
         && name.starts_with(|it: char| it.is_ascii_alphabetic())
         && name.bytes().all(|it| it.is_ascii_alphanumeric() || b"_-. []'".contains(&it));

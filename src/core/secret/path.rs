@@ -9,9 +9,11 @@ pub(super) fn is_path(value: &str) -> bool {
         "conf", "cert", "certs", "ssl", "tls", "secret", "secrets", "tmp", "dev", "proc", "sys",
         "key", "keys", "vault", "bitnami", "docker", "media", "backup",
     ];
+
     if value.contains(char::is_whitespace) && !value.starts_with('/') {
         return false;
     }
+
     if let Some(rest) = value.strip_prefix('/') {
         let root = rest.split('/').next().unwrap_or_default();
         return ROOTS.contains(&root) || !looks_like_base64(value);
@@ -19,6 +21,7 @@ pub(super) fn is_path(value: &str) -> bool {
     if ["./", "../", "~/", "%"].iter().any(|it| value.starts_with(it)) && value.contains('/') {
         return true;
     }
+
     let bytes = value.as_bytes();
     if bytes.len() > 3 && bytes[0].is_ascii_alphabetic() && bytes[1..].starts_with(b":\\") {
         return true;

@@ -32,10 +32,12 @@ fn is_wrapped(value: &str) -> bool {
         it.bytes().all(|byte| byte.is_ascii_uppercase() || byte.is_ascii_digit() || byte == b'_')
     };
     let free = |it: &str, close: char| !it.contains(close);
+
     let tag = value.find('<').is_some_and(|open| {
         let close = value[open..].find('>');
         close.is_some_and(|close| close > 2 && value.as_bytes()[open + 1].is_ascii_alphabetic())
     });
+
     tag || inside("[", "]").is_some_and(|it| free(it, ']'))
         || inside("#{", "}").is_some()
         || inside("#{", "}#").is_some()
@@ -62,6 +64,7 @@ fn is_phrase(value: &str) -> bool {
         "value", "own", "the", "your", "a",
     ];
     const VERBS: &[&str] = &["insert", "put", "enter", "set", "add", "paste", "fill", "use"];
+
     let words = segments(value);
     let words: Vec<&str> = words.iter().collect();
     let next = |at: usize| words.get(at + 1).copied().unwrap_or_default();

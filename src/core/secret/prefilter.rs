@@ -51,6 +51,7 @@ impl Prefilter {
         let mut keywords: Vec<_> = keywords.map(|(text, owner)| keyword(text, owner)).collect();
         keywords.retain(|it| !it.text.is_empty());
         keywords.sort_by_key(|it| it.head.to_le_bytes()[0]);
+
         let mut windows = vec![false; 1 << WINDOW_BITS];
         let mut starts = vec![0; 257];
         for it in &mut keywords {
@@ -62,6 +63,7 @@ impl Prefilter {
                 windows[mix(it.head | fold | rest << open)] = true;
             }
         }
+
         for at in 1..starts.len() {
             starts[at] += starts[at - 1];
         }
@@ -85,7 +87,7 @@ impl Prefilter {
     fn search(&self, text: &str, mut hit: impl FnMut(usize, usize) -> bool) -> bool {
         let bytes = text.as_bytes();
         let folded = |(at, head): (usize, u32)| (at, head | self.fold);
-        let may_begin = |it: &(usize, u32)| self.windows[mix(it.1)];
+        let may_begin = |&(_, head): &(usize, u32)| self.windows[mix(head)];
         let mut match_at = |(at, head)| self.match_at(bytes, at, head, &mut hit);
         let whole = bytes.windows(4).map(head).enumerate();
         let short = (bytes.len().saturating_sub(3)..bytes.len()).map(|at| (at, head(&bytes[at..])));

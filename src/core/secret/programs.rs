@@ -108,8 +108,9 @@ pub(super) fn is_known(program: &str) -> bool {
 /// Returns the password positions of `program`, or `None` if it is unknown.
 fn places(program: &str) -> Option<&'static [Position]> {
     static BY_NAME: LazyLock<FxHashMap<&str, &[Position]>> = LazyLock::new(|| {
-        let names =
-            |row: &'static (&[&'static str], &[Position])| row.0.iter().map(|it| (*it, row.1));
+        let names = |(names, positions): &'static (&[&'static str], &[Position])| {
+            names.iter().map(|it| (*it, *positions))
+        };
         // Reversed, so that the first row wins if a program is listed twice.
         PROGRAMS.iter().rev().flat_map(names).collect()
     });
@@ -119,82 +120,63 @@ fn places(program: &str) -> Option<&'static [Position]> {
 /// Infers the program from an option that only it has.
 pub(super) fn infer_from_options(command: &[Word]) -> Option<&'static str> {
     let is_there = |option: &str| command.iter().any(|it| it.text == option);
-    UNIQUE_OPTIONS.iter().find(|it| is_there(it.0)).map(|it| it.1)
+    UNIQUE_OPTIONS.iter().find(|(option, _)| is_there(option)).map(|(_, program)| *program)
 }
 
 /// Classifies the word at index `at` of `command` as an argument of `program`.
 pub(super) fn classify<'a>(program: &str, command: &'a [Word], at: usize) -> WordMeaning<'a> {
     let places = places(program).unwrap_or_default();
-    let meanings = places.iter().chain(ANY).map(|place| place.classify(command, at));
-    meanings
-        .into_iter()
-        .find(|it| !matches!(it, WordMeaning::Unknown))
-        .unwrap_or(WordMeaning::Unknown)
+    let mut positions = places.iter().chain(ANY);
+    positions.find_map(|it| it.classify(command, at)).unwrap_or(WordMeaning::Unknown)
 }
 
 impl Position {
-    fn classify(self, command: &[Word], at: usize) -> WordMeaning<'_> {
+    /// Returns the meaning of the word at index `at`, if this position applies to it.
+    fn classify(self, command: &[Word], at: usize) -> Option<WordMeaning<'_>> {
         let text = command[at].text.as_str();
-        let whole = |word: usize| 0..command[word].text.len();
+        let whole = |option, word: usize| {
+            Some(WordMeaning::Password { option, word, part: 0..command.get(word)?.text.len() })
+        };
+
         match self {
             After(options) if options.contains(&text) => {
-                let Some(next) = command.get(at + 1) else { return WordMeaning::Unknown };
-                if next.text.starts_with('-') || next.text.parse::<u16>().is_ok() {
-                    return WordMeaning::Harmless;
-                }
-                WordMeaning::Password { option: text, word: at + 1, part: whole(at + 1) }
+                let next = &command.get(at + 1)?.text;
+                let is_option_or_port = next.starts_with('-') || next.parse::<u16>().is_ok();
+                if is_option_or_port { Some(WordMeaning::Harmless) } else { whole(text, at + 1) }
             }
             AtLogin(options) if command.iter().any(|it| it.text == "login") => {
                 After(options).classify(command, at)
             }
             Prefix(option) if text.len() > option.len() && text.starts_with(option) => {
-                let (option, _) = text.split_at(option.len());
-                WordMeaning::Password { option, word: at, part: option.len()..text.len() }
+                Some(WordMeaning::Password { option, word: at, part: option.len()..text.len() })
             }
-            Prompts(option) if text == option => WordMeaning::Harmless,
+            Prompts(option) if text == option => Some(WordMeaning::Harmless),
             AfterUser(options, sign) => {
-                let (option, here) =
-                    text.split_once('=').map_or((text, None), |(option, value)| {
-                        (option, Some(text.len() - value.len()))
-                    });
-                if options.contains(&option) {
-                    return after_user(option, command, at, here, sign);
+                let equals = text.find('=');
+                let option = &text[..equals.unwrap_or(text.len())];
+                if !options.contains(&option) {
+                    return None;
                 }
-                WordMeaning::Unknown
+                after_user(option, command, at, equals.map(|it| it + 1), sign)
             }
             Bundled { switches, option, sign } => {
-                let flags = text.strip_prefix('-').unwrap_or_default();
-                let Some(before) = flags.find(|it| !switches.contains(it)) else {
-                    return WordMeaning::Unknown;
-                };
-                if !flags[before..].starts_with(option) {
-                    return WordMeaning::Unknown;
-                }
-                let value = before + 2;
-                let here = (value < text.len()).then_some(value);
-                after_user(text.get(..value).unwrap_or(text), command, at, here, sign)
+                let end = end_of_bundle(text, switches, option)?;
+                after_user(&text[..end], command, at, (end < text.len()).then_some(end), sign)
             }
-            Nth(word, distance) if text == word && at + distance < command.len() => {
-                WordMeaning::Password {
-                    option: text,
-                    word: at + distance,
-                    part: whole(at + distance),
-                }
-            }
+            Nth(word, distance) if text == word => whole(text, at + distance),
             Last(letter) if at + 1 == command.len() => {
                 let has_letter = |it: &&Word| it.text.starts_with('-') && it.text.contains(letter);
-                match command.iter().find(has_letter) {
-                    Some(option) => {
-                        WordMeaning::Password { option: &option.text, word: at, part: whole(at) }
-                    }
-                    None => WordMeaning::Unknown,
-                }
+                whole(command.iter().find(has_letter)?.text.as_str(), at)
             }
-            After(_) | AtLogin(_) | Prefix(_) | Prompts(_) | Nth(..) | Last(_) => {
-                WordMeaning::Unknown
-            }
+            After(_) | AtLogin(_) | Prefix(_) | Prompts(_) | Nth(..) | Last(_) => None,
         }
     }
+}
+
+/// Returns the offset after `option` in a word such as `-sku`, if only `switches` precede it.
+fn end_of_bundle(word: &str, switches: &str, option: char) -> Option<usize> {
+    let rest = word.strip_prefix('-')?.trim_start_matches(|it| switches.contains(it));
+    Some(word.len() - rest.strip_prefix(option)?.len())
 }
 
 /// Finds the password in an option's `user:password` value. The value starts at byte `here` of the
@@ -205,20 +187,20 @@ fn after_user<'a>(
     at: usize,
     here: Option<usize>,
     sign: char,
-) -> WordMeaning<'a> {
+) -> Option<WordMeaning<'a>> {
     let (word, from) = here.map_or((at + 1, 0), |from| (at, from));
-    let Some(value) = command.get(word).and_then(|it| it.text.get(from..)) else {
-        return WordMeaning::Unknown;
-    };
+    let value = command.get(word)?.text.get(from..)?;
     let Some((user, rest)) = value.split_once(sign) else {
-        return if sign == ';' { WordMeaning::Unknown } else { WordMeaning::Harmless };
+        return if sign == ';' { None } else { Some(WordMeaning::Harmless) };
     };
+
     // A numeric `uid:gid` pair is not a login.
     if value.bytes().all(|it| it.is_ascii_digit() || it == b':') {
-        return WordMeaning::Harmless;
+        return Some(WordMeaning::Harmless);
     }
+
     let start = from + user.len() + sign.len_utf8();
     // In Samba's value, more fields follow the password.
     let password = rest.split(';').next().unwrap_or_default();
-    WordMeaning::Password { option, word, part: start..start + password.len() }
+    Some(WordMeaning::Password { option, word, part: start..start + password.len() })
 }

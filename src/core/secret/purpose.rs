@@ -24,6 +24,7 @@ pub fn takes_value(name: &str) -> bool {
     let segments = segments(name);
     let words: Vec<&str> = segments.iter().collect();
     let is_path = |it: &&str| PATHS.contains(it) || it.ends_with("file") && *it != "profile";
+
     match words.as_slice() {
         _ if words.iter().any(is_path) => false,
         []
@@ -61,9 +62,9 @@ fn takes_name(name: &str) -> bool {
 
 /// Whether a value is written like the name of a Docker secret, such as `wiki_db_password_v2`.
 pub(crate) fn looks_like_name(value: &str) -> bool {
-    let is_word = |it: &str| {
-        let letters = it.trim_end_matches(|c: char| c.is_ascii_digit());
-        it.len() - letters.len() <= 2 && letters.bytes().all(|it| it.is_ascii_lowercase())
+    let is_word = |word: &str| {
+        let letters = word.trim_end_matches(|c: char| c.is_ascii_digit());
+        word.len() - letters.len() <= 2 && letters.bytes().all(|it| it.is_ascii_lowercase())
     };
     let words: Vec<&str> = value.split(['_', '-', '.']).collect();
     words.len() > 1

@@ -69,11 +69,13 @@ pub(super) fn is_reference(value: &str) -> bool {
     // A script that writes a configuration file leaves quotes around the value.
     let quoted = value.strip_suffix("\\n").unwrap_or(value);
     let value = quoted.trim_matches(['"', '\'']);
+
     let has = |mark: &Mark| match mark {
         Begins(start) => value.get(..start.len()).is_some_and(|it| it.eq_ignore_ascii_case(start)),
         Holds(part) => value.contains(part),
         Within(start, end) => value.starts_with(start) && value.ends_with(end),
     };
+
     MARKS.iter().any(has)
         || value.contains(UNKNOWN) && !is_cut_key(value)
         || is_command(value)

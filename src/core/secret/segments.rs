@@ -32,12 +32,14 @@ pub(super) fn segments(name: &str) -> Segments {
     let mut length = 0;
     let mut before = None;
     let mut letters = name.chars().take(LONGEST_NAME).peekable();
+
     while let Some(letter) = letters.next() {
         let is_part = letter.is_alphanumeric();
         let after = letters.peek().copied();
         if !is_part || before.is_some_and(|before| is_border(before, letter, after, length)) {
             found.end_word(start);
-            (start, length) = (found.text.len(), 0);
+            start = found.text.len();
+            length = 0;
         }
         if is_part {
             found.text.extend(letter.to_lowercase());
@@ -45,6 +47,7 @@ pub(super) fn segments(name: &str) -> Segments {
         }
         before = Some(letter);
     }
+
     found.end_word(start);
     found
 }

@@ -21,7 +21,7 @@ impl Word {
     /// Maps the range `from..to` of the word to a byte range of its list item.
     pub(super) fn range(&self, from: usize, to: usize) -> std::ops::Range<usize> {
         let start = self.at.get(from).copied().unwrap_or_default();
-        let last = to.checked_sub(1).filter(|_| to > from).and_then(|it| self.at.get(it));
+        let last = if to > from { self.at.get(to - 1) } else { None };
         start..last.map_or(start, |it| it + 1)
     }
 }

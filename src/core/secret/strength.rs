@@ -18,6 +18,7 @@ pub(super) fn is_sample(value: &str) -> bool {
     const WORDS: &[&str] =
         &["admin", "change", "default", "demo", "example", "pass", "sample", "secret", "test"];
     const RUNS: &[&str] = &["12345678", "abcdefgh", "asdfgh", "qwerty"];
+
     let lower = value.to_ascii_lowercase();
     let letter = |sign| match sign {
         '@' | '4' => 'a',
@@ -40,6 +41,7 @@ fn is_common(word: &str) -> bool {
     if word.len() > 40 || !word.is_ascii() {
         return false;
     }
+
     // Element `n` is whether the first `n` bytes can be split into common words.
     let mut splits = vec![true];
     for end in 1..=word.len() {

@@ -77,6 +77,7 @@ impl Shape {
             has_blanks: false,
             regex: OnceLock::new(),
         };
+
         shape.has_blanks = shape.pattern.contains("\\s") || shape.pattern.contains(' ');
         Some(shape)
     }
@@ -109,8 +110,9 @@ impl Shape {
         if !before.is_some_and(u8::is_ascii_alphanumeric) {
             return true;
         }
+
         let border = self.pattern.strip_prefix("\\b");
-        let border = border.or_else(|| Some(self.pattern.split_once("])(")?.1));
+        let border = border.or_else(|| self.pattern.split_once("])(").map(|(_, token)| token));
         let Some(token) = border else { return true };
         let token = token.trim_start_matches('(').replace('\\', "");
         !self.keywords().any(|it| token.starts_with(it) && text[at..].starts_with(it))
@@ -142,6 +144,7 @@ pub(super) fn table() -> &'static Table {
         let keywords = |at: usize| shapes[at].keywords().map(move |word| (word, at));
         let (texts, words): (Vec<_>, Vec<_>) =
             (0..shapes.len()).partition(|at| shapes[*at].has_blanks);
+
         let sign = |at: &usize| match shapes[*at].keywords.as_bytes() {
             [sign] => Some((*sign, *at)),
             _ => None,
@@ -149,8 +152,10 @@ pub(super) fn table() -> &'static Table {
         let signs = words.iter().filter_map(sign).collect();
         let longer = words.iter().filter(|it| sign(it).is_none());
         let in_words = Prefilter::new(longer.copied().flat_map(keywords));
+
         let in_texts = texts.into_iter().flat_map(keywords);
         let in_texts = in_texts.map(|(word, at)| (Finder::new(word), at)).collect();
+
         let shortest = words.iter().map(|it| shapes[*it].least).min().unwrap_or_default();
         let is_named = |it: &usize| !shapes[*it].names.is_empty();
         let named = (0..shapes.len()).filter(is_named).collect();
@@ -170,6 +175,7 @@ impl Table {
                     found.push(owner);
                 }
             };
+
             let bytes = &text.as_bytes()[word.clone()];
             for &(sign, owner) in &self.signs {
                 if bytes.len() >= self.shapes[owner].least
@@ -180,6 +186,7 @@ impl Table {
             }
             self.in_words.each(&text[word.clone()], add);
         }
+
         for (keyword, owner) in &self.in_texts {
             let shape = &self.shapes[*owner];
             if text.len() < shape.least || found.contains(owner) {
@@ -189,6 +196,7 @@ impl Table {
                 found.push(*owner);
             }
         }
+
         found.sort_unstable();
         found
     }
@@ -237,7 +245,11 @@ pub(super) fn find_hashes(raw: &str, found: &mut LeakCollector) {
     let table = table();
     for at in table.candidates(raw) {
         let shape = &table.shapes[at];
-        let Some(regex) = shape.regex().filter(|_| shape.provider == "hash") else { continue };
+        if shape.provider != "hash" {
+            continue;
+        }
+
+        let Some(regex) = shape.regex() else { continue };
         for it in regex.find_iter(raw.as_bytes()) {
             if let Some(token) = raw.get(it.range()) {
                 report(shape, token, it.range(), None, &written, found);
@@ -256,6 +268,7 @@ pub(super) fn find_named(
     let Some(value) = written.text.get(range.clone()) else { return };
     let table = table();
     let named = table.named.iter().map(|it| &table.shapes[*it]);
+
     let mut lower = None;
     for shape in named.filter(|it| value.len() >= it.least) {
         let lower = lower.get_or_insert_with(|| name.to_ascii_lowercase().replace(['.', '-'], "_"));
@@ -280,11 +293,13 @@ fn report(
     if token.contains(UNKNOWN) {
         return;
     }
+
     let confidence = match checksum::agrees(shape.checksum, token) {
         // Providers change their formats, so a wrong checksum only lowers the confidence.
         Some(false) => shape.confidence.lowered(),
         _ => shape.confidence,
     };
+
     let provider = shape.provider;
     let kind = shape.kind;
     let is_key = kind.starts_with("private-key-pem") || kind == "putty-key";
@@ -294,6 +309,7 @@ fn report(
     } else {
         (range, gravity)
     };
+
     let kind = match provider {
         "hash" => LeakKind::Hash { scheme: kind },
         "generic" if is_key => LeakKind::PrivateKey,
@@ -315,6 +331,7 @@ fn pem_key(text: &str, header: Range<usize>) -> Option<(Range<usize>, Gravity)> 
         let is_pattern = rest.starts_with(['"', '\'']) && !has_key_data(nearby);
         return (!is_pattern).then_some((key, Gravity::Major));
     }
+
     let body = &text[header.end..key.end];
     if has_key_data(body) {
         Some((key, Gravity::Major))

@@ -20,9 +20,11 @@ pub(super) fn find(written: &Written, found: &mut LeakCollector) {
     let signs: Vec<usize> = signs(text).collect();
     in_queries(&signs, written, found);
     in_paths(&signs, written, found);
+
     if memchr::memchr(b'@', text.as_bytes()).is_none() {
         return;
     }
+
     for sign in signs {
         let before = text[..sign].bytes().next_back();
         if !before.is_some_and(|it| it.is_ascii_alphanumeric()) {
@@ -32,6 +34,8 @@ pub(super) fn find(written: &Written, found: &mut LeakCollector) {
             report(range, written, found);
         }
     }
+
+    // The connection strings of Oracle and of Go's drivers have no `://`.
     for (at, sign) in text.match_indices("oracle:thin:") {
         if let Some(range) = of_oracle(text, at + sign.len()) {
             report(range, written, found);
@@ -111,6 +115,7 @@ fn in_paths(signs: &[usize], written: &Written, found: &mut LeakCollector) {
         if !NOTIFIED.contains(&scheme) {
             continue;
         }
+
         let mut at = sign + 3;
         let rest = head(&text[at..]);
         let end = rest.find(|it| ends_url(it) || it == '?').unwrap_or(rest.len());
@@ -133,6 +138,7 @@ fn in_queries(signs: &[usize], written: &Written, found: &mut LeakCollector) {
         let rest = head(&text[sign..]);
         let end = rest.find(|it| ends_url(it) || it == '#').unwrap_or(rest.len());
         let Some(query) = rest[..end].find('?') else { continue };
+
         let mut at = sign + query + 1;
         // In `?u=user&p=password`, as NocoDB writes it, `p` is the password.
         let has_user = rest[query + 1..end].split('&').any(|it| it.starts_with("u="));
@@ -201,6 +207,7 @@ fn before_at(text: &str, at: usize, separator: char) -> Option<Range<usize>> {
     if word.contains("://") {
         return None;
     }
+
     let separator_at = match separator {
         // In an Oracle URL, the password follows the last slash.
         '/' => word.rfind(separator)?,

@@ -38,6 +38,7 @@ pub(super) fn judge(value: &str, level: Level) -> Option<Gravity> {
     if level == Level::None || value.len() > LONGEST || is_harmless() {
         return None;
     }
+
     if is_key_of_numbers(value) {
         return Some(Gravity::Major);
     }
@@ -141,9 +142,11 @@ fn is_duration(value: &str) -> bool {
         "month", "months", "y", "year", "years", "k", "kb", "ki", "kib", "mb", "mi", "mib", "g",
         "gb", "gi", "gib", "t", "tb", "ti", "tib", "b", "",
     ];
+
     if is_number(value) {
         return false;
     }
+
     let lower = value.to_ascii_lowercase();
     let mut rest = lower.strip_prefix('p').unwrap_or(&lower);
     while !rest.is_empty() {
@@ -166,19 +169,22 @@ fn is_description(value: &str) -> bool {
         "cloud", "co", "com", "de", "dev", "eu", "fr", "internal", "io", "lan", "local", "net",
         "org", "uk",
     ];
-    let is_label = |it: &str| {
-        !it.is_empty()
-            && it.bytes().all(|it| it.is_ascii_lowercase() || it.is_ascii_digit() || it == b'-')
+
+    let is_label = |label: &str| {
+        !label.is_empty()
+            && label.bytes().all(|it| it.is_ascii_lowercase() || it.is_ascii_digit() || it == b'-')
     };
     let mut labels = value.rsplit('.');
     let is_host = labels.next().is_some_and(|it| ENDINGS.contains(&it))
         && labels.clone().count() > 1
         && labels.all(is_label);
+
     let is_short = |it: &str| it.len() < 6 && it.bytes().all(|it| it.is_ascii_alphabetic());
     let is_account = value.split_once('@').is_some_and(|(user, domain)| {
         let has_ending = domain.split(['.', '-']).skip(1).any(|it| ENDINGS.contains(&it));
         has_ending && domain.contains('.') && user.split('.').chain(domain.split('.')).all(is_label)
     });
+
     is_sentence(value)
         || is_host
         || is_account

@@ -178,11 +178,15 @@ fn shell_expansions(script: &str) -> Vec<(Range<usize>, bool)> {
     let mut quote = None;
     let mut in_backticks = false;
     let mut at = 0;
+
     while let Some(&byte) = bytes.get(at) {
         let mut end = at + 1;
         match (byte, quote) {
             // An apostrophe in a comment or a here-document must not affect later lines.
-            (b'\n', _) => (quote, in_backticks) = (None, false),
+            (b'\n', _) => {
+                quote = None;
+                in_backticks = false;
+            }
             _ if quote == Some(byte) => quote = None,
             (_, Some(b'\'')) => {}
             (b'\'' | b'"', None) => quote = Some(byte),

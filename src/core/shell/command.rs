@@ -73,6 +73,7 @@ pub(super) fn fill(command: &mut Command, here: &[(usize, String)]) {
             }
         }
     };
+
     match command {
         Command::Simple(it) => lines(&mut it.redirects),
         Command::Pipe(stages) => all(stages),
@@ -88,7 +89,7 @@ pub(super) fn fill(command: &mut Command, here: &[(usize, String)]) {
             all(head);
             all(body);
         }
-        Command::Case { arms, .. } => arms.iter_mut().for_each(|it| all(&mut it.1)),
+        Command::Case { arms, .. } => arms.iter_mut().for_each(|(_, body)| all(body)),
         Command::Function { body, .. } => {
             if let Some(body) = Rc::get_mut(body) {
                 all(body);

@@ -14,63 +14,48 @@ impl Parser<'_> {
             .find(|it| self.is_at_keyword(it))
     }
 
+    /// Parses a compound command or the definition of a function, if one comes next.
     pub(super) fn compound(&mut self) -> Option<Command> {
         let start = self.at;
         let rest = self.rest();
-        let group = |body, is_subshell| Some(Command::Group { body, is_subshell });
+
+        // Arithmetic runs no command.
         if rest.starts_with("((") {
             self.at += 1 + quote::bracket(&rest[1..]);
-            return group(Vec::new(), false);
+            return Some(Command::Group { body: Vec::new(), is_subshell: false });
         }
         if rest.starts_with('(') {
             self.at += 1;
             let body = self.block(&[]);
             self.close(start);
-            return group(body, true);
+            return Some(Command::Group { body, is_subshell: true });
         }
-        match self.opening_keyword() {
-            Some("{") => {
-                self.at += 1;
+
+        let Some(keyword) = self.opening_keyword() else {
+            let name = function_name(rest)?.to_owned();
+            self.at += name.len();
+            return self.function(name);
+        };
+
+        self.at += keyword.len();
+        match keyword {
+            "{" => {
                 let body = self.block(&["}"]);
                 self.expect("}", start);
-                group(body, false)
+                Some(Command::Group { body, is_subshell: false })
             }
-            Some("if") => {
-                self.at += 2;
-                Some(self.condition(start))
-            }
-            Some(word @ ("for" | "select")) => {
-                self.at += word.len();
-                Some(self.each(start))
-            }
-            Some(word @ ("while" | "until")) => {
-                self.at += word.len();
+            "if" => Some(self.condition(start)),
+            "for" | "select" => Some(self.each(start)),
+            "while" | "until" => {
                 let head = self.block(&["do"]);
                 Some(Command::While { head, body: self.body(start) })
             }
-            Some("case") => {
-                self.at += 4;
-                Some(self.case(start))
-            }
-            Some("function") => {
-                self.at += 8;
+            "case" => Some(self.case(start)),
+            // Only `function` is left.
+            _ => {
                 self.skip_spaces();
                 let name = self.word()?;
                 self.function(name.trim_end_matches("()").to_owned())
-            }
-            _ => {
-                let end =
-                    rest.find(|it: char| !(it.is_alphanumeric() || "_-.:/+@".contains(it)))?;
-                let after = rest[end..].trim_start_matches([' ', '\t']);
-                if end == 0 || !after.starts_with('(') {
-                    return None;
-                }
-                if !after[1..].trim_start_matches([' ', '\t']).starts_with(')') {
-                    return None;
-                }
-                let name = rest[..end].to_owned();
-                self.at += end;
-                self.function(name)
             }
         }
     }
@@ -107,6 +92,7 @@ impl Parser<'_> {
             self.at += 1;
             self.close(self.at);
         }
+
         self.separators();
         self.depth += 1;
         let body = if self.depth > DEPTH { None } else { self.command() };
@@ -121,6 +107,7 @@ impl Parser<'_> {
             let head = self.block(&["then", "fi"]);
             self.expect("then", start);
             arms.push((head, self.block(&["elif", "else", "fi"])));
+
             if self.eat_keyword("elif") {
                 continue;
             }
@@ -169,6 +156,7 @@ impl Parser<'_> {
         self.skip_spaces();
         let word = self.word().unwrap_or_default();
         self.expect("in", start);
+
         let mut arms = Vec::new();
         loop {
             self.separators();
@@ -176,21 +164,14 @@ impl Parser<'_> {
                 self.expect("esac", start);
                 break;
             }
+
             let before = self.at;
-            let mut patterns = Vec::new();
-            loop {
-                self.skip_spaces();
-                if self.rest().starts_with(['(', '|']) {
-                    self.at += 1;
-                    continue;
-                }
-                let Some(it) = self.word() else { break };
-                patterns.push(it);
-            }
+            let patterns = self.patterns();
             if patterns.is_empty() {
                 self.refuse(before);
             }
             self.close(before);
+
             let body = self.list(&["esac"]);
             self.skip_spaces();
             self.at += self.end_of_arm().map_or(0, str::len);
@@ -201,4 +182,26 @@ impl Parser<'_> {
         }
         Command::Case { word, arms }
     }
+
+    /// Parses the patterns of one arm of a `case`, up to its `)`.
+    fn patterns(&mut self) -> Vec<String> {
+        let mut patterns = Vec::new();
+        loop {
+            self.skip_spaces();
+            if self.rest().starts_with(['(', '|']) {
+                self.at += 1;
+                continue;
+            }
+            let Some(pattern) = self.word() else { return patterns };
+            patterns.push(pattern);
+        }
+    }
+}
+
+/// Returns the name in a text that starts with `name()`.
+fn function_name(text: &str) -> Option<&str> {
+    let end = text.find(|it: char| !(it.is_alphanumeric() || "_-.:/+@".contains(it)))?;
+    let inside = text[end..].trim_start_matches([' ', '\t']).strip_prefix('(')?;
+    let is_definition = end > 0 && inside.trim_start_matches([' ', '\t']).starts_with(')');
+    is_definition.then(|| &text[..end])
 }

@@ -163,9 +163,9 @@ impl Reader {
 
         // An unknown program can start a shell too, as in `wait-for db -- sh -c '…'`.
         let shell = command.words.iter().position(|it| is_shell(&it.text));
-        let shell = shell.filter(|it| {
+        let shell = shell.filter(|&start| {
             !command.takes_text()
-                && without_wrappers(&command.words[*it..]).target == Target::Script
+                && without_wrappers(&command.words[start..]).target == Target::Script
         });
         let inner = shell.map(|it| command.words.split_off(it));
         self.line.commands.push(command);

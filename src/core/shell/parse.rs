@@ -21,9 +21,11 @@ pub fn parse(text: &str) -> Script {
     let mut skipped = None;
     let mut parser = Parser { text, ..Parser::default() };
     let mut commands = Vec::new();
+
     while parser.at < text.len() {
         let before = parser.at;
         commands.extend(parser.list(&[]));
+
         // Skip a closing keyword without a matching opener, such as a stray `done`.
         if parser.at == before || parser.at < text.len() {
             skipped.get_or_insert(parser.at);
@@ -34,6 +36,7 @@ pub fn parse(text: &str) -> Script {
             parser.at = parser.next_at();
         }
     }
+
     let here = std::mem::take(&mut parser.here);
     for it in &mut commands {
         fill(it, &here);
@@ -117,25 +120,26 @@ impl Parser<'_> {
         [";;&", ";;", ";&"].into_iter().find(|it| self.rest().starts_with(it))
     }
 
+    /// Consumes a line break, and the here-documents that start after it.
     fn line_break(&mut self) {
         self.at += 1;
         for (number, end) in std::mem::take(&mut self.pending_here) {
             let start = self.at;
-            let mut stop = self.text.len();
-            while self.at < self.text.len() {
-                let rest = self.rest();
-                let length = rest.find('\n').map_or(rest.len(), |it| it + 1);
-                let is_end = rest[..length].trim() == end;
-                if is_end {
-                    stop = self.at;
-                }
-                self.at += length;
-                if is_end {
-                    break;
-                }
-            }
+            let stop = self.skip_through_line(&end);
             self.here[number] = (start, self.text[start..stop.max(start)].to_owned());
         }
+    }
+
+    /// Skips lines through the one that is `delimiter`. Returns its offset, or the end of the text.
+    fn skip_through_line(&mut self, delimiter: &str) -> usize {
+        for line in self.text[self.at..].split_inclusive('\n') {
+            let start = self.at;
+            self.at += line.len();
+            if line.trim() == delimiter {
+                return start;
+            }
+        }
+        self.text.len()
     }
 
     /// Consumes a reserved word if it comes next, and returns whether it did.
@@ -162,23 +166,19 @@ impl Parser<'_> {
         let mut commands: Vec<Command> = Vec::new();
         self.depth += 1;
         self.is_lost |= self.depth > DEPTH;
+
         loop {
             self.separators();
-            let rest = self.rest();
-            if rest.is_empty()
-                || rest.starts_with(')')
-                || self.end_of_arm().is_some()
-                || ends.iter().any(|it| self.is_at_keyword(it))
-                || (ends.is_empty() && ENDS.iter().any(|it| self.is_at_keyword(it)))
-                || self.depth > DEPTH
-            {
+            if self.is_at_end_of_list(ends) || self.depth > DEPTH {
                 break;
             }
+
             let before = self.at;
             let Some(first) = self.pipe() else { break };
             let count = commands.len();
             self.chain(first, &mut commands);
             self.expect_end_of_command();
+
             // A command in the background runs in a subshell.
             if self.rest().starts_with('&') && !self.rest().starts_with("&&") {
                 let body = commands.split_off(count);
@@ -188,8 +188,19 @@ impl Parser<'_> {
                 self.at = self.next_at();
             }
         }
+
         self.depth -= 1;
         commands
+    }
+
+    /// Whether a list ends here. Without `ends`, any closing keyword ends it.
+    fn is_at_end_of_list(&self, ends: &[&str]) -> bool {
+        let rest = self.rest();
+        let ends = if ends.is_empty() { &ENDS } else { ends };
+        rest.is_empty()
+            || rest.starts_with(')')
+            || self.end_of_arm().is_some()
+            || ends.iter().any(|it| self.is_at_keyword(it))
     }
 
     fn expect_end_of_command(&mut self) {
@@ -216,9 +227,12 @@ impl Parser<'_> {
             if !both && !either {
                 break;
             }
+
             self.at += 2;
             self.separators();
             let Some(next) = self.pipe() else { break };
+
+            // After a test, the next command is a branch. Otherwise `&&` is taken as a sequence.
             if both && is_test(&last) {
                 last = Command::If { arms: vec![(vec![last], vec![next])], otherwise: Vec::new() };
             } else if both {
@@ -263,6 +277,7 @@ impl Parser<'_> {
 
         let command = self.compound();
         let Some(command) = command else { return self.simple().map(Command::Simple) };
+
         let mut redirects = Vec::new();
         loop {
             self.skip_spaces();
@@ -350,10 +365,12 @@ impl Parser<'_> {
         if sign.starts_with("<(") || sign.starts_with(">(") {
             return None;
         }
+
         let sign = ["<<<", "<<-", "<<", "<&", "<>", "<", ">>", ">&", ">|", ">"]
             .into_iter()
             .find(|it| sign.starts_with(it))?;
         let is_error = rest.starts_with('2');
+
         self.at += number + sign.len();
         self.skip_spaces();
         let at = self.at;
@@ -361,6 +378,7 @@ impl Parser<'_> {
         if target.is_empty() {
             self.refuse(at);
         }
+
         Some(match sign {
             "<<" | "<<-" => {
                 let end: String =

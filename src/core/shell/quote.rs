@@ -72,6 +72,7 @@ fn until(text: &str, open: u8, close: u8, depth: usize) -> usize {
     let bytes = text.as_bytes();
     let mut at = 0;
     let mut open_ones = 1;
+
     while at < bytes.len() {
         match bytes[at] {
             it if it == open => open_ones += 1,
@@ -87,6 +88,7 @@ fn until(text: &str, open: u8, close: u8, depth: usize) -> usize {
             }
             _ => {}
         }
+
         at += 1;
         if open_ones == 0 {
             return at;

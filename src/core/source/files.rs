@@ -80,6 +80,7 @@ pub fn decode(bytes: Vec<u8>) -> Result<String, usize> {
         }
         if bytes.len().is_multiple_of(2) { Ok(text) } else { Err(at) }
     };
+
     if bytes.starts_with(&[0xff, 0xfe]) {
         return wide(u16::from_le_bytes);
     }

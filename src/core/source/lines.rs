@@ -34,7 +34,11 @@ impl Lines {
     pub(super) fn start(&self, text: &str, line: usize) -> Option<usize> {
         let Some(previous) = line.checked_sub(1) else { return Some(0) };
         let block = self.0.partition_point(|&total| (total as usize) < line);
-        let rest = text.as_bytes().get(block * BLOCK..).filter(|_| block < self.0.len())?;
+        if block == self.0.len() {
+            return None;
+        }
+
+        let rest = text.as_bytes().get(block * BLOCK..)?;
         let at = memchr_iter(b'\n', rest).nth(previous - self.breaks_before(block))?;
         Some(block * BLOCK + at + 1)
     }

@@ -234,6 +234,7 @@ impl Source {
         while !self.text.is_char_boundary(offset) {
             offset -= 1;
         }
+
         let line = self.line_of(offset);
         let before = &self.text[self.lines.start(&self.text, line).unwrap_or(offset)..offset];
         let column = match columns {

@@ -46,6 +46,7 @@ impl Maker {
             let first = self.atom(letter);
             let (least, most) = self.repetition();
             let after = self.at;
+
             let times =
                 if least == most { least } else { least + self.random(2).min(most - least) };
             for time in 0..times {
@@ -99,6 +100,7 @@ impl Maker {
             letters.extend(first..=last);
         }
         self.at += 1;
+
         if negated {
             return ' ';
         }
