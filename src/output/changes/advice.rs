@@ -38,23 +38,29 @@ impl fmt::Display for Advice {
 
 /// Returns how to avoid the refusal of a change, or `None` if no fix is known. `message` is Docker's
 /// error, with secrets masked.
-pub(super) fn advice(it: &Reviewed, change: &Change, message: Option<&str>) -> Option<Advice> {
-    let diff = it.diff;
-    let swarm = &*it.review.swarm;
-    let shares_files = it.review.shares_files;
+pub(super) fn advice(
+    reviewed: &Reviewed,
+    change: &Change,
+    message: Option<&str>,
+) -> Option<Advice> {
+    let diff = reviewed.diff;
+    let swarm = &*reviewed.review.swarm;
+    let shares_files = reviewed.review.shares_files;
     let has = |path: &str| change.fields.iter().any(|it| it.path == path);
 
-    let guessed_stack = it.review.is_name_guessed.then_some(diff.name);
+    let guessed_stack = reviewed.review.is_name_guessed.then_some(diff.name);
     if let Some(commands) = free_ports(swarm, diff, change, guessed_stack) {
         return Some(Advice {
             text: Action::FreePort.advise("free the port before the deploy"),
             command: Some(commands),
         });
     }
+
     if let Some((object, name)) = message.and_then(missing_object) {
         let create = Command::create(swarm, object).argument(name).text("FILE");
         return Some(Advice::before_deploy("create it", &create));
     }
+
     let remove = |text: String, service: &str| Advice {
         text,
         command: Some(Command::remove_service(swarm, service, guessed_stack).into()),
@@ -85,7 +91,8 @@ pub(super) fn advice(it: &Reviewed, change: &Change, message: Option<&str>) -> O
 /// Returns the kind and the name of the external secret or config that Docker's error misses.
 fn missing_object(message: &str) -> Option<(stack::Object, &str)> {
     [stack::Object::Secret, stack::Object::Config].into_iter().find_map(|object| {
-        Some((object, message.split_once(&format!(": {} not found: ", object.word()))?.1))
+        let (_, name) = message.split_once(&format!(": {} not found: ", object.word()))?;
+        Some((object, name))
     })
 }
 
@@ -96,14 +103,39 @@ fn free_ports(
     change: &Change,
     guessed_stack: Option<&str>,
 ) -> Option<String> {
+    let holders = port_holders(diff, change)?;
+
+    let mut commands = Vec::new();
+    for holder in holders {
+        let running = diff.running.services.get(holder);
+        let Some(endpoint) = running.and_then(|it| it.spec.endpoint_spec.as_ref()) else {
+            continue;
+        };
+
+        let others = diff.specs.services.values().filter(|it| it.name != *holder);
+        let wanted: Vec<_> =
+            others.flat_map(|it| &it.endpoint_spec).flat_map(|it| &it.ports).collect();
+        let is_wanted = |held: &PortConfig| wanted.iter().any(|it| conflicts(it, held));
+
+        for update in unpublish(swarm, &endpoint.ports, is_wanted) {
+            commands.push(update.service(holder, guessed_stack).to_string());
+        }
+    }
+
+    (!commands.is_empty()).then(|| commands.join(" && "))
+}
+
+/// Returns the services that publish a port which a change needs, including both sides of a swap.
+fn port_holders<'a>(diff: &'a Diff, change: &'a Change) -> Option<BTreeSet<&'a String>> {
     let mut holders = BTreeSet::new();
     for remark in &change.remarks {
         match remark {
             Remark::PortFreed { by, .. } => _ = holders.insert(by),
             Remark::PortSwapped { by, .. } => {
                 holders.insert(by);
+
                 let other = diff.changes().find(|it| it.name == *by)?;
-                holders.extend(other.remarks.iter().filter_map(|it| match it {
+                holders.extend(other.remarks.iter().filter_map(|remark| match remark {
                     Remark::PortSwapped { by, .. } => Some(by),
                     _ => None,
                 }));
@@ -111,17 +143,7 @@ fn free_ports(
             _ => {}
         }
     }
-    let command = |holder: &String| {
-        let ports = &diff.running.services.get(holder)?.spec.endpoint_spec.as_ref()?.ports;
-        let others = diff.specs.services.values().filter(|it| it.name != *holder);
-        let wanted: Vec<_> =
-            others.flat_map(|it| &it.endpoint_spec).flat_map(|it| &it.ports).collect();
-        let is_wanted = |held: &PortConfig| wanted.iter().any(|it| conflicts(it, held));
-        let updates = unpublish(swarm, ports, is_wanted).into_iter();
-        Some(updates.map(|it| it.service(holder, guessed_stack).to_string()).collect::<Vec<_>>())
-    };
-    let commands: Vec<String> = holders.into_iter().filter_map(command).flatten().collect();
-    (!commands.is_empty()).then(|| commands.join(" && "))
+    Some(holders)
 }
 
 /// Whether the manager refuses these ports in two services.
@@ -148,16 +170,19 @@ fn unpublish(
         (published, true) => format!("{published}:{}", target(it)),
         (published, false) => format!("{},published={published}", target(it)),
     };
+
     let removed: BTreeSet<String> = ports.iter().filter(|it| is_freed(it)).map(target).collect();
     let kept = ports.iter().filter(|it| !is_freed(it) && removed.contains(&target(it)));
     let kept: Vec<String> = kept.map(whole).collect();
-    let removal = removed
-        .iter()
-        .fold(Command::docker(swarm, "service update"), |it, port| it.option("--publish-rm", port));
-    let addition = kept.iter().fold(Command::docker(swarm, "service update"), |it, port| {
-        it.option("--publish-add", port)
-    });
-    let commands =
-        [(!removed.is_empty()).then_some(removal), (!kept.is_empty()).then_some(addition)];
-    commands.into_iter().flatten().collect()
+
+    let mut commands = Vec::new();
+    if !removed.is_empty() {
+        let update = Command::docker(swarm, "service update");
+        commands.push(removed.iter().fold(update, |it, port| it.option("--publish-rm", port)));
+    }
+    if !kept.is_empty() {
+        let update = Command::docker(swarm, "service update");
+        commands.push(kept.iter().fold(update, |it, port| it.option("--publish-add", port)));
+    }
+    commands
 }

@@ -4,9 +4,10 @@ use indexmap::{IndexMap, IndexSet};
 use rustc_hash::FxHashSet;
 
 use crate::output::changes::advice::Advice;
-use crate::output::changes::answer::{Content, Reached, Row};
+use crate::output::changes::answer::Content;
 use crate::output::changes::edit::Edit;
 use crate::output::changes::place::Places;
+use crate::output::changes::row::{Reached, Row};
 use crate::output::signs::Sign;
 use crate::output::text::few;
 use crate::rules::advice::dependents::Affected;
@@ -33,55 +34,41 @@ pub(super) struct Target<'a> {
     pub place: Places<'a>,
 }
 
-/// The rows of a block, by their indexes, and the copies of each of its edits.
-type Group<'a> = (Vec<usize>, Vec<Vec<&'a Edit>>);
+/// What goes into one block.
+#[derive(Default)]
+struct Group<'a> {
+    /// The indexes of its rows.
+    indexes: Vec<usize>,
+    /// The copies of each of its edits.
+    edits: Vec<Vec<&'a Edit>>,
+}
 
 /// Returns the blocks of the rows that are shown, in the order of the deploys. Those that Docker refuses come last.
 pub(super) fn of<'a>(stacks: &[&'a Content], is_shown: fn(&Row) -> bool) -> Vec<Block<'a>> {
-    let mentions = stacks.iter().flat_map(|stack| {
-        let qualifier = stack.qualifier.as_deref().filter(|_| stacks.len() > 1);
-        stack.rows.iter().filter(move |it| is_shown(it)).map(move |row| Mention {
-            row,
-            qualifier,
-            has_row: true,
-        })
-    });
-    let mentions: Vec<_> = mentions.collect();
+    let mentions = mentions(stacks, is_shown);
+
     let mut groups = groups(&mentions);
-    groups.sort_by_cached_key(|(indexes, _)| {
+    groups.sort_by_cached_key(|Group { indexes, .. }| {
         let rows = || indexes.iter().map(|it| mentions[*it].row);
         let stops = rows().any(|it| it.sign == Sign::Fails && it.reached == Reached::Yes);
         (rows().map(|it| it.reached).min(), stops, indexes[0], std::cmp::Reverse(indexes.len()))
     });
-
-    // A row is in the block that it shares with the fewest others.
-    let mut homes = vec![(usize::MAX, 0); mentions.len()];
-    for (at, (indexes, _)) in groups.iter().enumerate() {
-        for index in indexes {
-            homes[*index] = homes[*index].min((indexes.len(), at));
-        }
-    }
+    let homes = homes(&groups, mentions.len());
 
     let mut blocks = Vec::new();
-    let mut fixes = FxHashSet::default();
-    for (at, (indexes, edits)) in groups.into_iter().enumerate() {
-        let mention = |index: &usize| Mention {
-            has_row: homes[*index] == (indexes.len(), at),
-            ..mentions[*index]
-        };
+    let mut seen_fixes = FxHashSet::default();
+    for (at, Group { indexes, edits }) in groups.into_iter().enumerate() {
+        let mention = |&index: &usize| Mention { has_row: homes[index] == at, ..mentions[index] };
         let own: Vec<_> = indexes.iter().map(mention).collect();
         let reached = own.iter().map(|it| it.row.reached).min().unwrap_or(Reached::Yes);
+        let fixes = own.iter().filter(|it| it.has_row).flat_map(|it| &it.row.fix);
+
         blocks.push(Block {
             reached,
             targets: targets(&own, reached).into_iter().chain(others(&own, &mentions)).collect(),
             edits: with_places(&edits),
             notes: notes(&own, &edits),
-            fixes: own
-                .iter()
-                .filter(|it| it.has_row)
-                .flat_map(|it| &it.row.fix)
-                .filter(|it| fixes.insert(*it))
-                .collect(),
+            fixes: fixes.filter(|it| seen_fixes.insert(*it)).collect(),
         });
     }
     blocks
@@ -97,54 +84,102 @@ struct Mention<'a> {
     has_row: bool,
 }
 
-fn groups<'a>(mentions: &[Mention<'a>]) -> Vec<Group<'a>> {
-    let mut copies: IndexMap<_, (Vec<usize>, Vec<&Edit>)> = IndexMap::new();
-    let mut unedited: IndexMap<_, Vec<usize>> = IndexMap::new();
-    for (index, Mention { row, .. }) in mentions.iter().enumerate() {
-        if row.edits.is_empty() {
-            unedited.entry((row.reached, row.word, &row.notes)).or_default().push(index);
-        }
-        for edit in &row.edits {
-            let (indexes, edits) = copies.entry(edit.key()).or_default();
-            indexes.extend((indexes.last() != Some(&index)).then_some(index));
-            edits.push(edit);
-        }
+fn mentions<'a>(stacks: &[&'a Content], is_shown: fn(&Row) -> bool) -> Vec<Mention<'a>> {
+    let mut mentions = Vec::new();
+    for stack in stacks {
+        let qualifier = if stacks.len() > 1 { stack.qualifier.as_deref() } else { None };
+        let rows = stack.rows.iter().filter(|it| is_shown(it));
+        mentions.extend(rows.map(|row| Mention { row, qualifier, has_row: true }));
     }
-    let mut shared: IndexMap<Vec<usize>, Vec<Vec<&Edit>>> = IndexMap::new();
-    let mut keys = FxHashSet::default();
-    for (key, (indexes, edits)) in copies {
-        let names: FxHashSet<_> = indexes.iter().map(|it| &mentions[*it].row.name).collect();
-        if names.len() >= LEAST_SHARED {
-            keys.insert(key);
-            shared.entry(indexes).or_default().push(edits);
-        }
-    }
-    // Services with the same other edits share a heading.
-    let mut own: IndexMap<Vec<_>, Group> = IndexMap::new();
-    for (index, Mention { row, .. }) in mentions.iter().enumerate() {
-        let edits: Vec<_> = row.edits.iter().filter(|it| !keys.contains(&it.key())).collect();
-        if !edits.is_empty() {
-            let (indexes, copies) =
-                own.entry(edits.iter().map(|it| it.key()).collect()).or_default();
-            indexes.push(index);
-            copies.resize(edits.len(), Vec::new());
-            copies.iter_mut().zip(edits).for_each(|(copies, edit)| copies.push(edit));
-        }
-    }
-    shared
-        .into_iter()
-        .chain(own.into_values())
-        .chain(unedited.into_values().map(|it| (it, Vec::new())))
-        .collect()
+    mentions
 }
 
+/// Returns for each row the index of the group that shows its effect: the one that it shares with the fewest others.
+fn homes(groups: &[Group], row_count: usize) -> Vec<usize> {
+    let mut smallest = vec![(usize::MAX, 0); row_count];
+    for (at, group) in groups.iter().enumerate() {
+        for &index in &group.indexes {
+            smallest[index] = smallest[index].min((group.indexes.len(), at));
+        }
+    }
+    smallest.into_iter().map(|(_size, at)| at).collect()
+}
+
+fn groups<'a>(mentions: &[Mention<'a>]) -> Vec<Group<'a>> {
+    let mut groups = shared_groups(mentions);
+    let own = own_groups(mentions, &groups);
+    groups.extend(own);
+    groups.extend(unedited_groups(mentions));
+    groups
+}
+
+/// Groups the widely shared edits by the rows that they reach.
+fn shared_groups<'a>(mentions: &[Mention<'a>]) -> Vec<Group<'a>> {
+    let mut by_edit: IndexMap<_, (Vec<usize>, Vec<&Edit>)> = IndexMap::new();
+    for (index, Mention { row, .. }) in mentions.iter().enumerate() {
+        for edit in &row.edits {
+            let (indexes, copies) = by_edit.entry(edit.key()).or_default();
+            if indexes.last() != Some(&index) {
+                indexes.push(index);
+            }
+            copies.push(edit);
+        }
+    }
+
+    let mut by_rows: IndexMap<Vec<usize>, Vec<Vec<&Edit>>> = IndexMap::new();
+    for (indexes, copies) in by_edit.into_values() {
+        let names: FxHashSet<_> = indexes.iter().map(|it| &mentions[*it].row.name).collect();
+        if names.len() >= LEAST_SHARED {
+            by_rows.entry(indexes).or_default().push(copies);
+        }
+    }
+
+    by_rows.into_iter().map(|(indexes, edits)| Group { indexes, edits }).collect()
+}
+
+/// Groups the rows that have the same edits besides the shared ones.
+fn own_groups<'a>(mentions: &[Mention<'a>], shared: &[Group<'a>]) -> Vec<Group<'a>> {
+    let shared: FxHashSet<_> =
+        shared.iter().flat_map(|it| &it.edits).map(|copies| copies[0].key()).collect();
+
+    let mut groups: IndexMap<Vec<_>, Group> = IndexMap::new();
+    for (index, Mention { row, .. }) in mentions.iter().enumerate() {
+        let edits: Vec<_> = row.edits.iter().filter(|it| !shared.contains(&it.key())).collect();
+        if edits.is_empty() {
+            continue;
+        }
+
+        let group = groups.entry(edits.iter().map(|it| it.key()).collect()).or_default();
+        group.indexes.push(index);
+        group.edits.resize(edits.len(), Vec::new());
+        for (copies, edit) in group.edits.iter_mut().zip(edits) {
+            copies.push(edit);
+        }
+    }
+    groups.into_values().collect()
+}
+
+/// Groups the rows without edits that read alike.
+fn unedited_groups<'a>(mentions: &[Mention<'a>]) -> Vec<Group<'a>> {
+    let mut groups: IndexMap<_, Group> = IndexMap::new();
+    for (index, Mention { row, .. }) in mentions.iter().enumerate() {
+        if row.edits.is_empty() {
+            groups.entry((row.reached, row.word, &row.notes)).or_default().indexes.push(index);
+        }
+    }
+    groups.into_values().collect()
+}
+
+/// Returns a heading for each effect in a block, the worst first.
 fn targets<'a>(mentions: &[Mention<'a>], reached: Reached) -> Vec<Target<'a>> {
     // The objects of deploys with the same name have equal names too.
     let mut namesakes: IndexMap<_, (&Row, Vec<&str>)> = IndexMap::new();
     for Mention { row, qualifier, .. } in mentions.iter().filter(|it| it.has_row) {
         let key = (row.word, row.effect.as_str(), row.reached, &row.name);
-        namesakes.entry(key).or_insert((row, Vec::new())).1.extend(qualifier);
+        let (_, qualifiers) = namesakes.entry(key).or_insert((row, Vec::new()));
+        qualifiers.extend(qualifier);
     }
+
     let mut alike: IndexMap<_, Vec<&Row>> = IndexMap::new();
     for ((word, effect, own, _), (row, qualifiers)) in namesakes {
         let deploys = (!qualifiers.is_empty()).then(|| format!(" (in {})", few(&qualifiers)));
@@ -156,6 +191,7 @@ fn targets<'a>(mentions: &[Mention<'a>], reached: Reached) -> Vec<Target<'a>> {
         let effect = format!("{effect}{}{doubt}", deploys.unwrap_or_default());
         alike.entry((word, effect.trim_start().to_owned())).or_default().push(row);
     }
+
     let target = |((word, effect), rows): (_, Vec<&'a Row>)| Target {
         sign: rows[0].sign,
         word,
@@ -164,6 +200,7 @@ fn targets<'a>(mentions: &[Mention<'a>], reached: Reached) -> Vec<Target<'a>> {
         place: rows.iter().flat_map(|it| &it.place).collect(),
     };
     let mut targets: Vec<Target> = alike.into_iter().map(target).collect();
+
     let order = [Sign::Fails, Sign::Restart, Sign::Unknown, Sign::Risk];
     targets.sort_by_key(|it| order.iter().position(|sign| *sign == it.sign).unwrap_or(order.len()));
     targets
@@ -200,17 +237,29 @@ fn with_places<'a>(edits: &[Vec<&'a Edit>]) -> Vec<(&'a Edit, Places<'a>)> {
         .collect()
 }
 
-/// Returns each sentence of a block once. One that is only about some of its objects starts with their names.
-fn notes(mentions: &[Mention], edits: &[Vec<&Edit>]) -> Vec<String> {
-    let keys: FxHashSet<_> = edits.iter().map(|it| it[0].key()).collect();
-    let mut owners: IndexMap<&String, IndexSet<&str>> = IndexMap::new();
+/// Returns each note of a block, with the names of the objects that it is about.
+fn owners_of_notes<'a>(
+    mentions: &[Mention<'a>],
+    edits: &[Vec<&Edit>],
+) -> IndexMap<&'a String, IndexSet<&'a str>> {
+    let keys: FxHashSet<_> = edits.iter().map(|copies| copies[0].key()).collect();
+
+    let mut owners: IndexMap<_, IndexSet<&str>> = IndexMap::new();
     for Mention { row, has_row, .. } in mentions {
-        let of_edits =
-            row.edits.iter().filter_map(|it| it.note.as_ref().filter(|_| keys.contains(&it.key())));
-        for note in of_edits.chain(row.notes.iter().filter(|_| *has_row)) {
+        let noted_edits =
+            row.edits.iter().filter(|it| it.note.is_some() && keys.contains(&it.key()));
+        let of_row = if *has_row { row.notes.as_slice() } else { &[] };
+        for note in noted_edits.flat_map(|it| &it.note).chain(of_row) {
             owners.entry(note).or_default().insert(&row.name);
         }
     }
+    owners
+}
+
+/// Returns each sentence of a block once. One that is only about some of its objects starts with their names.
+fn notes(mentions: &[Mention], edits: &[Vec<&Edit>]) -> Vec<String> {
+    let owners = owners_of_notes(mentions, edits);
+
     let names: FxHashSet<&str> = mentions.iter().map(|it| it.row.name.as_str()).collect();
     let notes = owners.into_iter().map(|(note, owners)| {
         if owners.len() == names.len() {
@@ -219,9 +268,10 @@ fn notes(mentions: &[Mention], edits: &[Vec<&Edit>]) -> Vec<String> {
             format!("{}: {note}", few(&Vec::from_iter(owners)))
         }
     });
-    let first = || mentions.iter().filter(|it| it.has_row).map(|it| it.row);
-    let callers = first().flat_map(|it| &it.callers).map(String::as_str);
-    let routes: IndexSet<_> = first().flat_map(|it| &it.routes).cloned().collect();
+
+    let rows = || mentions.iter().filter(|it| it.has_row).map(|it| it.row);
+    let callers = rows().flat_map(|it| &it.callers).map(String::as_str);
+    let routes: IndexSet<_> = rows().flat_map(|it| &it.routes).cloned().collect();
     let affected = Affected {
         callers: callers.filter(|it| !names.contains(it)).collect(),
         routes: Vec::from_iter(routes),

@@ -5,11 +5,12 @@ use std::collections::BTreeMap;
 use indexmap::{IndexMap, IndexSet};
 use swarm_plan_core::plan::diff::Object;
 
-use crate::output::changes::answer::{Content, Reached};
+use crate::output::changes::answer::Content;
 use crate::output::changes::blocks::{self, Block};
 use crate::output::changes::headline::Headline;
 use crate::output::changes::left;
 use crate::output::changes::problem::{self, ListedProblem};
+use crate::output::changes::row::Reached;
 use crate::output::links::Links;
 use crate::output::text::few;
 use crate::output::views::order::Listing;
@@ -43,6 +44,7 @@ impl<'a> Body<'a> {
         for (object, name) in stacks.iter().flat_map(|it| &it.unchanged) {
             unchanged.entry(*object).or_default().push(name);
         }
+
         let problems = problem::list(stacks);
         Self {
             blocks: blocks::of(stacks, |_| true),
@@ -76,6 +78,7 @@ fn halts(stacks: &[&Content]) -> Vec<String> {
             labels.entry(halt).or_default().push(&stack.label);
         }
     }
+
     let labeled = |(halt, labels): (&String, Vec<&str>)| {
         if labels.len() == stacks.len() {
             halt.clone()
@@ -83,6 +86,7 @@ fn halts(stacks: &[&Content]) -> Vec<String> {
             format!("{}: {halt}", few(&labels))
         }
     };
+
     let others: IndexSet<_> =
         stacks.iter().flat_map(|it| it.lost_managers.iter().chain(&it.asides)).cloned().collect();
     labels.into_iter().map(labeled).chain(others).collect()

@@ -3,8 +3,9 @@
 use indexmap::IndexMap;
 use swarm_plan_core::plural::count;
 
-use crate::output::changes::answer::{Content, Reached, Row};
+use crate::output::changes::answer::Content;
 use crate::output::changes::edit::Edit;
+use crate::output::changes::row::{Reached, Row};
 
 /// The services that have the same edits, with the same effect.
 pub(super) struct BriefRow<'a> {

@@ -165,6 +165,13 @@ pub(super) struct JsonChange<'a> {
     pub(super) place: Option<Place<'a>>,
 }
 
+impl<'a> JsonChange<'a> {
+    /// Returns the field with the content of a secret or a config.
+    pub(super) fn content(&self) -> Option<&Field<'a>> {
+        self.fields.iter().find(|it| it.unit == Unit::Content)
+    }
+}
+
 /// `in_place`: changes without a restart; `restart`: Swarm replaces tasks; `ignored`: Docker ignores
 /// the change; `unknown`: only known after the deploy; `none`: nothing changes.
 #[derive(Serialize)]
@@ -242,25 +249,26 @@ struct Volume<'a> {
 }
 
 impl<'a> Document<'a> {
-    pub(super) fn of(it: &Reviewed<'a>, mask: &Mask) -> Self {
-        let swarm = &it.review.swarm;
-        let diff = it.diff;
-        let builder = StepBuilder { comparison: it, mask };
+    pub(super) fn of(reviewed: &Reviewed<'a>, mask: &Mask) -> Self {
+        let swarm = &reviewed.review.swarm;
+        let diff = reviewed.diff;
+        let builder = StepBuilder { comparison: reviewed, mask };
         let steps = diff.steps.iter().enumerate().map(|(at, step)| builder.step(at, step));
         let concerns =
-            it.review.concerns.iter().filter(|it| !it.is_doubt()).map(|it| mask.concern(it));
+            reviewed.review.concerns.iter().filter(|it| !it.is_doubt()).map(|it| mask.concern(it));
         let (findings, earlier_findings) = concerns.partition(|it| it.is_new);
         let counts = diff.counts().into_iter().map(|(outcome, count)| (outcome.word(), count));
+
         Self {
             schema: SCHEMA,
             version: env!("CARGO_PKG_VERSION"),
             stack: diff.name,
-            label: it.review.label.as_deref().filter(|it| *it != diff.name),
+            label: reviewed.review.label.as_deref().filter(|it| *it != diff.name),
             old: &diff.running.name,
             summary: Summary {
-                verdict: verdict_word(it.sign().into()),
-                text: it.verdict_with(mask),
-                succeeds: it.succeeds(),
+                verdict: verdict_word(reviewed.sign().into()),
+                text: reviewed.verdict_with(mask),
+                succeeds: reviewed.succeeds(),
                 changes: !diff.is_empty(),
                 counts: counts.collect(),
             },
@@ -278,15 +286,15 @@ impl<'a> Document<'a> {
                 .collect(),
             findings,
             earlier_findings,
-            not_checked: &it.review.not_checked,
-            connections: &it.review.connections,
-            safe_order: &it.review.order.steps,
-            route_changes: routes::masked(&it.review.routes, mask),
+            not_checked: &reviewed.review.not_checked,
+            connections: &reviewed.review.connections,
+            safe_order: &reviewed.review.order.steps,
+            route_changes: routes::masked(&reviewed.review.routes, mask),
             versions: diff.running.versions(),
-            plan: it.plan.map(|plan| PlanJson {
+            plan: reviewed.plan.map(|plan| PlanJson {
                 plan,
-                swarm: &it.review.swarm,
-                entrances: &it.review.connections.entrances,
+                swarm: &reviewed.review.swarm,
+                entrances: &reviewed.review.connections.entrances,
             }),
             undeclared: Vec::new(),
             standalone_services: Vec::new(),
@@ -318,78 +326,95 @@ impl<'a> StepBuilder<'_, 'a> {
         }
     }
 
-    fn change(&self, it: &'a diff::Change) -> JsonChange<'a> {
-        let note = |it: &diff::Remark| Some(self.mask.text(&words::note(it)?));
-        let service_note =
-            |it: &diff::ServiceNote| Some(self.mask.text(&service_note::sentence(it)?));
-        let reason = self.comparison.review.image_reasons.get(&it.name);
-        let reason = reason.filter(|_| it.object == Object::Service).map(|it| self.mask.text(it));
+    fn change(&self, change: &'a diff::Change) -> JsonChange<'a> {
+        let message = change.message().as_ref().map(|it| self.mask.text(it));
+        let advice = advice::advice(self.comparison, change, message.as_deref());
+
+        let mut notes = self.notes(change, change.remarks.iter(), change.service_notes.iter());
+        notes.extend(advice.iter().map(ToString::to_string));
+
+        JsonChange {
+            object: change.object.word(),
+            name: &change.name,
+            key: change.key.as_deref(),
+            outcome: change.outcome,
+            tasks: change.tasks,
+            replaced: change.replaced(),
+            fields: change.fields.iter().map(|field| self.field(change, field)).collect(),
+            depends_on: Some(&change.depends_on).filter(|it| !it.is_empty()),
+            message,
+            notes,
+            told: self.notes_for_text(change),
+            advice,
+            place: self.place(change.span),
+        }
+    }
+
+    fn notes_for_text(&self, change: &'a diff::Change) -> Vec<String> {
         // Every deploy costs all unchanged services their rollback, so only JSON says that.
-        let is_changed = it.outcome != diff::Outcome::None;
-        let is_scaled = it.outcome == diff::Outcome::Scale;
-        let remarks = it.remarks.iter().filter(|it| match it {
+        let is_changed = change.outcome != diff::Outcome::None;
+        let is_scaled = change.outcome == diff::Outcome::Scale;
+        let remarks = change.remarks.iter().filter(|remark| match remark {
             diff::Remark::UsedBy { .. } => false,
             diff::Remark::RollbackLost { .. } => is_changed && !is_scaled,
             _ => true,
         });
-        let is_for_text = |it: &&diff::ServiceNote| {
-            is_changed || !matches!(it, diff::ServiceNote::RollbackLost { .. })
-        };
-        let more = it.service_notes.iter().filter(is_for_text).filter_map(service_note);
-        let told = remarks.filter_map(note).chain(more).chain(reason.clone()).collect();
-        let message = it.message().as_ref().map(|it| self.mask.text(it));
-        let advice = advice::advice(self.comparison, it, message.as_deref());
-        let more = it.service_notes.iter().filter_map(service_note).chain(reason);
-        let notes = it
-            .remarks
+        let service_notes = change
+            .service_notes
             .iter()
-            .filter_map(note)
-            .chain(more)
-            .chain(advice.iter().map(ToString::to_string))
-            .collect();
-        JsonChange {
-            object: it.object.word(),
-            name: &it.name,
-            key: it.key.as_deref(),
-            outcome: it.outcome,
-            tasks: it.tasks,
-            replaced: it.replaced(),
-            fields: it.fields.iter().map(|field| self.field(it, field)).collect(),
-            depends_on: Some(&it.depends_on).filter(|it| !it.is_empty()),
-            message,
-            notes,
-            told,
-            advice,
-            place: self.place(it.span),
-        }
+            .filter(|note| is_changed || !matches!(note, diff::ServiceNote::RollbackLost { .. }));
+
+        self.notes(change, remarks, service_notes)
     }
 
-    fn field(&self, change: &diff::Change, it: &'a diff::Field) -> Field<'a> {
-        let key = it.path.rsplit_once('[').map_or("", |it| it.1.trim_end_matches(']'));
+    /// Returns the masked sentences for some remarks and notes of a change, and the reason for its image.
+    fn notes(
+        &self,
+        change: &diff::Change,
+        remarks: impl Iterator<Item = &'a diff::Remark>,
+        service_notes: impl Iterator<Item = &'a diff::ServiceNote>,
+    ) -> Vec<String> {
+        let mut notes: Vec<_> =
+            remarks.filter_map(words::note).map(|it| self.mask.text(&it)).collect();
+        notes
+            .extend(service_notes.filter_map(service_note::sentence).map(|it| self.mask.text(&it)));
+
+        if change.object == Object::Service
+            && let Some(reason) = self.comparison.review.image_reasons.get(&change.name)
+        {
+            notes.push(self.mask.text(reason));
+        }
+        notes
+    }
+
+    fn field(&self, change: &diff::Change, field: &'a diff::Field) -> Field<'a> {
+        let key = field.path.rsplit_once('[').map_or("", |(_, key)| key.trim_end_matches(']'));
         let shown = |value: &Option<Value>| {
-            value.as_ref().map(|value| match it.unit {
+            value.as_ref().map(|value| match field.unit {
                 Unit::Content => content(change.object, value),
-                _ if is_saved_as_hash(&it.path, value) => SAVED_AS_HASH.into(),
-                _ => self.mask.value(&it.path, key, value),
+                _ if is_saved_as_hash(&field.path, value) => SAVED_AS_HASH.into(),
+                _ => self.mask.value(&field.path, key, value),
             })
         };
-        let old = shown(&it.old);
-        let new = shown(&it.new);
-        let hidden = match it.unit {
+        let old = shown(&field.old);
+        let new = shown(&field.new);
+
+        let hidden = match field.unit {
             Unit::Content => change.object == Object::Secret,
-            _ => old != it.old || new != it.new,
+            _ => old != field.old || new != field.new,
         };
-        let note = words::field(it, change.outcome);
+
+        let note = words::field(field, change.outcome);
         Field {
-            path: &it.path,
-            name: self.mask.text(&it.name),
+            path: &field.path,
+            name: self.mask.text(&field.name),
             hidden,
-            order: it.is_order,
-            outcome: it.outcome,
+            order: field.is_order,
+            outcome: field.outcome,
             note,
-            place: self.place_of_variable(it).or_else(|| self.place(it.span)),
-            unit: it.unit,
-            is_explained: it.note.is_some(),
+            place: self.place_of_variable(field).or_else(|| self.place(field.span)),
+            unit: field.unit,
+            is_explained: field.note.is_some(),
             old,
             new,
         }
@@ -402,14 +427,11 @@ impl<'a> StepBuilder<'_, 'a> {
 
         let span = field.span?;
         let text = &self.comparison.sources.get(span.source).text;
-        let it = self.comparison.review.variables.iter().find(|it| {
-            span.contains(it.used_at)
-                && !leads_to_sibling(
-                    text.get(span.start()..it.used_at.start()).unwrap_or_default(),
-                    &field.name,
-                )
+        let variable = self.comparison.review.variables.iter().find(|variable| {
+            let before = text.get(span.start()..variable.used_at.start()).unwrap_or_default();
+            span.contains(variable.used_at) && !leads_to_sibling(before, &field.name)
         })?;
-        Some(Place { file: &it.file, line: it.line, column: 1 })
+        Some(Place { file: &variable.file, line: variable.line, column: 1 })
     }
 
     fn place(&self, span: Option<Span>) -> Option<Place<'a>> {

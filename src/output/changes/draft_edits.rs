@@ -2,16 +2,18 @@
 
 use swarm_plan_core::plan::diff::{Object, Outcome};
 
-use crate::output::changes::answer::Row;
 use crate::output::changes::document::Document;
 use crate::output::changes::edit::Edit;
+use crate::output::changes::row::Row;
 use crate::output::changes::{Comparison, Review, Reviewed};
 use crate::output::signs::Sign;
 use crate::secrecy::mask::Mask;
 
 /// A row for each edited service, without secrets.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct DraftEdits(pub(super) Vec<Row>);
+pub(crate) struct DraftEdits {
+    pub(super) rows: Vec<Row>,
+}
 
 impl DraftEdits {
     /// Takes the comparison of as much of both versions as can be converted.
@@ -20,23 +22,27 @@ impl DraftEdits {
         let diff = comparison.diff;
         let document = Document::of(&Reviewed { comparison, review }, &Mask::of(comparison.hidden));
         let row = |name: &str, effect: &str| {
-            Row::new((Sign::Update, "edit"), name.to_owned(), effect.to_owned())
+            Row::new(Sign::Update, "edit", name.to_owned(), effect.to_owned())
         };
+
+        let mut rows = Vec::new();
         let changes = diff.changes().zip(document.steps.iter().flat_map(|it| &it.changes));
-        let rows =
-            changes.filter(|(it, _)| it.object == Object::Service).filter_map(|(change, shown)| {
-                if change.outcome == Outcome::Delete {
-                    Some(row(&change.name, "leaves the file"))
-                } else if diff.running.services.contains_key(&change.name) {
-                    let edits: Vec<_> = shown.fields.iter().map(Edit::of).collect();
-                    (!edits.is_empty()).then(|| Row { edits, ..row(&change.name, "") })
-                } else {
-                    // The mistake can have hidden all services.
-                    (!diff.running.services.is_empty())
-                        .then(|| row(&change.name, "is new in the file"))
+        for (change, shown) in changes.filter(|(change, _)| change.object == Object::Service) {
+            if change.outcome == Outcome::Delete {
+                rows.push(row(&change.name, "leaves the file"));
+            } else if diff.running.services.contains_key(&change.name) {
+                let edits: Vec<_> = shown.fields.iter().map(Edit::of).collect();
+                if !edits.is_empty() {
+                    rows.push(Row { edits, ..row(&change.name, "") });
                 }
-            });
+            } else if !diff.running.services.is_empty() {
+                // Without any old service, the mistake can have hidden them all.
+                rows.push(row(&change.name, "is new in the file"));
+            }
+        }
+
         let left = diff.left.iter().filter(|it| it.object == Object::Service);
-        Self(rows.chain(left.map(|it| row(&it.name, "leaves the file"))).collect())
+        rows.extend(left.map(|it| row(&it.name, "leaves the file")));
+        Self { rows }
     }
 }

@@ -46,7 +46,8 @@ impl Edit {
         } else {
             field.name.strip_prefix("environment ").unwrap_or(&field.name).to_owned()
         };
-        let note = field.note.clone().filter(|_| field.is_explained);
+
+        let note = if field.is_explained { field.note.clone() } else { None };
         Self {
             name,
             lines: lines(field),
@@ -59,7 +60,8 @@ impl Edit {
     /// Returns the start of its name that related labels share: their section, and the router or the like that they
     /// describe, as in `deploy.labels traefik.http.routers.shop`.
     pub(super) fn stem(&self) -> Option<&str> {
-        let (section, key) = self.name.split_once(' ').filter(|it| it.0.ends_with("labels"))?;
+        let (section, key) =
+            self.name.split_once(' ').filter(|(section, _)| section.ends_with("labels"))?;
         let object = key.match_indices('.').nth(3).map_or(0, |(end, _)| end + 1);
         Some(&self.name[..section.len() + object])
     }
@@ -80,6 +82,7 @@ impl Edit {
                 .into_iter()
                 .find(|(mark, _)| line.starts_with(mark))
                 .map_or(Style::Plain, |(_, style)| style);
+
             lines.push(match line.split(" → ").collect::<Vec<_>>()[..] {
                 [old, new] if above == Style::Plain => {
                     vec![(Style::Old, old), (Style::Plain, " → "), (Style::New, new)]
@@ -98,50 +101,76 @@ impl Edit {
 
 /// Splits a field name such as `volumes /data source` into the mount's target and the option.
 fn mount_option<'f>(field: &'f document::Field) -> Option<(&'f str, &'f str)> {
-    let (target, _) = field.path.split_once(".Mounts[")?.1.split_once("].")?;
+    let (_, mount) = field.path.split_once(".Mounts[")?;
+    let (target, _) = mount.split_once("].")?;
     let option = field.name.strip_prefix("volumes ")?.strip_prefix(target)?.strip_prefix(' ')?;
     Some((target, option))
 }
 
 /// Describes the change of a field in at least one line.
 fn lines(field: &document::Field) -> Vec<String> {
-    let text = |value: &Value| {
-        let text = written(value, field.unit);
-        if field.hidden { with_short_masks(&text) } else { text }
-    };
-    let (old, new) = match (&field.old, &field.new) {
-        (Some(old), Some(new)) => (old, new),
-        (None, Some(new)) => return whole("added", field, new, &text(new)),
-        (Some(old), None) => return whole("removed", field, old, &text(old)),
-        (None, None) => return vec!["changed".to_owned()],
-    };
+    match (&field.old, &field.new) {
+        (Some(old), Some(new)) => replaced(field, old, new),
+        (None, Some(new)) => whole("added", field, new, &value_text(field, new)),
+        (Some(old), None) => whole("removed", field, old, &value_text(field, old)),
+        (None, None) => vec!["changed".to_owned()],
+    }
+}
+
+fn value_text(field: &document::Field, value: &Value) -> String {
+    let text = written(value, field.unit);
+    if field.hidden { with_short_masks(&text) } else { text }
+}
+
+/// Describes a value that is replaced by another.
+fn replaced(field: &document::Field, old: &Value, new: &Value) -> Vec<String> {
+    let text = |value: &Value| value_text(field, value);
     let before = text(old);
     let after = text(new);
-    let is_image = field.path == IMAGE;
-    let line = match (old, new) {
-        _ if field.hidden && is_starred(&before) && is_starred(&after) => {
-            "changed (hidden)".to_owned()
-        }
-        _ if before == after && field.hidden => format!("{before} (what changed is hidden)"),
-        (Value::Object(old), Value::Object(new)) if before == after => {
-            let both = old.iter().filter_map(|(key, it)| Some((it, new.get(key)?)));
-            let changed =
-                both.filter(|it| it.0 != it.1).map(|it| format!("{} → {}", text(it.0), text(it.1)));
-            changed.reduce(|all, it| format!("{all}, {it}")).unwrap_or_else(|| "changed".to_owned())
-        }
+
+    if field.hidden && is_starred(&before) && is_starred(&after) {
+        return vec!["changed (hidden)".to_owned()];
+    }
+    if field.hidden && before == after {
+        return vec![format!("{before} (what changed is hidden)")];
+    }
+    if before == after {
+        return vec![changed_details(field, old, new)];
+    }
+
+    if field.order {
+        return vec![format!("new order: {before} → {after}")];
+    }
+    if field.path == IMAGE {
+        return vec![tags(&before, &after).unwrap_or_else(|| format!("{before} → {after}"))];
+    }
+
+    if let (Value::Array(old), Value::Array(new)) = (old, new)
+        && !is_short(&before, &after)
+    {
+        let [old, new] = [old, new].map(|it| it.iter().map(text).collect::<Vec<_>>());
+        let [old, new] = [&old, &new].map(|it| it.iter().map(String::as_str).collect::<Vec<_>>());
+        return changed_items(&old, &new);
+    }
+    changed_text(&before, &after)
+}
+
+/// Describes the difference between two values whose texts are equal.
+fn changed_details(field: &document::Field, old: &Value, new: &Value) -> String {
+    let (Value::Object(old), Value::Object(new)) = (old, new) else {
         // The words of a command can be split in another way.
-        _ if before == after => format!("{old} → {new}"),
-        _ if field.order => format!("new order: {before} → {after}"),
-        _ if is_image => tags(&before, &after).unwrap_or_else(|| format!("{before} → {after}")),
-        (Value::Array(old), Value::Array(new)) if !is_short(&before, &after) => {
-            let [old, new] = [old, new].map(|it| it.iter().map(text).collect::<Vec<_>>());
-            let [old, new] =
-                [&old, &new].map(|it| it.iter().map(String::as_str).collect::<Vec<_>>());
-            return changed_items(&old, &new);
-        }
-        _ => return changed_text(&before, &after),
+        return format!("{old} → {new}");
     };
-    vec![line]
+
+    let mut changes = Vec::new();
+    for (key, before) in old {
+        if let Some(after) = new.get(key)
+            && before != after
+        {
+            changes.push(format!("{} → {}", value_text(field, before), value_text(field, after)));
+        }
+    }
+    if changes.is_empty() { "changed".to_owned() } else { changes.join(", ") }
 }
 
 /// Describes a value that is added or removed, and is written as `text`.
@@ -169,9 +198,12 @@ pub(super) fn operations(old: &[&str], new: &[&str]) -> Vec<DiffOp> {
     if old.len() + new.len() <= MAX_MATCHED {
         return steps(old, new);
     }
-    let start = old.iter().zip(new).take_while(|it| it.0 == it.1).count();
+
+    // All between the common start and the common end counts as replaced.
+    let start = old.iter().zip(new).take_while(|(old, new)| old == new).count();
     let rests = old[start..].iter().rev().zip(new[start..].iter().rev());
-    let same = start + rests.take_while(|it| it.0 == it.1).count();
+    let same = start + rests.take_while(|(old, new)| old == new).count();
+
     let old_len = old.len() - same;
     let new_len = new.len() - same;
     vec![DiffOp::Replace { old_index: start, old_len, new_index: start, new_len }]
@@ -211,9 +243,16 @@ fn changed_text(old: &str, new: &str) -> Vec<String> {
             changed_items(&old_lines, &new_lines)
         };
     }
+
     if is_short(old, new) {
         return vec![format!("{old} → {new}")];
     }
+
+    changed_words(old, new)
+}
+
+/// Returns an old and a new line for each run of changed words, with some words around it.
+fn changed_words(old: &str, new: &str) -> Vec<String> {
     let [old, new] =
         [old, new].map(|it| it.split_inclusive([' ', ',', '&', ';']).collect::<Vec<_>>());
     let hunks = similar::group_diff_ops(operations(&old, &new), CONTEXT);
@@ -272,12 +311,14 @@ fn tags(old: &str, new: &str) -> Option<String> {
     if before.name() != after.name() {
         return None;
     }
+
     let name = before.familiar_name();
     let tag = |it: &image::Image| it.tag.as_ref().map_or("latest".to_owned(), |it| it.text.clone());
-    let digest = |it: &image::Image| {
-        let digest = it.digest.as_ref()?;
+    let digest = |image: &image::Image| {
+        let digest = image.digest.as_ref()?;
         Some(format!("{}…", digest.text.chars().take(DIGEST).collect::<String>()))
     };
+
     let old = tag(&before);
     let new = tag(&after);
     if old != new {

@@ -91,9 +91,12 @@ impl Reviewed<'_> {
 
     /// Returns the sentence that says how the updates of this deploy stop losing requests.
     pub(super) fn remedy(&self) -> Option<String> {
+        if self.diff.reach(Stage::Services) != Reach::All {
+            return None;
+        }
+
         let losing = self.diff.changes().filter(|it| self.loses_requests(it));
-        let is_reached = self.diff.reach(Stage::Services) == Reach::All;
-        self.entrances().advice(losing.filter_map(|it| self.spec(it))).filter(|_| is_reached)
+        self.entrances().advice(losing.filter_map(|it| self.spec(it)))
     }
 
     /// Whether a service needs the [`Self::remedy`].
@@ -109,8 +112,10 @@ impl Reviewed<'_> {
     }
 
     pub(super) fn spec(&self, change: &diff::Change) -> Option<&ServiceSpec> {
-        let key = change.key.as_ref().filter(|_| change.object == Object::Service)?;
-        self.diff.specs.services.get(key)
+        if change.object != Object::Service {
+            return None;
+        }
+        self.diff.specs.services.get(change.key.as_ref()?)
     }
 
     /// Returns the simulation of a service's update. The plan assumes that all tasks run the service's
@@ -132,6 +137,7 @@ impl Reviewed<'_> {
         if !is_update(change) {
             return Restart::Unknown;
         }
+
         // The simulation assumes that the new tasks work.
         if self.review.failing_services().any(|it| Some(it) == change.key.as_deref()) {
             return Restart::Fails;
@@ -176,10 +182,14 @@ impl Reviewed<'_> {
     /// Whether a service runs no task for some time during or after the deploy.
     pub(super) fn is_down(&self, change: &diff::Change) -> bool {
         let Some(spec) = self.spec(change).filter(|it| !it.mode.is_job()) else { return false };
+        if change.service_notes.contains(&diff::ServiceNote::RemovedFirst)
+            || has_no_running_task(change)
+        {
+            return true;
+        }
+
         let is_stopped = matches!(&spec.mode, Mode::Replicated(it) if it.replicas == Some(0));
         match (change.outcome, self.simulation(change)) {
-            _ if change.service_notes.contains(&diff::ServiceNote::RemovedFirst) => true,
-            _ if has_no_running_task(change) => true,
             (Outcome::Scale | Outcome::Restart, _) if is_stopped => true,
             (Outcome::Restart, Some((plan, update))) => self.entrances().is_down(plan, update),
             (Outcome::Restart, None) => {
@@ -225,13 +235,16 @@ fn simulated_update(plan: &Plan, update: &Update, entrances: &Entrances) -> Stri
     let of = if replaced < wanted { format!("{replaced} of ") } else { String::new() };
     let tasks = count(replaced.max(wanted), "task");
     let tasks = format!("{of}{tasks}{}", at_once(update.at_once, Some(replaced)));
-    let Some(done) = update.course.done_at.filter(|_| !update.never_ends()) else {
-        return format!("{tasks}, but the update cannot finish");
+
+    let done = match update.course.done_at {
+        Some(done) if !update.never_ends() => done,
+        _ => return format!("{tasks}, but the update cannot finish"),
     };
 
     if let Some(lost) = entrances.downtime(plan, update) {
         return format!("{tasks}, {lost}, takes ~{} in total", time(done));
     }
+
     let least = update.course.min_running;
     if least >= wanted {
         return format!("{tasks}, {}, takes ~{}", entrances.no_downtime(service.spec), time(done));

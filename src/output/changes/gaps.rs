@@ -41,13 +41,28 @@ fn topic(kind: Kind) -> Option<&'static str> {
 
 /// Whether the effect of a changed file is not known. It may set any variable, or be any secret or config.
 pub(super) fn has_changed_file(gaps: &NotChecked) -> bool {
-    gaps.iter().any(|it| it.0 == Kind::ChangedFiles)
+    gaps.iter().any(|(kind, _)| kind == Kind::ChangedFiles)
 }
 
 /// Returns the names of the values from outside Git that a comparison takes to be the same.
 pub(super) fn assumed_values(gaps: &NotChecked) -> Vec<String> {
     let values = gaps.iter().filter(|(kind, _)| *kind == Kind::EarlierValues);
     values.flat_map(|(_, gaps)| gaps).map(|it| it.name.clone()).collect()
+}
+
+/// Returns the images that a change brings, if they were not looked up.
+fn unchecked_new_images(reviewed: &Reviewed) -> BTreeSet<String> {
+    let review = reviewed.review;
+    let are_unchecked = review.not_checked.iter().any(|(kind, _)| kind == Kind::Images);
+    if review.is_old_refused || !are_unchecked {
+        return BTreeSet::new();
+    }
+
+    let with_new_image = reviewed.diff.changes().filter(|change| {
+        change.outcome == Outcome::Create || change.fields.iter().any(|it| it.name == "image")
+    });
+    let specs = with_new_image.filter_map(|change| reviewed.spec(change));
+    specs.map(|spec| spec.task_template.container_spec.image.clone()).collect()
 }
 
 impl Gaps {
@@ -67,17 +82,8 @@ impl Gaps {
             }
         }
         relevant.subtract(&old);
-        let mut images = BTreeSet::new();
-        if !review.is_old_refused && review.not_checked.iter().any(|(kind, _)| kind == Kind::Images)
-        {
-            let changes = reviewed.diff.changes();
-            let new = changes.filter(|it| {
-                it.outcome == Outcome::Create || it.fields.iter().any(|it| it.name == "image")
-            });
-            images.extend(new.filter_map(|it| {
-                Some(reviewed.spec(it)?.task_template.container_spec.image.clone())
-            }));
-        }
+
+        let images = unchecked_new_images(reviewed);
         Self { all: review.not_checked.clone(), relevant, images, contents: BTreeSet::new() }
     }
 
@@ -120,6 +126,15 @@ impl Gaps {
             return None;
         }
 
+        let others = self.usual_topics();
+        if !others.is_empty() {
+            topics.push(others.join(", "));
+        }
+        Some(format!("Not checked: {}", topics.join("; ")))
+    }
+
+    /// Returns the words for the gaps that do not bear on the change, and that the line has not named yet.
+    fn usual_topics(&self) -> Vec<&'static str> {
         let mut others = self.all.clone();
         others.subtract(&self.relevant);
         if !self.contents.is_empty() {
@@ -128,10 +143,10 @@ impl Gaps {
         if !assumed_values(&self.relevant).is_empty() {
             others.remove(Kind::Variables);
         }
+
         let others: indexmap::IndexSet<_> =
             others.iter().filter_map(|(kind, _)| topic(kind)).collect();
-        topics.extend((!others.is_empty()).then(|| Vec::from_iter(others).join(", ")));
-        Some(format!("Not checked: {}", topics.join("; ")))
+        Vec::from_iter(others)
     }
 
     /// Writes the line or the whole section for a terminal, after an empty line.

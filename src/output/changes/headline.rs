@@ -78,6 +78,7 @@ impl Reviewed<'_> {
         let short = change.name.strip_prefix(self.diff.name).and_then(|it| it.strip_prefix('_'));
         let mut name = change.key.as_deref().or(short).unwrap_or(&change.name).to_owned();
         let tasks = words::scaling(change);
+
         let event = match change.outcome {
             Outcome::None | Outcome::Ignored | Outcome::Fails => return None,
             _ if change.is_unread() => return None,
@@ -115,6 +116,7 @@ fn clause(event: Event, effects: &[&Effect]) -> String {
     let subject = few(&all);
     let verb = event.verb(all.len() == 1);
     let is_alike = are_alike(effects);
+
     let text = match (event, first.tasks) {
         (Event::Scales, Some((old, new))) if is_alike => {
             format!("{subject} goes from {old} to {}", count(new, "task"))

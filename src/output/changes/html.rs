@@ -7,11 +7,12 @@ use std::io;
 use termcolor::WriteColor;
 
 use crate::analysis::not_checked::NotChecked;
-use crate::output::changes::answer::{Answer, Reached};
+use crate::output::changes::answer::Answer;
 use crate::output::changes::blocks::{Block, Target};
 use crate::output::changes::body::{AFTER_HALT, Body};
 use crate::output::changes::headline::Headline;
 use crate::output::changes::problem::ListedProblem;
+use crate::output::changes::row::Reached;
 use crate::output::changes::{Reviewed, left};
 use crate::output::plan::{STYLE, SwarmPage, escaped_html as text};
 use crate::output::signs::Sign;
@@ -38,19 +39,19 @@ impl PlanData {
     /// Returns `None` if the nodes are not known.
     pub(super) fn of(reviewed: &Reviewed, answer: &Answer) -> io::Result<Option<Self>> {
         let Some(plan) = reviewed.plan else { return Ok(None) };
-        let broken = reviewed.review.concerns.iter().filter_map(|it| {
-            Some((
-                reviewed.diff.specs.services.get(it.service.as_ref()?)?.name.clone(),
-                it.broken()?,
-            ))
+        let broken = reviewed.review.concerns.iter().filter_map(|concern| {
+            let spec = reviewed.diff.specs.services.get(concern.service.as_ref()?)?;
+            Some((spec.name.clone(), concern.broken()?))
         });
         let broken: BTreeMap<_, _> = broken.collect();
+
         let mut data = SwarmPage::data_of_diff(plan, &answer.swarm, &answer.entrances, &broken)?;
         data["label"] = answer.content.label.as_str().into();
         data["stops"] = answer.content.halt.is_some().into();
         let restarting = answer.content.rows.iter().filter(|it| it.sign == Sign::Restart);
         data["restarting"] = restarting.map(|it| it.name.as_str()).collect();
         data["failing"] = broken.into_keys().collect();
+
         // Escape `<`, so that a name cannot close the enclosing script element.
         Ok(Some(Self(data.to_string().replace('<', "\\u003c"))))
     }
@@ -87,9 +88,11 @@ pub(super) fn write_page(
         out,
         "{HEAD}<title>Changes{label}</title>\n<style>{STYLE}{OWN}</style>\n</head>\n<body>"
     )?;
+
     let mut main = String::new();
     fill(body, remark, !plans.is_empty(), &mut main).map_err(io::Error::other)?;
     write!(out, "{main}{}", not_checked::html(gaps))?;
+
     if !plans.is_empty() {
         let data = plans.iter().map(|PlanData(it)| it.as_str()).collect::<Vec<_>>().join(",");
         writeln!(
@@ -129,14 +132,29 @@ fn marked(parts: &[(Style, &str)]) -> String {
     html
 }
 
+/// Writes the `main` element.
 fn fill(body: &Body, remark: &str, has_plan: bool, page: &mut String) -> std::fmt::Result {
+    writeln!(page, "<main class=\"changes\">")?;
+    banner(body, remark, page)?;
+    other_problems(body, page)?;
+    changes(body, page)?;
+    updates(body, has_plan, page)?;
+    remaining_objects(body, page)?;
+    writeln!(page, "</main>")
+}
+
+/// Writes the first line, with the details of the worst problem.
+fn banner(body: &Body, remark: &str, page: &mut String) -> std::fmt::Result {
     let Headline { sign, label, text } = &body.headline;
-    writeln!(page, "<main class=\"changes\">\n<header class=\"card verdict {}\">", class(*sign))?;
+    writeln!(page, "<header class=\"card verdict {}\">", class(*sign))?;
     writeln!(page, "<span class=\"sign\" aria-hidden=\"true\">{}</span><div>", sign.sign())?;
     let label = label.as_ref().map(|it| shown(it) + ": ").unwrap_or_default();
     writeln!(page, "<h1>{label}<span class=\"said\">{}</span></h1>", prose(text))?;
     body.problems.iter().take(1).try_for_each(|it| details(it, page))?;
-    writeln!(page, "<p class=\"soft\">{}</p></div></header>", prose(remark))?;
+    writeln!(page, "<p class=\"soft\">{}</p></div></header>", prose(remark))
+}
+
+fn other_problems(body: &Body, page: &mut String) -> std::fmt::Result {
     for problem in body.problems.iter().skip(1) {
         let class = class(problem.sign);
         let sign = problem.sign.sign();
@@ -148,21 +166,30 @@ fn fill(body: &Body, remark: &str, has_plan: bool, page: &mut String) -> std::fm
         details(problem, page)?;
         writeln!(page, "</div></div>")?;
     }
-    let blocks = body.blocks(Reached::Yes);
-    if !blocks.is_empty() {
-        writeln!(page, "<h2>Changes</h2>")?;
+    Ok(())
+}
+
+/// Writes the blocks in the order in which the deploy reaches them.
+fn changes(body: &Body, page: &mut String) -> std::fmt::Result {
+    section("Changes", &body.blocks(Reached::Yes), page)?;
+    for halt in &body.halts {
+        writeln!(page, "<p class=\"card halt\">{}</p>", prose(halt))?;
     }
-    blocks.iter().try_for_each(|it| block(it, page))?;
-    body.halts
-        .iter()
-        .try_for_each(|it| writeln!(page, "<p class=\"card halt\">{}</p>", prose(it)))?;
     for (reached, title) in AFTER_HALT {
-        let blocks = body.blocks(reached);
-        if !blocks.is_empty() {
-            writeln!(page, "<h2>{}</h2>", title.trim_end_matches(':'))?;
-        }
-        blocks.iter().try_for_each(|it| block(it, page))?;
+        section(title.trim_end_matches(':'), &body.blocks(reached), page)?;
     }
+    Ok(())
+}
+
+fn section(title: &str, blocks: &[&Block], page: &mut String) -> std::fmt::Result {
+    if !blocks.is_empty() {
+        writeln!(page, "<h2>{title}</h2>")?;
+    }
+    blocks.iter().try_for_each(|it| block(it, page))
+}
+
+/// Writes the order of the updates, the remedies, and the element in which the script draws the plans.
+fn updates(body: &Body, has_plan: bool, page: &mut String) -> std::fmt::Result {
     for listing in body.stacks.iter().flat_map(|it| &it.order) {
         let lines: Vec<String> = listing.lines.iter().map(|it| shown(it)).collect();
         writeln!(page, "<div class=\"card\"><p>{}</p>", prose(&listing.text))?;
@@ -171,9 +198,12 @@ fn fill(body: &Body, remark: &str, has_plan: bool, page: &mut String) -> std::fm
         }
         writeln!(page, "</div>")?;
     }
+
     for text in &body.remedies {
         writeln!(page, "<p class=\"card change\">{}</p>", prose(text))?;
     }
+
+    let blocks = body.blocks(Reached::Yes);
     if has_plan {
         writeln!(page, "<div id=\"plans\"></div>")?;
     } else if blocks.iter().flat_map(|it| &it.targets).any(|it| it.sign == Sign::Restart) {
@@ -182,6 +212,11 @@ fn fill(body: &Body, remark: &str, has_plan: bool, page: &mut String) -> std::fm
             "<p class=\"soft remark\">For a timeline of the updates, list your nodes in <code>nodes.yml</code>.</p>"
         )?;
     }
+    Ok(())
+}
+
+/// Lists the objects that are not removed, and those that are unchanged.
+fn remaining_objects(body: &Body, page: &mut String) -> std::fmt::Result {
     if !body.left.is_empty() {
         writeln!(page, "<h2>Not removed</h2>\n<ul class=\"card\">")?;
         for group in &body.left {
@@ -189,6 +224,7 @@ fn fill(body: &Body, remark: &str, has_plan: bool, page: &mut String) -> std::fm
         }
         writeln!(page, "</ul>")?;
     }
+
     if !body.unchanged.is_empty() {
         writeln!(
             page,
@@ -199,7 +235,7 @@ fn fill(body: &Body, remark: &str, has_plan: bool, page: &mut String) -> std::fm
         }
         writeln!(page, "</ul></details>")?;
     }
-    writeln!(page, "</main>")
+    Ok(())
 }
 
 /// Writes the lines below the sentence of a problem.
@@ -217,19 +253,20 @@ fn details(problem: &ListedProblem, page: &mut String) -> std::fmt::Result {
         .try_for_each(|it| writeln!(page, "<p>{}</p>", prose(&it)))
 }
 
+fn heading(target: &Target) -> String {
+    let class = class(target.sign);
+    let sign = target.sign.sign();
+    let word = target.word;
+    let names = shown(&target.names.join(", "));
+    let effect = prose(&target.effect);
+    let place = target.place.text().as_deref().map(shown).unwrap_or_default();
+    format!(
+        "<b class=\"{class}\">{sign} {word}</b> <b>{names}</b> {effect} <span class=\"soft\">{place}</span>"
+    )
+}
+
 fn block(block: &Block, page: &mut String) -> std::fmt::Result {
-    let target = |it: &Target| {
-        let class = class(it.sign);
-        let sign = it.sign.sign();
-        let word = it.word;
-        let names = shown(&it.names.join(", "));
-        let effect = prose(&it.effect);
-        let place = it.place.text().as_deref().map(shown).unwrap_or_default();
-        format!(
-            "<b class=\"{class}\">{sign} {word}</b> <b>{names}</b> {effect} <span class=\"soft\">{place}</span>"
-        )
-    };
-    let head = block.targets.iter().map(target).collect::<Vec<_>>().join("<br>");
+    let head = block.targets.iter().map(heading).collect::<Vec<_>>().join("<br>");
     let fixes = block.fixes.iter().map(|fix| {
         let command = fix.command.as_ref().map(|it| format!(": <code>{}</code>", shown(it)));
         format!("Fix: {}{}", prose(&fix.text), command.unwrap_or_default())
@@ -238,21 +275,26 @@ fn block(block: &Block, page: &mut String) -> std::fmt::Result {
     if block.edits.is_empty() && notes.is_empty() {
         return writeln!(page, "<p class=\"card change\">{head}</p>");
     }
+
     writeln!(page, "<details class=\"card change\" open><summary>{head}</summary>")?;
     if !block.edits.is_empty() {
-        writeln!(page, "<div class=\"scroll\"><table><tbody>")?;
-        for (edit, place) in &block.edits {
-            let lines: Vec<_> = edit.styled_lines().iter().map(|it| marked(it)).collect();
-            let name = shown(&edit.name);
-            let value = lines.join("<br>");
-            let place = place.text().as_deref().map(shown).unwrap_or_default();
-            writeln!(page, "<tr><th scope=\"row\">{name}</th><td class=\"mono\">{value}</td>")?;
-            writeln!(page, "<td class=\"soft\">{place}</td></tr>")?;
-        }
-        writeln!(page, "</tbody></table></div>")?;
+        edits_table(block, page)?;
     }
     notes.iter().try_for_each(|it| writeln!(page, "<p>{it}</p>"))?;
     writeln!(page, "</details>")
+}
+
+fn edits_table(block: &Block, page: &mut String) -> std::fmt::Result {
+    writeln!(page, "<div class=\"scroll\"><table><tbody>")?;
+    for (edit, place) in &block.edits {
+        let lines: Vec<_> = edit.styled_lines().iter().map(|it| marked(it)).collect();
+        let name = shown(&edit.name);
+        let value = lines.join("<br>");
+        let place = place.text().as_deref().map(shown).unwrap_or_default();
+        writeln!(page, "<tr><th scope=\"row\">{name}</th><td class=\"mono\">{value}</td>")?;
+        writeln!(page, "<td class=\"soft\">{place}</td></tr>")?;
+    }
+    writeln!(page, "</tbody></table></div>")
 }
 
 fn class(sign: Sign) -> &'static str {

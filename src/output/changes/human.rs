@@ -6,9 +6,10 @@ use swarm_plan_core::plan::Plan;
 use swarm_plan_core::plural::plural;
 use termcolor::{ColorSpec, NoColor, WriteColor};
 
-use crate::output::changes::answer::{Answer, Reached};
+use crate::output::changes::answer::Answer;
 use crate::output::changes::body::{AFTER_HALT, Body};
 use crate::output::changes::problem::ListedProblem;
+use crate::output::changes::row::Reached;
 use crate::output::changes::table::Table;
 use crate::output::changes::{View, blocks, brief, left};
 use crate::output::escaped;
@@ -54,11 +55,13 @@ fn placement_problems(
     if answer.content.halt.is_some() && (has_problems || view.placement) {
         writeln!(out, "\nIf the deploy did not stop:")?;
     }
+
     if answer.content.halt.is_some() {
         problems(&without_refusals(plan), &answer.swarm, out)?;
     } else {
         problems(plan, &answer.swarm, out)?;
     }
+
     if view.placement {
         placement(plan, &answer.entrances, out)?;
     }
@@ -101,6 +104,7 @@ fn findings(
     headline(body.headline.sign, &body.headline.sentence(), view, out)?;
     body.problems.iter().take(1).try_for_each(|it| details(it, view, out))?;
     remark.iter().try_for_each(|it| writeln!(out, "  {}", wrap(it, 2, 2, view)))?;
+
     for problem in body.problems.iter().skip(1) {
         writeln!(out)?;
         headline(problem.sign, &problem.sentence(body.has_several), view, out)?;
@@ -127,12 +131,14 @@ pub(super) fn body(
         writeln!(out, "\n{}", wrap(&listing.text, 0, 0, view))?;
         listing.lines.iter().try_for_each(|it| writeln!(out, "  {}", escaped(it)))?;
     }
+
     if !body.left.is_empty() {
         writeln!(out, "\nNot removed:")?;
     }
     for group in &body.left {
         writeln!(out, "  {}", wrap(&left::sentence(group, view.unchanged), 2, 4, view))?;
     }
+
     if view.unchanged && !body.unchanged.is_empty() {
         writeln!(out, "\nUnchanged:")?;
         for (object, names) in &body.unchanged {

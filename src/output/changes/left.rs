@@ -33,6 +33,7 @@ pub(super) fn groups(diff: &Diff, swarm: &SwarmSelection) -> Vec<Group> {
                 && group.users == users
                 && group.former_users.is_empty() == former_users.is_empty()
         };
+
         if let Some(same) = groups.iter_mut().find(is_same) {
             same.names.push(leftover.name.clone());
             same.former_users.extend(former_users);
@@ -49,6 +50,7 @@ pub(super) fn groups(diff: &Diff, swarm: &SwarmSelection) -> Vec<Group> {
         }
     }
     groups.sort_by_key(|group| KINDS.iter().position(|it| Some(*it) == group.object));
+
     if !diff.volumes.is_empty() {
         let names = diff.volumes.iter().map(|it| format!("{} of {}", it.name, it.service));
         groups.push(Group {

@@ -19,19 +19,23 @@ use crate::output::text::few;
 use crate::secrecy::mask::Mask;
 
 /// Returns the summary of each service, keyed by its name in the stack file.
-pub fn service_lines(it: &Comparison) -> BTreeMap<String, String> {
+pub fn service_lines(comparison: &Comparison) -> BTreeMap<String, String> {
     // Finding the secrets is slow, so do it only when a message could contain one.
     let mask = OnceCell::new();
-    let shown = |text: &str| mask.get_or_init(|| Mask::of(it.hidden)).text(text);
+    let shown = |text: &str| mask.get_or_init(|| Mask::of(comparison.hidden)).text(text);
     let docker =
         |message: &str| format!("Docker refuses: {}", first_line(&shown(&words::docker(message))));
-    let stop = stop(it.diff).map(&docker);
+    let stop = stop(comparison.diff).map(&docker);
+
     let entry = |change: &Change| {
-        let refused = change.message().filter(|_| change.outcome == Outcome::Fails);
+        let refused = if change.outcome == Outcome::Fails { change.message() } else { None };
         let refused = stop.clone().or_else(|| refused.map(|it| docker(it)));
-        Some((change.key.clone()?, refused.unwrap_or_else(|| line(change, it.plan, None, &shown))))
+        Some((
+            change.key.clone()?,
+            refused.unwrap_or_else(|| line(change, comparison.plan, None, &shown)),
+        ))
     };
-    it.diff.changes().filter(|it| it.object == Object::Service).filter_map(entry).collect()
+    comparison.diff.changes().filter(|it| it.object == Object::Service).filter_map(entry).collect()
 }
 
 impl Reviewed<'_> {
@@ -52,34 +56,51 @@ impl Reviewed<'_> {
     ) -> BTreeMap<String, String> {
         let mask = OnceCell::new();
         let shown = |text: &str| mask.get_or_init(|| Mask::of(self.hidden)).text(text);
-        let diff = self.diff;
-        let plan = self.plan;
+
         let entry = |change: &Change| {
             let key = change.key.as_ref()?;
-            let fails = || {
-                change.outcome == Outcome::Fails
-                    || self.restart(change) == Restart::Fails
-                    || plan.and_then(|it| pending(it, change)).is_some()
-            };
-            let mut harms = self
-                .review
-                .concerns
-                .iter()
-                .filter(|it| it.accepted_by.is_some() || !it.outages.is_empty());
-            let harm = harms.find(|it| it.service == change.key && diff.succeeds());
-            let harm = harm.map(|it| shown(&Problem::of(it.clone(), None).text).replace('`', ""));
-            let text = match change.outcome {
-                _ if diff.reach(Stage::Services) == Reach::Not => {
-                    shown(&failure(failing_object(diff, key)?))
-                }
-                Outcome::None => return Some((key.clone(), harm?)),
-                _ if fails() && is_told(key) => return None,
-                Outcome::Fails => shown(&failure(change)),
-                _ => line(change, plan, self.noticed(change), &shown),
-            };
-            Some((key.clone(), text + &harm.map(|it| format!("; {it}")).unwrap_or_default()))
+            Some((key.clone(), self.service_verdict(key, change, is_told, &shown)?))
         };
-        diff.changes().filter(|it| it.object == Object::Service).filter_map(entry).collect()
+        self.diff.changes().filter(|it| it.object == Object::Service).filter_map(entry).collect()
+    }
+
+    /// Returns the words for one service. `shown` masks the secrets in a text.
+    fn service_verdict(
+        &self,
+        key: &str,
+        change: &Change,
+        is_told: &dyn Fn(&str) -> bool,
+        shown: &dyn Fn(&str) -> String,
+    ) -> Option<String> {
+        let harm = self.harm_to(change).map(|it| shown(&it.text).replace('`', ""));
+
+        let text = if self.diff.reach(Stage::Services) == Reach::Not {
+            shown(&failure(failing_object(self.diff, key)?))
+        } else if change.outcome == Outcome::None {
+            return harm;
+        } else if self.service_fails(change) && is_told(key) {
+            return None;
+        } else if change.outcome == Outcome::Fails {
+            shown(&failure(change))
+        } else {
+            line(change, self.plan, self.noticed(change), shown)
+        };
+
+        Some(text + &harm.map(|it| format!("; {it}")).unwrap_or_default())
+    }
+
+    fn service_fails(&self, change: &Change) -> bool {
+        change.outcome == Outcome::Fails
+            || self.restart(change) == Restart::Fails
+            || self.plan.and_then(|it| pending(it, change)).is_some()
+    }
+
+    /// Returns the first harm that a successful deploy does to a service. Its secrets are not masked yet.
+    fn harm_to(&self, change: &Change) -> Option<Problem> {
+        let concerns = self.review.concerns.iter();
+        let mut harms = concerns.filter(|it| it.accepted_by.is_some() || !it.outages.is_empty());
+        let harm = harms.find(|it| it.service == change.key && self.diff.succeeds())?;
+        Some(Problem::of(harm.clone(), None))
     }
 }
 
@@ -109,7 +130,11 @@ fn failure(change: &Change) -> String {
 
 /// Returns Docker's error if the deploy stops before it reaches the services.
 fn stop<'a>(diff: &'a Diff) -> Option<&'a str> {
-    let halt = diff.halt.filter(|_| diff.reach(Stage::Services) == Reach::Not)?;
+    let halt = diff.halt?;
+    if diff.reach(Stage::Services) != Reach::Not {
+        return None;
+    }
+
     let step = diff.steps.iter().filter(|it| it.stage == halt.stage).flat_map(|it| &it.changes);
     let mut refused = step.filter(|it| it.outcome == Outcome::Fails);
     Some(refused.find_map(|it| it.message().map(AsRef::as_ref)).unwrap_or_default())
@@ -126,12 +151,15 @@ fn line(
     downtime: Option<String>,
     shown: &dyn Fn(&str) -> String,
 ) -> String {
-    if let Some(on) = words::dependency(change).filter(|_| change.outcome == Outcome::Unknown) {
+    if change.outcome == Outcome::Unknown
+        && let Some(on) = words::dependency(change)
+    {
         return format!("{}: {on}", what(change));
     }
     if let Some(summary) = plan.and_then(|it| pending(it, change)) {
         return summary;
     }
+
     let what = what(change);
     let time = downtime.or_else(|| duration(plan?, change));
     let why = why(change);
@@ -144,8 +172,11 @@ fn pending(plan: &Plan, change: &Change) -> Option<String> {
     let at = place(plan, change)?;
     let service = &plan.services[at];
     let waiting = service.missing();
-    let pending = plan.pending_of(at).filter(|_| waiting > 0)?;
-    let why = nowhere(plan, pending);
+    if waiting == 0 {
+        return None;
+    }
+
+    let why = nowhere(plan, plan.pending_of(at)?);
     let all = service.wanted();
     if waiting as u64 == all {
         return Some(format!("will stay pending: {why}"));
@@ -211,11 +242,13 @@ fn why(change: &Change) -> Option<String> {
     if !matches!(change.outcome, Outcome::Restart | Outcome::Unknown) {
         return None;
     }
+
     let names: Vec<&str> =
         change.fields.iter().filter(is_cause).map(|it| it.name.as_str()).collect();
     if let [one] = names.as_slice() {
         return Some(format!("{one} changed"));
     }
+
     let mut short: Vec<&str> = names.iter().map(|it| top(it)).collect();
     short.dedup();
     (!short.is_empty()).then(|| format!("{} changed", few(&short)))

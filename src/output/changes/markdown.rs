@@ -5,12 +5,13 @@ use std::io;
 use swarm_plan_core::plan::Plan;
 use termcolor::{NoColor, WriteColor};
 
-use crate::output::changes::answer::{Answer, Reached};
+use crate::output::changes::answer::Answer;
 use crate::output::changes::blocks::{Block, Target};
 use crate::output::changes::body::{AFTER_HALT, Body};
 use crate::output::changes::headline::Headline;
 use crate::output::changes::place::{Place, Places};
 use crate::output::changes::problem::ListedProblem;
+use crate::output::changes::row::Reached;
 use crate::output::changes::{View, left};
 use crate::output::links::Links;
 use crate::output::markdown::{Comment, code, folded, plain, with_code};
@@ -67,9 +68,23 @@ pub(super) fn body(
     view: View,
     comment: &mut Comment,
 ) {
+    problems(body, remark, comment);
+    for text in plans.iter().flat_map(|it| &it.problems) {
+        comment.add(text);
+    }
+
+    changes(body, view, comment);
+    listings(body, comment);
+    remaining_objects(body, view, comment);
+    placements(plans, comment);
+}
+
+/// Adds the first line with the details of the worst problem, and lists the others.
+fn problems(body: &Body, remark: Option<&str>, comment: &mut Comment) {
     let Headline { sign: verdict, label, text } = &body.headline;
     let label = label.as_ref().map(|it| plain(it) + ": ").unwrap_or_default();
     comment.close(&format!("### {} {label}{}\n", verdict.emoji(), with_code(text)));
+
     let first = body
         .problems
         .iter()
@@ -79,22 +94,34 @@ pub(super) fn body(
     if let Some(text) = first.reduce(|all, it| format!("{all}<br>{it}")) {
         comment.add(&format!("\n{text}\n"));
     }
-    let others = body.problems.iter().skip(1).map(|it| {
-        let lines =
-            [with_code(&it.sentence(body.has_several))].into_iter().chain(details(it, body.links));
-        format!("- {} {}\n", it.sign.emoji(), lines.collect::<Vec<_>>().join("<br>"))
+
+    let others = body.problems.iter().skip(1).map(|problem| {
+        let mut lines = vec![with_code(&problem.sentence(body.has_several))];
+        lines.extend(details(problem, body.links));
+        format!("- {} {}\n", problem.sign.emoji(), lines.join("<br>"))
     });
     list("Also:", others, comment);
-    for text in plans.iter().flat_map(|it| &it.problems) {
-        comment.add(text);
-    }
+}
+
+/// Adds the tables of edits in the order in which the deploy reaches them.
+fn changes(body: &Body, view: View, comment: &mut Comment) {
     table(None, &body.blocks(Reached::Yes), body.links, comment);
-    for text in body.remedies.iter().copied().take_while(|_| view.placement).chain(&body.halts) {
-        comment.add(&format!("\n{}\n", with_code(text)));
+
+    if view.placement {
+        for remedy in &body.remedies {
+            comment.add(&format!("\n{}\n", with_code(remedy)));
+        }
     }
+    for halt in &body.halts {
+        comment.add(&format!("\n{}\n", with_code(halt)));
+    }
+
     for (reached, title) in AFTER_HALT {
         table(Some(title), &body.blocks(reached), body.links, comment);
     }
+}
+
+fn listings(body: &Body, comment: &mut Comment) {
     for listing in body.listings() {
         let lines = listing.lines.iter().map(|it| format!("    {}\n", escaped(it)));
         comment.add(&format!(
@@ -103,11 +130,24 @@ pub(super) fn body(
             lines.collect::<Vec<_>>().concat()
         ));
     }
+}
+
+/// Lists the objects that are not removed, and on request those that are unchanged.
+fn remaining_objects(body: &Body, view: View, comment: &mut Comment) {
     let left = body.left.iter().map(|it| with_code(&left::sentence(it, view.unchanged)));
     list("Not removed:", left.map(|it| format!("- {it}\n")), comment);
-    let unchanged = body.unchanged.iter().filter(|_| view.unchanged);
-    let unchanged = unchanged.map(|it| format!("- {}: {}\n", it.0.word(), code(&it.1.join(", "))));
-    list("Unchanged:", unchanged, comment);
+
+    if view.unchanged {
+        let unchanged = body
+            .unchanged
+            .iter()
+            .map(|(object, names)| format!("- {}: {}\n", object.word(), code(&names.join(", "))));
+        list("Unchanged:", unchanged, comment);
+    }
+}
+
+/// Adds a folded section for each plan that says where the tasks run.
+fn placements(plans: &[&PlanText], comment: &mut Comment) {
     for PlanText { stack, after, .. } in plans {
         let of = if plans.len() > 1 { format!(" of {stack}") } else { String::new() };
         let title = format!("After the deploy{of}");
@@ -139,10 +179,12 @@ impl PlanText {
     pub(super) fn of(answer: &Answer, plan: Option<&Plan>, view: View) -> io::Result<Self> {
         let mut text = Self { stack: answer.content.label.clone(), ..Self::default() };
         let Some(plan) = plan else { return Ok(text) };
+
         // The deploy does not get as far as placing tasks if it stops.
         if answer.content.halt.is_none() {
             text.problems.push(text_of(|out| markdown_problems(plan, &answer.swarm, out))?);
         }
+
         if view.placement {
             text.after = Some(text_of(|out| {
                 PlanFormat::Markdown.write_for(plan, &answer.swarm, &answer.entrances, out)
@@ -164,6 +206,7 @@ fn table(title: Option<&str>, blocks: &[&Block], links: Links, comment: &mut Com
     if blocks.is_empty() {
         return;
     }
+
     let title = title.map(|it| format!("\n{it}\n")).unwrap_or_default();
     comment.add(&format!("{title}\n| Change | Edit |\n|---|---|\n"));
     let rows: Vec<String> = blocks.iter().flat_map(|it| rows(it, links)).collect();
@@ -171,37 +214,51 @@ fn table(title: Option<&str>, blocks: &[&Block], links: Links, comment: &mut Com
 }
 
 fn rows(block: &Block, links: Links) -> Vec<String> {
-    let at = |places: &Places| match places.text() {
-        Some(text) => format!(" ({})", link(plain(&text), places.first().as_ref(), links)),
-        None => String::new(),
-    };
-    let target = |(it, names): (&Target, &[&str])| {
-        let colon = if it.effect.is_empty() { "" } else { ": " };
-        let sign = plain(it.sign.sign());
-        let names = code(&names.join(", "));
-        format!("{sign} {} {names}{colon}{}{}", it.word, with_code(&it.effect), at(&it.place))
-    };
-    let targets = block
-        .targets
-        .iter()
-        .flat_map(|it| it.names.chunks(MAX_NAMES).map(move |names| (it, names)));
-    let targets: Vec<_> = targets.map(target).collect();
-    let mut lines = Vec::new();
-    for (edit, place) in &block.edits {
-        if let [only] = &edit.lines[..] {
-            lines.push(format!("{}: {}{}", plain(&edit.name), code(only), at(place)));
-        } else {
-            lines.push(format!("{}{}:", plain(&edit.name), at(place)));
-            lines.extend(edit.lines.iter().map(|it| code(it)));
-        }
-    }
-    lines.extend(block.notes.iter().map(|it| with_code(it)));
-    for fix in &block.fixes {
-        let command = fix.command.as_ref().map(|it| format!(": {}", code(it)));
-        lines.push(format!("Fix: {}{}", with_code(&fix.text), command.unwrap_or_default()));
-    }
+    let targets: Vec<_> = block.targets.iter().flat_map(|it| target_lines(it, links)).collect();
+    let edits = edit_lines(block, links);
+
     let cell =
         |all: &[String], row| all.chunks(MAX_LINES).nth(row).unwrap_or_default().join("<br>");
-    let rows = 0..targets.len().max(lines.len()).div_ceil(MAX_LINES);
-    rows.map(|it| format!("| {} | {} |\n", cell(&targets, it), cell(&lines, it))).collect()
+    let rows = 0..targets.len().max(edits.len()).div_ceil(MAX_LINES);
+    rows.map(|it| format!("| {} | {} |\n", cell(&targets, it), cell(&edits, it))).collect()
+}
+
+/// Returns the link to some places in parentheses, after a space.
+fn place_suffix(places: &Places, links: Links) -> String {
+    match places.text() {
+        Some(text) => format!(" ({})", link(plain(&text), places.first().as_ref(), links)),
+        None => String::new(),
+    }
+}
+
+/// Returns the lines of a target in the column "Change".
+fn target_lines(target: &Target, links: Links) -> Vec<String> {
+    let sign = plain(target.sign.sign());
+    let colon = if target.effect.is_empty() { "" } else { ": " };
+    let effect = with_code(&target.effect);
+    let place = place_suffix(&target.place, links);
+
+    let names = target.names.chunks(MAX_NAMES).map(|names| code(&names.join(", ")));
+    names.map(|names| format!("{sign} {} {names}{colon}{effect}{place}", target.word)).collect()
+}
+
+/// Returns the lines of a block in the column "Edit".
+fn edit_lines(block: &Block, links: Links) -> Vec<String> {
+    let mut cell = Vec::new();
+    for (edit, place) in &block.edits {
+        let place = place_suffix(place, links);
+        if let [only] = &edit.lines[..] {
+            cell.push(format!("{}: {}{place}", plain(&edit.name), code(only)));
+        } else {
+            cell.push(format!("{}{place}:", plain(&edit.name)));
+            cell.extend(edit.lines.iter().map(|it| code(it)));
+        }
+    }
+
+    cell.extend(block.notes.iter().map(|it| with_code(it)));
+    for fix in &block.fixes {
+        let command = fix.command.as_ref().map(|it| format!(": {}", code(it)));
+        cell.push(format!("Fix: {}{}", with_code(&fix.text), command.unwrap_or_default()));
+    }
+    cell
 }

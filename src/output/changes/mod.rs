@@ -21,6 +21,7 @@ mod place;
 mod problem;
 mod review;
 mod routes;
+mod row;
 mod table;
 mod value;
 mod view;
@@ -93,14 +94,15 @@ impl Reviewed<'_> {
     ) -> io::Result<()> {
         let mask = Mask::of(self.hidden);
         let document = Document::of(self, &mask);
-        self.write(&document, &Answer::of(self, &document, &mask), (format, view), out)
+        self.write(&document, &Answer::of(self, &document, &mask), format, view, out)
     }
 
     fn write(
         &self,
         document: &Document,
         answer: &Answer,
-        (format, view): (PlanFormat, View),
+        format: PlanFormat,
+        view: View,
         out: &mut dyn WriteColor,
     ) -> io::Result<()> {
         match format {

@@ -56,8 +56,12 @@ impl<'a> Places<'a> {
     /// Names the first lines of the first file, and counts the others. What the `previous` places have said is left
     /// out, so the result can be `:17` or nothing.
     pub(super) fn after(&self, previous: &Self) -> Option<String> {
-        let (file, lines) = self.0.first().filter(|_| self != previous)?;
-        let file = if previous.0.first().is_some_and(|it| it.0 == file) { "" } else { file };
+        if self == previous {
+            return None;
+        }
+
+        let (file, lines) = self.0.first()?;
+        let file = if previous.0.keys().next() == Some(file) { "" } else { file };
         let named: Vec<_> = lines.iter().take(MAX_NAMED).map(usize::to_string).collect();
         let others = self.0.values().map(BTreeSet::len).sum::<usize>() - named.len();
         let others = if others > 0 { format!(" (+{others})") } else { String::new() };

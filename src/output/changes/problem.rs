@@ -50,23 +50,50 @@ impl Problem {
         Self { sign: Sign::Fails, text, finding: None }
     }
 
-    /// Orders problems from the mildest to the worst.
-    fn rank(&self) -> (Sign, bool, Severity, Harm) {
+    fn rank(&self) -> Rank {
+        let sign = self.sign;
         match &self.finding {
-            Some(it) => (self.sign, it.is_new, it.severity, it.harm),
-            None => (self.sign, true, Severity::Error, Harm::Refusal),
+            Some(it) => Rank { sign, is_new: it.is_new, severity: it.severity, harm: it.harm },
+            None => Rank { sign, is_new: true, severity: Severity::Error, harm: Harm::Refusal },
         }
     }
+
+    /// Returns its text without the names in which its copies differ. `label` is that of its stack.
+    fn common_text(&self, label: &str, has_several_stacks: bool) -> String {
+        let Some(finding) = &self.finding else { return self.text.clone() };
+        let text = match &finding.service {
+            Some(service) => self.text.replace(&format!("`{service}`"), ""),
+            None => self.text.clone(),
+        };
+
+        // What has the name of its stack in it is still the same finding in each stack that shares the file.
+        if has_several_stacks && finding.copies.conflict.is_none() {
+            let stack = label.split(' ').next().unwrap_or_default();
+            return text.replace(&format!("`{stack}_"), "`");
+        }
+        text
+    }
+}
+
+/// Orders problems from the mildest to the worst.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Rank {
+    sign: Sign,
+    is_new: bool,
+    severity: Severity,
+    harm: Harm,
 }
 
 impl Reviewed<'_> {
     /// Returns the problems of the deploy.
     pub(super) fn problems(&self, mask: &Mask) -> Vec<Problem> {
+        // The first finding that stops the deploy takes the place of this sentence.
         let mut stop = self
             .diff
             .halt
             .map(|it| format!("the deploy stops at {}", words::refused(self.diff, it)));
         let mut problems = Vec::new();
+
         // Docker creates networks, secrets and configs before it gets to a service.
         let stops_early = self.diff.reach(Stage::Services) == Reach::Not;
         let (late, early): (Vec<_>, Vec<_>) =
@@ -86,6 +113,7 @@ impl Reviewed<'_> {
             };
             problems.push(Problem::of(mask.concern(finding), effect));
         }
+
         let is_explained =
             self.sign() < DeploySign::Fails || problems.iter().any(|it| it.sign == Sign::Fails);
         let failure = stop.or_else(|| if is_explained { None } else { self.failure_of_plan() });
@@ -179,54 +207,40 @@ struct Alike<'a> {
 /// Returns the problems of some stacks, the worst first. Each help and each note is given once. All that was not
 /// understood is one problem, the last.
 pub(super) fn list(stacks: &[&Content]) -> Vec<ListedProblem> {
-    let (mut groups, mut conflicts) = (IndexMap::<_, Alike>::new(), FxHashMap::default());
-    for (label, first) in
-        stacks.iter().flat_map(|stack| stack.problems.iter().map(|it| (&stack.label, it)))
-    {
-        if first.sign == Sign::Unknown {
-            continue;
-        }
+    let mut groups = group_alike(stacks);
+    groups.sort_by_key(|it| Reverse(it.first.rank()));
 
-        let finding = first.finding.as_ref();
-        let service = finding.and_then(|it| it.service.as_ref());
-        // What has the name of its stack in it is still the same finding in each stack that shares the file.
-        let is_of_line = finding.is_some_and(|it| it.copies.conflict.is_none() && stacks.len() > 1);
-        let mut text = service
-            .map_or_else(|| first.text.clone(), |it| first.text.replace(&format!("`{it}`"), ""));
-        if is_of_line {
-            text = text.replace(&format!("`{}_", label.split(' ').next().unwrap_or_default()), "`");
-        }
-        let mut key = (first.rank(), finding.map(|it| it.rule), text);
-        if let Some(conflict) = finding.and_then(|it| it.copies.conflict.as_ref()) {
-            key = conflicts.entry(conflict).or_insert(key).clone();
-        }
-        let (rank, rule, text) = key;
-        let group =
-            groups.entry((rank.0.sign(), rank.1, rank.2, rule, text)).or_insert_with(|| Alike {
-                first,
-                places: Places::default(),
-                services: IndexSet::new(),
-                labels: IndexSet::new(),
-            });
-        group.labels.insert(label);
-        // The sentence about one side of a conflict names the other.
-        if group.first.text == first.text || finding.is_none_or(|it| it.copies.conflict.is_none()) {
-            group.services.extend(service);
-        }
-        if let Some(finding) = finding {
-            group.places.add(&finding.path, finding.line);
-        }
-    }
-    groups.sort_by_key(|_, it| Reverse(it.first.rank()));
-
-    let names = groups.values().filter_map(|it| it.first.finding.as_ref()?.accepted_by.as_deref());
+    let names = groups.iter().filter_map(|it| it.first.finding.as_ref()?.accepted_by.as_deref());
     let mut acceptance = acceptance::advice_for_all(names);
     let mut said = FxHashSet::default();
     groups
-        .into_values()
+        .into_iter()
         .map(|it| it.listed(&mut said, &mut acceptance))
         .chain(doubts(stacks))
         .collect()
+}
+
+/// Groups the problems other than doubts, in the order in which they first appear.
+fn group_alike<'a>(stacks: &[&'a Content]) -> Vec<Alike<'a>> {
+    let mut groups = IndexMap::new();
+    let mut keys_of_conflicts = FxHashMap::default();
+
+    for stack in stacks {
+        for problem in stack.problems.iter().filter(|it| it.sign != Sign::Unknown) {
+            let finding = problem.finding.as_ref();
+            let Rank { sign, is_new, severity, .. } = problem.rank();
+            let text = problem.common_text(&stack.label, stacks.len() > 1);
+            let mut key = (sign.sign(), is_new, severity, finding.map(|it| it.rule), text);
+
+            // All sides of a conflict join the group of the first.
+            if let Some(conflict) = finding.and_then(|it| it.copies.conflict.as_ref()) {
+                key = keys_of_conflicts.entry(conflict).or_insert(key).clone();
+            }
+
+            groups.entry(key).or_insert_with(|| Alike::new(problem)).add(&stack.label, problem);
+        }
+    }
+    groups.into_values().collect()
 }
 
 /// Returns the one line about the changed inputs that were not understood.
@@ -254,7 +268,42 @@ fn doubts(stacks: &[&Content]) -> Option<ListedProblem> {
     })
 }
 
-impl Alike<'_> {
+impl<'a> Alike<'a> {
+    fn new(first: &'a Problem) -> Self {
+        Self {
+            first,
+            places: Places::default(),
+            services: IndexSet::new(),
+            labels: IndexSet::new(),
+        }
+    }
+
+    fn add(&mut self, label: &'a String, problem: &'a Problem) {
+        self.labels.insert(label);
+        let Some(finding) = &problem.finding else { return };
+
+        self.places.add(&finding.path, finding.line);
+        // The sentence about one side of a conflict names the other.
+        if self.first.text == problem.text || finding.copies.conflict.is_none() {
+            self.services.extend(&finding.service);
+        }
+    }
+
+    /// Returns the sentence of the first problem, followed by the services that it does not name.
+    fn text(&self) -> String {
+        let text = &self.first.text;
+        let is_named =
+            |name: &str| text.contains(&format!("`{name}`")) || text.contains(&format!("_{name}`"));
+        let others: Vec<_> =
+            self.services.iter().filter(|it| !is_named(it)).map(|it| format!("`{it}`")).collect();
+
+        match others.len() {
+            0 => text.clone(),
+            all if all == self.services.len() => format!("{text}, in {}", few(&others)),
+            _ => format!("{text}; the same goes for {}", listed(&others)),
+        }
+    }
+
     /// Leaves out the sentences that have been `said`. The first finding that a comment can accept takes the sentence about
     /// the `acceptance` of all.
     fn listed(
@@ -262,36 +311,29 @@ impl Alike<'_> {
         said: &mut FxHashSet<String>,
         acceptance: &mut Option<String>,
     ) -> ListedProblem {
-        let Problem { sign, text, finding } = self.first;
-        let is_named = |name: &&&String| {
-            text.contains(&format!("`{name}`")) || text.contains(&format!("_{name}`"))
-        };
-        let others: Vec<_> =
-            self.services.iter().filter(|it| !is_named(it)).map(|it| format!("`{it}`")).collect();
-        let mut text = match others.len() {
-            0 => text.clone(),
-            all if all == self.services.len() => format!("{text}, in {}", few(&others)),
-            _ => format!("{text}; the same goes for {}", listed(&others)),
-        };
+        let Problem { sign, finding, .. } = self.first;
+        let mut text = self.text();
+
         let mut notes = Vec::new();
-        if let Some(it) = finding {
-            notes.extend(it.effects.iter().map(|it| format!("Also, {it}.")));
-            if !it.is_new {
+        if let Some(finding) = finding {
+            notes.extend(finding.effects.iter().map(|it| format!("Also, {it}.")));
+            if !finding.is_new {
                 match once("This is not new, but this deploy runs into it.".to_owned(), said) {
                     Some(note) => notes.push(note),
                     None => text += " (not new either)",
                 }
-            } else if it.severity == Severity::Error && !it.breaks {
+            } else if finding.severity == Severity::Error && !finding.breaks {
                 notes.extend(once(
                     "This does not stop the deploy, so it fails only with `--fail-on error`."
                         .to_owned(),
                     said,
                 ));
             }
-            if it.accepted_by.is_some() {
+            if finding.accepted_by.is_some() {
                 notes.extend(acceptance.take());
             }
         }
+
         ListedProblem {
             sign: *sign,
             labels: self.labels.into_iter().cloned().collect(),

@@ -10,28 +10,28 @@ use crate::secrecy::mask::Mask;
 /// place of the address that was cut from it.
 pub(super) fn masked(changes: &[RouteChange], mask: &Mask) -> Vec<RouteChange> {
     let names = |all: &BTreeSet<String>| all.iter().map(|it| mask.text(it)).collect();
-    let masked = |it: &RouteChange| {
-        let rule = mask.values(&it.route.rule);
-        let address = if rule == it.route.rule { mask.text(&it.address) } else { rule };
+    let masked = |change: &RouteChange| {
+        let rule = mask.values(&change.route.rule);
+        let address = if rule == change.route.rule { mask.text(&change.address) } else { rule };
         RouteChange {
             address,
-            old_services: names(&it.old_services),
-            new_services: names(&it.new_services),
-            ..it.clone()
+            old_services: names(&change.old_services),
+            new_services: names(&change.new_services),
+            ..change.clone()
         }
     };
     changes.iter().map(masked).collect()
 }
 
 /// Describes an address that appears or moves, such as `wiki.example.org appears`. A loss is a finding.
-pub(super) fn line(it: &RouteChange) -> Option<String> {
-    let [old, new] = [&it.old_services, &it.new_services].map(|it| few(&Vec::from_iter(it)));
-    match it.change {
-        RouteEvent::Moves => Some(format!("{} moves from {old} to {new}", it.address)),
-        RouteEvent::Appears if it.cause.as_ref().is_some_and(|it| it.full_name() == new) => {
-            Some(format!("{} appears", it.address))
+pub(super) fn line(route: &RouteChange) -> Option<String> {
+    let [old, new] = [&route.old_services, &route.new_services].map(|it| few(&Vec::from_iter(it)));
+    match route.change {
+        RouteEvent::Moves => Some(format!("{} moves from {old} to {new}", route.address)),
+        RouteEvent::Appears if route.cause.as_ref().is_some_and(|it| it.full_name() == new) => {
+            Some(format!("{} appears", route.address))
         }
-        RouteEvent::Appears => Some(format!("{} appears, and leads to {new}", it.address)),
+        RouteEvent::Appears => Some(format!("{} appears, and leads to {new}", route.address)),
         _ => None,
     }
 }

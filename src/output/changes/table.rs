@@ -36,6 +36,15 @@ pub(super) struct Table {
     lines: Vec<Line>,
 }
 
+/// The columns in which a cell can start.
+#[derive(Clone, Copy)]
+struct CellStart {
+    /// The earliest one next to a name.
+    beside: usize,
+    /// The one in the next line.
+    below: usize,
+}
+
 /// Escaped text, or a line of it.
 #[derive(Default)]
 struct Line {
@@ -75,6 +84,7 @@ impl Table {
         let mut table = Self { width, lines: Vec::new() };
         let targets = blocks.iter().flat_map(|it| &it.targets).filter(|it| !it.effect.is_empty());
         let effects = table.column(targets.map(|it| NAMES + columns(&it.names.join(", "))));
+
         let mut follows_details = false;
         for block in blocks {
             // Blocks that are only a heading stay together.
@@ -84,7 +94,10 @@ impl Table {
                 table.lines.push(Line::default());
             }
             follows_details = has_details;
-            table.add_block(block, effects);
+
+            table.add_targets(block, effects);
+            table.add_edits(block);
+            table.add_notes_and_fixes(block);
         }
         table
     }
@@ -110,7 +123,7 @@ impl Table {
             let text = row.text(self.width.min(View::WIDEST).saturating_sub(start));
             self.add_cell(
                 &[Line::of(&[(Style::Plain, &text)])],
-                (aligned, NAMES + GAP),
+                CellStart { beside: aligned, below: NAMES + GAP },
                 None,
                 None,
             );
@@ -131,7 +144,8 @@ impl Table {
         ends.filter(|it| *it <= LAST_ALIGNED.min(self.width / 2)).max().unwrap_or(0) + GAP
     }
 
-    fn add_block(&mut self, block: &Block, effects: usize) {
+    /// Adds the headings of a block, whose effects start in the column `effects`.
+    fn add_targets(&mut self, block: &Block, effects: usize) {
         let mut previous = None;
         for target in &block.targets {
             let head = match previous.replace(target.word) {
@@ -140,17 +154,22 @@ impl Table {
                 Some(_) => String::new(),
             };
             self.add_row(target.sign, &head, &target.names.join(", "));
+
             let effect =
                 (!target.effect.is_empty()).then(|| Line::of(&[(Style::Plain, &target.effect)]));
             self.add_cell(
                 effect.as_slice(),
-                (effects, NAMES + GAP),
+                CellStart { beside: effects, below: NAMES + GAP },
                 target.place.text().as_deref(),
                 None,
             );
         }
+    }
+
+    fn add_edits(&mut self, block: &Block) {
         let names = names(block);
         let values = self.column(names.iter().map(|it| it.start + columns(it.text)));
+
         // The place of the first edit has the name of the file, and so may only fit in the line above.
         let mut above =
             self.lines.len().checked_sub(1).filter(|it| self.lines[*it].place.is_none());
@@ -166,26 +185,32 @@ impl Table {
                 self.append(&Line::of(&[(Style::Plain, heading)]), EDITS, EDITS + GAP);
                 above = Some(self.lines.len() - 1);
             }
+
             self.lines.push(Line::default());
             self.append(&Line::of(&[(Style::Plain, name.text)]), name.start, name.start + GAP);
             let lines: Vec<_> = edit.styled_lines().iter().map(|it| Line::of(it)).collect();
-            self.add_cell(&lines, (values, name.start + GAP), place.as_deref(), above.take());
+            let start = CellStart { beside: values, below: name.start + GAP };
+            self.add_cell(&lines, start, place.as_deref(), above.take());
         }
+    }
+
+    fn add_notes_and_fixes(&mut self, block: &Block) {
         for note in &block.notes {
             self.add_note(note);
         }
+
         for fix in &block.fixes {
             let whole = format!("Fix: {fix}");
-            match fix.command.as_ref().filter(|_| EDITS + columns(&whole) > self.width) {
-                None => self.add_note(&whole),
+            match &fix.command {
                 // A command is never wrapped, so that it can be copied.
-                Some(command) => {
+                Some(command) if EDITS + columns(&whole) > self.width => {
                     self.add_note(&format!("Fix: {}:", fix.text));
                     self.lines.push(Line::of(&[
                         (Style::Plain, &" ".repeat(EDITS + GAP)),
                         (Style::Plain, command),
                     ]));
                 }
+                _ => self.add_note(&whole),
             }
         }
     }
@@ -211,7 +236,7 @@ impl Table {
     fn add_cell(
         &mut self,
         texts: &[Line],
-        (beside, below): (usize, usize),
+        CellStart { beside, below }: CellStart,
         place: Option<&str>,
         above: Option<usize>,
     ) {
@@ -220,6 +245,7 @@ impl Table {
         let longest = texts.iter().map(|it| columns(&it.text)).max().unwrap_or(0);
         let is_beside = beside + longest <= self.width || beside <= self.width / 3;
         let start = if is_beside { beside } else { below };
+
         let mut ends = Vec::new();
         for text in texts {
             if !(is_beside && ends.is_empty()) {
@@ -228,11 +254,18 @@ impl Table {
             self.append(text, start, start + GAP);
             ends.push(self.lines.len() - 1);
         }
+
         let Some(place) = place.map(|it| escaped(it).into_owned()) else { return };
+        let name = (!is_beside).then_some(name);
+        let candidates = name.iter().chain(ends.first()).chain(&above).chain(&ends);
+        self.add_place(place, candidates.copied());
+    }
+
+    /// Puts a place at the end of the first of these lines that has room, or else in a new line.
+    fn add_place(&mut self, place: String, mut candidates: impl Iterator<Item = usize>) {
         let fits =
             |at: &usize| columns(&self.lines[*at].text) + GAP + columns(&place) <= self.width;
-        let name = (!is_beside).then_some(name);
-        match name.iter().chain(ends.first()).chain(&above).chain(&ends).copied().find(fits) {
+        match candidates.find(fits) {
             Some(at) => self.lines[at].place = Some(place),
             None => self.lines.push(Line { place: Some(place), ..Line::default() }),
         }
@@ -252,20 +285,23 @@ impl Table {
             source
                 .parts(offset..offset + first.len())
                 .for_each(|(style, text)| line.push(style, text));
+
             if rest.is_empty() {
                 break;
             }
-            (offset, start) = (source.text.len() - rest.len(), indent);
+            offset = source.text.len() - rest.len();
+            start = indent;
             self.lines.push(Line::default());
         }
     }
 
     pub(super) fn write(&self, out: &mut dyn WriteColor) -> io::Result<()> {
-        let needed = |it: &Line| {
-            let start = if it.text.is_empty() { View::WIDEST } else { columns(&it.text) };
-            start + it.place.as_ref().map_or(0, |it| 2 * GAP + columns(it))
+        let needed = |line: &Line| {
+            let start = if line.text.is_empty() { View::WIDEST } else { columns(&line.text) };
+            start + line.place.as_ref().map_or(0, |it| 2 * GAP + columns(it))
         };
         let edge = self.lines.iter().map(needed).max().unwrap_or(0).min(self.width);
+
         for line in &self.lines {
             let text = line.text.trim_end();
             line.parts(0..text.len()).try_for_each(|(style, text)| style.write(text, out))?;
@@ -291,10 +327,11 @@ struct Name<'a> {
 /// Returns the name of each edit of a block.
 fn names<'a>(block: &Block<'a>) -> Vec<Name<'a>> {
     let mut names = Vec::new();
-    for run in block.edits.chunk_by(|a, b| a.0.stem() == b.0.stem()) {
-        let stem = run[0].0.stem().filter(|_| run.len() >= LEAST_UNDER_HEADING);
+    for run in block.edits.chunk_by(|(one, _), (next, _)| one.stem() == next.stem()) {
+        let (first, _) = &run[0];
+        let stem = if run.len() >= LEAST_UNDER_HEADING { first.stem() } else { None };
         names.extend(run.iter().enumerate().map(|(index, (edit, _))| Name {
-            heading: stem.filter(|_| index == 0),
+            heading: if index == 0 { stem } else { None },
             text: edit.name[stem.map_or(0, str::len)..].trim_start(),
             start: if stem.is_some() { EDITS + GAP } else { EDITS },
         }));

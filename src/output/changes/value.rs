@@ -1,6 +1,6 @@
 //! Formats field values in stack file syntax.
 
-use serde_json::Value;
+use serde_json::{Map, Value};
 use swarm_plan_core::amount;
 use swarm_plan_core::plan::effect::Unit;
 use swarm_plan_core::value::sha256;
@@ -13,6 +13,7 @@ pub(super) fn is_saved_as_hash(path: &str, value: &Value) -> bool {
     path.contains("Env[") && value.as_str().and_then(sha256::digits).is_some()
 }
 
+/// Formats a value without a unit. Ports, mounts and the like are recognized by their keys in the Engine API.
 fn plain(value: &Value, depth: usize) -> String {
     match value {
         Value::Null => "null".to_owned(),
@@ -31,13 +32,7 @@ fn plain(value: &Value, depth: usize) -> String {
             let mode = map.get("PublishMode").and_then(Value::as_str);
             mode.unwrap_or("ingress").to_owned()
         }
-        Value::Object(map) if map.contains_key("Target") && map.contains_key("Type") => {
-            let text = |key| map.get(key).and_then(Value::as_str).unwrap_or_default();
-            let is_read_only = map.get("ReadOnly").is_some_and(|it| *it == Value::Bool(true));
-            let mode = if is_read_only { ", read-only" } else { "" };
-            let source = if text("Source").is_empty() { "without a name" } else { text("Source") };
-            format!("{} {source}{mode}", text("Type"))
-        }
+        Value::Object(map) if map.contains_key("Target") && map.contains_key("Type") => mount(map),
         Value::Object(map) if map.contains_key("Spread") => {
             format!("spread over {}", plain(&map["Spread"]["SpreadDescriptor"], depth + 1))
         }
@@ -57,6 +52,14 @@ fn plain(value: &Value, depth: usize) -> String {
         }
         other => other.to_string(),
     }
+}
+
+fn mount(map: &Map<String, Value>) -> String {
+    let text = |key| map.get(key).and_then(Value::as_str).unwrap_or_default();
+    let is_read_only = map.get("ReadOnly").is_some_and(|it| *it == Value::Bool(true));
+    let mode = if is_read_only { ", read-only" } else { "" };
+    let source = if text("Source").is_empty() { "without a name" } else { text("Source") };
+    format!("{} {source}{mode}", text("Type"))
 }
 
 /// Formats a value in stack file syntax.

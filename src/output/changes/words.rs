@@ -198,7 +198,7 @@ pub(super) fn docker(message: &str) -> String {
         return format!("open {}: {why}", relative(path.into()).display());
     }
     let starts = ["desc = ", "Error response from daemon: "];
-    let reason = starts.iter().find_map(|it| Some(message.split_once(it)?.1));
+    let reason = starts.iter().find_map(|it| message.split_once(it)).map(|(_, reason)| reason);
     // Without a running swarm, the service's ID is a placeholder.
     reason.unwrap_or(message).replace(" (<service-id>)", "")
 }
@@ -212,49 +212,54 @@ pub(super) fn reach(reach: Reach) -> &'static str {
     }
 }
 
-/// Returns sentences that explain what has and has not been changed when the deploy stops.
-pub(super) fn halt(diff: &Diff, halt: Halt) -> Vec<String> {
-    let mut lines = vec!["The deploy stops here.".to_owned()];
-    let changes = |is_wanted: &dyn Fn(Stage) -> bool, outcomes: &[Outcome]| -> Vec<String> {
-        let steps = diff.steps.iter().filter(|it| is_wanted(it.stage));
-        let changes = steps.flat_map(|it| &it.changes);
-        changes.filter(|it| outcomes.contains(&it.outcome)).map(|it| it.name.clone()).collect()
-    };
-    let before = |stage: Stage| stage < halt.stage;
-    let done = [
-        ("removed", changes(&before, &[Outcome::Delete])),
-        ("created", changes(&before, &[Outcome::Create])),
-        ("updated", changes(&before, &[Outcome::InPlace])),
-    ];
-    let is_early = halt.stage < Stage::Services;
-    let all = [Outcome::Create, Outcome::InPlace, Outcome::Scale, Outcome::Restart];
-    let others = changes(&|stage| stage == halt.stage && !halt.before, &all);
-    match done.iter().filter(|it| !it.1.is_empty()).count() {
-        0 if is_early && others.is_empty() => {
-            lines.push(
-                "In this stack, nothing was changed before, and no service is updated.".to_owned(),
-            );
-            return lines;
+/// Returns the names of the objects with one of some outcomes in the wanted steps.
+fn names_with(diff: &Diff, outcomes: &[Outcome], is_wanted: impl Fn(Stage) -> bool) -> Vec<String> {
+    let steps = diff.steps.iter().filter(|it| is_wanted(it.stage));
+    let changes = steps.flat_map(|it| &it.changes);
+    changes.filter(|it| outcomes.contains(&it.outcome)).map(|it| it.name.clone()).collect()
+}
+
+/// Returns sentences about what a deploy has changed, or might have changed, when it stops.
+fn changed_before(diff: &Diff, halt: Halt) -> Vec<String> {
+    let mut lines = Vec::new();
+    for (what, outcome) in
+        [("removed", Outcome::Delete), ("created", Outcome::Create), ("updated", Outcome::InPlace)]
+    {
+        let names = names_with(diff, &[outcome], |stage| stage < halt.stage);
+        if !names.is_empty() {
+            let is = if names.len() == 1 { "is" } else { "are" };
+            lines.push(format!("{} {is} already {what}.", few(&names)));
         }
-        0 if others.is_empty() => {
-            lines.push("In this stack, nothing was changed before.".to_owned())
-        }
-        _ => {}
     }
-    for (what, names) in done.iter().filter(|it| !it.1.is_empty()) {
-        let is = if names.len() == 1 { "is" } else { "are" };
-        lines.push(format!("{} {is} already {what}.", few(names)));
-    }
-    if !others.is_empty() {
-        let names = few(&others);
+
+    let updates = [Outcome::Create, Outcome::InPlace, Outcome::Scale, Outcome::Restart];
+    let in_same_step = names_with(diff, &updates, |stage| stage == halt.stage && !halt.before);
+    if !in_same_step.is_empty() {
+        let names = few(&in_same_step);
         let step = halt.stage.word();
         lines.push(format!(
             "Docker deploys the {step} in random order, so {names} might already be updated."
         ));
     }
-    if is_early {
-        lines.push("No service of this stack is updated.".to_owned());
-    }
+    lines
+}
+
+/// Returns sentences that explain what has and has not been changed when the deploy stops.
+pub(super) fn halt(diff: &Diff, halt: Halt) -> Vec<String> {
+    let changed = changed_before(diff, halt);
+    let is_before_services = halt.stage < Stage::Services;
+    let spared = match (changed.is_empty(), is_before_services) {
+        (true, true) => {
+            Some("In this stack, nothing was changed before, and no service is updated.")
+        }
+        (true, false) => Some("In this stack, nothing was changed before."),
+        (false, true) => Some("No service of this stack is updated."),
+        (false, false) => None,
+    };
+
+    let mut lines = vec!["The deploy stops here.".to_owned()];
+    lines.extend(changed);
+    lines.extend(spared.map(str::to_owned));
     lines
 }
 

@@ -28,6 +28,13 @@ type Key = (&'static str, PathBuf, usize);
 /// The listed findings of one stack of `check`.
 type Listed<'a> = (&'a Sources, &'a mut Vec<Diagnostic>, &'a mut Vec<Mark>);
 
+/// The indexes of a stack of `check`, and of one of its findings.
+#[derive(Clone, Copy)]
+struct Position {
+    stack: usize,
+    at: usize,
+}
+
 fn key_of(finding: &Diagnostic, sources: &Sources) -> Key {
     let (line, _) = place(sources, finding.span, finding.span.start());
     (finding.rule, full_path(sources.get(finding.span.source).name.as_ref()), line)
@@ -74,51 +81,64 @@ impl GateReport {
 
     /// Gives each finding one level in both reports, adds those to `checked` that only the changes have, and decides.
     pub(crate) fn join(&mut self, mut checked: Vec<Listed>) {
-        let mut places: FxHashMap<Key, Vec<(usize, usize)>> = FxHashMap::default();
+        self.match_findings(&mut checked);
+
+        let mut findings = checked.iter().flat_map(|(_, findings, _)| findings.iter());
+        self.fails |= findings.any(|it| it.severity >= self.fail_on);
+
+        if !self.fails {
+            for problem in problems_of_change(&mut self.stacks).filter(|it| it.sign == Sign::Fails)
+            {
+                problem.sign = Sign::Risk;
+            }
+        }
+    }
+
+    /// Pairs each finding of the changes with that of `check`, and gives both the higher level.
+    fn match_findings(&mut self, checked: &mut [Listed]) {
+        let mut positions: FxHashMap<Key, Vec<Position>> = FxHashMap::default();
         let mut conflicts = FxHashMap::default();
         for (stack, (sources, findings, marks)) in checked.iter().enumerate() {
             for (at, finding) in findings.iter().enumerate() {
-                places.entry(key_of(finding, sources)).or_default().push((stack, at));
-                conflicts
-                    .extend(marks[at].conflict.clone().map(|it| (it, key_of(finding, sources))));
+                positions.entry(key_of(finding, sources)).or_default().push(Position { stack, at });
+                if let Some(conflict) = &marks[at].conflict {
+                    conflicts.insert(conflict.clone(), key_of(finding, sources));
+                }
             }
         }
-        let mut problems: Vec<&mut Problem> = Vec::new();
-        for StackChange { content, loose, is_untouched, .. } in &mut self.stacks {
-            let own = (!*is_untouched).then_some(content);
-            problems.extend(loose.iter_mut().chain(own).flat_map(|it| &mut it.problems));
-        }
-        for Problem { sign, finding, .. } in problems.iter_mut().map(|it| &mut **it) {
+
+        for Problem { sign, finding, .. } in problems_of_change(&mut self.stacks) {
             let Some(concern) = finding else { continue };
+
             // `check` can list a conflict on its other side.
             let conflict = concern.copies.conflict.as_ref();
             let listed = conflict
                 .and_then(|(rule, _, it)| conflicts.get(&fingerprint::of_conflict(rule, it)));
             let key = listed.cloned().unwrap_or_else(|| key_of_concern(concern));
-            if !places.contains_key(&key) && concern.is_new {
-                places.insert(key.clone(), add(concern, &mut checked).into_iter().collect());
+            if !positions.contains_key(&key) && concern.is_new {
+                positions.insert(key.clone(), add(concern, checked).into_iter().collect());
             }
-            let same = places.get(&key).into_iter().flatten().min_by_key(|(stack, at)| {
-                let (_, findings, _) = &checked[*stack];
-                *findings[*at].message() != concern.message
-            });
-            if let Some((stack, at)) = same {
-                let (_, findings, _) = &mut checked[*stack];
-                concern.severity = concern.severity.max(findings[*at].severity);
-                findings[*at].severity = concern.severity;
+
+            if let Some(candidates) = positions.get(&key)
+                && let Some(same) = best_match(concern, candidates, checked)
+            {
+                concern.severity = concern.severity.max(same.severity);
+                same.severity = concern.severity;
                 if concern.severity >= self.fail_on {
-                    (*sign, concern.breaks) = (Sign::Fails, true);
+                    *sign = Sign::Fails;
+                    concern.breaks = true;
                 }
             }
             self.shown.insert(key);
         }
-        let mut findings = checked.iter().flat_map(|(_, findings, _)| findings.iter());
-        self.fails |= findings.any(|it| it.severity >= self.fail_on);
-        if !self.fails {
-            for problem in problems.into_iter().filter(|it| it.sign == Sign::Fails) {
-                problem.sign = Sign::Risk;
-            }
-        }
+    }
+
+    /// Returns the findings of `check` in a stack that the changes do not show, without secrets.
+    fn other_findings(&self, stack: &Checked, least: Severity) -> Vec<Diagnostic> {
+        let mut findings = without_secrets(stack);
+        findings
+            .retain(|it| it.severity >= least && !self.shown.contains(&key_of(it, stack.sources)));
+        findings
     }
 
     /// Whether the change has to do with a stack, or may have.
@@ -128,14 +148,8 @@ impl GateReport {
 
     /// Writes the report to the `log`, and returns it as Markdown. `check` has all findings.
     pub(crate) fn write(&self, check: CheckView, log: &mut dyn WriteColor) -> io::Result<String> {
-        let others_of = |stack: &Checked| {
-            let mut findings = without_secrets(stack);
-            findings.retain(|it| {
-                it.severity >= check.least && !self.shown.contains(&key_of(it, stack.sources))
-            });
-            findings
-        };
-        let findings: Vec<_> = check.stacks.iter().map(others_of).collect();
+        let findings: Vec<_> =
+            check.stacks.iter().map(|it| self.other_findings(it, check.least)).collect();
         let stacks = check.stacks.iter().zip(&findings);
         let stacks: Vec<_> =
             stacks.map(|(it, diagnostics)| Checked { diagnostics, ..*it }).collect();
@@ -148,8 +162,10 @@ impl GateReport {
         let mut body = overview.body(view);
         body.links = Links { top: self.files_url.as_deref(), below: check.below };
         self.add_verdict(&mut body, &failing);
+
         overview.human(&body, view, log)?;
         let mut comment = overview.markdown(&body, view);
+
         if levels.clone().next().is_some() {
             let title = format!("Other findings: {}", counted(levels));
             writeln!(log, "\n{title}")?;
@@ -174,6 +190,7 @@ impl GateReport {
                 .clone_into(&mut line.text);
             body.halts.extend(self.why_no_base.iter().map(|it| format!("The job {it}.")));
         }
+
         if line.sign != Sign::Fails && !failing.is_empty() {
             line.text =
                 format!("{}; the job fails for {}", line.text, counted(failing.iter().copied()));
@@ -186,19 +203,44 @@ impl GateReport {
         if self.is_incomplete {
             line.text += "; the log of the job says what cannot be read";
         }
+
         if self.fails || self.is_incomplete {
             line.sign = Sign::Fails;
         }
     }
 }
 
-/// Adds a finding to the first stack that has its file. Returns the indexes of that stack and of the finding.
-fn add(concern: &ShownConcern, checked: &mut [Listed]) -> Option<(usize, usize)> {
+/// Returns the problems of the stacks that the change touches, and those that belong to no stack.
+fn problems_of_change(stacks: &mut [StackChange]) -> impl Iterator<Item = &mut Problem> {
+    stacks.iter_mut().flat_map(|StackChange { content, loose, is_untouched, .. }| {
+        let own = (!*is_untouched).then_some(content);
+        loose.iter_mut().chain(own).flat_map(|it| &mut it.problems)
+    })
+}
+
+/// Returns the candidate with the message of a concern, or else the first.
+fn best_match<'a>(
+    concern: &ShownConcern,
+    candidates: &[Position],
+    checked: &'a mut [Listed],
+) -> Option<&'a mut Diagnostic> {
+    let best = candidates.iter().min_by_key(|candidate| {
+        let (_, findings, _) = &checked[candidate.stack];
+        *findings[candidate.at].message() != concern.message
+    })?;
+
+    let (_, findings, _) = &mut checked[best.stack];
+    Some(&mut findings[best.at])
+}
+
+/// Adds a finding to the first stack that has its file.
+fn add(concern: &ShownConcern, checked: &mut [Listed]) -> Option<Position> {
     checked.iter_mut().enumerate().find_map(|(stack, (sources, findings, marks))| {
         let (id, source) = sources.all().find(|(_, it)| it.name == concern.path)?;
         let lines = source.text.split_inclusive('\n').take(concern.line.saturating_sub(1));
         let start: usize = lines.map(str::len).sum();
         let end = start + source.text[start..].lines().next().map_or(0, str::len);
+
         let mut finding = Diagnostic::new(
             concern.rule,
             concern.severity,
@@ -208,9 +250,10 @@ fn add(concern: &ShownConcern, checked: &mut [Listed]) -> Option<(usize, usize)>
         if let Some(help) = &concern.help {
             finding.help(help);
         }
+
         let (finding, mark) = Mark::split(Finding::new(finding));
         findings.push(finding);
         marks.push(Mark { is_new: true, harm: concern.harm, ..mark });
-        Some((stack, findings.len() - 1))
+        Some(Position { stack, at: findings.len() - 1 })
     })
 }

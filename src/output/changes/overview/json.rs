@@ -96,24 +96,19 @@ impl Overview<'_> {
                 .collect(),
             diff: serde_json::from_slice(&stack.report).unwrap_or_default(),
         });
-        let version = env!("CARGO_PKG_VERSION");
-        let stacks = entries.collect();
-        let undeclared = Undeclared::all(undeclared);
-        let not_checked = self.gaps().all;
-        let standalone_services = standalone.iter().map(String::as_str).collect();
+
         let loose = self.stacks.iter().flat_map(|it| &it.loose).flat_map(|it| &it.problems);
-        write_json(
-            out,
-            &Document {
-                schema: SCHEMA,
-                version,
-                stacks,
-                not_checked,
-                findings: loose.flat_map(|it| &it.finding).filter(|it| !it.is_doubt()).collect(),
-                undeclared,
-                standalone_services,
-            },
-        )?;
+        let document = Document {
+            schema: SCHEMA,
+            version: env!("CARGO_PKG_VERSION"),
+            stacks: entries.collect(),
+            not_checked: self.gaps().all,
+            findings: loose.flat_map(|it| &it.finding).filter(|it| !it.is_doubt()).collect(),
+            undeclared: Undeclared::all(undeclared),
+            standalone_services: standalone.iter().map(String::as_str).collect(),
+        };
+
+        write_json(out, &document)?;
         writeln!(out)
     }
 }

@@ -85,6 +85,7 @@ impl Overview<'_> {
             let place = worst.places.first().map(|it| format!(" ({it})")).unwrap_or_default();
             Some(worst.sentence(true) + &place)
         };
+
         let text = match failing.len() {
             0 => return None,
             // Without a change, there is room for a few reasons.
@@ -101,6 +102,7 @@ impl Overview<'_> {
         let contents: Vec<_> =
             loose.chain(self.described(view).into_iter().map(|it| &it.content)).collect();
         let mut body = Body::of(&contents);
+
         let headline = &mut body.headline;
         if contents.is_empty() {
             let proviso = proviso(&assumed_values(&self.gaps().all));
@@ -121,6 +123,7 @@ impl Overview<'_> {
             end.extend(["\n", &plain(Sign::Fails.sign()), " ", &with_code(&text), "\n"]);
         }
         comment.end_with(end);
+
         let plans: Vec<_> = self.described(view).into_iter().map(|it| &it.plan).collect();
         markdown::body(body, None, &plans, view, &mut comment);
         comment
@@ -129,11 +132,13 @@ impl Overview<'_> {
     fn human(&self, body: &Body, view: View, out: &mut dyn WriteColor) -> io::Result<()> {
         human::body(body, None, view, out)?;
         self.described(view).iter().try_for_each(|it| out.write_all(&it.problems))?;
+
         let same = self.stacks.iter().filter(|it| view.unchanged && it.is_unremarkable());
         let same: Vec<&str> = same.map(StackChange::label).collect();
         if !same.is_empty() {
             writeln!(out, "\n{}", wrap(&format!("Unchanged: {}", same.join(", ")), 0, 2, view))?;
         }
+
         if let Some(text) = self.untouched(view) {
             writeln!(out)?;
             Sign::Fails.write(out)?;

@@ -84,33 +84,48 @@ impl StackChange {
     pub(crate) fn reviewed(
         about: About,
         is_new: bool,
-        it: &Reviewed,
+        reviewed: &Reviewed,
         (format, view): (PlanFormat, View),
         mut out: Buffer,
     ) -> io::Result<Self> {
-        let mask = Mask::of(it.hidden);
-        let document = Document::of(it, &mask);
-        let answer = Answer::of(it, &document, &mask);
-        let state = match (it.sign() != DeploySign::Fails, is_new, document.summary.changes) {
-            (false, _, _) => State::Fails,
-            (true, true, _) => State::New,
-            (true, false, true) => State::Changed,
-            (true, false, false) => State::Unchanged,
+        let mask = Mask::of(reviewed.hidden);
+        let document = Document::of(reviewed, &mask);
+        let answer = Answer::of(reviewed, &document, &mask);
+
+        let state = if reviewed.sign() == DeploySign::Fails {
+            State::Fails
+        } else if is_new {
+            State::New
+        } else if document.summary.changes {
+            State::Changed
+        } else {
+            State::Unchanged
         };
-        it.write(&document, &answer, (format, view), &mut out)?;
+
+        reviewed.write(&document, &answer, format, view, &mut out)?;
         let report = out.as_slice().to_vec();
         out.clear();
-        let plan = it.plan.filter(|it| answer.content.halt.is_none() && !it.pending.is_empty());
-        if let (Some(plan), PlanFormat::Human) = (plan, format) {
+
+        if format == PlanFormat::Human
+            && answer.content.halt.is_none()
+            && let Some(plan) = reviewed.plan
+            && !plan.pending.is_empty()
+        {
             problems(plan, &answer.swarm, &mut out)?;
         }
+
+        let plan_in_comment = if format == PlanFormat::Markdown { reviewed.plan } else { None };
         Ok(Self {
             report,
             problems: out.into_inner(),
-            plan: PlanText::of(&answer, it.plan.filter(|_| format == PlanFormat::Markdown), view)?,
-            plan_data: if format == PlanFormat::Html { PlanData::of(it, &answer)? } else { None },
-            is_untouched: it.review.is_untouched && !answer.content.problems.is_empty()
-                || has_only_old_risks(it, &answer.content),
+            plan: PlanText::of(&answer, plan_in_comment, view)?,
+            plan_data: if format == PlanFormat::Html {
+                PlanData::of(reviewed, &answer)?
+            } else {
+                None
+            },
+            is_untouched: reviewed.review.is_untouched && !answer.content.problems.is_empty()
+                || has_only_old_risks(reviewed, &answer.content),
             content: answer.content,
             gaps: answer.gaps,
             ..Self::new(about, state, Vec::new())
@@ -128,9 +143,11 @@ impl StackChange {
             let still = if first.is_new || refusal.is_untouched { "" } else { " still" };
             Some(Problem::of(first, Some(format!("Docker{still} refuses the file"))))
         });
+
         let problems = first.into_iter().chain(findings.map(|it| Problem::of(it, None)));
         let mut stack = Self::new(about, State::Refused, problems.collect());
-        (stack.is_untouched, stack.content.rows) = (refusal.is_untouched, refusal.draft_edits.0);
+        stack.is_untouched = refusal.is_untouched;
+        stack.content.rows = refusal.draft_edits.rows;
         stack
     }
 
@@ -194,7 +211,9 @@ impl StackChange {
                 problems: problems.collect(),
                 ..Content::default()
             };
-            self.loose.extend(Some(content).filter(|it| !it.problems.is_empty()));
+            if !content.problems.is_empty() {
+                self.loose.push(content);
+            }
         }
     }
 
@@ -241,10 +260,10 @@ impl StackChange {
 }
 
 /// Whether an edit of a stack's files has no effect, and the stack only has the risks that it had before.
-fn has_only_old_risks(it: &Reviewed, content: &Content) -> bool {
-    let concerns = &it.review.concerns;
-    it.succeeds()
-        && !it.diff.running.is_whole
+fn has_only_old_risks(reviewed: &Reviewed, content: &Content) -> bool {
+    let concerns = &reviewed.review.concerns;
+    reviewed.succeeds()
+        && !reviewed.diff.running.is_whole
         && content.rows.is_empty()
         && content.left.is_empty()
         && content.asides.is_empty()

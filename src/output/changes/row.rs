@@ -1,0 +1,251 @@
+//! The row of one changed object in the report about a stack.
+
+use swarm_plan_core::plan::diff::{self, Object, Outcome, Reach};
+use swarm_plan_core::plan::effect::Unit;
+use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
+
+use crate::output::changes::advice::Advice;
+use crate::output::changes::edit::{Edit, sizes};
+use crate::output::changes::place::Place;
+use crate::output::changes::{Review, Reviewed, document, words};
+use crate::output::concern::ShownConcern;
+use crate::output::signs::Sign;
+use crate::rules::advice::dependents::Dependents;
+use crate::secrecy::mask::Mask;
+
+/// Whether a deploy gets as far as a change.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(super) enum Reached {
+    Yes,
+    /// It is in the step that fails, so Docker's random order decides.
+    Maybe,
+    No,
+}
+
+impl Reached {
+    pub(super) fn of(diff: &diff::Diff, stage: diff::Stage, change: &diff::Change) -> Self {
+        let stops_here = diff.halt.is_some_and(|it| it.stage == stage);
+        if stops_here && change.outcome == Outcome::Fails {
+            return Self::Yes;
+        }
+
+        match diff.reach(stage) {
+            Reach::All => Self::Yes,
+            Reach::Part => Self::Maybe,
+            Reach::Not => Self::No,
+        }
+    }
+}
+
+/// One object or file that changes.
+#[derive(Clone, Debug)]
+pub(super) struct Row {
+    pub sign: Sign,
+    pub word: &'static str,
+    pub name: String,
+    /// What happens to it, such as `4 tasks, 1 at a time`.
+    pub effect: String,
+    /// The effect in a few words, if the row has no finding, and so can take one line in a long report.
+    pub brief: Option<String>,
+    pub reached: Reached,
+    pub place: Option<Place>,
+    pub edits: Vec<Edit>,
+    /// Sentences that are shown below the edits.
+    pub notes: Vec<String>,
+    /// The services that call it, and the routes that lead to it, if it is down for some time.
+    pub callers: Vec<String>,
+    pub routes: Vec<String>,
+    pub fix: Option<Advice>,
+}
+
+impl Row {
+    /// Returns a row without edits and notes.
+    pub(super) fn new(sign: Sign, word: &'static str, name: String, effect: String) -> Self {
+        Self {
+            sign,
+            word,
+            name,
+            effect,
+            brief: None,
+            reached: Reached::Yes,
+            place: None,
+            edits: Vec::new(),
+            notes: Vec::new(),
+            callers: Vec::new(),
+            routes: Vec::new(),
+            fix: None,
+        }
+    }
+
+    /// Whether a finding that names no service is in the line of one of its edits.
+    fn has_finding_at_edit(&self, reviewed: &Reviewed) -> bool {
+        let mut findings = reviewed.review.concerns.iter().filter(|it| it.service.is_none());
+        findings.any(|finding| {
+            let mut places = self.edits.iter().flat_map(|it| &it.place);
+            places.any(|it| it.line == finding.line && it.file == finding.path)
+        })
+    }
+
+    pub(super) fn of(
+        reviewed: &Reviewed,
+        change: &diff::Change,
+        shown: &document::JsonChange,
+        dependents: &Dependents,
+        mask: &Mask,
+    ) -> Self {
+        let (sign, word) = words::sign(change);
+        let mut row = Self::new(sign, word, change.name.clone(), reviewed.effect(change));
+        row.edits = edits(shown, change.outcome);
+        row.fix.clone_from(&shown.advice);
+        row.set_notes(&shown.told);
+        row.explain_effect(reviewed, change, shown, mask);
+
+        if matches!(change.outcome, Outcome::Fails | Outcome::Ignored | Outcome::Unknown) {
+            row.place = row.place_of_cause(shown);
+        }
+
+        if reviewed.is_down(change) {
+            let affected = dependents.of(&change.name);
+            row.callers = affected.callers.into_iter().map(str::to_owned).collect();
+            row.routes = affected.routes;
+        }
+
+        if change.object == Object::Service && !row.needs_attention(reviewed, change) {
+            row.brief = Some(reviewed.brief_effect(change).unwrap_or_else(|| row.effect.clone()));
+        }
+        row
+    }
+
+    /// Sets the notes. Those that repeat the effect are dropped, also from the edits.
+    fn set_notes(&mut self, notes: &[String]) {
+        let repeats_effect = |note: &str| note.trim_end_matches('.') == self.effect;
+        for edit in &mut self.edits {
+            edit.note.take_if(|it| repeats_effect(it));
+        }
+        self.notes = notes.iter().filter(|it| !repeats_effect(it)).cloned().collect();
+    }
+
+    /// Makes the effect more specific. Docker's error becomes either the effect or the first note.
+    fn explain_effect(
+        &mut self,
+        reviewed: &Reviewed,
+        change: &diff::Change,
+        shown: &document::JsonChange,
+        mask: &Mask,
+    ) {
+        let mut error = docker_error(reviewed.review, change, shown);
+
+        let effect = match (change.outcome, shown.content()) {
+            (Outcome::Fails, Some(content)) => {
+                Some(format!("the content changed{}", sizes(content)))
+            }
+            (Outcome::Fails, None) => error.take(),
+            (Outcome::None, _) if !self.notes.is_empty() => Some(self.notes.remove(0)),
+            (Outcome::Create, _) => reviewed.spec(change).map(|spec| {
+                let image = mask.text(&spec.task_template.container_spec.image);
+                format!("{}, {}", self.effect, image.split("@sha256:").next().unwrap_or_default())
+            }),
+            _ => None,
+        };
+
+        if let Some(effect) = effect {
+            self.effect = effect;
+        }
+        self.notes.splice(..0, error);
+    }
+
+    /// Returns the place of the changed content, or that of the object if no edit has its own line.
+    fn place_of_cause(&self, shown: &document::JsonChange) -> Option<Place> {
+        match shown.content() {
+            Some(content) => content.place.as_ref().map(Place::from),
+            None if self.edits.is_empty() => shown.place.as_ref().map(Place::from),
+            None => None,
+        }
+    }
+
+    fn needs_attention(&self, reviewed: &Reviewed, change: &diff::Change) -> bool {
+        findings_about(reviewed.review, change).next().is_some()
+            || self.has_finding_at_edit(reviewed)
+            || self.fix.is_some()
+            || matches!(self.sign, Sign::Fails | Sign::Risk)
+    }
+}
+
+/// Whether a field has a value that Docker sets anyway: the namespace label of a volume, or a default of
+/// `update_config` or `rollback_config`.
+fn is_implied(field: &document::Field) -> bool {
+    let ((Some(value), None) | (None, Some(value))) = (&field.old, &field.new) else {
+        return false;
+    };
+    match field.path.split_once("Config.") {
+        Some(("Update" | "Rollback", "FailureAction")) => value == "pause",
+        Some(("Update" | "Rollback", "MaxFailureRatio")) => value.as_f64() == Some(0.0),
+        _ => field.path.contains(".Mounts[") && field.name.ends_with(NAMESPACE_LABEL),
+    }
+}
+
+/// Returns the edits of a change other than those of content. Those that cause its outcome come first.
+fn edits(shown: &document::JsonChange, outcome: Outcome) -> Vec<Edit> {
+    let mut fields: Vec<_> = shown.fields.iter().filter(|it| it.unit != Unit::Content).collect();
+    fields.sort_by_key(|it| it.outcome != outcome);
+    if !fields.iter().all(|it| is_implied(it)) {
+        fields.retain(|it| !is_implied(it));
+    }
+
+    let edits: Vec<_> = fields.into_iter().map(Edit::of).collect();
+    with_ranges_joined(&edits)
+}
+
+/// Returns the findings about the service that changes. Other objects have none.
+fn findings_about<'a>(
+    review: &'a Review,
+    change: &'a diff::Change,
+) -> impl Iterator<Item = &'a ShownConcern> {
+    let is_service = change.object == Object::Service;
+    review
+        .concerns
+        .iter()
+        .filter(move |it| is_service && it.service.is_some() && it.service == change.key)
+}
+
+/// Returns the sentence with Docker's error, if it adds something to the row.
+fn docker_error(
+    review: &Review,
+    change: &diff::Change,
+    shown: &document::JsonChange,
+) -> Option<String> {
+    let message = shown.message.as_deref()?;
+
+    // The finding and the edit already say what cannot change.
+    let is_explained = change.fields.iter().any(|it| it.outcome == Outcome::Fails)
+        && findings_about(review, change).any(|it| it.is_in_diff);
+    if change.is_unread() || is_explained {
+        return None;
+    }
+
+    let kind = if change.outcome == Outcome::Fails { "error" } else { "possible error" };
+    Some(format!("Docker's {kind}: {}", words::docker(message)))
+}
+
+/// Makes one edit of those that a range of ports brings.
+fn with_ranges_joined(edits: &[Edit]) -> Vec<Edit> {
+    let port =
+        |it: &Edit| it.name.strip_prefix("ports ")?.split([':', '/']).next()?.parse::<u32>().ok();
+    let continues = |one: &Edit, next: &Edit| {
+        let are_adjacent =
+            port(one).zip(port(next)).is_some_and(|(one, next)| one.abs_diff(next) == 1);
+        are_adjacent && one.lines == next.lines && one.place == next.place && one.note == next.note
+    };
+
+    let mut joined = Vec::new();
+    for range in edits.chunk_by(continues) {
+        match range {
+            [first, _, .., last] => {
+                let name = format!("{} to {}", first.name, last.name.trim_start_matches("ports "));
+                joined.push(Edit { name, ..first.clone() });
+            }
+            _ => joined.extend_from_slice(range),
+        }
+    }
+    joined
+}
