@@ -191,6 +191,7 @@ impl CheckFormat {
             .map(|(it, masked)| it.masked(masked.as_ref()))
             .collect();
         let report = CheckView { stacks: &stacks, ..report };
+
         match self {
             Self::Human => human::write(report, extras, gaps, out),
             Self::Short => short::write(report, extras, out),

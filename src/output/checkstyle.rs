@@ -7,42 +7,52 @@ use quick_xml::Writer;
 use termcolor::WriteColor;
 
 use crate::output::xml::{self, fit};
-use crate::output::{CheckView, place};
-use crate::rules::framework::diagnostic::Severity;
+use crate::output::{CheckView, Checked, place};
+use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 
 pub(super) fn write(report: CheckView, out: &mut dyn WriteColor) -> io::Result<()> {
     let mut writer = Writer::new_with_indent(&mut *out, b' ', 2);
     xml::declaration(&mut writer)?;
+
     let root = writer.create_element("checkstyle").with_attribute(("version", "4.3"));
     root.write_inner_content(|writer| {
         for (name, findings) in xml::by_file(report) {
             let file = writer.create_element("file").with_attribute(("name", &*fit(&name)));
             file.write_inner_content(|writer| {
-                for (stack, it) in findings {
-                    let (line, column) = place(stack.sources, it.span, it.span.start());
-                    let severity = match it.severity {
-                        Severity::Error => "error",
-                        Severity::Warning => "warning",
-                        Severity::Info | Severity::Hint => "info",
-                    };
-                    let mut message = it.message().to_string();
-                    if let Some(help) = it.advice() {
-                        message.push_str("; ");
-                        message.push_str(help);
-                    }
-                    let error = writer.create_element("error").with_attributes([
-                        ("line", line.to_string().as_str()),
-                        ("column", column.to_string().as_str()),
-                        ("severity", severity),
-                        ("message", &*fit(&message)),
-                        ("source", &format!("swarm-plan.{}", it.rule)),
-                    ]);
-                    error.write_empty()?;
-                }
-                Ok(())
+                findings.into_iter().try_for_each(|(stack, finding)| error(writer, stack, finding))
             })?;
         }
         Ok(())
     })?;
     writeln!(out)
+}
+
+/// Writes the element for one finding.
+fn error(
+    writer: &mut Writer<impl io::Write>,
+    stack: &Checked,
+    finding: &Diagnostic,
+) -> io::Result<()> {
+    let (line, column) = place(stack.sources, finding.span, finding.span.start());
+    let severity = match finding.severity {
+        Severity::Error => "error",
+        Severity::Warning => "warning",
+        Severity::Info | Severity::Hint => "info",
+    };
+
+    let mut message = finding.message().to_string();
+    if let Some(help) = finding.advice() {
+        message.push_str("; ");
+        message.push_str(help);
+    }
+
+    let error = writer.create_element("error").with_attributes([
+        ("line", line.to_string().as_str()),
+        ("column", column.to_string().as_str()),
+        ("severity", severity),
+        ("message", &*fit(&message)),
+        ("source", &format!("swarm-plan.{}", finding.rule)),
+    ]);
+    error.write_empty()?;
+    Ok(())
 }

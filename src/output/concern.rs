@@ -107,7 +107,11 @@ impl ShownConcern {
     /// Returns whether the finding breaks the service's tasks or its update. Returns `None` if it breaks neither,
     /// or if the simulation already shows the failure.
     pub(super) fn broken(&self) -> Option<Broken> {
-        let entry = rules::find(self.rule).filter(|_| self.breaks && !self.is_of_placement)?;
+        if !self.breaks || self.is_of_placement {
+            return None;
+        }
+
+        let entry = rules::find(self.rule)?;
         match self.stops {
             Stops::Nothing => None,
             Stops::Tasks if entry.rule.group != Group::Rollout => Some(Broken::Tasks),
@@ -131,12 +135,14 @@ impl ShownConcern {
         let width = width.unwrap_or(usize::MAX);
         let Self { severity, message, rule, .. } = self;
         let wrap = |text: &str, column, indent| wrap_to(text, column, indent, width);
+
         write!(out, "  ")?;
         self.mark().color_text(severity.word(), out)?;
         Style::Prose.write_line(
             &format!(": {}", wrap(&escaped(message), severity.word().len() + 4, 4)),
             out,
         )?;
+
         write!(out, "    ")?;
         Style::Dim.write_line(&wrap(&format!("{}  {rule}", escaped(&self.place())), 4, 4), out)?;
         match &self.help {

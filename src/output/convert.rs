@@ -77,6 +77,7 @@ impl ConversionReport<'_> {
             translations: translations.into_iter().map(|it| self.finding(it)).collect(),
             next: &self.conversion.steps,
         };
+
         write_json(out, &report)?;
         writeln!(out)
     }
@@ -88,6 +89,7 @@ impl ConversionReport<'_> {
             Kind::Translation => ("translation", Severity::Hint),
         };
         let separator = if note.item.is_empty() { "" } else { ": " };
+
         JsonNote {
             rule,
             severity: severity.word(),
@@ -108,6 +110,18 @@ impl ConversionReport<'_> {
         is_verbose: bool,
     ) -> io::Result<()> {
         let width = width.min(100);
+
+        self.write_stack_file(out, is_verbose)?;
+        self.write_other_files(out)?;
+        self.write_notes(out, Kind::Decision, "decide", Color::Yellow, width)?;
+        self.write_notes(out, Kind::Remark, "note", Color::Cyan, width)?;
+
+        writeln!(out, "\nNext:")?;
+        self.conversion.steps.iter().try_for_each(|it| writeln!(out, "  {}", escaped(it)))
+    }
+
+    /// Names the stack file, and counts or lists its translations.
+    fn write_stack_file(&self, out: &mut dyn WriteColor, is_verbose: bool) -> io::Result<()> {
         // Services that share an anchor share its translations.
         let line = |it: &Note| (it.span, format!("{}: {}", self.place(it), escaped(&it.message)));
         let translations: BTreeSet<_> = self.of_kind(Kind::Translation).map(line).collect();
@@ -118,9 +132,17 @@ impl ConversionReport<'_> {
             escaped(self.stack_file()),
             count(translations.len(), "translation")
         )?;
-        for (_, line) in translations.iter().filter(|_| is_verbose) {
-            writeln!(out, "  {line}")?;
+
+        if is_verbose {
+            for (_, line) in &translations {
+                writeln!(out, "  {line}")?;
+            }
         }
+        Ok(())
+    }
+
+    /// Names the other written files, and warns about the private ones.
+    fn write_other_files(&self, out: &mut dyn WriteColor) -> io::Result<()> {
         for file in &self.conversion.files {
             if file.is_private {
                 writeln!(
@@ -132,33 +154,48 @@ impl ConversionReport<'_> {
                 writeln!(out, "Wrote {}", escaped(&file.shown))?;
             }
         }
-        for (kind, label, color) in
-            [(Kind::Decision, "decide", Color::Yellow), (Kind::Remark, "note", Color::Cyan)]
-        {
-            let mut groups: IndexMap<_, Vec<&Note>> = IndexMap::new();
-            for note in self.of_kind(kind) {
-                groups.entry((&note.message, &note.choices)).or_default().push(note);
-            }
-            for ((message, choices), notes) in groups {
-                writeln!(out)?;
-                out.set_color(ColorSpec::new().set_bold(true).set_fg(Some(color)))?;
-                write!(out, "{label}")?;
-                out.reset()?;
-                writeln!(out, ": {}", wrap_to(&escaped(message), label.len() + 2, 2, width))?;
-                self.write_places(out, &notes)?;
-                writeln!(out, "  help: {}", wrap_to(&escaped(choices), 8, 8, width))?;
-            }
+        Ok(())
+    }
+
+    /// Writes each message of a kind once, with all its places.
+    fn write_notes(
+        &self,
+        out: &mut dyn WriteColor,
+        kind: Kind,
+        label: &str,
+        color: Color,
+        width: usize,
+    ) -> io::Result<()> {
+        let mut groups: IndexMap<_, Vec<&Note>> = IndexMap::new();
+        for note in self.of_kind(kind) {
+            groups.entry((&note.message, &note.choices)).or_default().push(note);
         }
-        writeln!(out, "\nNext:")?;
-        self.conversion.steps.iter().try_for_each(|it| writeln!(out, "  {}", escaped(it)))
+
+        for ((message, choices), notes) in groups {
+            writeln!(out)?;
+            out.set_color(ColorSpec::new().set_bold(true).set_fg(Some(color)))?;
+            write!(out, "{label}")?;
+            out.reset()?;
+            writeln!(out, ": {}", wrap_to(&escaped(message), label.len() + 2, 2, width))?;
+            self.write_places(out, &notes)?;
+            writeln!(out, "  help: {}", wrap_to(&escaped(choices), 8, 8, width))?;
+        }
+        Ok(())
     }
 
     fn write_places(&self, out: &mut dyn WriteColor, notes: &[&Note]) -> io::Result<()> {
         let owner = |note: &Note| escaped(note.path.get(1).map_or("", String::as_str)).into_owned();
         let rows: Vec<_> =
             notes.iter().map(|it| (self.place(it), owner(it), escaped(&it.item))).collect();
-        let places = rows.iter().map(|it| it.0.chars().count()).max().unwrap_or_default().min(100);
-        let owners = rows.iter().map(|it| it.1.chars().count()).max().unwrap_or_default().min(100);
+        let places =
+            rows.iter().map(|(place, ..)| place.chars().count()).max().unwrap_or_default().min(100);
+        let owners = rows
+            .iter()
+            .map(|(_, owner, _)| owner.chars().count())
+            .max()
+            .unwrap_or_default()
+            .min(100);
+
         for (place, owner, item) in rows {
             writeln!(out, "{}", format!("  {place:places$}  {owner:owners$}  {item}").trim_end())?;
         }

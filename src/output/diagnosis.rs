@@ -109,36 +109,21 @@ impl<'a> Diagnosis<'a> {
 pub(super) fn diagnoses<'a>(failed: &[&'a Progress], evidence: &Evidence) -> Vec<Diagnosis<'a>> {
     let mut all: Vec<Diagnosis> = Vec::new();
     let mut explained = BTreeMap::new();
-    let known = || failed.iter().filter_map(|it| evidence.details.get_key_value(&it.service));
     for progress in failed {
         let Some(cause) = &progress.cause else { continue };
-        let details = evidence.details.get(&progress.service);
-        let texts = match details.map_or((None, None), |it| (it.ended, it.health)) {
-            (Some(reason), _) => {
-                let same = known().filter(|it| it.1.ended == Some(reason));
-                vec![ended(&evidence.swarm, reason, same)]
-            }
-            (None, Some(health)) => {
-                let same = known().filter_map(|it| it.1.health);
-                let same = same.filter(|it| it.was_healthy == health.was_healthy);
-                let longest = same.reduce(|one, other| HealthFailure {
-                    lifetime: one.lifetime.max(other.lifetime),
-                    start_period: one.start_period.max(other.start_period),
-                    is_exact: false,
-                    ..one
-                });
-                vec![unhealthy(longest.unwrap_or(health))]
-            }
-            (None, None) => explained
+        let texts = if let Some(texts) = explain_details(progress, failed, evidence) {
+            vec![texts]
+        } else {
+            explained
                 .entry(&cause.error)
                 .or_insert_with(|| known_texts(&evidence.swarm, cause))
-                .clone(),
+                .clone()
         };
+
         for [means, why, remedy] in texts {
-            match all
-                .iter_mut()
-                .find(|it| it.why == why || it.means == means && it.remedy == remedy)
-            {
+            let same =
+                all.iter_mut().find(|it| it.why == why || it.means == means && it.remedy == remedy);
+            match same {
                 Some(same) => same.add(&progress.service, &means, &remedy),
                 None => {
                     all.push(Diagnosis { services: vec![&progress.service], means, why, remedy });
@@ -151,6 +136,32 @@ pub(super) fn diagnoses<'a>(failed: &[&'a Progress], evidence: &Evidence) -> Vec
         diagnosis.name_service_of_log();
     }
     all
+}
+
+/// Explains a server that has ended or failed its health check. The texts cover all `failed` services with that cause.
+fn explain_details(
+    progress: &Progress,
+    failed: &[&Progress],
+    evidence: &Evidence,
+) -> Option<[String; 3]> {
+    let own = evidence.details.get(&progress.service)?;
+    let known = failed.iter().filter_map(|it| evidence.details.get_key_value(&it.service));
+
+    if let Some(reason) = own.ended {
+        let same = known.filter(|(_, details)| details.ended == Some(reason));
+        return Some(ended(&evidence.swarm, reason, same));
+    }
+
+    let health = own.health?;
+    let failures = known.filter_map(|(_, details)| details.health);
+    let same = failures.filter(|it| it.was_healthy == health.was_healthy);
+    let longest = same.reduce(|one, other| HealthFailure {
+        lifetime: one.lifetime.max(other.lifetime),
+        start_period: one.start_period.max(other.start_period),
+        is_exact: false,
+        ..one
+    });
+    Some(unhealthy(longest.unwrap_or(health)))
 }
 
 /// Whether all that is known about the error of a service is that its log has the reason.
@@ -183,6 +194,7 @@ fn ended<'a>(
         losses.iter().fold(command, |text, loss| format!("{text} ({loss})"))
     };
     let commands: Vec<String> = services.map(restart).collect();
+
     let (why, first) = match reason {
         EndedServer::Unhealthy => (
             "It has probably failed its health check, after which Swarm stops a task.",
@@ -194,6 +206,7 @@ fn ended<'a>(
             "",
         ),
     };
+
     [
         "The server exited with 0. That is no failure, so its restart policy starts no other task."
             .to_owned(),
@@ -217,6 +230,7 @@ fn unhealthy(health: HealthFailure) -> [String; 3] {
             inspect.to_owned(),
         ];
     }
+
     let longer = health.lifetime.max(health.start_period).saturating_mul(2).div_ceil(MINUTE).max(1);
     [
         format!("{lived}, and never passed its health check."),
@@ -247,13 +261,21 @@ pub(crate) fn abbreviated(line: &str, progress: &Progress) -> String {
 
 /// Writes the explanations, and then the logs.
 pub(super) fn write(failed: &[&Progress], evidence: &Evidence, page: &mut Page) -> io::Result<()> {
+    write_refusals(evidence, page)?;
+    write_diagnoses(failed, evidence, page)?;
+    write_logs(evidence, page)
+}
+
+/// Writes why no node takes the pending tasks. Services with the same reasons share a paragraph.
+fn write_refusals(evidence: &Evidence, page: &mut Page) -> io::Result<()> {
     let mut groups: Vec<(Vec<&String>, &Vec<NodeRefusal>)> = Vec::new();
     for (service, refusals) in &evidence.refusals {
-        match groups.iter_mut().find(|it| it.1 == refusals) {
-            Some(same) => same.0.push(service),
+        match groups.iter_mut().find(|(_, known)| *known == refusals) {
+            Some((services, _)) => services.push(service),
             None => groups.push((vec![service], refusals)),
         }
     }
+
     for (services, refusals) in groups {
         page.blank()?;
         page.line(0, &format!("No node takes the pending task of {}:", listed(&services)))?;
@@ -264,16 +286,22 @@ pub(super) fn write(failed: &[&Progress], evidence: &Evidence, page: &mut Page) 
             page.line(2, "and more (--format json)")?;
         }
     }
+
     if !evidence.refusals.is_empty() {
         let plan =
             Command::reading_swarm(&evidence.swarm, "plan --live").words(&evidence.file_options);
         page.line(0, &format!("`{plan}` suggests fixes."))?;
     }
+    Ok(())
+}
+
+fn write_diagnoses(failed: &[&Progress], evidence: &Evidence, page: &mut Page) -> io::Result<()> {
     // The reasons of the nodes replace the list of all possible causes.
-    let unexplained = failed.iter().copied().filter(|it| {
-        let is_told_by_log = evidence.shows_log_of(&it.service) && points_to_log(it);
-        !evidence.refusals.contains_key(&it.service) && !is_told_by_log
+    let unexplained = failed.iter().copied().filter(|progress| {
+        let is_told_by_log = evidence.shows_log_of(&progress.service) && points_to_log(progress);
+        !evidence.refusals.contains_key(&progress.service) && !is_told_by_log
     });
+
     for Diagnosis { services, means, why, remedy } in
         diagnoses(&unexplained.collect::<Vec<_>>(), evidence)
     {
@@ -283,6 +311,10 @@ pub(super) fn write(failed: &[&Progress], evidence: &Evidence, page: &mut Page) 
         let rows = [("What", format!("{subject}{means}")), ("Why", why), ("Do", remedy)];
         page.items(0, &rows.map(|(label, text)| (label.to_owned(), text)), usize::MAX)?;
     }
+    Ok(())
+}
+
+fn write_logs(evidence: &Evidence, page: &mut Page) -> io::Result<()> {
     for TaskLog { task, lines, problem, .. } in &evidence.logs {
         page.blank()?;
         match problem {
@@ -293,6 +325,7 @@ pub(super) fn write(failed: &[&Progress], evidence: &Evidence, page: &mut Page) 
             None if lines.is_empty() => page.line(0, &format!("The log of {task} is empty."))?,
             None => page.line(0, &format!("The log of {task} ends with:"))?,
         }
+
         // With the bar, no line can be a command for a CI system.
         lines.iter().try_for_each(|it| page.command(2, format!("| {it}").trim_end()))?;
     }

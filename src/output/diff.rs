@@ -26,9 +26,12 @@ pub(crate) fn write_starred_diff(
     starred: [&str; 2],
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
-    let ([old, new], [old_shown, new_shown]) = (texts.map(lines), starred.map(lines));
+    let [old, new] = texts.map(lines);
+    let [old_shown, new_shown] = starred.map(lines);
+
     line(out, &bold(), &format!("--- {name}"))?;
     line(out, &bold(), &format!("+++ {name}"))?;
+
     for hunk in similar::group_diff_ops(steps(&old, &new), CONTEXT) {
         line(out, &color(Color::Cyan), &header(&hunk))?;
         for step in &hunk {

@@ -95,6 +95,7 @@ impl Drift {
         let troubles: Vec<_> = extras.troubles.iter().cloned().chain(workers).collect();
         let differs = self.stacks.iter().filter(|it| it.state != Drifted::No);
         let differs: Vec<&StackDrift> = differs.collect();
+
         let all = count(self.stacks.len(), "stack");
         let clause = not_checked::clause(&extras.not_checked);
         if differs.is_empty() && troubles.is_empty() {
@@ -104,6 +105,7 @@ impl Drift {
             )?;
             return self.limits(extras, page);
         }
+
         let verb = if differs.len() == 1 { "differs" } else { "differ" };
         let verdict = match differs.len() {
             0 => format!("{all}: no differences from the files, but the swarm needs attention"),
@@ -111,10 +113,12 @@ impl Drift {
         };
         page.verdict(extras.sign.max(outcome::DeploySign::Risk).into(), &(verdict + &clause))?;
         self.limits(extras, page)?;
+
         page.blank()?;
         let lines: Vec<(String, String)> =
             differs.iter().flat_map(|it| lines(&extras.swarm, it)).chain(troubles).collect();
         page.items(0, &lines, usize::MAX)?;
+
         let is_compared = |it: &&&StackDrift| matches!(it.state, Drifted::Services(_));
         let Some(first) = differs.iter().find(is_compared) else { return Ok(()) };
         page.blank()?;

@@ -44,10 +44,16 @@ pub(super) fn lines(
     });
     let mut shown: Vec<_> = shown.collect();
     shown.sort_by_key(|it| (it.line, it.index));
-    let whole = places.first().map(|(_, span)| Span::new(span.source, 0, source.text.len()));
-    let whole =
-        whole.filter(|_| stream::is_outside(&source.text)).inspect(|_| stream::note_hidden());
+
+    let mut whole = None;
+    if let Some((_, span)) = places.first()
+        && stream::is_outside(&source.text)
+    {
+        stream::note_hidden();
+        whole = Some(Span::new(span.source, 0, source.text.len()));
+    }
     let hidden = if whole.is_some() { whole.as_slice() } else { hidden };
+
     let by_line = shown.chunk_by(|one, other| one.line == other.line);
     by_line.map(|it| line(source, it, hidden, most)).collect()
 }
@@ -59,6 +65,7 @@ fn line(source: &Source, shown: &[LineSpan], hidden: &[Span], most: usize) -> Li
     let first = hidden.partition_point(|it| it.end() <= cut.start);
     let hidden = &hidden[first..];
     let hidden = &hidden[..hidden.partition_point(|it| it.start() < cut.end)];
+
     let mut text = String::new();
     if cut.start > whole.start {
         text.push('…');
@@ -74,16 +81,23 @@ fn line(source: &Source, shown: &[LineSpan], hidden: &[Span], most: usize) -> Li
     if cut.end < whole.end {
         text.push('…');
     }
-    let offset = |at: usize| marks[marks.partition_point(|it| it.0 <= at).saturating_sub(1)].1;
+
+    let offset = |at: usize| {
+        let next = marks.partition_point(|(in_source, _)| *in_source <= at);
+        let (_, in_text) = marks[next.saturating_sub(1)];
+        in_text
+    };
     let places = shown.iter().map(|it| (it.index, offset(it.range.start)..offset(it.range.end)));
     Line { number: shown[0].line + 1, places: places.collect(), text }
 }
 
 /// Returns the byte range to show of a line: all of it if it fits, otherwise the part around `at`.
 fn window(text: &str, line: &Range<usize>, at: usize, most: usize) -> Range<usize> {
-    if fitting(text[line.clone()].chars(), most).0 == line.len() {
+    let (fitting_bytes, _) = fitting(text[line.clone()].chars(), most);
+    if fitting_bytes == line.len() {
         return line.clone();
     }
+
     // Reserve a column for `…` at each end.
     let room = most.saturating_sub(2);
     let before = &text[line.start..at];

@@ -34,30 +34,34 @@ fn of_stack(report: CheckView, stack: &Checked, counts: &mut FxHashMap<u128, u64
         silenced: vec![String::new(); stack.silenced.len()],
         keys,
     };
+
     // Equal findings are numbered. Count the suppressed ones too, so that suppressing the first
     // does not change the fingerprint of the second.
     let silenced = stack.silenced.iter().map(|it| &it.diagnostic);
     let all = stack.diagnostics.iter().chain(silenced).chain(stack.unshown);
     let mut all: Vec<(usize, &Diagnostic)> = all.enumerate().collect();
     all.sort_by_key(|(_, it)| it.span);
-    for (at, it) in all {
+
+    for (at, finding) in all {
         let mut hash = Hash::new();
-        hash.add(it.rule);
-        hash.add(&report.path(stack, it.span));
-        if let Some(cause) = cause(stack, it) {
+        hash.add(finding.rule);
+        hash.add(&report.path(stack, finding.span));
+        if let Some(cause) = cause(stack, finding) {
             hash.add(cause);
         } else {
-            hash.add(it.service.as_deref().unwrap_or_default());
+            hash.add(finding.service.as_deref().unwrap_or_default());
             match prints.keys.get(at) {
                 Some(key) => hash.add(key),
-                None => hash.add(&outlines.entry(it.span)),
+                None => hash.add(&outlines.entry(finding.span)),
             }
         }
-        let count = counts.entry(hash.0).or_default();
+
+        let count = counts.entry(hash.value).or_default();
         hash.add(&count.to_string());
         *count += 1;
+
         if let Some(print) = prints.diagnostics.iter_mut().chain(&mut prints.silenced).nth(at) {
-            *print = format!("{:032x}", hash.0);
+            *print = format!("{:032x}", hash.value);
         }
     }
     prints
@@ -70,31 +74,35 @@ pub(super) fn of_conflict(rule: &str, conflict: &Subject) -> String {
     if let Subject::Shared { claim, stacks } = conflict {
         std::iter::once(claim).chain(stacks).for_each(|it| hash.add(it));
     }
-    format!("{:032x}", hash.0)
+    format!("{:032x}", hash.value)
 }
 
 /// For rules that report one cause once for several locations, returns the source text that
 /// identifies the cause, such as the name of a missing file.
 fn cause<'a>(stack: &Checked<'a>, finding: &Diagnostic) -> Option<&'a str> {
-    let is_shown = rules::ONE_CAUSE.contains(&finding.rule) && !stack.is_hidden(finding.span);
-    is_shown.then(|| stack.sources.get(finding.span.source).text.get(finding.span.range()))?
+    if !rules::ONE_CAUSE.contains(&finding.rule) || stack.is_hidden(finding.span) {
+        return None;
+    }
+    stack.sources.get(finding.span.source).text.get(finding.span.range())
 }
 
 /// A 128-bit FNV-1a hash, which is stable across machines and versions.
-struct Hash(u128);
+struct Hash {
+    value: u128,
+}
 
 impl Hash {
     const START: u128 = 0x6c62_272e_07bb_0142_62b8_2175_6295_c58d;
     const PRIME: u128 = 0x0000_0000_0100_0000_0000_0000_0000_013b;
 
     fn new() -> Self {
-        Self(Self::START)
+        Self { value: Self::START }
     }
 
     /// Hashes a string followed by a terminator.
     fn add(&mut self, text: &str) {
         for byte in text.bytes().chain([0xff]) {
-            self.0 = (self.0 ^ u128::from(byte)).wrapping_mul(Self::PRIME);
+            self.value = (self.value ^ u128::from(byte)).wrapping_mul(Self::PRIME);
         }
     }
 }
@@ -107,8 +115,8 @@ mod tests {
     fn hash_matches_the_fnv_test_vector() {
         let mut hash = Hash::new();
         for byte in *b"foobar" {
-            hash.0 = (hash.0 ^ u128::from(byte)).wrapping_mul(Hash::PRIME);
+            hash.value = (hash.value ^ u128::from(byte)).wrapping_mul(Hash::PRIME);
         }
-        assert_eq!(hash.0, 0x343e_1662_793c_64bf_6f0d_3597_ba44_6f18);
+        assert_eq!(hash.value, 0x343e_1662_793c_64bf_6f0d_3597_ba44_6f18);
     }
 }

@@ -39,6 +39,7 @@ fn annotation(report: CheckView, stack: &Checked, finding: &Diagnostic) -> Strin
     let path = report.path_in_repository(stack, finding.span);
     let (line, column) = place(stack.sources, finding.span, finding.span.start());
     let (end_line, end_column) = place(stack.sources, finding.span, finding.span.end());
+
     let mut text =
         format!("::{command} file={},line={line},endLine={end_line}", property(&escaped(&path)));
     // GitHub accepts columns only if the annotation is on one line.
@@ -46,6 +47,7 @@ fn annotation(report: CheckView, stack: &Checked, finding: &Diagnostic) -> Strin
         // Writing to a string cannot fail.
         let _ = write!(text, ",col={column},endColumn={end_column}");
     }
+
     let mut message = escaped(finding.message()).into_owned();
     if let Some(help) = finding.advice() {
         message.push_str("\nhelp: ");

@@ -76,8 +76,10 @@ fn issue<'a>(
         Some(Group::Style) => "Style",
         _ => "Bug Risk",
     };
-    let begin = place(stack.sources, finding.span, finding.span.start()).0;
-    let end = place(stack.sources, finding.span, finding.span.end()).0;
+
+    let (begin, _) = place(stack.sources, finding.span, finding.span.start());
+    let (end, _) = place(stack.sources, finding.span, finding.span.end());
+
     Issue {
         r#type: "issue",
         check_name: finding.rule,

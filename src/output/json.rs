@@ -146,7 +146,7 @@ struct Edit<'a> {
     replacement: &'a str,
 }
 
-#[derive(Serialize, Default)]
+#[derive(Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[cfg_attr(test, schemars(extend("additionalProperties" = { "type": "integer", "minimum": 0 })))]
 struct Summary {
@@ -173,77 +173,100 @@ pub(super) fn write(
     extras: Option<CheckExtras>,
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
-    let mut findings = Vec::new();
-    let (kept, repaired) =
-        extras.and_then(|it| it.novelty).map(|it| (it.kept.len(), it.repaired)).unzip();
-    let mut summary = Summary {
-        kept,
-        repaired,
-        still_refused: extras
-            .and_then(|it| it.novelty)
-            .map(|it| it.failures.iter().filter(|it| it.is_refusal).count()),
-        stacks: report.stacks.len(),
-        ..Summary::default()
+    let check = Check {
+        schema: SCHEMA,
+        version: env!("CARGO_PKG_VERSION"),
+        stacks: stacks(report, extras),
+        findings: findings(report, extras),
+        summary: summary(report, extras),
+        not_checked: extras.map(|it| it.not_checked),
     };
+
+    write_json(out, &check)?;
+    writeln!(out)
+}
+
+fn stacks<'a>(report: CheckView<'a>, extras: Option<CheckExtras<'a>>) -> Vec<Stack<'a>> {
+    let stacks = report.about.iter().enumerate().map(|(index, about)| {
+        let deployer = extras.and_then(|it| it.tools.get(index));
+        Stack {
+            about,
+            label: extras.and_then(|it| it.labels.get(index).copied()),
+            deployed_with: deployer.map(|(tool, _)| tool.name()),
+            evidence: deployer.map(|(_, evidence)| *evidence),
+        }
+    });
+    stacks.collect()
+}
+
+fn summary(report: CheckView, extras: Option<CheckExtras>) -> Summary {
+    let findings = || report.stacks.iter().flat_map(|it| it.diagnostics);
+    let count = |severity| findings().filter(|it| it.severity == severity).count();
+    let novelty = extras.and_then(|it| it.novelty);
+
+    Summary {
+        stacks: report.stacks.len(),
+        errors: count(Severity::Error),
+        warnings: count(Severity::Warning),
+        infos: count(Severity::Info),
+        hints: count(Severity::Hint),
+        silenced: report.stacks.iter().map(|it| it.silenced.len()).sum(),
+        kept: novelty.map(|it| it.kept.len()),
+        repaired: novelty.map(|it| it.repaired),
+        still_refused: novelty
+            .map(|novelty| novelty.failures.iter().filter(|it| it.is_refusal).count()),
+    }
+}
+
+fn findings<'a>(report: CheckView<'a>, extras: Option<CheckExtras<'a>>) -> Vec<JsonFinding<'a>> {
+    let mut findings = Vec::new();
     for (index, (stack, prints)) in report.stacks.iter().zip(fingerprints(report)).enumerate() {
         let mut marks =
             extras.and_then(|it| it.marks.get(index).copied()).unwrap_or_default().iter();
-        summary.silenced += stack.silenced.len();
         let names = prints.diagnostics.into_iter().zip(prints.keys);
-        for (diagnostic, names) in stack.diagnostics.iter().zip(names) {
-            findings.push(finding(stack, diagnostic, names, marks.next()));
-            *match diagnostic.severity {
-                Severity::Error => &mut summary.errors,
-                Severity::Warning => &mut summary.warnings,
-                Severity::Info => &mut summary.infos,
-                Severity::Hint => &mut summary.hints,
-            } += 1;
+        for (diagnostic, (fingerprint, key)) in stack.diagnostics.iter().zip(names) {
+            findings.push(finding(stack, diagnostic, fingerprint, key, marks.next()));
         }
     }
-    let version = env!("CARGO_PKG_VERSION");
-    let stack = |(index, about): (usize, _)| Stack {
-        about,
-        label: extras.and_then(|it| it.labels.get(index).copied()),
-        deployed_with: extras.and_then(|it| it.tools.get(index)).map(|it| it.0.name()),
-        evidence: extras.and_then(|it| it.tools.get(index)).map(|it| it.1),
-    };
-    let stacks = report.about.iter().copied().enumerate().map(stack).collect();
-    let not_checked = extras.map(|it| it.not_checked);
-    let check = Check { schema: SCHEMA, version, stacks, findings, summary, not_checked };
-    write_json(out, &check)?;
-    writeln!(out)
+    findings
+}
+
+/// Returns what a baseline saves to recognize a finding.
+fn subjects(stack: &Checked, diagnostic: &Diagnostic, mark: &Mark) -> Option<Vec<SavedSubject>> {
+    // No baseline accepts a refusal, and text that Docker cannot read may have secrets that were not found.
+    if rules::is_refusal(diagnostic.rule, diagnostic.severity) {
+        return None;
+    }
+
+    let is_masked = stack.is_hidden(diagnostic.span);
+    let distinct: BTreeSet<_> = mark.identities.iter().collect();
+    distinct.into_iter().map(|it| it.saved(is_masked)).collect()
+}
+
+fn fix<'a>(sources: &'a Sources, diagnostic: &'a Diagnostic) -> Option<Fix<'a>> {
+    let fix = diagnostic.fix.as_ref()?;
+    let edits = fix.edits.iter().map(|edit| Edit {
+        path: path(sources, edit.span),
+        range: range(sources, edit.span),
+        replacement: &edit.replacement,
+    });
+    Some(Fix { title: fix.title(), safe: fix.safety == Safety::Safe, edits: edits.collect() })
 }
 
 fn finding<'a>(
     stack: &Checked<'a>,
     diagnostic: &'a Diagnostic,
-    (fingerprint, key): (String, String),
+    fingerprint: String,
+    key: String,
     mark: Option<&'a Mark>,
 ) -> JsonFinding<'a> {
     let sources = stack.sources;
-    let is_masked = stack.is_hidden(diagnostic.span);
-    // No baseline accepts a refusal, and text that Docker cannot read may have secrets that were not found.
-    let identified = mark.filter(|_| !rules::is_refusal(diagnostic.rule, diagnostic.severity));
-    let subjects = identified.and_then(|mark| {
-        let distinct: BTreeSet<_> = mark.identities.iter().collect();
-        distinct.into_iter().map(|it| it.saved(is_masked)).collect()
-    });
     let related = diagnostic.related.iter().map(|label| Related {
         message: label.text(),
         path: path(sources, label.span),
         range: range(sources, label.span),
     });
-    let fix = diagnostic.fix.as_ref().map(|fix| Fix {
-        title: fix.title(),
-        safe: fix.safety == Safety::Safe,
-        edits: (fix.edits.iter())
-            .map(|edit| Edit {
-                path: path(sources, edit.span),
-                range: range(sources, edit.span),
-                replacement: &edit.replacement,
-            })
-            .collect(),
-    });
+
     JsonFinding {
         rule: diagnostic.rule,
         severity: diagnostic.severity.word(),
@@ -254,7 +277,7 @@ fn finding<'a>(
         related: related.collect(),
         help: diagnostic.advice().map(AsRef::as_ref),
         notes: diagnostic.remarks().collect(),
-        fix,
+        fix: fix(sources, diagnostic),
         fingerprint,
         key,
         stops: mark.map(|it| match it.stops {
@@ -264,7 +287,7 @@ fn finding<'a>(
         }),
         stacks: mark.map(|it| &it.stacks[..]),
         conflict: mark.and_then(|it| it.conflict.as_deref()),
-        subjects,
+        subjects: mark.and_then(|mark| subjects(stack, diagnostic, mark)),
     }
 }
 

@@ -14,13 +14,18 @@ use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::suppression::Silenced;
 
 /// The reported and the suppressed findings of one file.
-type Suite<'a> = (FileFindings<'a>, Vec<(&'a Checked<'a>, &'a Silenced)>);
+#[derive(Default)]
+struct Suite<'a> {
+    reported: FileFindings<'a>,
+    silenced: Vec<(&'a Checked<'a>, &'a Silenced)>,
+}
 
 pub(super) fn write(report: CheckView, out: &mut dyn WriteColor) -> io::Result<()> {
     let suites = suites(report);
     let count = |it: fn(&Suite) -> usize| suites.values().map(it).sum::<usize>().to_string();
     let mut writer = Writer::new_with_indent(&mut *out, b' ', 2);
     xml::declaration(&mut writer)?;
+
     let root = writer.create_element("testsuites").with_attributes([
         ("name", "swarm-plan"),
         ("tests", &*count(tests)),
@@ -43,11 +48,11 @@ fn suites(report: CheckView<'_>) -> IndexMap<String, Suite<'_>> {
         }
         for finding in stack.diagnostics {
             let name = report.path(stack, finding.span).into_owned();
-            suites.entry(name).or_default().0.push((stack, finding));
+            suites.entry(name).or_default().reported.push((stack, finding));
         }
         for silenced in stack.silenced {
             let name = report.path(stack, silenced.diagnostic.span).into_owned();
-            suites.entry(name).or_default().1.push((stack, silenced));
+            suites.entry(name).or_default().silenced.push((stack, silenced));
         }
     }
     suites
@@ -55,11 +60,11 @@ fn suites(report: CheckView<'_>) -> IndexMap<String, Suite<'_>> {
 
 /// Counts the test cases of a suite. A file without findings has one passing case.
 fn tests(suite: &Suite) -> usize {
-    (suite.0.len() + suite.1.len()).max(1)
+    (suite.reported.len() + suite.silenced.len()).max(1)
 }
 
 fn failures(suite: &Suite) -> usize {
-    suite.0.iter().filter(|(_, it)| fails(it)).count()
+    suite.reported.iter().filter(|(_, it)| fails(it)).count()
 }
 
 fn fails(finding: &Diagnostic) -> bool {
@@ -72,17 +77,18 @@ fn suite<W: io::Write>(writer: &mut Writer<W>, name: &str, suite: &Suite) -> io:
         ("tests", &*tests(suite).to_string()),
         ("failures", &*failures(suite).to_string()),
         ("errors", "0"),
-        ("skipped", &*suite.1.len().to_string()),
+        ("skipped", &*suite.silenced.len().to_string()),
     ]);
+
     element.write_inner_content(|writer| {
-        if suite.0.is_empty() && suite.1.is_empty() {
+        if suite.reported.is_empty() && suite.silenced.is_empty() {
             let case = writer.create_element("testcase");
             case.with_attributes([("name", "no findings"), ("classname", name)]).write_empty()?;
         }
-        for (stack, it) in &suite.0 {
+        for (stack, it) in &suite.reported {
             found(writer, name, stack, it)?;
         }
-        for (stack, it) in &suite.1 {
+        for (stack, it) in &suite.silenced {
             skipped(writer, name, stack, it)?;
         }
         Ok(())
@@ -100,12 +106,14 @@ fn found<W: io::Write>(
     let case = writer
         .create_element("testcase")
         .with_attributes([("name", &*format!("{}:{line}", finding.rule)), ("classname", file)]);
+
     let mut text =
         format!("{file}:{line}:{column}: {}: {}", finding.severity, fit(finding.message()));
     let help = finding.advice().into_iter().map(|help| ("help", help));
     for (lead, more) in help.chain(finding.remarks().map(|note| ("note", note))) {
         text.extend(["\n", lead, ": ", &*fit(more)]);
     }
+
     case.write_inner_content(|writer| {
         let text = BytesText::new(&text);
         if fails(finding) {
@@ -134,6 +142,7 @@ fn skipped<W: io::Write>(
     let case = writer.create_element("testcase");
     let case = case.with_attributes([("name", &*name), ("classname", file)]);
     let reason = stack.reason(silenced).map_or("silenced by a comment".into(), fit);
+
     case.write_inner_content(|writer| {
         writer.create_element("skipped").with_attribute(("message", &*reason)).write_empty()?;
         Ok(())

@@ -40,6 +40,7 @@ impl Mark {
         if let Some(stacks) = &only_in {
             finding.note(Self::note(stacks));
         }
+
         let mark = Self {
             harm: finding.harm(),
             stops: finding.stops,
@@ -58,8 +59,9 @@ impl Mark {
 #[derive(Clone, Copy)]
 pub(super) struct Ranked<'a> {
     pub stack: &'a Checked<'a>,
-    /// The index of its stack, and its own index there.
-    pub at: (usize, usize),
+    pub stack_index: usize,
+    /// Its index among the findings of its stack.
+    pub index: usize,
     pub finding: &'a Diagnostic,
     pub harm: Harm,
     pub is_new: bool,
@@ -76,21 +78,27 @@ pub(super) fn ranked<'a>(
     extras: Option<CheckExtras<'a>>,
 ) -> Vec<Ranked<'a>> {
     let mut all = Vec::new();
-    for (index, stack) in report.stacks.iter().enumerate() {
-        let marks = extras.and_then(|it| it.marks.get(index).copied()).unwrap_or_default();
-        all.extend(stack.diagnostics.iter().enumerate().map(|(at, finding)| {
-            let of_rule = || rules::traits(finding.rule).usual_harm();
-            let harm = marks.get(at).map_or_else(of_rule, |it| it.harm);
-            let is_new = marks.get(at).is_some_and(|it| it.is_new);
-            let only_in = marks.get(at).and_then(|it| it.only_in.as_deref());
-            let accepted_by = marks.get(at).and_then(|it| it.accepted_by.as_deref());
-            Ranked { stack, at: (index, at), finding, harm, is_new, only_in, accepted_by }
+    for (stack_index, stack) in report.stacks.iter().enumerate() {
+        let marks = extras.and_then(|it| it.marks.get(stack_index).copied()).unwrap_or_default();
+        all.extend(stack.diagnostics.iter().enumerate().map(|(index, finding)| {
+            let mark = marks.get(index);
+            Ranked {
+                stack,
+                stack_index,
+                index,
+                finding,
+                harm: mark.map_or_else(|| rules::traits(finding.rule).usual_harm(), |it| it.harm),
+                is_new: mark.is_some_and(|it| it.is_new),
+                only_in: mark.and_then(|it| it.only_in.as_deref()),
+                accepted_by: mark.and_then(|it| it.accepted_by.as_deref()),
+            }
         }));
     }
-    all.sort_by_key(|it| {
-        let severity = it.finding.severity;
-        let is_new_error = it.is_new && severity == Severity::Error;
-        Reverse((severity.min(Severity::Warning), it.is_new, is_new_error, it.harm, severity))
+
+    all.sort_by_key(|&Ranked { finding, is_new, harm, .. }| {
+        let severity = finding.severity;
+        let is_new_error = is_new && severity == Severity::Error;
+        Reverse((severity.min(Severity::Warning), is_new, is_new_error, harm, severity))
     });
     all
 }

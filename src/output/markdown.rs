@@ -97,6 +97,7 @@ fn neutral(text: &str, escape: &str) -> String {
             c if escape.contains(c) => safe.extend(['\\', c]),
             c => safe.push(c),
         }
+
         let next = rest.peek().copied().unwrap_or(' ');
         // Mentions, issue numbers and URLs are detected after rendering, so a backslash does not
         // stop them.

@@ -33,12 +33,14 @@ pub(super) fn findings(stack: &Checked) -> Option<Masked> {
     {
         return None;
     }
+
     let mask = Mask::of(Some(&[*stack]));
     let mut masked = Masked {
         diagnostics: stack.diagnostics.to_vec(),
         silenced: stack.silenced.to_vec(),
         unshown: stack.unshown.to_vec(),
     };
+
     let silenced = masked.silenced.iter_mut().map(|it| &mut it.diagnostic);
     for finding in masked.diagnostics.iter_mut().chain(silenced).chain(&mut masked.unshown) {
         mask.diagnostic(finding);

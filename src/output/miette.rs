@@ -90,6 +90,7 @@ impl Finding {
             labels: vec![label(None, other.span)],
             elsewhere: Vec::new(),
         });
+
         let advice: Vec<_> =
             finding.advice().into_iter().chain(finding.remarks()).map(|it| escaped(it)).collect();
         Self {

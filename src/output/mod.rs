@@ -46,6 +46,7 @@ mod watch;
 mod watch_note;
 mod watch_release;
 mod watch_undo;
+mod watch_verdict;
 mod xml;
 
 use std::borrow::Cow;
@@ -154,6 +155,7 @@ impl<'a> Checked<'a> {
         let place = silenced.reason;
         let text = &self.sources.get(place.source).text;
         let reason = text.get(place.range())?.trim();
+
         // A comment that explains a secret can repeat it.
         let start = place.start().saturating_sub(NEAR);
         let end = place.end().saturating_add(NEAR);
@@ -161,6 +163,7 @@ impl<'a> Checked<'a> {
         let first = spans.partition_point(|it| (it.source, it.end()) < (place.source, start));
         let near = spans[first..].iter();
         let near = near.take_while(|it| it.source == place.source && it.start() < end);
+
         let values = self.hidden.values.iter().map(String::as_str);
         let mut secrets = near.filter_map(|it| text.get(it.range())).chain(values);
         let tells = self.is_hidden(place) || secrets.any(|it| reason.contains(it));
@@ -189,10 +192,16 @@ pub fn counted(severities: impl Iterator<Item = Severity>) -> String {
     for severity in severities {
         counts[severity as usize] += 1;
     }
-    let words = Severity::ALL.into_iter().rev().filter(|it| counts[*it as usize] > 0).map(|it| {
-        let count = counts[it as usize];
+
+    let present = Severity::ALL.into_iter().rev().filter(|it| counts[*it as usize] > 0);
+    let words = present.map(|severity| {
+        let count = counts[severity as usize];
         // "info" has no plural.
-        if it == Severity::Info { format!("{count} info") } else { plural::count(count, it.word()) }
+        if severity == Severity::Info {
+            format!("{count} info")
+        } else {
+            plural::count(count, severity.word())
+        }
     });
     words.collect::<Vec<_>>().join(", ")
 }

@@ -51,6 +51,7 @@ pub(super) fn clause(not_checked: &NotChecked) -> String {
         }
         _ => None,
     });
+
     let words = words.collect::<Vec<_>>().join(", ");
     if words.is_empty() { words } else { format!("; {words}") }
 }
@@ -69,12 +70,13 @@ fn lines(not_checked: &NotChecked) -> Vec<Line<'_>> {
     for (kind, gaps) in not_checked.iter().filter(|(kind, _)| !kind.is_reported()) {
         let mut by_cause: BTreeMap<Option<&str>, Vec<&Gap>> = BTreeMap::new();
         for gap in gaps {
-            let cause = gap.reason.as_deref().filter(|it| {
-                kind == Kind::SkippedFiles && it.contains("; ")
+            let cause = gap.reason.as_deref().filter(|reason| {
+                kind == Kind::SkippedFiles && reason.contains("; ")
                     || matches!(kind, Kind::ImageLookups | Kind::UnreadParts)
             });
             by_cause.entry(cause).or_default().push(gap);
         }
+
         lines.extend(by_cause.into_iter().map(|(cause, gaps)| {
             let remedy = match cause {
                 None => kind.remedy().to_owned(),
@@ -84,6 +86,7 @@ fn lines(not_checked: &NotChecked) -> Vec<Line<'_>> {
             Line { kind, gaps, remedy: escaped(&remedy).into_owned() }
         }));
     }
+
     lines.sort_by_key(|it| (it.gaps.iter().all(|it| it.is_minor), rank(it.kind)));
     lines
 }
@@ -257,26 +260,35 @@ pub(super) fn brief(
     if !lines.is_empty() || !lookups.is_empty() {
         writeln!(out, "\nNot checked:")?;
     }
-    let lines = by_kind(lines);
-    let suggesting =
-        COMMANDS.iter().find_map(|start| lines.iter().position(|it| it.remedy.contains(start)));
-    let mut rows = Vec::new();
-    for (index, mut line) in lines.into_iter().enumerate() {
-        let keeps_command = may_suggest && suggesting == Some(index);
-        if !keeps_command && COMMANDS.iter().any(|it| line.remedy.contains(it)) {
-            line.remedy = line.short_remedy().to_owned();
-        }
-        rows.push(line.in_one_row(width));
-    }
+
+    let mut lines = by_kind(lines);
+    drop_extra_commands(&mut lines, may_suggest);
+    let rows: Vec<_> = lines.iter().map(|it| it.in_one_row(width)).collect();
+
     let longest = rows.iter().map(|(subject, _)| columns(subject)).max().unwrap_or_default();
     let room = |remedy: &str| width.min(WIDEST).saturating_sub(2 * MARGIN + columns(remedy));
     let has_column = rows.iter().all(|(_, remedy)| longest <= room(remedy));
+
     for (subject, remedy) in &rows {
         // Remedies that cannot start in one column end in one.
         write!(out, "  {}  ", padded(subject, if has_column { longest } else { room(remedy) }))?;
         Style::Dim.write_line(remedy, out)?;
     }
+
     lookups.iter().try_for_each(|it| it.write_in_full(NAMED, width, out))
+}
+
+/// Shortens the remedies that have a command. If the section `may_suggest` one, the most useful stays.
+fn drop_extra_commands(lines: &mut [Line], may_suggest: bool) {
+    let best =
+        COMMANDS.iter().find_map(|start| lines.iter().position(|it| it.remedy.contains(start)));
+
+    for (index, line) in lines.iter_mut().enumerate() {
+        let keeps_command = may_suggest && best == Some(index);
+        if !keeps_command && COMMANDS.iter().any(|it| line.remedy.contains(it)) {
+            line.remedy = line.short_remedy().to_owned();
+        }
+    }
 }
 
 /// Joins the lines that differ only in their cause. Among skipped files, those for Compose are a kind of their own.
@@ -299,12 +311,14 @@ fn section(lines: &[Line], width: usize, out: &mut dyn Write) -> io::Result<()> 
     if lines.is_empty() {
         return Ok(());
     }
+
     let room_beside = |remedy: &str| width.saturating_sub(2 * MARGIN + columns(remedy));
     // A cause in a remedy is too long to decide where the column of the remedies starts.
     let room = lines.iter().map(|it| room_beside(it.kind.remedy())).min().unwrap_or_default();
     let subjects: Vec<_> =
         lines.iter().map(|it| it.subject_within(room.min(room_beside(&it.remedy)))).collect();
     let column = subjects.iter().flatten().map(|it| columns(it)).max().unwrap_or_default();
+
     writeln!(out, "\nNot checked:")?;
     for (line, subject) in lines.iter().zip(subjects) {
         let remedy = &line.remedy;
@@ -339,6 +353,7 @@ pub(super) fn html(not_checked: &NotChecked) -> String {
                 |(index, it)| if index % 2 == 1 { ["<code>", &it, "</code>"].concat() } else { it },
             )
             .collect();
+
         // Writing to a string cannot fail.
         let _ = writeln!(
             items,
@@ -346,6 +361,7 @@ pub(super) fn html(not_checked: &NotChecked) -> String {
             escaped_html(&line.subject(NAMED))
         );
     }
+
     if items.is_empty() {
         return items;
     }

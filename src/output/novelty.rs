@@ -104,9 +104,11 @@ impl Novelty {
             );
             return [text].into_iter().chain(self.failure()).chain(doubts).collect();
         }
+
         if let Some(failure) = self.failure() {
             return [format!("nothing new, but {failure}")].into_iter().chain(doubts).collect();
         }
+
         if let Some(doubts) = doubts {
             // A file that belongs to no stack has its path as its label.
             let stacks = names(&|label, stack| {

@@ -40,6 +40,7 @@ impl<'a> Outlines<'a> {
     pub(super) fn path(&mut self, span: Span) -> String {
         let source = self.stack.sources.get(span.source);
         let outline = self.known.entry(span.source).or_insert_with(|| Outline::of(source));
+
         let mut keys: Vec<&str> = Vec::new();
         let mut at = Some(source.line_of(span.start()));
         while let Some(line) = at.and_then(|it| outline.lines.get(it)) {
@@ -47,8 +48,9 @@ impl<'a> Outlines<'a> {
             if !line.key.is_empty() && !self.stack.is_hidden(key) && keys.len() < DEEPEST {
                 keys.push(source.text.get(line.key.clone()).unwrap_or_default());
             }
-            at = line.above.filter(|_| keys.len() < DEEPEST);
+            at = if keys.len() < DEEPEST { line.above } else { None };
         }
+
         keys.reverse();
         keys.join(".")
     }
@@ -62,6 +64,7 @@ impl<'a> Outlines<'a> {
         let own = self.known.get(&span.source).and_then(|it| it.lines.get(line));
         let own = own.map_or(0..0, |it| it.key.clone());
         let name = name_at(source, line, span.start()).filter(|it| *it != own);
+
         let Some(name) = name else { return path };
         if !self.stack.is_hidden(Span::new(span.source, name.start, name.end)) {
             path.push('.');
@@ -78,12 +81,14 @@ fn name_at(source: &Source, line: usize, at: usize) -> Option<Range<usize>> {
     let is_quote = |it: &u8| matches!(it, b'"' | b'\'');
     let at = at.saturating_sub(range.start).min(text.len());
     let at = at + usize::from(text.as_bytes().get(at).is_some_and(is_quote));
+
     let is_name =
         |it: &u8| it.is_ascii_alphanumeric() || !it.is_ascii() || matches!(it, b'_' | b'-' | b'.');
     let starts = (at.saturating_sub(NEAR)..=at).rev().filter(|&start| {
         let before = start.checked_sub(1).map(|it| text.as_bytes()[it]);
         text.is_char_boundary(start) && !before.is_some_and(|it| is_name(&it))
     });
+
     let mut names = starts.filter_map(|start| {
         let rest = &text.as_bytes()[start..];
         let length = rest.iter().take_while(|it| is_name(it)).count();
@@ -106,9 +111,10 @@ impl Outline {
             let dashes = |c: char| c == ' ' || c == '-';
             let body = text.trim_start_matches(dashes);
             if body.is_empty() || body.starts_with('#') {
-                line.above = open.last().map(|it| it.1);
+                line.above = open.last().map(|(_, parent)| *parent);
                 continue;
             }
+
             let indent = text.len() - body.len();
             // List items can have the same indentation as their parent key.
             let dash = text.trim_start_matches(' ');
@@ -116,7 +122,8 @@ impl Outline {
             while open.last().is_some_and(|(deep, _)| *deep >= start) {
                 open.pop();
             }
-            line.above = open.last().map(|it| it.1);
+            line.above = open.last().map(|(_, parent)| *parent);
+
             if let Some(key) = key(body) {
                 let from = range.start + indent + key.start;
                 line.key = from..from + key.len();
@@ -134,6 +141,7 @@ fn key(text: &str) -> Option<Range<usize>> {
     let rest = &text[start..];
     let fits = |c: char| c.is_alphanumeric() || matches!(c, '_' | '-' | '.' | '/' | '<');
     let end = rest.find(|c| !fits(c)).unwrap_or(rest.len());
+
     let after = &rest[end..];
     let after = quote.map_or(Some(after), |it| after.strip_prefix(it))?;
     let colon = after.strip_prefix(':')?;

@@ -33,41 +33,54 @@ pub(super) fn write(
 ) -> io::Result<()> {
     let all = ranked(report, extras).into_iter().map(|it| (it.stack, it.finding));
     let (reported, mild): (Vec<StackFinding>, Vec<_>) =
-        all.partition(|it| it.1.severity >= report.least);
-    let reported = &reported[..];
-    let mild = &mild[..];
-    let (sign, verdict) = extras.and_then(|it| it.novelty).map_or_else(
-        || {
-            let sign = match reported.iter().map(|it| it.1.severity).max() {
-                Some(Severity::Error) => Sign::Fails,
-                Some(_) => Sign::Risk,
-                None => Sign::Works,
-            };
-            with_doubts(report, sign, sentence(report, gaps))
-        },
-        |it| it.verdict(report, extras.map(|it| it.labels).unwrap_or_default()),
-    );
-    let sign = sign.emoji();
+        all.partition(|(_, finding)| finding.severity >= report.least);
+    let novelty = extras.and_then(|it| it.novelty);
+
+    let (sign, verdict) = match novelty {
+        Some(novelty) => novelty.verdict(report, extras.map(|it| it.labels).unwrap_or_default()),
+        None => with_doubts(report, worst_sign(&reported), sentence(report, gaps)),
+    };
     let mut comment = Comment::default();
-    comment.close(&format!("### {sign} {}\n", with_code(&verdict)));
+    comment.close(&format!("### {} {}\n", sign.emoji(), with_code(&verdict)));
+
     if reported.len() > MOST {
         table(&by_cause(report, extras), &mut comment);
-        fold("All errors and warnings", &rows(report, reported), &mut comment);
+        fold("All errors and warnings", &rows(report, &reported), &mut comment);
     } else if !reported.is_empty() {
-        let has_help = extras.is_some_and(|it| it.novelty.is_some());
-        table(&rows_with(report, reported, has_help, Links::default()), &mut comment);
+        let has_help = novelty.is_some();
+        table(&rows_with(report, &reported, has_help, Links::default()), &mut comment);
     }
     if !reported.is_empty() {
-        let mut page = NoColor::new(Vec::new());
-        findings(CheckView { show: Show::default(), width: WIDTH, ..report }, extras, &mut page)?;
-        let page = String::from_utf8_lossy(page.get_ref()).into_owned();
-        if !comment.add(&folded("Details", &block(&page))) {
-            comment.close("\nThe details are too long for a comment.\n");
-        }
+        add_details(report, extras, &mut comment)?;
     }
-    fold("Worth knowing", &rows(report, mild), &mut comment);
+
+    fold("Worth knowing", &rows(report, &mild), &mut comment);
     comment.close(&not_checked::markdown(gaps));
     write!(out, "{}", comment.into_text())
+}
+
+fn worst_sign(reported: &[StackFinding]) -> Sign {
+    match reported.iter().map(|(_, finding)| finding.severity).max() {
+        Some(Severity::Error) => Sign::Fails,
+        Some(_) => Sign::Risk,
+        None => Sign::Works,
+    }
+}
+
+/// Adds the findings as a terminal shows them, collapsed.
+fn add_details(
+    report: CheckView,
+    extras: Option<CheckExtras>,
+    comment: &mut Comment,
+) -> io::Result<()> {
+    let mut page = NoColor::new(Vec::new());
+    findings(CheckView { show: Show::default(), width: WIDTH, ..report }, extras, &mut page)?;
+
+    let page = String::from_utf8_lossy(page.get_ref());
+    if !comment.add(&folded("Details", &block(&page))) {
+        comment.close("\nThe details are too long for a comment.\n");
+    }
+    Ok(())
 }
 
 /// Adds a table of all findings to the comment about a change. Their secrets must be masked.
@@ -122,16 +135,17 @@ fn rows_with(
     have_help: bool,
     links: Links,
 ) -> Vec<String> {
-    let row = |(stack, it): &StackFinding| {
-        let severity = it.severity;
-        let message = with_code(it.message());
-        let help = it.advice().filter(|_| have_help).map(|it| format!("<br>{}", with_code(it)));
-        let (number, _) = place(stack.sources, it.span, it.span.start());
-        format!(
-            "| {severity} | {message}{} | {} |\n",
-            help.unwrap_or_default(),
-            links.to(&report.path(stack, it.span), number, code(&line(report, stack, it)))
-        )
+    let row = |(stack, finding): &StackFinding| {
+        let message = with_code(finding.message());
+        let help = match finding.advice() {
+            Some(help) if have_help => format!("<br>{}", with_code(help)),
+            _ => String::new(),
+        };
+
+        let (number, _) = place(stack.sources, finding.span, finding.span.start());
+        let location = code(&line(report, stack, finding));
+        let location = links.to(&report.path(stack, finding.span), number, location);
+        format!("| {} | {message}{help} | {location} |\n", finding.severity)
     };
     found.iter().map(row).collect()
 }
@@ -144,9 +158,12 @@ fn by_cause(report: CheckView, extras: Option<CheckExtras>) -> Vec<String> {
     let rows = causes.map(|(severity, (rule, found))| {
         let title = rules::find(rule).map_or(rule, |it| it.rule.summary);
         let mut places: Vec<String> = match report.stacks {
-            [stack] => found.iter().map(|it| code(&line(report, stack, it.1))).collect(),
-            _ => found.iter().map(|it| code(&names[it.0])).collect(),
+            [stack] => {
+                found.iter().map(|(_, finding)| code(&line(report, stack, finding))).collect()
+            }
+            _ => found.iter().map(|(stack, _)| code(&names[*stack])).collect(),
         };
+
         places.dedup();
         format!("| {} × {severity} | {} | {} |\n", found.len(), with_code(title), few(&places))
     });
@@ -155,6 +172,6 @@ fn by_cause(report: CheckView, extras: Option<CheckExtras>) -> Vec<String> {
 
 /// The file and the line of a finding, from the top of the repository.
 fn line(report: CheckView, stack: &Checked, finding: &Diagnostic) -> String {
-    let line = place(stack.sources, finding.span, finding.span.start()).0;
+    let (line, _) = place(stack.sources, finding.span, finding.span.start());
     format!("{}:{line}", report.path_in_repository(stack, finding.span))
 }

@@ -26,16 +26,17 @@ pub(super) fn write(report: CheckView, out: &mut dyn WriteColor) -> io::Result<(
     for (stack, prints) in report.stacks.iter().zip(fingerprints(report)) {
         let mut place = Locator { report, stack, outlines: Outlines::of(stack) };
         for (it, print) in stack.diagnostics.iter().zip(prints.diagnostics) {
-            let rule = rules.insert_full(it.rule).0;
+            let (rule, _) = rules.insert_full(it.rule);
             results.push(Value::Object(result(&mut place, it, rule, &print)));
         }
         for (it, print) in stack.silenced.iter().zip(prints.silenced) {
-            let rule = rules.insert_full(it.diagnostic.rule).0;
+            let (rule, _) = rules.insert_full(it.diagnostic.rule);
             let mut silenced = result(&mut place, &it.diagnostic, rule, &print);
             silenced.insert("suppressions".to_owned(), suppressions(stack, it));
             results.push(Value::Object(silenced));
         }
     }
+
     let version = env!("CARGO_PKG_VERSION");
     let log = json!({
         "$schema": SCHEMA,
@@ -57,6 +58,7 @@ pub(super) fn write(report: CheckView, out: &mut dyn WriteColor) -> io::Result<(
             "results": results,
         }],
     });
+
     write_json(out, &log)?;
     writeln!(out)
 }
@@ -72,6 +74,7 @@ fn rule(id: &str) -> Value {
     let rule = entry.rule;
     let page = entry.documentation();
     let what = page.split("\n\n## ").next().unwrap_or(&page).trim().replace('\n', " ");
+
     let mut properties = json!({
         "tags": [rule.group.word()],
         "precision": "high",
@@ -88,6 +91,7 @@ fn rule(id: &str) -> Value {
         properties["tags"] =
             if own == SECURITY { json!([SECURITY]) } else { json!([SECURITY, own]) };
     }
+
     json!({
         "id": rule.id,
         "shortDescription": { "text": rule.summary },
@@ -121,17 +125,18 @@ fn result(
     print: &str,
 ) -> Map<String, Value> {
     let mut text = escaped(finding.message()).into_owned();
-    for (lead, more) in (finding.advice().into_iter().map(|it| ("help", it)))
-        .chain(finding.remarks().map(|it| ("note", it)))
-    {
+    let help = finding.advice().into_iter().map(|it| ("help", it));
+    for (lead, more) in help.chain(finding.remarks().map(|it| ("note", it))) {
         text.extend(["\n", lead, ": ", &*escaped(more)]);
     }
+
     let mut location = place.location(finding.span);
     let path = place.outlines.path(finding.span);
     if !path.is_empty() {
         let name = path.rsplit('.').next().unwrap_or_default();
         location["logicalLocations"] = json!([{ "name": name, "fullyQualifiedName": path }]);
     }
+
     let mut result = Map::new();
     let mut set = |key: &str, value| result.insert(key.to_owned(), value);
     set("ruleId", json!(finding.rule));
@@ -140,6 +145,7 @@ fn result(
     set("message", json!({ "text": text }));
     set("locations", json!([location]));
     set("partialFingerprints", json!({ "swarmPlan/v1": print }));
+
     let related = finding.related.iter().enumerate().map(|(at, label)| {
         let mut location = place.location(label.span);
         location["id"] = json!(at + 1);
@@ -150,6 +156,7 @@ fn result(
     if !related.is_empty() {
         set("relatedLocations", Value::Array(related));
     }
+
     if let Some(fix) = &finding.fix {
         set("fixes", json!([place.fix(fix)]));
     }
@@ -205,6 +212,7 @@ impl Locator<'_> {
                 "insertedContent": { "text": edit.replacement },
             }));
         }
+
         let changes = files
             .into_values()
             .map(|(file, edits)| json!({ "artifactLocation": file, "replacements": edits }));

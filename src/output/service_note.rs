@@ -11,6 +11,7 @@ pub(super) fn sentence(note: &ServiceNote) -> Option<String> {
         let ending = if number == 1 { "s" } else { "" };
         (number > 0).then(|| format!("{} {verb}{ending}", count(number, "task")))
     };
+
     let text = match note {
         ServiceNote::RemovedFirst | ServiceNote::WithoutDigest => return None,
         ServiceNote::Unpinned => {

@@ -20,6 +20,7 @@ pub(super) fn write(
             let labels = only_in.map(|it| format!("; in {}", escaped(it))).unwrap_or_default();
             let name = escaped(&stack.sources.get(finding.span.source).name);
             let (line, column) = place(stack.sources, finding.span, finding.span.start());
+
             let severity = finding.severity;
             let message = escaped(finding.message());
             let rule = finding.rule;

@@ -148,6 +148,7 @@ impl<W> Signs<W> {
                 }
                 None => {}
             }
+
             match form {
                 Some(form) => done.push_str(form),
                 None => done.push(c),

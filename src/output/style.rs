@@ -40,6 +40,7 @@ impl Style {
             Self::New => spec.set_fg(Some(Color::Green)),
             Self::Sign(sign) => spec.set_fg(Some(sign.color())),
         };
+
         out.set_color(&spec)?;
         write!(out, "{text}")?;
         out.reset()

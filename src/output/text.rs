@@ -19,6 +19,7 @@ fn words(text: &str) -> Vec<&str> {
             at += end + mark.len();
         }
     }
+
     words.push(&text[start..]);
     words
 }
@@ -41,6 +42,7 @@ pub(crate) fn wrap_to(text: &str, column: usize, indent: usize, most: usize) -> 
                 at += 1;
             }
         }
+
         lines.push_str(word);
         at += width;
     }

@@ -113,6 +113,7 @@ impl UnusedReport<'_> {
             unknown: self.unknown,
             volumes: Volumes { nodes: self.nodes, command: VOLUMES },
         };
+
         write_json(out, &document)?;
         writeln!(out)
     }
@@ -135,20 +136,24 @@ impl UnusedReport<'_> {
             let seen: Vec<_> = seen.map(|it| list(*it)).collect();
             page.verdict(Sign::Works, &format!("no unused {}", either(&seen)))?;
         } else {
-            let counts = seen.map(|it| (self.of(*it).count(), it.word())).filter(|it| it.0 > 0);
+            let counts =
+                seen.map(|it| (self.of(*it).count(), it.word())).filter(|(number, _)| *number > 0);
             let counts: Vec<_> = counts.map(|(number, what)| count(number, what)).collect();
             let verb = if self.unused.len() == 1 { "is" } else { "are" };
             page.verdict(Sign::Risk, &format!("{} {verb} unused", listed(&counts)))?;
+
             page.blank()?;
             page.line(0, "To remove everything that is unused:")?;
             for it in self.commands(swarm) {
                 page.command(2, &it)?;
             }
         }
+
         page.blank()?;
         if self.stacks == 0 {
             page.line(0, "No stack file found here: only the swarm was checked.")?;
         }
+
         let nodes = if self.nodes.is_empty() { "each node".to_owned() } else { few(self.nodes) };
         page.line(
             0,

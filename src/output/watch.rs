@@ -10,8 +10,7 @@ use swarm_plan_core::amount::time;
 use swarm_plan_core::cluster::hide;
 use termcolor::WriteColor;
 
-use crate::deployers::command::{Command, SwarmSelection};
-use crate::output::diagnosis::{self, Diagnosis, Evidence, TaskLog, has_log, long_error};
+use crate::output::diagnosis::{self, Diagnosis, Evidence, TaskLog};
 use crate::output::escaped;
 use crate::output::plan::{NodeRefusal, Page};
 #[cfg(test)]
@@ -19,10 +18,9 @@ use crate::output::schema;
 use swarm_plan_core::plural::count;
 use swarm_plan_core::watch::{Cause, Details, Progress, Stall, State};
 
-use crate::output::signs::Sign;
-use crate::output::text::few;
 use crate::output::watch_note::WatchNote;
-use crate::output::watch_release::{LastState, versions};
+use crate::output::watch_release::LastState;
+use crate::output::watch_verdict::WatchVerdict;
 
 /// The result of a followed deploy.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -221,10 +219,13 @@ impl WatchView {
             {
                 parts.push("it has probably failed its health check".to_owned());
             }
+
             parts.extend(still_running(progress, details));
-            let earlier =
-                details.earlier_failure.as_ref().filter(|_| progress.state == State::Starting);
-            parts.extend(earlier.map(|it| format!("before this deploy, {}", self.cause(it))));
+            if progress.state == State::Starting
+                && let Some(earlier) = &details.earlier_failure
+            {
+                parts.push(format!("before this deploy, {}", self.cause(earlier)));
+            }
             parts.extend(details.stall.as_ref().map(|it| self.stall(it)));
         }
         parts.join("; ")
@@ -234,6 +235,7 @@ impl WatchView {
     fn stall(&self, stall: &Stall) -> String {
         let duration = time(rounded_stall(stall));
         let Some(task) = &stall.task else { return format!("no progress for {duration}") };
+
         let state = match task.state {
             "running" => return format!("{} has been running for {duration}", task.name),
             "preparing" => "is preparing, which includes pulling its image",
@@ -252,15 +254,18 @@ impl WatchView {
         self.nodes.get(id).map(|it| format!(" on {it}")).unwrap_or_default()
     }
 
-    fn state(&self, it: &Progress, details: Option<&Details>) -> String {
-        let run = doing(it, details);
-        let is_manual = it.cause.is_none() && details.is_some_and(Details::is_manual_rollback);
-        let tasks = format!("{}/{} tasks", it.done, it.tasks);
-        let cause = it.cause.as_ref().map(|it| self.cause(it));
+    fn state(&self, progress: &Progress, details: Option<&Details>) -> String {
+        let run = doing(progress, details);
+        let is_manual =
+            progress.cause.is_none() && details.is_some_and(Details::is_manual_rollback);
+        let tasks = format!("{}/{} tasks", progress.done, progress.tasks);
+        let cause = progress.cause.as_ref().map(|it| self.cause(it));
         let because = cause.as_ref().map(|it| format!(": {it}")).unwrap_or_default();
-        let task = it.cause.as_ref().map_or("a task", |it| it.task.as_str());
-        let error = it.cause.as_ref().map(|it| without_secrets(&it.error)).unwrap_or_default();
-        match it.state {
+        let task = progress.cause.as_ref().map_or("a task", |it| it.task.as_str());
+        let error =
+            progress.cause.as_ref().map(|it| without_secrets(&it.error)).unwrap_or_default();
+
+        match progress.state {
             State::Starting | State::Converged => format!("{tasks} {run}"),
             State::Updating => format!("{tasks} replaced"),
             State::Restarting => format!("{tasks} {run}{because}"),
@@ -273,7 +278,7 @@ impl WatchView {
             State::Paused => format!("the update is paused{because}"),
             State::RolledBack => format!("rolled back to the previous version{because}"),
             State::RollbackPaused => format!("the rollback is paused{because}"),
-            State::Pending if it.tasks == 0 => format!("has no task: {error}"),
+            State::Pending if progress.tasks == 0 => format!("has no task: {error}"),
             State::Pending if details.is_some_and(|it| it.may_be_forgotten) => {
                 format!("{task} has been pending since before the last deploy")
             }
@@ -311,20 +316,21 @@ impl WatchView {
     }
 
     /// Describes a failed task: `shop_web.1 on w2 failed with exit code 1`.
-    fn cause(&self, it: &Cause) -> String {
-        let place = self.on_node(&it.node);
-        let error = without_secrets(&it.error);
-        let what = match it.exit_code {
+    fn cause(&self, cause: &Cause) -> String {
+        let place = self.on_node(&cause.node);
+        let error = without_secrets(&cause.error);
+        let what = match cause.exit_code {
             _ if error.contains("unhealthy container") => "failed its health check".to_owned(),
             Some(0) if error.is_empty() => "ended with exit code 0".to_owned(),
             Some(code) if error.is_empty() || error.starts_with("task: non-zero exit") => {
                 format!("failed with exit code {code}")
             }
-            _ => return format!("{}{place}: {error}", it.task),
+            _ => return format!("{}{place}: {error}", cause.task),
         };
+
         let times =
-            if it.failures > 1 { format!(", {} times", it.failures) } else { String::new() };
-        format!("{}{place} {what}{times}", it.task)
+            if cause.failures > 1 { format!(", {} times", cause.failures) } else { String::new() };
+        format!("{}{place} {what}{times}", cause.task)
     }
 
     /// Writes the state of a service as one line of JSON.
@@ -336,29 +342,30 @@ impl WatchView {
     pub(crate) fn detailed_event(
         &self,
         now: u64,
-        it: &Progress,
+        progress: &Progress,
         details: Option<&Details>,
         out: &mut dyn WriteColor,
     ) -> io::Result<()> {
-        let cause = it.cause.as_ref().map(|it| FailedTask {
-            task: &it.task,
-            node: self.nodes.get(&it.node).map(String::as_str),
-            exit_code: it.exit_code,
-            error: without_secrets(&it.error),
-            failures: it.failures,
+        let cause = progress.cause.as_ref().map(|cause| FailedTask {
+            task: &cause.task,
+            node: self.nodes.get(&cause.node).map(String::as_str),
+            exit_code: cause.exit_code,
+            error: without_secrets(&cause.error),
+            failures: cause.failures,
         });
+
         let event = ServiceEvent {
             schema: SCHEMA,
             event: "service",
             at_ms: now,
-            service: &it.service,
-            state: it.state,
-            done: it.done,
-            tasks: it.tasks,
+            service: &progress.service,
+            state: progress.state,
+            done: progress.done,
+            tasks: progress.tasks,
             old_tasks: details.map_or(0, |it| it.old_tasks),
             stalled_ms: details.and_then(|it| it.stall.as_ref()).map(|it| it.duration),
-            expected_ms: self.expected.get(&it.service).copied(),
-            text: self.describe(it, details),
+            expected_ms: self.expected.get(&progress.service).copied(),
+            text: self.describe(progress, details),
             cause,
         };
         writeln!(out, "{}", serde_json::to_string(&event)?)
@@ -383,6 +390,7 @@ impl WatchView {
             WatchEnd::Differs(them) => (them.keys().map(String::as_str).collect(), them),
             _ => (end.unconverged().iter().map(|it| it.service.as_str()).collect(), &none),
         };
+
         let event = EndEvent {
             schema: SCHEMA,
             event: "end",
@@ -399,29 +407,6 @@ impl WatchView {
             notes: notes.iter().map(|it| it.text(&self.nodes)).collect(),
         };
         writeln!(out, "{}", serde_json::to_string(&event)?)
-    }
-
-    /// Describes the services that failed, those that are still updating, and those that are done. A long
-    /// error that several of them have is printed for the first.
-    fn rows(&self, failed: &[&Progress], evidence: &Evidence) -> Vec<(String, String)> {
-        let is_busy = |it: &&Progress| !it.state.is_final() && !failed.contains(it);
-        let busy = evidence.progress.iter().filter(is_busy).map(|it| ("still updating: ", it));
-        let done = evidence.done().into_iter().map(|it| ("done: ", it));
-        let mut first_with = BTreeMap::new();
-        let row = |(label, it): (&str, &Progress)| {
-            let details = evidence.details.get(&it.service);
-            let version =
-                details.and_then(versions).map(|it| format!("; {it}")).unwrap_or_default();
-            let mut text = format!("{label}{}{version}", self.describe(it, details));
-            if let Some(error) = long_error(it) {
-                let first = first_with.entry(error.clone()).or_insert_with(|| it.service.clone());
-                if *first != it.service {
-                    text = text.replace(&error, &format!("the same error as {first}"));
-                }
-            }
-            (it.service.clone(), text)
-        };
-        failed.iter().map(|it| ("", *it)).chain(busy).chain(done).map(row).collect()
     }
 
     /// Writes the verdict as text, in lines of `width` columns.
@@ -445,89 +430,12 @@ impl WatchView {
         width: usize,
         out: &mut dyn WriteColor,
     ) -> io::Result<()> {
-        let page = &mut Page { out, width };
-        let name = &self.name;
-        let took = time(now / 1000 * 1000);
-        let has_ended = evidence.details.values().any(|it| it.completed > 0);
-        let is_partial = !evidence.release.untouched.is_empty()
-            && evidence.progress.iter().all(|it| !evidence.release.untouched.contains(&it.service));
-        let all_run = match (has_ended, is_partial) {
-            (false, false) => "all services run",
-            (false, true) => "all changed services run",
-            (true, false) => "each service runs or has ended",
-            (true, true) => "each changed service runs or has ended",
-        };
-        let verdict = |page: &mut Page, sign: Sign, text: &str| {
-            page.verdict(sign, text)?;
-            notes.iter().try_for_each(|it| page.line(2, &it.text(&self.nodes)))
-        };
-        let good = |page: &mut Page, text: &str| {
-            verdict(page, WatchNote::sign(notes), text)?;
-            page.items(2, &self.rows(&[], evidence), usize::MAX)
-        };
-        match end {
-            WatchEnd::AsDeclared { with_networks } => {
-                let text = format!("{name}: {all_run} as the files say, after {took}");
-                good(page, &text)?;
-                if *with_networks { Ok(()) } else { page.line(0, NO_NETWORKS) }
-            }
-            WatchEnd::Converged => {
-                good(page, &format!("{name}: {all_run}, after {took}"))?;
-                if is_partial {
-                    return Ok(());
-                }
-                page.line(0, "No stack file was compared; name it with `-c FILE`.")
-            }
-            WatchEnd::Differs(them) => {
-                let text = format!("{name}: {all_run}, but not as the files say");
-                verdict(page, Sign::Fails, &text)?;
-                page.items(2, &self.rows(&[], evidence), usize::MAX)?;
-                page.blank()?;
-                let line = |(name, keys): (&String, &Vec<String>)| {
-                    let text =
-                        if keys.is_empty() { "does not exist".to_owned() } else { few(keys) };
-                    (name.clone(), text)
-                };
-                page.items(0, &them.iter().map(line).collect::<Vec<_>>(), usize::MAX)?;
-                page.blank()?;
-                let mut diff = Command::reading_swarm(&evidence.swarm, "diff --live")
-                    .words(&evidence.file_options);
-                // Without a name, `diff` compares all stacks of the repository.
-                if !name.contains(", ") {
-                    diff = diff.option("-s", name);
-                }
-                page.command(0, &format!("Next: {diff}"))
-            }
-            WatchEnd::Failed(_) | WatchEnd::TimedOut(_) => {
-                let unconverged = end.unconverged();
-                let which = match unconverged.as_slice() {
-                    [only] => only.service.clone(),
-                    _ => format!("{} of {}", unconverged.len(), count(all(end), "service")),
-                };
-                let verb = match (end, unconverged.len()) {
-                    (WatchEnd::TimedOut(_), 1) => format!("is not ready after {took}"),
-                    (WatchEnd::TimedOut(_), _) => format!("are not ready after {took}"),
-                    (_, 1) => "does not run as deployed".to_owned(),
-                    _ => "do not run as deployed".to_owned(),
-                };
-                verdict(page, Sign::Fails, &format!("{name}: {which} {verb}"))?;
-                page.blank()?;
-                page.items(0, &self.rows(&unconverged, evidence), usize::MAX)?;
-                diagnosis::write(&with_current_error(end, evidence), evidence, page)?;
-                evidence.write_ways_out(page)?;
-                let is_open = |it: &&&Progress| {
-                    it.state != State::Removed && !evidence.shows_log_of(&it.service)
-                };
-                let Some(first) = unconverged.iter().find(is_open) else { return Ok(()) };
-                page.blank()?;
-                page.command(0, &format!("Next: {}", next(&evidence.swarm, first)))
-            }
-        }
+        WatchVerdict { view: self, end, evidence, notes, now }.write(&mut Page { out, width })
     }
 }
 
 /// Returns the services that did not converge, except those whose error may be stale.
-fn with_current_error<'a>(end: &'a WatchEnd, evidence: &Evidence) -> Vec<&'a Progress> {
+pub(super) fn with_current_error<'a>(end: &'a WatchEnd, evidence: &Evidence) -> Vec<&'a Progress> {
     let mut failed = end.unconverged();
     failed.retain(|it| !evidence.details.get(&it.service).is_some_and(|it| it.may_be_forgotten));
     failed
@@ -549,6 +457,7 @@ fn still_running(progress: &Progress, details: &Details) -> Option<String> {
     let is_rollback = matches!(state, State::RolledBack | State::RollbackPaused);
     let shows_count = matches!(state, State::Starting | State::Restarting);
     let is_down = state.is_bad() && state != State::Removed && tasks > 0;
+
     let verb = |number: u64| if number == 1 { "runs" } else { "run" };
     let old = || {
         let version = if is_rollback { "failed" } else { "old" };
@@ -559,6 +468,7 @@ fn still_running(progress: &Progress, details: &Details) -> Option<String> {
         let version = if is_rollback { "previous" } else { "new" };
         format!("{done}/{tasks} tasks of the {version} version {}", doing(progress, Some(details)))
     };
+
     match (done, old_tasks) {
         (_, 1..) if shows_count => Some(old()),
         _ if !is_down => None,
@@ -573,25 +483,6 @@ fn still_running(progress: &Progress, details: &Details) -> Option<String> {
 fn rounded_stall(stall: &Stall) -> u64 {
     let unit = if stall.duration < 60_000 { 30_000 } else { 60_000 };
     stall.duration / unit * unit
-}
-
-/// Returns the number of followed services if the deploy failed or timed out, and otherwise 0.
-fn all(end: &WatchEnd) -> usize {
-    match end {
-        WatchEnd::Failed(all) | WatchEnd::TimedOut(all) => all.len(),
-        _ => 0,
-    }
-}
-
-/// Returns the Docker command that shows details of a failure.
-fn next(swarm: &SwarmSelection, it: &Progress) -> Command {
-    let has_log = it.cause.as_ref().is_some_and(has_log);
-    let command = if has_log {
-        Command::docker(swarm, "service logs --tail 20")
-    } else {
-        Command::docker(swarm, "service ps --no-trunc")
-    };
-    command.argument(&it.service)
 }
 
 /// Masks secrets in an error from Swarm, which can quote a command line.

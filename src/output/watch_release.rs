@@ -61,11 +61,15 @@ impl Evidence {
     pub(super) fn last_states(&self) -> Vec<LastState<'_>> {
         let shown =
             self.progress.iter().filter(|it| it.state != State::Converged || self.is_changed(it));
-        let states = shown.map(|it| LastState {
-            service: &it.service,
-            state: it.state,
-            images: self.details.get(&it.service).map(|it| it.images.clone()).unwrap_or_default(),
-            undo: match self.undo(it) {
+        let states = shown.map(|progress| LastState {
+            service: &progress.service,
+            state: progress.state,
+            images: self
+                .details
+                .get(&progress.service)
+                .map(|it| it.images.clone())
+                .unwrap_or_default(),
+            undo: match self.undo(progress) {
                 Some(Undo::Run { command, .. }) => Some(command.into()),
                 _ => None,
             },
@@ -143,6 +147,7 @@ pub(super) fn versions(details: &Details) -> Option<String> {
             _ => format!("{name} ({})", count(*tasks, "task")),
         }
     };
+
     let images: Vec<String> = details.images.iter().map(describe).collect();
     (!images.is_empty()).then(|| format!("runs {}", listed(&images)))
 }

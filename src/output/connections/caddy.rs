@@ -15,22 +15,30 @@ pub(super) struct Route {
 pub(super) fn routes(service: &Service) -> Vec<Route> {
     let labels = service.deploy.iter().flat_map(|it| &it.labels);
     let labels = labels.map(|it| (it.name.value.as_str(), it.value.value.as_str()));
-    let labels: Vec<_> = labels.filter(|it| it.0.starts_with("caddy")).collect();
-    let value = |name: &str| labels.iter().find(|it| it.0 == name).map(|it| it.1);
+    let labels: Vec<_> = labels.filter(|(name, _)| name.starts_with("caddy")).collect();
+    let value =
+        |wanted: &str| labels.iter().find(|(name, _)| *name == wanted).map(|(_, value)| *value);
+
     let mut found = Vec::new();
-    for (name, upstreams) in labels.iter().filter(|it| it.1.contains("upstreams")) {
-        let Some((site, _)) = name.split_once('.').filter(|it| is_site(it.0)) else { continue };
+    for (name, upstreams) in labels.iter().filter(|(_, value)| value.contains("upstreams")) {
+        let Some((site, _)) = name.split_once('.').filter(|(site, _)| is_site(site)) else {
+            continue;
+        };
+
         // The directive, or a block around it such as `handle`, can start with a matcher.
-        let blocks = name.rmatch_indices('.').map(|it| &name[..it.0]).filter(|it| *it != site);
+        let blocks = name.rmatch_indices('.').map(|(dot, _)| &name[..dot]).filter(|it| *it != site);
         let texts = [*upstreams].into_iter().chain(blocks.filter_map(value));
         let mut matchers = texts.filter_map(|it| it.split_whitespace().next());
         let path = matchers.clone().find(|it| it.starts_with('/'));
         let path = path.map(|it| it.trim_end_matches(['*', '/'])).filter(|it| !it.is_empty());
+
+        // The hosts of a named matcher take the place of those of the site.
         let hosts = matchers.find(|it| it.starts_with('@')).and_then(|matcher| {
             let name = format!("{site}.{matcher}");
             value(&format!("{name}.host")).or_else(|| value(&name)?.strip_prefix("host "))
         });
         let addresses = hosts.or_else(|| value(site)).unwrap_or_default().split([',', ' ']);
+
         let route = |host: &str| Route { host: host.to_owned(), path: path.map(str::to_owned) };
         found.extend(addresses.filter_map(host).map(route));
     }
@@ -44,7 +52,10 @@ fn is_site(name: &str) -> bool {
 /// Returns the host of a site's address, such as `https://example.org:8443`. A port alone has none, and neither
 /// has the name of a snippet.
 fn host(address: &str) -> Option<&str> {
-    let address = address.split_once("://").map_or(address, |it| it.1);
-    let host = address.rsplit_once(':').filter(|it| it.1.parse::<u16>().is_ok());
-    Some(host.map_or(address, |it| it.0)).filter(|it| !it.is_empty() && !it.starts_with('('))
+    let address = address.split_once("://").map_or(address, |(_, rest)| rest);
+    let host = match address.rsplit_once(':') {
+        Some((host, port)) if port.parse::<u16>().is_ok() => host,
+        _ => address,
+    };
+    (!host.is_empty() && !host.starts_with('(')).then_some(host)
 }

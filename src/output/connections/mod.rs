@@ -116,14 +116,16 @@ impl Connections {
             own.calls.connections().map(|it| ShownCall::of(it, Some(own.line(it)))).collect();
         let incoming = own.stack.services.iter().flat_map(|it| incoming::to_service(own.stack, it));
         let incoming: Vec<Call> = incoming
-            .filter(|it| {
-                !has_own_table(&it.caller.stack) && targets(it).any(|it| it.stack == own.name)
+            .filter(|call| {
+                !has_own_table(&call.caller.stack) && targets(call).any(|it| it.stack == own.name)
             })
             .collect();
         calls.extend(incoming.iter().map(|it| ShownCall::of(it, None)));
+
         let callers = incoming.iter().map(|it| &it.caller).collect();
         let routes =
             PROXIES.iter().flat_map(|it| it.routes(&own, &callers, &has_own_table)).collect();
+
         let dependencies = Dependencies::of(own.stack, own.calls.all());
         let mut connections = Self { dependencies, ..Self::default() };
         connections.extend(Self { calls, routes, ..Self::default() }.masked(own.hidden));
@@ -134,6 +136,7 @@ impl Connections {
         if self.calls.is_empty() && self.routes.is_empty() {
             return self;
         }
+
         let mask = Mask::of(hidden.map(std::slice::from_ref));
         let calls = self.calls.iter_mut().flat_map(|it| [&mut it.host, &mut it.setting]);
         let routes = self.routes.iter_mut().flat_map(|it| it.path.iter_mut().chain([&mut it.host]));
@@ -167,6 +170,7 @@ impl Connections {
                     .push(Caller { name: &call.caller, is_scrape: call.is_scrape });
             }
         }
+
         for route in &self.routes {
             for service in route.proxy.iter().chain([&route.service]) {
                 index
@@ -187,7 +191,8 @@ impl CallingStack<'_> {
         }
         let span = call.span.unwrap_or(call.place.span);
         let file = (self.file_name)(&self.sources.get(span.source).name);
-        Line { file, line: place(self.sources, span, span.start()).0 }
+        let (line, _) = place(self.sources, span, span.start());
+        Line { file, line }
     }
 }
 
@@ -207,11 +212,11 @@ fn full_name((stack, service): InStack) -> String {
 fn traefik_routes(services: &[InStack], own: &CallingStack) -> Vec<ShownRoute> {
     let names: BTreeSet<_> = services.iter().copied().map(full_name).collect();
     let routes = route::to_services(services, own.name, own.stack).into_iter();
-    let shown = routes.filter(|it| names.contains(&it.target)).filter_map(|it| {
+    let shown = routes.filter(|it| names.contains(&it.target)).filter_map(|route| {
         Some(ShownRoute {
-            host: it.requests.host?,
-            path: it.requests.path,
-            service: it.target,
+            host: route.requests.host?,
+            path: route.requests.path,
+            service: route.target,
             proxy: None,
         })
     });
@@ -219,12 +224,12 @@ fn traefik_routes(services: &[InStack], own: &CallingStack) -> Vec<ShownRoute> {
 }
 
 fn caddy_routes(services: &[InStack], _: &CallingStack) -> Vec<ShownRoute> {
-    let shown = services.iter().flat_map(|service| {
-        let routes = caddy::routes(service.1).into_iter();
-        routes.map(|it| ShownRoute {
-            host: it.host,
-            path: it.path,
-            service: full_name(*service),
+    let shown = services.iter().flat_map(|&(stack, service)| {
+        let routes = caddy::routes(service).into_iter();
+        routes.map(move |route| ShownRoute {
+            host: route.host,
+            path: route.path,
+            service: full_name((stack, service)),
             proxy: None,
         })
     });
@@ -247,12 +252,14 @@ impl Router {
     ) -> Vec<ShownRoute> {
         let neighbors = own.stack.neighborhood();
         let mut all: Vec<_> = own.stack.services.iter().map(|it| (own.name, it)).collect();
+
         let mut proxies: Vec<_> =
-            all.iter().filter(|it| self.proxy.runs_in(it.1)).copied().collect();
+            all.iter().filter(|(_, service)| self.proxy.runs_in(service)).copied().collect();
         let has_proxy = !proxies.is_empty();
         let others = neighbors.services(self.proxy).take(2);
         proxies.extend(others.map(|it| (it.stack.name.as_str(), &it.service.service)));
-        let proxy = proxies.first().filter(|_| proxies.len() == 1).copied().map(full_name);
+        let proxy = if let [only] = proxies[..] { Some(full_name(only)) } else { None };
+
         let behind = (has_proxy && proxy.is_some()).then(|| neighbors.all());
         if let Some(behind) = &behind {
             for stack in behind.0.iter().map(|it| &it.stack).filter(|it| !has_own_table(&it.name)) {
@@ -263,6 +270,7 @@ impl Router {
                 callers.iter().filter_map(|it| Some((it.stack.as_str(), it.find(own.stack)?))),
             );
         }
+
         let routes = (self.routes_to)(&all, own).into_iter();
         routes.map(|it| ShownRoute { proxy: proxy.clone(), ..it }).collect()
     }

@@ -92,10 +92,12 @@ impl Context {
         let is_below = |limit: &Vec<u32>| {
             words.iter().any(|(name, value)| *name == "version" && version(value) < *limit)
         };
+
         // A status such as 404 can be a piece of a port, a time or an ID.
         let is_piece = input.text[range.clone()].bytes().all(|it| it.is_ascii_digit())
             && (before.ends_with(|it: char| it.is_alphanumeric() || ".:-/".contains(it))
                 || input.text[range.end..].starts_with(char::is_alphanumeric));
+
         is_whole
             && !is_piece
             && !self.without.iter().any(|it| input.text[lines.clone()].contains(it))
@@ -106,7 +108,9 @@ impl Context {
 
 impl KeyKind {
     fn fits(self, words: &Captures) -> bool {
-        let word = |name: &str| words.iter().find(|it| it.0 == name).map_or("", |it| it.1);
+        let word = |wanted: &str| {
+            words.iter().find(|(name, _)| *name == wanted).map_or("", |(_, value)| *value)
+        };
         let mut path: Vec<_> = word("place").split('.').filter(|it| *it != "(root)").collect();
         match self {
             Self::Compose => is_compose_key(&path, word("key")),

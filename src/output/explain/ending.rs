@@ -35,29 +35,33 @@ fn by_template(swarm: &SwarmSelection, line: &str) -> Option<Match> {
             if !line.contains(end.split('{').next()?) {
                 return None;
             }
+
             let pattern = Pattern::new(end);
             let (range, words) =
-                pattern.find(line).into_iter().find(|it| is_start(&line[..it.0.start]))?;
-            Some((
-                (Reverse(letters), pattern::letters(&entry.says)),
-                explain(swarm, entry, &line[range], &words),
-            ))
+                pattern.find(line).into_iter().find(|(range, _)| is_start(&line[..range.start]))?;
+            let rank = (Reverse(letters), pattern::letters(&entry.says));
+            Some((rank, explain(swarm, entry, &line[range], &words)))
         })
     });
-    found.min_by_key(|it| it.0).map(|it| it.1)
+    found.min_by_key(|(rank, _)| *rank).map(|(_, explained)| explained)
 }
 
 /// Returns the only entry with an example that ends like the line. Many templates omit the end.
 fn by_example(swarm: &SwarmSelection, line: &str) -> Option<Match> {
     let end = line.trim_start_matches(['.', '…', ' ']);
-    let mut found = entries().filter(|it| it.examples.iter().any(|it| it.ends_with(end)));
-    let entry = found.next().filter(|_| end.split(' ').count() >= MIN_WORDS)?;
+    if end.split(' ').count() < MIN_WORDS {
+        return None;
+    }
+
+    let mut found = entries().filter(|entry| entry.examples.iter().any(|it| it.ends_with(end)));
+    let entry = found.next()?;
     found.all(|it| it.rule == entry.rule).then(|| explain(swarm, entry, end, &Vec::new()))
 }
 
 /// Explains a part of a message. A value that was cut off is written like `SERVICE`.
 fn explain(swarm: &SwarmSelection, entry: &'static Entry, text: &str, words: &Captures) -> Match {
     let stand_ins: Vec<_> = placeholders(&entry.says).map(|it| (it, it.to_uppercase())).collect();
-    let all = words.iter().copied().chain(stand_ins.iter().map(|it| (it.0, it.1.as_str())));
+    let all =
+        words.iter().copied().chain(stand_ins.iter().map(|(name, value)| (*name, value.as_str())));
     entry.explain(swarm, text, &all.collect())
 }

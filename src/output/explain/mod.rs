@@ -154,6 +154,52 @@ struct Located {
 }
 
 impl Entry {
+    /// Adds its messages in the input to those that earlier entries have `found`.
+    fn locate(&'static self, swarm: &SwarmSelection, input: &Input, found: &mut Vec<Located>) {
+        let first_own = found.len();
+        for (range, words) in self.patterns.iter().flat_map(|it| it.find(&input.text)) {
+            let lines = input.lines(&range);
+            let has_other_wording = !self.also.is_empty()
+                && found[first_own..].iter().any(|it| lines.contains(&it.range.start));
+            if has_other_wording {
+                continue;
+            }
+
+            // Skip text that a more specific entry has already matched.
+            let claimed = if self.alone { &lines } else { &range };
+            let is_taken =
+                found.iter().any(|it| it.range.start < claimed.end && claimed.start < it.range.end);
+            if is_taken || !self.context.fits(input, &range, &words) {
+                continue;
+            }
+
+            let explained = self.explain_range(swarm, &input.text, &range, &words);
+            let position = if self.is_secondary { lines.end - 1 } else { range.start };
+            found.push(Located { range, position, explained });
+        }
+    }
+
+    /// Explains the message in a range of `text`, with regard to what follows it.
+    fn explain_range(
+        &'static self,
+        swarm: &SwarmSelection,
+        text: &str,
+        range: &Range<usize>,
+        words: &Captures,
+    ) -> Match {
+        // A pattern with `node` also matches `nodes`.
+        let is_plural = text[range.clone()].ends_with(char::is_alphabetic)
+            && text[range.end..].starts_with('s');
+        let end = range.end + usize::from(is_plural);
+        let message = &text[range.start..end];
+
+        let mut explained = self.explain(swarm, message, words);
+        if self.rule.is_some() && has_empty_value(message, &text[end..]) {
+            explained.suspect_variable();
+        }
+        explained
+    }
+
     fn explain(&'static self, swarm: &SwarmSelection, text: &str, words: &Captures) -> Match {
         let fill = |text: &String| pattern::fill(text, words);
         let causes: Vec<_> = self.causes.iter().map(fill).collect();
@@ -162,6 +208,7 @@ impl Entry {
         } else {
             format!("There are several possible causes. {}", causes.join(" "))
         };
+
         let mut remedy = self.todo.replace("{docker}", &Command::client(swarm).to_string());
         remedy.extend(self.cost.iter().flat_map(|it| [" ", it]));
         let explanation = Explanation {
@@ -171,6 +218,7 @@ impl Entry {
             todo: fill(&remedy),
             rule: self.rule.as_deref(),
         };
+
         let condition = self.only.as_deref();
         Match {
             explanation,
@@ -196,38 +244,9 @@ pub(crate) fn matches(swarm: &SwarmSelection, text: &str) -> Vec<Match> {
 
 fn whole_messages(swarm: &SwarmSelection, text: &str) -> Vec<Match> {
     let input = Input::new(text);
-    let text = input.text.as_str();
     let mut found: Vec<Located> = Vec::new();
     for entry in ENTRIES.iter() {
-        let before = found.len();
-        for (range, words) in entry.patterns.iter().flat_map(|it| it.find(text)) {
-            let lines = input.lines(&range);
-            if !entry.also.is_empty()
-                && found[before..].iter().any(|it| lines.contains(&it.range.start))
-            {
-                continue;
-            }
-            // Skip text that a more specific entry has already matched.
-            let claimed = if entry.alone { lines.clone() } else { range.clone() };
-            if found.iter().any(|it| it.range.start < claimed.end && claimed.start < it.range.end)
-                || !entry.context.fits(&input, &range, &words)
-            {
-                continue;
-            }
-            // A pattern with `node` also matches `nodes`.
-            let end = range.end
-                + usize::from(
-                    text[range.clone()].ends_with(char::is_alphabetic)
-                        && text[range.end..].starts_with('s'),
-                );
-            let mut explained = entry.explain(swarm, &text[range.start..end], &words);
-            if entry.rule.is_some() && has_empty_value(&text[range.start..end], &text[end..]) {
-                explained.suspect_variable();
-            }
-
-            let position = if entry.is_secondary { lines.end - 1 } else { range.start };
-            found.push(Located { range, position, explained });
-        }
+        entry.locate(swarm, &input, &mut found);
     }
 
     found.sort_by_key(|it| it.position);

@@ -41,12 +41,14 @@ impl Pattern {
         let mut regex = String::new();
         let mut names = Vec::new();
         let mut rest = text.as_str();
+
         // Accept either case for the first letter: it is often lowercase if one error wraps
         // another.
         if let Some(first) = rest.chars().next().filter(char::is_ascii_alphabetic) {
             regex.extend(['[', first.to_ascii_lowercase(), first.to_ascii_uppercase(), ']']);
             rest = &rest[1..];
         }
+
         while let Some((before, name, after)) = placeholder(rest) {
             regex.push_str(&regex::escape(before));
             regex.push_str(match (MULTI_WORD_PLACEHOLDERS.contains(&name), after.is_empty()) {
@@ -61,6 +63,7 @@ impl Pattern {
             names.push(name.to_owned());
             rest = after;
         }
+
         regex.push_str(&regex::escape(rest));
         Self { regex: Regex::new(&regex).ok(), names }
     }
@@ -70,7 +73,7 @@ impl Pattern {
     pub(super) fn ends(template: &str) -> impl Iterator<Item = (&str, usize)> {
         let starts = template.match_indices([' ', '.']);
         let starts = starts.filter(|(at, sign)| *sign == " " || template[..*at].ends_with('}'));
-        let ends = starts.map(|it| &template[it.0 + 1..]);
+        let ends = starts.map(|(at, _)| &template[at + 1..]);
         let ends =
             ends.filter(|it| it.starts_with(char::is_alphabetic) && letters(it) >= MIN_END_LETTERS);
         ends.map(|it| (it, letters(it)))
@@ -102,7 +105,8 @@ pub(super) fn letters(template: &str) -> usize {
 
 /// Returns the names of the placeholders in a template.
 pub(super) fn placeholders(template: &str) -> impl Iterator<Item = &str> {
-    std::iter::successors(placeholder(template), |it| placeholder(it.2)).map(|it| it.1)
+    std::iter::successors(placeholder(template), |(_, _, after)| placeholder(after))
+        .map(|(_, name, _)| name)
 }
 
 /// Returns whether `text` ends inside a `docker` command in backticks, which the user may copy.
@@ -124,6 +128,7 @@ pub(super) fn fill(text: &str, words: &Captures) -> String {
         let written = &rest[before.len()..rest.len() - after.len()];
         let word = words.iter().find(|(it, _)| *it == name).map_or(written, |(_, word)| *word);
         let plain = unquoted(word.trim_end_matches(['.', ',', ';']));
+
         match word.char_indices().nth(MAX_VALUE_CHARS) {
             Some((end, _)) => filled.extend([&word[..end], "…"]),
             None if is_command(&filled) => filled.push_str(&shell::argument(plain)),
@@ -137,7 +142,7 @@ pub(super) fn fill(text: &str, words: &Captures) -> String {
 /// Removes an unbalanced trailing quote, which belongs to the surrounding message.
 pub(super) fn unquoted(part: &str) -> &str {
     let is_odd = part.matches('"').count() % 2 == 1;
-    part.strip_suffix('"').filter(|_| is_odd).unwrap_or(part)
+    if is_odd { part.strip_suffix('"').unwrap_or(part) } else { part }
 }
 
 /// Splits `text` at its first `{name}` into the prefix, the name and the suffix.

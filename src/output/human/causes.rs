@@ -11,7 +11,7 @@ use termcolor::WriteColor;
 
 use crate::output::CheckExtras;
 use crate::output::human::finding::color;
-use crate::output::human::{WIDTHS, count, files, repeated, words};
+use crate::output::human::{MAX_WIDTH, count, files, repeated, words};
 use crate::output::mark::{Ranked, ranked};
 use crate::output::style::Style;
 use crate::output::{CheckView, Checked, escaped, place, text};
@@ -39,9 +39,9 @@ pub(super) fn needs_summary(report: CheckView) -> bool {
     let mut stacks = 0;
     let mut findings = 0;
     shortens(report)
-        && counts(report).any(|it| {
+        && counts(report).any(|count| {
             stacks += 1;
-            findings += it;
+            findings += count;
             stacks > STACKS || findings > FINDINGS
         })
 }
@@ -59,8 +59,8 @@ pub(super) fn shown(report: CheckView) -> (usize, usize) {
 /// Returns the number of visible findings for each stack that has any.
 fn counts(report: CheckView<'_>) -> impl Iterator<Item = usize> {
     // A group of repeated findings counts as one.
-    let of_stack = move |it: &Checked| {
-        let groups = repeated::groups(it.diagnostics).into_iter().zip(it.diagnostics);
+    let of_stack = move |stack: &Checked| {
+        let groups = repeated::groups(stack.diagnostics).into_iter().zip(stack.diagnostics);
         groups.filter(|(group, it)| group.is_some() && it.severity >= report.least).count()
     };
     report.stacks.iter().map(of_stack).filter(|it| *it > 0)
@@ -75,32 +75,46 @@ pub(super) fn write(
     let quoted = Quoted::of(report);
     let mut all = ranked(report, extras);
     all.retain(|it| it.finding.severity >= report.least || report.show.info);
+
     let mut sections: IndexMap<&str, Vec<Ranked>> = IndexMap::new();
     for it in all {
         sections.entry(heading(it)).or_default().push(it);
     }
+
     for (heading, found) in sections {
         Style::Strong.write_line(heading, out)?;
-        // Findings that read the same share an entry.
-        let (mut listed, mut counted) = (IndexMap::<_, Vec<Ranked>>::new(), Vec::new());
-        for it in found {
-            let key =
-                (it.finding.rule, it.finding.severity, it.finding.message.as_str(), it.only_in);
-            if quoted.includes(it.harm, it.finding.severity)
-                && (listed.len() < MOST_LISTED || listed.contains_key(&key))
-            {
-                listed.entry(key).or_default().push(it);
-            } else {
-                counted.push(it);
-            }
-        }
-        listed.values().try_for_each(|it| message(report, it, out))?;
-        let counted = &counted;
-        causes(report, &names, counted, out)?;
+        section(report, &names, quoted, found, out)?;
         writeln!(out)?;
     }
+
     let has_table = report.show.stacks || quoted == Quoted::Failures;
     if has_table && report.stacks.len() > 1 { stacks(report, &names, out) } else { Ok(()) }
+}
+
+/// Writes the messages of the findings under one heading that can be quoted, and counts the others by rule.
+fn section(
+    report: CheckView,
+    names: &[String],
+    quoted: Quoted,
+    found: Vec<Ranked>,
+    out: &mut dyn WriteColor,
+) -> io::Result<()> {
+    let mut listed: IndexMap<_, Vec<Ranked>> = IndexMap::new();
+    let mut counted = Vec::new();
+    for ranked in found {
+        // Findings that read the same share an entry.
+        let finding = ranked.finding;
+        let key = (finding.rule, finding.severity, finding.message.as_str(), ranked.only_in);
+        let has_room = || listed.len() < MOST_LISTED || listed.contains_key(&key);
+        if quoted.includes(ranked.harm, finding.severity) && has_room() {
+            listed.entry(key).or_default().push(ranked);
+        } else {
+            counted.push(ranked);
+        }
+    }
+
+    listed.values().try_for_each(|it| message(report, it, out))?;
+    causes(report, names, &counted, out)
 }
 
 /// The findings whose messages a report can show. Their secrets must be located first.
@@ -153,18 +167,20 @@ fn message(report: CheckView, found: &[Ranked], out: &mut dyn WriteColor) -> io:
     let Some(it) = found.first() else { return Ok(()) };
     let Diagnostic { severity, rule, .. } = it.finding;
     let places =
-        locations(report, &found.iter().map(|it| (it.at.0, it.finding)).collect::<Vec<_>>());
+        locations(report, &found.iter().map(|it| (it.stack_index, it.finding)).collect::<Vec<_>>());
     let only_in = it.only_in.map(|it| format!(" in {it}")).unwrap_or_default();
     let width = report.text_width();
+
     write!(out, "  ")?;
     out.set_color(&color(*severity))?;
     write!(out, "{severity}")?;
     out.reset()?;
     let message = format!(": {}", escaped(it.finding.message()));
     Style::Prose.write_line(&text::wrap_to(&message, 2 + severity.word().len(), 4, width), out)?;
-    let places = words::wrapped("    ", &(places + &only_in), width.min(WIDTHS.1));
+
+    let places = words::wrapped("    ", &(places + &only_in), width.min(MAX_WIDTH));
     let end = places.lines().next_back().unwrap_or_default().chars().count();
-    let gap = if end + 2 + rule.len() <= width.min(WIDTHS.1) { "  " } else { "\n    " };
+    let gap = if end + 2 + rule.len() <= width.min(MAX_WIDTH) { "  " } else { "\n    " };
     Style::Dim.write_line(&format!("{places}{gap}{}", escaped(rule)), out)
 }
 
@@ -194,18 +210,23 @@ fn causes(
 ) -> io::Result<()> {
     let mut causes: BTreeMap<_, Vec<(usize, &Diagnostic)>> = BTreeMap::new();
     for it in findings {
-        causes.entry(it.finding.rule).or_default().push((it.at.0, it.finding));
+        causes.entry(it.finding.rule).or_default().push((it.stack_index, it.finding));
     }
-    let worst = |found: &[(usize, &Diagnostic)]| found.iter().map(|it| it.1.severity).max();
+
+    let worst =
+        |found: &[(usize, &Diagnostic)]| found.iter().map(|(_, finding)| finding.severity).max();
     let mut causes: Vec<_> = causes.into_iter().collect();
     causes.sort_by_key(|(_, found)| std::cmp::Reverse((worst(found), found.len())));
+
     let width = findings.len().to_string().len().max(4);
     // List every rule with errors, because each error fails the command.
-    let most = causes.iter().filter(|it| worst(&it.1) == Some(Severity::Error)).count() + MOST;
+    let most =
+        causes.iter().filter(|(_, found)| worst(found) == Some(Severity::Error)).count() + MOST;
     for (rule, found) in causes.iter().take(most) {
         let title = rules::find(rule).map_or(*rule, |it| it.rule.summary);
         let lead = format!("{:>width$}  ", found.len());
         writeln!(out, "{}", words::wrapped(&lead, title, report.text_width()))?;
+
         let places = match worst(found) {
             Some(Severity::Error) => format!("{rule} (error): {}", locations(report, found)),
             _ if found.len() <= plural::NAMED => format!("{rule}: {}", locations(report, found)),
@@ -214,8 +235,9 @@ fn causes(
         let lead = " ".repeat(width + 2);
         // The list can be very long, so it is wrapped in a pipe too.
         Style::Dim
-            .write_line(&words::wrapped(&lead, &places, report.text_width().min(WIDTHS.1)), out)?;
+            .write_line(&words::wrapped(&lead, &places, report.text_width().min(MAX_WIDTH)), out)?;
     }
+
     if causes.len() > most {
         writeln!(out, "{:width$}  and {} more", "", causes.len() - most)?;
     }
@@ -225,16 +247,22 @@ fn causes(
 /// The most places in one file that a summary lists for a rule with many findings.
 const PLACES_IN_FILE: usize = 3;
 
+/// Returns the number of the line in which a finding starts.
+fn line(stack: &Checked, finding: &Diagnostic) -> usize {
+    let (line, _) = place(stack.sources, finding.span, finding.span.start());
+    line
+}
+
 /// The first lines with a finding in each file, which a terminal or an editor can open.
 fn locations(report: CheckView, found: &[(usize, &Diagnostic)]) -> String {
     let location = |(index, finding): &(usize, &Diagnostic)| {
-        let sources = report.stacks[*index].sources;
-        let span = finding.span;
-        (sources.get(span.source).name.as_str(), place(sources, span, span.start()).0)
+        let stack = &report.stacks[*index];
+        (stack.sources.get(finding.span.source).name.as_str(), line(stack, finding))
     };
     let mut locations: Vec<_> = found.iter().map(location).collect();
     locations.dedup();
-    let by_file = locations.chunk_by(|left, right| left.0 == right.0);
+
+    let by_file = locations.chunk_by(|(left, _), (right, _)| left == right);
     let most = if locations.len() <= FINDINGS { FINDINGS } else { PLACES_IN_FILE };
     let first = by_file.flat_map(|it| it.iter().take(most));
     let shown: Vec<_> = first.map(|(file, line)| format!("{file}:{line}")).collect();
@@ -247,17 +275,18 @@ fn locations(report: CheckView, found: &[(usize, &Diagnostic)]) -> String {
 /// Returns a short list of where a rule has findings: stack names, or lines if there is only one
 /// stack.
 fn places(report: CheckView, names: &[String], found: &[(usize, &Diagnostic)]) -> String {
-    let line = |stack: &Checked, it: &Diagnostic| place(stack.sources, it.span, it.span.start()).0;
-    let file = found.first().map(|it| it.1.span.source);
-    let is_one_file = found.iter().all(|it| Some(it.1.span.source) == file);
+    let file = found.first().map(|(_, finding)| finding.span.source);
+    let is_one_file = found.iter().all(|(_, finding)| Some(finding.span.source) == file);
     let place = |(at, it): &(usize, &Diagnostic)| match report.stacks {
         [stack] if is_one_file => line(stack, it).to_string(),
         [stack] => format!("{}:{}", stack.sources.get(it.span.source).name, line(stack, it)),
         _ => names[*at].clone(),
     };
+
     // The findings are sorted by stack and line, so duplicates are adjacent.
     let mut places: Vec<_> = found.iter().map(place).collect();
     places.dedup();
+
     let word = match (report.stacks, places.len()) {
         ([_], 1) if is_one_file => "line ",
         ([_], _) if is_one_file => "lines ",
@@ -271,6 +300,7 @@ pub(in crate::output) fn names(report: CheckView, extras: Option<CheckExtras>) -
     if let Some(extras) = extras {
         return extras.labels.iter().map(|&it| it.to_owned()).collect();
     }
+
     let mut named: FxHashMap<&str, usize> = FxHashMap::default();
     for about in report.about {
         *named.entry(&about.name).or_default() += 1;
@@ -289,18 +319,21 @@ fn stacks(report: CheckView, names: &[String], out: &mut dyn WriteColor) -> io::
         .stacks
         .iter()
         .zip(names)
-        .filter(|(it, _)| it.diagnostics.iter().any(|it| it.severity >= least));
-    let counts = found.map(|(it, name)| {
-        let [hints, info, warnings, errors] = Severity::ALL.map(|of| count(it.diagnostics, of));
+        .filter(|(stack, _)| stack.diagnostics.iter().any(|it| it.severity >= least));
+    let counts = found.map(|(stack, name)| {
+        let [hints, info, warnings, errors] = Severity::ALL.map(|of| count(stack.diagnostics, of));
         ([errors, warnings, info + hints], escaped(name).into_owned())
     });
     let mut rows: Vec<_> = counts.collect();
     rows.sort_by(|(one, a), (other, b)| other.cmp(one).then_with(|| a.cmp(b)));
+
     let most = if report.show.stacks { rows.len() } else { MOST };
     let (shown, rest) = rows.split_at(rows.len().min(most));
     let room = report.width.saturating_sub(COUNTS).max(10);
-    let shown: Vec<_> = shown.iter().map(|it| (it.0, words::cut(&it.1, room))).collect();
-    let width = shown.iter().map(|it| it.1.chars().count()).max().unwrap_or_default().max(5);
+    let shown: Vec<_> =
+        shown.iter().map(|(counts, name)| (*counts, words::cut(name, room))).collect();
+    let width = shown.iter().map(|(_, name)| name.chars().count()).max().unwrap_or_default().max(5);
+
     Style::Dim.write_line(&format!("{:width$}  ERRORS  WARNINGS  INFO", "STACK"), out)?;
     for ([errors, warnings, info], name) in &shown {
         Style::Strong.write(&text::padded(name, width), out)?;

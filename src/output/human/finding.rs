@@ -19,7 +19,7 @@ use crate::output::style::Style;
 use crate::output::uri::encoded;
 use crate::output::{CheckView, Checked, escaped, place};
 use crate::rules;
-use crate::rules::framework::diagnostic::{ALSO_HERE, Label, Severity};
+use crate::rules::framework::diagnostic::{ALSO_HERE, Diagnostic, Label, Severity};
 
 /// The minimum width of the line numbers.
 const MARGIN: usize = 2;
@@ -37,47 +37,31 @@ pub(super) fn write(
     notes: &[String],
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
-    let FindingGroup { stack, diagnostic: it, others, .. } = group;
-    let links = Some(report.folder).filter(|_| out.supports_hyperlinks());
-    let labels: Vec<&Label> =
-        it.related.iter().filter(|it| it.text() != ALSO_HERE).take(PLACES).collect();
-    let rest = it.related.iter().filter(|it| it.text() != ALSO_HERE).count() - labels.len();
-
-    let lead = format!("{}: ", it.severity);
-    let message = words::wrapped(&lead, it.message(), report.text_width());
-    out.set_color(&color(it.severity))?;
-    write!(out, "{}", it.severity)?;
-    Style::Strong.write_line(&message[it.severity.word().len()..], out)?;
+    let FindingGroup { stack, diagnostic: finding, others, .. } = group;
+    let mut related = finding.related.iter().filter(|it| it.text() != ALSO_HERE);
+    let labels: Vec<&Label> = related.by_ref().take(PLACES).collect();
+    let rest = related.count();
 
     let spans: Vec<Span> =
-        std::iter::once(it.span).chain(labels.iter().map(|it| it.span)).collect();
+        std::iter::once(finding.span).chain(labels.iter().map(|it| it.span)).collect();
     let numbers = spans.iter().map(|it| stack.sources.get(it.source).line_of(it.start()) + 1);
     let margin = numbers.max().unwrap_or_default().to_string().len().max(MARGIN);
-    let layout = Layout { report, margin, severity: it.severity, labels: &labels };
-    for (id, lines) in layout.excerpts(stack, &spans) {
-        let (at, arrow) = if id == it.span.source {
-            (it.span, "-->")
+    let layout = Layout { report, margin, severity: finding.severity, labels: &labels };
+
+    layout.message(finding, out)?;
+    for (file, lines) in layout.excerpts(stack, &spans) {
+        if file == finding.span.source {
+            let end = layout.location("-->", stack, finding.span, out)?;
+            layout.rule(finding.rule, end, out)?;
         } else {
-            (spans[lines[0].places[0].0], ":::")
-        };
-        let (line, column) = place(stack.sources, at, at.start());
-        let name = &stack.sources.get(id).name;
-        let shown = escaped(name);
-        let length = margin + 5 + shown.chars().count() + format!(":{line}:{column}").len();
-        border_text(&format!("{:margin$}{arrow} ", ""), out)?;
-        Style::Dim.write(&format!("{}:{line}:{column}", link(links, name, &shown)), out)?;
-        if arrow == "-->" {
-            let is_wide = length.saturating_add(2 + it.rule.len()) > report.width;
-            let gap = if is_wide { format!("\n{:1$}", "", margin + 4) } else { "  ".to_owned() };
-            let entry = rules::find(it.rule).filter(|_| links.is_some());
-            let rule = entry.map(|entry| linked(&entry.address(), it.rule));
-            Style::Dim.write(&(gap + rule.as_deref().unwrap_or(it.rule)), out)?;
+            let (first, _) = lines[0].places[0];
+            layout.location(":::", stack, spans[first], out)?;
         }
         writeln!(out)?;
         lines.iter().try_for_each(|it| layout.line(it, out))?;
     }
 
-    if let Some(lines) = repeated::also(stack, it, others) {
+    if let Some(lines) = repeated::also(stack, finding, others) {
         layout.remark(&lines, "", out)?;
     }
     if rest > 0 {
@@ -86,7 +70,7 @@ pub(super) fn write(
     for note in notes {
         layout.remark(note, "note: ", out)?;
     }
-    it.advice().into_iter().try_for_each(|help| layout.remark(help, "help: ", out))
+    finding.advice().into_iter().try_for_each(|help| layout.remark(help, "help: ", out))
 }
 
 /// The layout shared by all rows of one finding.
@@ -101,12 +85,54 @@ struct Layout<'a> {
 }
 
 impl Layout<'_> {
+    /// Writes the severity and the message.
+    fn message(&self, finding: &Diagnostic, out: &mut dyn WriteColor) -> io::Result<()> {
+        let severity = self.severity;
+        let message =
+            words::wrapped(&format!("{severity}: "), finding.message(), self.report.text_width());
+
+        out.set_color(&color(severity))?;
+        write!(out, "{severity}")?;
+        Style::Strong.write_line(&message[severity.word().len()..], out)
+    }
+
+    /// Writes the place of a span after an arrow. Returns the column that follows it, counted from one.
+    fn location(
+        &self,
+        arrow: &str,
+        stack: &Checked,
+        span: Span,
+        out: &mut dyn WriteColor,
+    ) -> io::Result<usize> {
+        let margin = self.margin;
+        let (line, column) = place(stack.sources, span, span.start());
+        let position = format!(":{line}:{column}");
+        let name = &stack.sources.get(span.source).name;
+        let shown = escaped(name);
+        let folder = out.supports_hyperlinks().then_some(self.report.folder);
+
+        border_text(&format!("{:margin$}{arrow} ", ""), out)?;
+        Style::Dim.write(&(link(folder, name, &shown) + &position), out)?;
+        Ok(margin + 5 + shown.chars().count() + position.len())
+    }
+
+    /// Writes the id of a rule after a `column`, or in the next line if it does not fit.
+    fn rule(&self, id: &str, column: usize, out: &mut dyn WriteColor) -> io::Result<()> {
+        let is_wide = column.saturating_add(2 + id.len()) > self.report.width;
+        let gap = if is_wide { format!("\n{:1$}", "", self.margin + 4) } else { "  ".to_owned() };
+
+        let entry = if out.supports_hyperlinks() { rules::find(id) } else { None };
+        let link = entry.map(|entry| linked(&entry.address(), id));
+        Style::Dim.write(&(gap + link.as_deref().unwrap_or(id)), out)
+    }
+
     /// Returns the source lines of the spans by file, beginning with the file of the first span.
     fn excerpts(&self, stack: &Checked, spans: &[Span]) -> Vec<(SourceId, Vec<Line>)> {
         let mut by_file: BTreeMap<(bool, SourceId), Vec<usize>> = BTreeMap::new();
         for (at, span) in spans.iter().enumerate() {
             by_file.entry((span.source != spans[0].source, span.source)).or_default().push(at);
         }
+
         let most = self.report.width.saturating_sub(self.margin + 3).clamp(20, LONGEST);
         let files = by_file.into_iter().map(|((_, id), here)| {
             let places: Vec<_> = here.into_iter().map(|at| (at, spans[at])).collect();
@@ -139,16 +165,20 @@ impl Layout<'_> {
         };
         let source = draw(&[], out)?;
         writeln!(out, "{}", source.trim_end())?;
+
         for (index, range) in &line.places {
             let (style, label) = match index.checked_sub(1) {
                 None => (LabelStyle::Primary, String::new()),
                 Some(index) => (LabelStyle::Secondary, escaped(self.labels[index].text()).into()),
             };
+
             let end_column = margin + 3 + line.text[..range.end].width();
             let fits = end_column + 1 + label.chars().count() <= report.width;
             let inline = if fits { label.as_str() } else { "" };
             let rows = draw(&[(style, visible(&line.text, range), inline)], out)?;
-            write!(out, "{}", rows.split_once('\n').unwrap_or_default().1)?;
+            let (_source, underline) = rows.split_once('\n').unwrap_or_default();
+            write!(out, "{underline}")?;
+
             if !fits {
                 for row in words::wrapped("", &label, report.text_width() - margin - 3).lines() {
                     writeln!(out, "{:margin$} | {row}", "")?;
@@ -181,6 +211,7 @@ impl Layout<'_> {
             ..Styles::no_color()
         };
         let config = Config { chars: Chars::ascii(), ..Config::default() };
+
         let is_ansi = out.supports_color() && !out.is_synchronous();
         let mut buffer = if is_ansi { Buffer::ansi() } else { Buffer::no_color() };
         let mut writer = StylesWriter::new(&mut buffer, &styles);

@@ -23,14 +23,15 @@ use crate::analysis::not_checked::NotChecked;
 use crate::output::CheckExtras;
 use crate::output::Novelty;
 use crate::output::human::notes::SharedNotes;
-use crate::output::mark::ranked;
+use crate::output::mark::{Ranked, ranked};
 use crate::output::style::Style;
 use crate::output::{CheckView, Checked, Mark, escaped, not_checked, place};
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::inventory::invalid_inventory;
 
 /// The minimum and maximum width to which prose is wrapped.
-const WIDTHS: (usize, usize) = (40, 100);
+const MIN_WIDTH: usize = 40;
+const MAX_WIDTH: usize = 100;
 
 pub(super) fn write(
     report: CheckView,
@@ -44,6 +45,7 @@ pub(super) fn write(
     } else {
         findings(report, extras, out)?;
     }
+
     let labels = extras.map(|it| it.labels).unwrap_or_default();
     match extras.and_then(|it| it.novelty) {
         Some(novelty) => verdict::with_sign(report, novelty.verdict(report, labels), out)?,
@@ -70,7 +72,12 @@ const WITH_NOTES: usize = 4;
 
 /// Whether findings are shown without their notes.
 fn is_brief(report: CheckView) -> bool {
-    causes::shortens(report) && causes::shown(report).1 > WITH_NOTES
+    if !causes::shortens(report) {
+        return false;
+    }
+
+    let (_, findings) = causes::shown(report);
+    findings > WITH_NOTES
 }
 
 /// A finding, and the indexes of the stack's other findings that are grouped with it.
@@ -86,12 +93,11 @@ struct FindingGroup<'a> {
     is_new: bool,
 }
 
-/// Writes every visible finding, the worst first.
-pub(super) fn findings(
-    report: CheckView,
-    extras: Option<CheckExtras>,
-    out: &mut dyn WriteColor,
-) -> io::Result<()> {
+/// Returns the visible findings with their repetitions, the worst first.
+fn finding_groups<'a>(
+    report: CheckView<'a>,
+    extras: Option<CheckExtras<'a>>,
+) -> Vec<FindingGroup<'a>> {
     let groups = |(index, stack): (usize, &Checked)| {
         let marks = extras.and_then(|it| it.marks.get(index).copied()).unwrap_or_default();
         let all = stack.diagnostics;
@@ -102,23 +108,27 @@ pub(super) fn findings(
         }
     };
     let mut groups: Vec<_> = report.stacks.iter().enumerate().map(groups).collect();
+
     let visible =
         ranked(report, extras).into_iter().filter(|it| it.finding.severity >= report.least);
-    let finding_groups = visible.filter_map(|it| {
-        let others = groups[it.at.0][it.at.1].take()?;
-        Some(FindingGroup {
-            stack: it.stack,
-            diagnostic: it.finding,
-            others,
-            only_in: it.only_in,
-            accepted_by: it.accepted_by,
-            is_new: it.is_new,
-        })
+    let finding_groups = visible.filter_map(|ranked| {
+        let others = groups[ranked.stack_index][ranked.index].take()?;
+        let Ranked { stack, finding, only_in, accepted_by, is_new, .. } = ranked;
+        Some(FindingGroup { stack, diagnostic: finding, others, only_in, accepted_by, is_new })
     });
-    let finding_groups: Vec<_> = finding_groups.collect();
+    finding_groups.collect()
+}
 
+/// Writes every visible finding, the worst first.
+pub(super) fn findings(
+    report: CheckView,
+    extras: Option<CheckExtras>,
+    out: &mut dyn WriteColor,
+) -> io::Result<()> {
+    let finding_groups = finding_groups(report, extras);
     let mut shared = SharedNotes::new(&finding_groups);
     let is_brief = is_brief(report);
+
     let mut needs_example = false;
     for group in finding_groups {
         let notes = if is_brief {
@@ -131,6 +141,7 @@ pub(super) fn findings(
         needs_example |= (group.diagnostic.rule, group.diagnostic.severity)
             == (invalid_inventory::RULE.id, invalid_inventory::RULE.severity);
     }
+
     if needs_example {
         writeln!(
             out,
@@ -138,6 +149,7 @@ pub(super) fn findings(
             invalid_inventory::EXAMPLE.join("\n  ")
         )?;
     }
+
     if report.show.info {
         info(report, out)?;
     }
@@ -149,15 +161,17 @@ fn info(report: CheckView, out: &mut dyn WriteColor) -> io::Result<()> {
     let mut any = false;
     for stack in report.stacks {
         let groups = stack.diagnostics.iter().zip(repeated::groups(stack.diagnostics));
-        for (it, others) in groups.filter(|it| it.0.severity < report.least) {
+        for (it, others) in groups.filter(|(finding, _)| finding.severity < report.least) {
             let Some(others) = others else { continue };
             let also = repeated::also(stack, it, &others);
             let also = also.map(|it| format!(", {it}")).unwrap_or_default();
+
             let name = escaped(&stack.sources.get(it.span.source).name);
             let (line, column) = place(stack.sources, it.span, it.span.start());
             let lead = format!("{}: ", it.severity);
             let text = format!("{} ({name}:{line}:{column}, {}){also}", it.message(), it.rule);
             let text = words::wrapped(&lead, &text, report.text_width());
+
             out.set_color(&finding::color(it.severity))?;
             write!(out, "{}", it.severity)?;
             out.reset()?;
@@ -171,7 +185,7 @@ fn info(report: CheckView, out: &mut dyn WriteColor) -> io::Result<()> {
 impl CheckView<'_> {
     /// Returns the width to which prose is wrapped.
     fn text_width(self) -> usize {
-        if self.width == usize::MAX { self.width } else { self.width.clamp(WIDTHS.0, WIDTHS.1) }
+        if self.width == usize::MAX { self.width } else { self.width.clamp(MIN_WIDTH, MAX_WIDTH) }
     }
 
     /// Returns whether some findings are only counted because their severity is too low.

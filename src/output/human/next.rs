@@ -32,37 +32,45 @@ pub(super) fn suggestions(
     let all = || report.stacks.iter().flat_map(|it| it.diagnostics);
     let worst = all().map(|it| it.severity).max().filter(|it| *it >= report.least);
     let (Some(again), Some(worst)) = (report.again, worst) else { return Vec::new() };
+
     let mut commands = Vec::new();
     let mut offer = |command: String, purpose: &str| {
         commands.push(Suggestion { command, purpose: purpose.to_owned() });
     };
+
     // A second command could not read standard input again.
     if !again.paths.iter().chain(&again.options).any(|it| it == "-") {
         if let Some(files) = compose_project(report) {
             let command = Command::local("swarm-plan convert").arguments(files).to_string();
             offer(escaped(&command).into_owned(), "write a stack file for Swarm");
         }
-        let (safe, others) =
+
+        let (safe, to_review) =
             fixable(all().filter(|it| report.show.info || it.severity >= report.least));
         let narrowed = for_fixes(again, report, extras);
         if safe > 0 {
             offer(narrowed.with(&["--fix"]), &format!("fix {}", plural::count(safe, "finding")));
         }
+
         let errors = all().filter(|it| it.severity == Severity::Error).count();
         if errors >= MANY_ERRORS && again.is_of_whole_repository() {
             offer(again.with(&["--new"]), "report only what you add to the last commit");
         }
+
         if by_cause && report.stacks.len() == 1 {
             offer(again.with(&["--show", "all"]), "show every finding");
         } else if by_cause && let Some(file) = worst_stack(report) {
             let one = Again { paths: vec![file], ..again.clone() };
             offer(one.with(&[]), "show the findings of one stack");
         }
-        if others > 0 {
-            let purpose = format!("fix {}; needs review", plural::count(safe + others, "finding"));
+
+        if to_review > 0 {
+            let purpose =
+                format!("fix {}; needs review", plural::count(safe + to_review, "finding"));
             offer(narrowed.with(&["--fix", "--unsafe-fixes"]), &purpose);
         }
     }
+
     if let Some(first) = all().find(|it| it.severity == worst && rules::find(it.rule).is_some()) {
         offer(format!("swarm-plan rules {}", first.rule), "explain a rule");
     }
@@ -83,6 +91,7 @@ pub(super) fn write(
         } else {
             write!(out, "{}{command}", " ".repeat(LEAD.len()))?;
         }
+
         let purpose = format!("  {purpose}");
         if LEAD.len() + command.chars().count() + purpose.len() <= report.width {
             Style::Dim.write(&purpose, out)?;
@@ -98,6 +107,7 @@ fn for_fixes(again: &Again, report: CheckView, extras: Option<CheckExtras>) -> A
     let has_fix = |(_, it): &(usize, &Checked)| it.diagnostics.iter().any(|it| it.fix.is_some());
     let stacks = report.stacks.iter().enumerate().filter(has_fix);
     let stacks: Vec<_> = stacks.map(|(at, _)| files(report, at)).collect();
+
     let given: BTreeSet<_> = again.paths.iter().collect();
     let mut narrowed = again.clone();
     if again.options.iter().any(|it| it == "--changed")
@@ -116,11 +126,15 @@ fn for_fixes(again: &Again, report: CheckView, extras: Option<CheckExtras>) -> A
 fn equals_plain_check(report: CheckView, extras: CheckExtras) -> bool {
     // Old findings are counted from the level warning on.
     let hides_nothing = !report.show.info && extras.novelty.is_some_and(|it| it.kept.is_empty());
+
     // A warning can be info unless a change adds it.
     let mut findings = report.stacks.iter().flat_map(|it| it.diagnostics);
     let fixes_a_warning = findings.any(|it| it.fix.is_some() && it.severity == Severity::Warning);
+
     // Naming a file that nothing deploys makes the check stricter.
-    hides_nothing && !fixes_a_warning && extras.tools.iter().all(|it| it.1 == Evidence::Deployed)
+    hides_nothing
+        && !fixes_a_warning
+        && extras.tools.iter().all(|(_, evidence)| *evidence == Evidence::Deployed)
 }
 
 /// The first file of the stack with the most errors, then warnings.

@@ -28,6 +28,7 @@ pub(super) fn groups_with_marks(
         let mark = marks.get(at).map(|it| (it.is_new, &it.only_in));
         kinds.entry((it.span.source, mark, Fault::of(it))).or_default().push(at);
     }
+
     let mut groups = vec![Some(Vec::new()); diagnostics.len()];
     for mut kind in kinds.into_values() {
         let others = kind.split_off(1);
@@ -70,6 +71,7 @@ fn advice(finding: &Diagnostic) -> Vec<&str> {
     if !rules::GUESSING.contains(&finding.rule) {
         return pieces.step_by(2).collect();
     }
+
     let known: Vec<&str> = finding.message().pieces().skip(1).step_by(2).collect();
     let is_known = |code: &str| known.iter().any(|it| !it.is_empty() && code.contains(it));
     let is_code = |at: usize| at % 2 == 1;
@@ -84,42 +86,62 @@ const DIFFERING: usize = 5;
 /// Lists the other lines with the same problem, such as `also in lines 27 and 42`, each with the
 /// value that differs there. Returns `None` if there are no other lines.
 pub(super) fn also(stack: &Checked, first: &Diagnostic, others: &[usize]) -> Option<String> {
-    let own =
-        first.related.iter().filter(|it| it.text() == ALSO_HERE).map(|it| (it.span, Vec::new()));
-    let others = others.iter().map(|it| &stack.diagnostics[*it]);
-    let others = others.map(|it| (it.span, differing(first, it)));
-    // The lines of the same file come first.
-    let mut places: BTreeMap<(bool, &str, usize), Vec<&str>> = BTreeMap::new();
-    let key = |span: Span| {
-        let file = stack.sources.get(span.source).name.as_str();
-        (span.source != first.span.source, file, place(stack.sources, span, span.start()).0)
-    };
-    for (span, values) in own.chain(others) {
-        let codes = places.entry(key(span)).or_default();
-        for value in values {
-            if !codes.contains(&value) {
-                codes.push(value);
-            }
-        }
-    }
-    if places.get(&key(first.span)).is_some_and(Vec::is_empty) {
-        places.remove(&key(first.span));
-    }
-    let shown = places.iter().map(|((is_other, file, line), codes)| {
-        let place = if *is_other { format!("{file}:{line}") } else { line.to_string() };
+    let places = other_lines(stack, first, others);
+    let shown = places.iter().map(|(OtherLine { is_in_other_file, file, line }, codes)| {
+        let place = if *is_in_other_file { format!("{file}:{line}") } else { line.to_string() };
         match codes.as_slice() {
             [] => place,
             codes => format!("{place} (`{}`)", codes.join("`, `")),
         }
     });
     let shown: Vec<_> = shown.collect();
-    let lines = match (places.first_key_value()?.0.0, places.len()) {
+
+    let lines = match (places.keys().next()?.is_in_other_file, places.len()) {
         (true, _) => "",
         (false, 1) => "line ",
         (false, _) => "lines ",
     };
     let most = if places.values().all(Vec::is_empty) { LINES } else { DIFFERING };
     Some(format!("also in {lines}{}", shortened(&shown, most, "and")))
+}
+
+/// A line that repeats a problem. The lines of the same file come first.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct OtherLine<'a> {
+    is_in_other_file: bool,
+    file: &'a str,
+    line: usize,
+}
+
+/// Returns the lines that repeat a finding, each with the values that differ there.
+fn other_lines<'a>(
+    stack: &Checked<'a>,
+    first: &Diagnostic,
+    others: &[usize],
+) -> BTreeMap<OtherLine<'a>, Vec<&'a str>> {
+    let line_of = |span: Span| {
+        let (line, _) = place(stack.sources, span, span.start());
+        let file = stack.sources.get(span.source).name.as_str();
+        OtherLine { is_in_other_file: span.source != first.span.source, file, line }
+    };
+
+    let related = first.related.iter().filter(|it| it.text() == ALSO_HERE);
+    let mut lines: BTreeMap<_, _> = related.map(|it| (line_of(it.span), Vec::new())).collect();
+    for other in others.iter().map(|it| &stack.diagnostics[*it]) {
+        let values = lines.entry(line_of(other.span)).or_default();
+        for value in differing(first, other) {
+            if !values.contains(&value) {
+                values.push(value);
+            }
+        }
+    }
+
+    // The finding's own line is only worth naming for a further value.
+    let own = line_of(first.span);
+    if lines.get(&own).is_some_and(Vec::is_empty) {
+        lines.remove(&own);
+    }
+    lines
 }
 
 /// Returns the code spans in the message of `other` that `first` lacks. The service's name is used

@@ -32,6 +32,7 @@ pub(super) fn write(
     let mut short_gaps = gaps.clone();
     short_gaps.remove(Kind::AssumedNodes);
     let text = text(report, by_stack, hint) + &not_checked::clause(&short_gaps);
+
     let sign = match worst(report) {
         None => Some(Sign::Works),
         Some(Severity::Error) => Some(Sign::Fails),
@@ -39,6 +40,7 @@ pub(super) fn write(
         // Only `--fail-on` decides whether info passes.
         Some(_) => None,
     };
+
     match sign {
         Some(sign) => with_sign(report, with_doubts(report, sign, text), out)?,
         None => Style::Strong.write_line(&words::wrapped("", &text, report.text_width()), out)?,
@@ -84,12 +86,13 @@ fn text(report: CheckView, by_stack: bool, hint: &str) -> String {
         Some(_) if by_stack => of_stacks(report, &counts),
         Some(_) => format!("{} in {}{hint}", text::listed(&counts), place(report)),
     };
-    let sum = |count: fn(&Checked) -> usize| report.stacks.iter().map(count).sum();
+
+    let sum = |count: fn(&Checked) -> usize| report.stacks.iter().map(count).sum::<usize>();
     let more = [
         (sum(|it| it.silenced.len()), "ignored by comments"),
         (sum(|it| it.accepted), "already in the baseline"),
     ];
-    let more = more.into_iter().filter(|it: &(usize, _)| it.0 > 0);
+    let more = more.into_iter().filter(|(count, _)| *count > 0);
     let more: Vec<_> = more.map(|(count, how)| format!("{count} {how}")).collect();
     if more.is_empty() { text } else { format!("{text}; {}", more.join(", ")) }
 }
@@ -104,12 +107,9 @@ fn assumed_nodes(gaps: &NotChecked) -> Option<String> {
 /// Says how many secrets are in the environment, if their findings are only counted.
 fn passed_secrets(report: CheckView) -> Option<String> {
     let all = report.stacks.iter().flat_map(|it| it.diagnostics);
-    match all
-        .filter(|it| {
-            it.rule == id::SECRET_FROM_VARIABLE && it.severity < report.least && !report.show.info
-        })
-        .count()
-    {
+    let secrets = all.filter(|it| it.rule == id::SECRET_FROM_VARIABLE);
+    let only_counted = secrets.filter(|it| it.severity < report.least && !report.show.info);
+    match only_counted.count() {
         0 => None,
         1 => Some("1 secret is passed in the environment".to_owned()),
         count => Some(format!("{count} secrets are passed in the environment")),
@@ -129,7 +129,7 @@ fn of_stacks(report: CheckView, counts: &[String]) -> String {
 /// Returns the non-zero counts by severity, such as `3 errors`, `1 warning` and `4 info`.
 fn counts<'a>(all: &(impl Iterator<Item = &'a Diagnostic> + Clone)) -> Vec<String> {
     let counts = Severity::ALL.into_iter().rev().map(|it| (it, count(all.clone(), it)));
-    let words = counts.filter(|it| it.1 > 0).map(|(severity, count)| match severity {
+    let words = counts.filter(|(_, count)| *count > 0).map(|(severity, count)| match severity {
         // "info" has no plural.
         Severity::Info => format!("{count} info"),
         _ => plural::count(count, severity.word()),
@@ -149,6 +149,7 @@ fn place(report: CheckView) -> String {
             format!("{found} of {all}")
         };
     };
+
     let mut files = files(report, 0);
     // The findings can be in the inventory, an env file or a config.
     let shown =
@@ -158,6 +159,7 @@ fn place(report: CheckView) -> String {
     if with_findings.iter().any(|it| !files.contains(it)) {
         files = with_findings.into_iter().cloned().collect();
     }
+
     let files = files.into_iter().map(|it| match it.as_str() {
         "-" | "<stdin>" => "standard input".to_owned(),
         _ => escaped(&it).into_owned(),

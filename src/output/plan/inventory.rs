@@ -33,6 +33,7 @@ pub fn write_nodes(
     if cluster.nodes.is_empty() {
         return Ok(());
     }
+
     page.blank()?;
     page.table(&table(cluster))?;
     let more = cluster.nodes.len().saturating_sub(MOST);
@@ -56,6 +57,7 @@ fn table(cluster: &Cluster) -> Table {
     heads.extend(has_zones.then_some("ZONE"));
     let cpus_at = heads.len();
     heads.extend(["CPUS", "MEMORY", "LABELS"]);
+
     let mut table = Table::new(&heads, &[cpus_at]);
     for node in cluster.nodes.iter().take(MOST) {
         let role = if node.role.value == Role::Manager { "manager" } else { "worker" };

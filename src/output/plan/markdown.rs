@@ -3,7 +3,7 @@
 
 use std::io::{self, Write};
 
-use swarm_plan_core::plan::Plan;
+use swarm_plan_core::plan::{Failure, Plan};
 
 use crate::analysis::requests::Entrances;
 use crate::deployers::command::SwarmSelection;
@@ -28,31 +28,15 @@ pub(super) fn write(
         sign(verdict.sign),
         code(PlanExtras::title(extras, plan))
     )?;
+
     problems(plan, swarm, out)?;
     words::closed_ports(extras).iter().try_for_each(|it| problem(it, out))?;
     for (at, concern) in PlanExtras::shown(extras, plan).iter().enumerate() {
         write!(out, "{}{}", if at == 0 { "\n" } else { "" }, concern.markdown())?;
     }
+
     if let Some(failure) = &plan.what_if {
-        writeln!(out, "\nIf {}:\n", plain(&words::lost(plan, &failure.lost)))?;
-        let dependents = PlanExtras::dependents(extras);
-        for hit in &failure.hits {
-            let name = plan.services[hit.service].name;
-            let text = words::hit(plan, failure, hit);
-            writeln!(out, "- {}: {}", plain(name), rich(&text))?;
-            let address = words::dead_address(plan, failure.moves_of(hit.service));
-            for text in address.into_iter().chain(words::affected(plan, hit, &dependents)) {
-                writeln!(out, "  - {}", plain(&text))?;
-            }
-        }
-        if plan.first_moved_port().is_some() {
-            writeln!(out, "\n{}", rich(words::KEEP_ADDRESS))?;
-        }
-        if let Some(text) = words::chance(plan) {
-            writeln!(out, "\n{}", plain(&text))?;
-        }
-    }
-    if plan.what_if.is_some() {
+        what_if(plan, extras, failure, out)?;
         details(out, "Services", |out| services(plan, extras, out))?;
     } else if !plan.services.is_empty() {
         writeln!(out)?;
@@ -61,20 +45,56 @@ pub(super) fn write(
     for advice in PlanExtras::about_updates(extras, plan) {
         writeln!(out, "\n{}", rich(&advice))?;
     }
+
     if verdict.sign != Sign::Fails
         && !PlanExtras::has_assumed_nodes(extras)
         && plan.what_if.is_none()
     {
-        for (at, it) in words::unrecovered(plan, false).iter().enumerate() {
-            writeln!(
-                out,
-                "{}- {} {}",
-                if at == 0 { "\n" } else { "" },
-                sign(Sign::Risk),
-                rich(it)
-            )?;
+        risks(plan, out)?;
+    }
+    remarks(plan, extras, out)?;
+    folded_sections(plan, PlanExtras::fault(extras), out)
+}
+
+/// Writes the effect of `--down` and `--drain` on each service.
+fn what_if(
+    plan: &Plan,
+    extras: Option<PlanExtras>,
+    failure: &Failure,
+    out: &mut dyn Write,
+) -> io::Result<()> {
+    writeln!(out, "\nIf {}:\n", plain(&words::lost(plan, &failure.lost)))?;
+    let dependents = PlanExtras::dependents(extras);
+    for hit in &failure.hits {
+        let name = plan.services[hit.service].name;
+        let text = words::hit(plan, failure, hit);
+        writeln!(out, "- {}: {}", plain(name), rich(&text))?;
+        let address = words::dead_address(plan, failure.moves_of(hit.service));
+        for text in address.into_iter().chain(words::affected(plan, hit, &dependents)) {
+            writeln!(out, "  - {}", plain(&text))?;
         }
     }
+
+    if plan.first_moved_port().is_some() {
+        writeln!(out, "\n{}", rich(words::KEEP_ADDRESS))?;
+    }
+    if let Some(text) = words::chance(plan) {
+        writeln!(out, "\n{}", plain(&text))?;
+    }
+    Ok(())
+}
+
+/// Lists the single failures from which a service does not recover.
+fn risks(plan: &Plan, out: &mut dyn Write) -> io::Result<()> {
+    let risks = words::unrecovered(plan, false);
+    if !risks.is_empty() {
+        writeln!(out)?;
+    }
+    risks.iter().try_for_each(|it| writeln!(out, "- {} {}", sign(Sign::Risk), rich(it)))
+}
+
+/// Writes the quorum and the limits of the simulation.
+fn remarks(plan: &Plan, extras: Option<PlanExtras>, out: &mut dyn Write) -> io::Result<()> {
     if let Some(text) = words::about_nodes(plan, extras) {
         writeln!(out, "\n{}", rich(&text))?;
     }
@@ -85,18 +105,25 @@ pub(super) fn write(
     if let Some(text) = words::left_out(plan) {
         writeln!(out, "\n{}.", plain(&text))?;
     }
+    Ok(())
+}
+
+/// Writes the details, in which a shortage or a loss gets the sign `fault`.
+fn folded_sections(plan: &Plan, fault: Sign, out: &mut dyn Write) -> io::Result<()> {
     if !plan.updates.is_empty() {
         details(out, "Updates", |out| updates(plan, out))?;
     }
-    let fault = PlanExtras::fault(extras);
     if let Some(failures) = human::failures(plan, fault) {
         details(out, "Failures", |out| table(&failures, out))?;
     }
+
     details(out, "Nodes", |out| {
         mermaid::nodes(plan, out)?;
         writeln!(out)?;
-        table(&human::nodes(plan).0, out)
+        let (nodes, _) = human::nodes(plan);
+        table(&nodes, out)
     })?;
+
     if !plan.addresses.is_empty() {
         details(out, "Addresses", |out| table(&human::addresses(plan, fault), out))?;
     }
@@ -145,6 +172,7 @@ fn problem(description: &ProblemText, out: &mut dyn Write) -> io::Result<()> {
     if !description.end.is_empty() {
         writeln!(out, "\n{}", rich(&description.end))?;
     }
+
     match description.fixes.len() {
         0 => return Ok(()),
         1 => writeln!(out, "\nFix:\n")?,
@@ -167,7 +195,7 @@ fn updates(plan: &Plan, out: &mut dyn Write) -> io::Result<()> {
             crash => format!(" {}", rich(&crash)),
         };
         writeln!(out, "- {name}: {}.{crash}", words::pace(update))?;
-        for (_, text) in words::dead_ends(plan, update).into_iter().filter(|it| !it.0) {
+        for (_, text) in words::dead_ends(plan, update).into_iter().filter(|(blocks, _)| !blocks) {
             writeln!(out, "  - {} {}", sign(Sign::Risk), rich(&text))?;
         }
     }

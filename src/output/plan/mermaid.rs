@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::io::{self, Write};
 
 use swarm_plan_core::amount::{cpus, memory_next_to};
-use swarm_plan_core::plan::{Plan, is_running};
+use swarm_plan_core::plan::{Load, Plan, Share, Track, Update, is_running};
 
 use crate::output::escaped;
 use crate::output::plan::words;
@@ -17,12 +17,26 @@ pub(super) fn nodes(plan: &Plan, out: &mut dyn Write) -> io::Result<()> {
     if plan.cluster.nodes.len() > MOST {
         return Ok(());
     }
+
     writeln!(out, "```mermaid\nflowchart TB")?;
+    let full = zones(plan, out)?;
+    services(plan, out)?;
+
+    writeln!(out, "  classDef bad fill:#fdd,stroke:#c00,color:#600")?;
+    if !full.is_empty() {
+        writeln!(out, "  class {} bad", full.join(","))?;
+    }
+    writeln!(out, "```")
+}
+
+/// Writes the nodes inside their zones. Returns the ids of the full nodes.
+fn zones(plan: &Plan, out: &mut dyn Write) -> io::Result<Vec<String>> {
     let mut zones: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
     for (index, node) in plan.cluster.nodes.iter().enumerate() {
         let zone = node.zone.as_ref().map_or("", |it| it.value.as_str());
         zones.entry(zone).or_default().push(index);
     }
+
     let mut full = Vec::new();
     for (number, (zone, nodes)) in zones.iter().enumerate() {
         if !zone.is_empty() {
@@ -31,21 +45,7 @@ pub(super) fn nodes(plan: &Plan, out: &mut dyn Write) -> io::Result<()> {
         for &index in nodes {
             let name = &plan.cluster.nodes[index].name;
             let load = &plan.loads[index];
-            let mut label = text(name);
-            if let Some(total) = load.cpus.total {
-                let share = [cpus(load.cpus.reserved), cpus(total)].join(" of ");
-                label.extend(["<br/>", &share, " CPUs"]);
-            }
-            if let Some(total) = load.memory.total {
-                let reserved = load.memory.reserved;
-                let share =
-                    [memory_next_to(reserved, total), memory_next_to(total, reserved)].join(" of ");
-                label.extend(["<br/>", &share]);
-            }
-            writeln!(out, "    N{index}[\"{label}\"]")?;
-            let is_full = |it: swarm_plan_core::plan::Share| {
-                it.reserved > 0 && it.free().is_some_and(|it| it <= 0)
-            };
+            writeln!(out, "    N{index}[\"{}\"]", node_label(name, load))?;
             if is_full(load.cpus) || is_full(load.memory) {
                 full.push(format!("N{index}"));
             }
@@ -54,11 +54,36 @@ pub(super) fn nodes(plan: &Plan, out: &mut dyn Write) -> io::Result<()> {
             writeln!(out, "  end")?;
         }
     }
+    Ok(full)
+}
+
+fn is_full(share: Share) -> bool {
+    share.reserved > 0 && share.free().is_some_and(|it| it <= 0)
+}
+
+/// Returns the name of a node, and its reserved CPUs and memory if its size is known.
+fn node_label(name: &str, load: &Load) -> String {
+    let mut label = text(name);
+    if let Some(total) = load.cpus.total {
+        let share = [cpus(load.cpus.reserved), cpus(total)].join(" of ");
+        label.extend(["<br/>", &share, " CPUs"]);
+    }
+    if let Some(total) = load.memory.total {
+        let reserved = load.memory.reserved;
+        let share = [memory_next_to(reserved, total), memory_next_to(total, reserved)].join(" of ");
+        label.extend(["<br/>", &share]);
+    }
+    label
+}
+
+/// Writes a box for each service on each node, and one for its pending tasks.
+fn services(plan: &Plan, out: &mut dyn Write) -> io::Result<()> {
     for (number, service) in plan.services.iter().enumerate() {
         let mut counts: BTreeMap<u32, usize> = BTreeMap::new();
         for node in service.tasks.iter().filter(|it| is_running(it)).filter_map(|it| it.node) {
             *counts.entry(node).or_default() += 1;
         }
+
         for (node, count) in counts {
             let times = if count == 1 { String::new() } else { format!(" ×{count}") };
             writeln!(out, "  N{node} --- S{number}_{node}([\"{}{times}\"])", text(service.name))?;
@@ -68,11 +93,7 @@ pub(super) fn nodes(plan: &Plan, out: &mut dyn Write) -> io::Result<()> {
             writeln!(out, "  P{number}([\"{name} ×{} pending\"]):::bad", service.waiting())?;
         }
     }
-    writeln!(out, "  classDef bad fill:#fdd,stroke:#c00,color:#600")?;
-    if !full.is_empty() {
-        writeln!(out, "  class {} bad", full.join(","))?;
-    }
-    writeln!(out, "```")
+    Ok(())
 }
 
 /// Writes a Gantt chart of when the old and the new tasks run.
@@ -82,31 +103,40 @@ pub(super) fn updates(plan: &Plan, out: &mut dyn Write) -> io::Result<()> {
     if drawn.is_empty() {
         return Ok(());
     }
+
     let longest = drawn.iter().filter_map(|it| it.course.done_at).max().unwrap_or_default();
     let axis = if longest < HOUR { "%M:%S" } else { "%H:%M" };
     writeln!(
         out,
         "\n```mermaid\ngantt\n  dateFormat YYYY-MM-DD HH:mm:ss.SSS\n  axisFormat {axis}"
     )?;
+
     let mut room = MOST;
     for update in drawn {
         writeln!(out, "  section {}", label(plan.services[update.service].name))?;
         for track in update.tracks.iter().take(room) {
-            let name = label(&words::place(plan, update, track.place));
-            let mut gap = None;
-            for &(from, until, is_new) in &track.runs {
-                if let Some(since) = gap.filter(|since| *since < from) {
-                    writeln!(out, "  {name} away :crit, {}, {}", clock(since), clock(from))?;
-                }
-                let kind = if is_new { "new :active" } else { "old :done" };
-                let until = until.min(update.course.done_at.unwrap_or(until)).max(from + 1);
-                writeln!(out, "  {name} {kind}, {}, {}", clock(from), clock(until))?;
-                gap = Some(until);
-            }
+            bars(plan, update, track, out)?;
         }
         room = room.saturating_sub(update.tracks.len());
     }
     writeln!(out, "```")
+}
+
+/// Writes a bar for each run of a task, and one for each gap between them.
+fn bars(plan: &Plan, update: &Update, track: &Track, out: &mut dyn Write) -> io::Result<()> {
+    let name = label(&words::place(plan, update, track.place));
+    let mut gap = None;
+    for &(from, until, is_new) in &track.runs {
+        if let Some(since) = gap.filter(|since| *since < from) {
+            writeln!(out, "  {name} away :crit, {}, {}", clock(since), clock(from))?;
+        }
+
+        let kind = if is_new { "new :active" } else { "old :done" };
+        let until = until.min(update.course.done_at.unwrap_or(until)).max(from + 1);
+        writeln!(out, "  {name} {kind}, {}, {}", clock(from), clock(until))?;
+        gap = Some(until);
+    }
+    Ok(())
 }
 
 const HOUR: u64 = 3_600_000;

@@ -51,7 +51,7 @@ pub(in crate::output) fn causes(plan: &Plan) -> Vec<(Color, &'static str, String
     let causes = words::verdict(plan, SwarmSelection::DEFAULT).causes.into_iter();
     // The headline of a diff already covers refusals, failing tasks and pending tasks.
     let covered = [Cause::Refused, Cause::NotRunning, Cause::Pending];
-    let causes = causes.filter(|it| !covered.contains(&it.0));
+    let causes = causes.filter(|(cause, _)| !covered.contains(cause));
     let with_sign = |(cause, text): (Cause, String)| {
         let sign = if cause.is_fatal() { Sign::Fails } else { Sign::Risk };
         (sign.color(), sign.sign(), text)

@@ -93,7 +93,7 @@ impl Page<'_> {
         items: &[(String, String)],
         most: usize,
     ) -> io::Result<()> {
-        let widths = items.iter().map(|it| escaped(&it.0).chars().count());
+        let widths = items.iter().map(|(name, _)| escaped(name).chars().count());
         let width = widths.filter(|it| *it <= most).max().unwrap_or(0);
         for (name, text) in items {
             let name = padded(&escaped(name), width);
@@ -121,8 +121,9 @@ impl Page<'_> {
         let widths = table.widths();
         let heads: Vec<Cell> = table.heads.iter().map(|it| Cell::from(it.as_str())).collect();
         let heads = table.laid_out(&heads, &widths);
-        let heads: String = heads.into_iter().map(|it| it.0 + &it.1).collect();
+        let heads: String = heads.into_iter().map(|(gap, text)| gap + &text).collect();
         Style::Dim.write_line(heads.trim_end(), self.out)?;
+
         for row in &table.rows {
             let last = row.iter().rposition(|it| !it.text.is_empty()).map_or(0, |it| it + 1);
             for (column, (gap, text)) in table.laid_out(&row[..last], &widths).iter().enumerate() {
@@ -141,7 +142,7 @@ impl Page<'_> {
             if let Some((first, _)) = cells.next() {
                 Style::Strong.write_line(&wrap_to(&first.text, 0, 0, self.prose()), self.out)?;
             }
-            for (cell, head) in cells.filter(|it| !matches!(it.0.text.as_str(), "" | "-")) {
+            for (cell, head) in cells.filter(|(cell, _)| !matches!(cell.text.as_str(), "" | "-")) {
                 self.line(2, &format!("{}: {}", head.to_lowercase(), cell.text))?;
             }
         }

@@ -28,6 +28,7 @@ pub(super) fn write(matrix: &Matrix, clients: &Clients, out: &mut dyn Write) -> 
     let clients = if clients.is_everybody() { &everybody } else { clients };
     let networks = clients.v4.iter().chain(&clients.v6).cloned();
     writeln!(out, "\nlocals {{\n  swarm_clients = {}\n}}", list(networks))?;
+
     group(out, "swarm_node", "nodes of the swarm")?;
     group(out, "swarm_manager", "managers of the swarm")?;
     writeln!(
@@ -39,6 +40,7 @@ pub(super) fn write(matrix: &Matrix, clients: &Clients, out: &mut dyn Write) -> 
          cidr_ipv6         = strcontains(each.value, \":\") ? each.value : null\n  \
          ip_protocol       = \"-1\"\n}}"
     )?;
+
     for row in &matrix.rows {
         match &row.purpose {
             Purpose::Control => inner(row, "swarm_manager", out)?,
@@ -100,6 +102,7 @@ fn outer(row: &Row, group: &str, out: &mut dyn Write) -> io::Result<()> {
     let name = format!("published_{}", label(row));
     let name = if matches!(row.purpose, Purpose::Host(_)) { format!("{name}_host") } else { name };
     writeln!(out, "\nresource \"aws_vpc_security_group_ingress_rule\" \"{name}\" {{")?;
+
     let either = |is: &str, other: &str| format!("strcontains(each.value, \":\") ? {is} : {other}");
     let mut them = vec![
         ("for_each", "toset(local.swarm_clients)".to_owned()),
@@ -109,6 +112,7 @@ fn outer(row: &Row, group: &str, out: &mut dyn Write) -> io::Result<()> {
     ];
     them.extend(protocol(row));
     them.push(("description", text(&words::plain(&row.purpose))));
+
     arguments(out, "  ", &them)?;
     writeln!(out, "}}")
 }

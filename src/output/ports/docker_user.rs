@@ -26,10 +26,12 @@ pub(super) fn write(
          # IPv6. Use ufw, firewalld or nftables for them. Since Docker 29.8, the routing mesh answers\n\
          # such connections too.\nset -eu"
     )?;
+
     let rows: Vec<&Row> = matrix.rows.iter().filter(|it| !it.purpose.is_inner()).collect();
     if clients.is_everybody() {
         writeln!(out, "\n# Everyone can use these ports. To limit them, add `--clients NETWORK`.")?;
     }
+
     for (program, networks) in
         [("iptables-restore", &clients.v4), ("ip6tables-restore", &clients.v6)]
     {

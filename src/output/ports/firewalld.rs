@@ -7,6 +7,35 @@ use swarm_plan_core::ports::{Matrix, Row};
 use crate::output::ports::peers::Peers;
 use crate::output::ports::{script, words};
 
+/// The IP set with the addresses of the nodes for one version of IP.
+struct IpSet {
+    name: &'static str,
+    /// The name of the version in a rich rule.
+    rule_family: &'static str,
+    /// The name of the version in the options of a set.
+    family: &'static str,
+    addresses: Vec<String>,
+}
+
+/// Returns the sets that have addresses.
+fn ip_sets(peers: &Peers) -> Vec<IpSet> {
+    let sets = [
+        IpSet {
+            name: "swarm-nodes",
+            rule_family: "ipv4",
+            family: "inet",
+            addresses: addresses(peers.v4.iter()),
+        },
+        IpSet {
+            name: "swarm-nodes6",
+            rule_family: "ipv6",
+            family: "inet6",
+            addresses: addresses(peers.v6.iter()),
+        },
+    ];
+    sets.into_iter().filter(|it| !it.addresses.is_empty()).collect()
+}
+
 pub(super) fn write(matrix: &Matrix, peers: &Peers, out: &mut dyn Write) -> io::Result<()> {
     script::head(
         out,
@@ -15,12 +44,9 @@ pub(super) fn write(matrix: &Matrix, peers: &Peers, out: &mut dyn Write) -> io::
          # these ports to everyone, such as the service docker-swarm, remove it yourself.",
     )?;
     script::published(matrix, "firewalld", out)?;
-    let sets = [
-        ("ipv4", "inet", "swarm-nodes", addresses(peers.v4.iter())),
-        ("ipv6", "inet6", "swarm-nodes6", addresses(peers.v6.iter())),
-    ];
-    let sets: Vec<_> = sets.into_iter().filter(|it| !it.3.is_empty()).collect();
-    for (_, family, name, addresses) in &sets {
+
+    let sets = ip_sets(peers);
+    for IpSet { name, family, addresses, .. } in &sets {
         writeln!(
             out,
             "\nfirewall-cmd --permanent --delete-ipset={name} 2>/dev/null || true\n\
@@ -29,9 +55,11 @@ pub(super) fn write(matrix: &Matrix, peers: &Peers, out: &mut dyn Write) -> io::
         let entries = addresses.iter().map(|it| format!("--add-entry={it}"));
         call(out, "", &format!("firewall-cmd --permanent --ipset={name}"), entries)?;
     }
+
     writeln!(out)?;
     script::each_role(matrix, out, &|rows, indent, out| {
-        let rules = sets.iter().flat_map(|it| rows.iter().map(|row| rule(row, it.0, it.2)));
+        let rules =
+            sets.iter().flat_map(|set| rows.iter().map(|row| rule(row, set.rule_family, set.name)));
         call(out, indent, "firewall-cmd --permanent", rules)
     })?;
     writeln!(out, "firewall-cmd --reload")

@@ -8,7 +8,7 @@ pub(super) fn arguments(
     indent: &str,
     arguments: &[(&str, String)],
 ) -> io::Result<()> {
-    let width = arguments.iter().map(|it| it.0.len()).max().unwrap_or_default();
+    let width = arguments.iter().map(|(name, _)| name.len()).max().unwrap_or_default();
     for (name, value) in arguments {
         writeln!(out, "{indent}{name:width$} = {value}")?;
     }

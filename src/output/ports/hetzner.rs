@@ -32,14 +32,17 @@ pub(super) fn write(
     let named = clients.v4.iter().chain(&clients.v6);
     let clients: Vec<&String> =
         if clients.is_everybody() { everybody.iter().collect() } else { named.collect() };
+
     writeln!(out, "locals {{")?;
     let lists =
         [("swarm_nodes", list(nodes)), ("swarm_clients", list(clients.into_iter().cloned()))];
     arguments(out, "  ", &lists)?;
     writeln!(out, "}}")?;
+
     let of = |is: fn(&Purpose) -> bool| matrix.rows.iter().filter(move |it| is(&it.purpose));
     firewall(out, "swarm_manager", of(|it| *it == Purpose::Control))?;
     firewall(out, "swarm_node", of(|it| !matches!(it, Purpose::Control | Purpose::Host(_))))?;
+
     for row in of(|it| matches!(it, Purpose::Host(_))) {
         let to = escaped(&words::to(matrix, row)).into_owned();
         let transport = words::transport(&row.ports).unwrap_or_default();
@@ -72,6 +75,7 @@ fn block<'r>(
             writeln!(out, "\n  # {}: Hetzner's firewalls do not support SCTP.", row.ports)?;
             continue;
         }
+
         let mut them =
             vec![("direction", text("in")), ("protocol", text(transport.unwrap_or("esp")))];
         if transport.is_some() {
@@ -80,6 +84,7 @@ fn block<'r>(
         let who = if row.purpose.is_inner() { "local.swarm_nodes" } else { "local.swarm_clients" };
         them.push(("source_ips", who.to_owned()));
         them.push(("description", text(&words::plain(&row.purpose))));
+
         writeln!(out, "\n  rule {{")?;
         arguments(out, "    ", &them)?;
         writeln!(out, "  }}")?;

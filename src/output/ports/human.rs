@@ -32,6 +32,7 @@ pub(super) fn write(
         page.blank()?;
         page.table(&table)?;
     }
+
     page.blank()?;
     for warning in words::warnings(matrix) {
         page.marked(0, Sign::Risk, &warning)?;
@@ -42,6 +43,12 @@ pub(super) fn write(
             page.entry(0, &note)?;
         }
     }
+
+    footer(view, page)
+}
+
+/// Suggests the next command, and the option that shows the notes.
+fn footer(view: &PortsView, page: &mut Page) -> io::Result<()> {
     if view.next.is_some() || !view.notes {
         page.blank()?;
     }

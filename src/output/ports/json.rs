@@ -133,6 +133,7 @@ pub(super) fn write(
         role: if it.role.value == Role::Manager { "manager" } else { "worker" },
         address: Some(it.address.value.as_str()).filter(|it| !it.is_empty()),
     });
+
     let document = Document {
         schema: SCHEMA,
         version: env!("CARGO_PKG_VERSION"),
@@ -146,6 +147,7 @@ pub(super) fn write(
         assumed_nodes: extras.assumed.is_some(),
         other_swarms: &[],
     };
+
     write_json(out, &document)?;
     writeln!(out)
 }
@@ -161,6 +163,7 @@ fn need<'m>(matrix: &'m Matrix, row: &'m Row, extras: &PortsExtras) -> Need<'m> 
         Purpose::Encryption(them) => (Vec::new(), names(them)),
         _ => (Vec::new(), Vec::new()),
     };
+
     Need {
         protocol: words::transport(&row.ports).unwrap_or("esp"),
         first,
@@ -179,9 +182,9 @@ fn need<'m>(matrix: &'m Matrix, row: &'m Row, extras: &PortsExtras) -> Need<'m> 
         closed: row
             .closed
             .iter()
-            .map(|it| Closed {
-                node: matrix.node(it.node),
-                from: it.from.iter().map(|it| matrix.node(*it)).collect(),
+            .map(|closed| Closed {
+                node: matrix.node(closed.node),
+                from: closed.from.iter().map(|it| matrix.node(*it)).collect(),
             })
             .collect(),
     }

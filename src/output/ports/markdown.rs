@@ -15,6 +15,7 @@ pub(super) fn write(matrix: &Matrix, extras: &PortsExtras, out: &mut dyn Write) 
     if let Some(nodes) = assumed {
         writeln!(out, "Assumed {nodes}.\n")?;
     }
+
     let groups = words::groups(matrix);
     let mut blocked = problem.is_some();
     if let Some(problem) = problem {
@@ -30,12 +31,14 @@ pub(super) fn write(matrix: &Matrix, extras: &PortsExtras, out: &mut dyn Write) 
     if blocked {
         writeln!(out)?;
     }
+
     let table = words::table(matrix, &groups, extras);
     if table.rows.is_empty() {
         writeln!(out, "No published port is known.")?;
     } else {
         markdown_table(&table, out)?;
     }
+
     writeln!(out)?;
     for note in words::warnings(matrix).into_iter().chain(words::notes(matrix)) {
         writeln!(out, "- {}", with_code(&note))?;

@@ -155,6 +155,7 @@ impl Firewall {
         let mut allowed = matrix.clone();
         let forbidden: Vec<Row> =
             allowed.rows.extract_if(.., |it| objections.forbids(it)).collect();
+
         match self {
             Self::Ufw => ufw::write(matrix, peers, out),
             Self::Firewalld => firewalld::write(matrix, peers, out),
@@ -164,6 +165,7 @@ impl Firewall {
             Self::TerraformAws => aws::write(&allowed, clients, out),
             Self::TerraformHetzner => hetzner::write(&allowed, peers, clients, out),
         }?;
+
         self.remarks(matrix, objections)
             .iter()
             .try_for_each(|it| writeln!(out, "\n# {}", escaped(it)))

@@ -41,13 +41,39 @@ pub(super) fn write(
         set(out, "clients4", "ipv4_addr; flags interval; auto-merge", &clients.v4)?;
         set(out, "clients6", "ipv6_addr; flags interval; auto-merge", &clients.v6)?;
     }
+
     let (inner, outer): (Vec<&Row>, Vec<&Row>) =
         matrix.rows.iter().partition(|it| it.purpose.is_inner());
+    let limited = if is_closed { &outer[..] } else { &[] };
+    input(&inner, limited, forbidden, out)?;
+    if !limited.is_empty() || !forbidden.is_empty() {
+        published(matrix, limited, forbidden, out)?;
+    }
+    writeln!(out, "}}")?;
+
+    if !is_closed && !outer.is_empty() {
+        writeln!(
+            out,
+            "\n# Everyone can use the published ports: Docker forwards them, so `input` does not see them.\n\
+             # To limit them, add `--clients NETWORK`."
+        )?;
+    }
+    Ok(())
+}
+
+/// Writes the chain that opens the `inner` ports only to nodes. Over IPv6, it also guards the published ports.
+fn input(
+    inner: &[&Row],
+    limited: &[&Row],
+    forbidden: &[Row],
+    out: &mut dyn Write,
+) -> io::Result<()> {
     writeln!(
         out,
         "\n\tchain input {{\n\t\ttype filter hook input priority filter - 5; policy accept;\n\t\tiif lo accept"
     )?;
-    for row in &inner {
+
+    for row in inner {
         let ports = matched(&row.ports, "dport");
         for (family, name) in [("ip", "nodes4"), ("ip6", "nodes6")] {
             writeln!(out, "\t\t{family} saddr @{name} {ports} accept")?;
@@ -56,7 +82,7 @@ pub(super) fn write(
     for row in inner.iter().filter(|it| it.ports != Ports::Esp) {
         writeln!(out, "\t\t{} counter drop", matched(&row.ports, "dport"))?;
     }
-    let limited = if is_closed { &outer[..] } else { &[] };
+
     if !limited.is_empty() || !forbidden.is_empty() {
         writeln!(out, "\t\t# Over IPv6, a process of Docker answers on published ports.")?;
     }
@@ -74,19 +100,7 @@ pub(super) fn write(
             matched(&row.ports, "dport")
         )?;
     }
-    writeln!(out, "\t}}")?;
-    if !limited.is_empty() || !forbidden.is_empty() {
-        published(matrix, limited, forbidden, out)?;
-    }
-    writeln!(out, "}}")?;
-    if !is_closed && !outer.is_empty() {
-        writeln!(
-            out,
-            "\n# Everyone can use the published ports: Docker forwards them, so `input` does not see them.\n\
-             # To limit them, add `--clients NETWORK`."
-        )?;
-    }
-    Ok(())
+    writeln!(out, "\t}}")
 }
 
 /// Writes the chain for published ports. It matches the original port from conntrack, because
@@ -109,6 +123,7 @@ fn published(
             "\t\tct status dnat ct direction original meta l4proto {transport} ct original proto-dst {ports} counter drop"
         )?;
     }
+
     for row in rows {
         let Some(transport) = words::transport(&row.ports) else { continue };
         let ports = words::numbers(&row.ports, "-");

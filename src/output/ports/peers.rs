@@ -25,6 +25,7 @@ impl Peers {
                 Err(_) => without.push(node.name.value.as_str()),
             }
         }
+
         peers.v4.sort_unstable();
         peers.v4.dedup();
         peers.v6.sort_unstable();
@@ -56,6 +57,7 @@ impl Clients {
                 Some(Address::Network(it, length)) => (it, length),
                 None => return Err(text),
             };
+
             let of = if address.is_ipv4() { &mut clients.v4 } else { &mut clients.v6 };
             let network = format!("{}/{length}", masked(address, length));
             if !of.contains(&network) {

@@ -25,6 +25,7 @@ pub(super) fn published(matrix: &Matrix, tool: &str, out: &mut dyn Write) -> io:
     if outer.is_empty() {
         return Ok(());
     }
+
     writeln!(
         out,
         "\n# These published ports have no rules here: Docker opens them, and {tool} cannot block them.\n\
@@ -53,14 +54,17 @@ pub(super) fn each_role(matrix: &Matrix, out: &mut dyn Write, part: &Part) -> io
             }
         }
     }
+
     let mut groups: IndexMap<Vec<usize>, Vec<String>> = IndexMap::new();
     for (node, needs) in matrix.cluster.nodes.iter().zip(needs) {
         let host = &node.hostname.value;
         let host = if host.is_empty() { &node.name.value } else { host };
         groups.entry(needs).or_default().push(quoted(host));
     }
+
     // If two nodes share a host name, the branch with more ports must match first.
     groups.sort_by(|one, _, other, _| other.len().cmp(&one.len()));
+
     writeln!(out, "case \"$(hostname)\" in")?;
     for (needs, hosts) in &groups {
         writeln!(out, "{})", hosts.join(" | "))?;

@@ -15,6 +15,7 @@ pub(super) fn write(matrix: &Matrix, peers: &Peers, out: &mut dyn Write) -> io::
          # them yourself; `ufw status numbered` lists them.",
     )?;
     script::published(matrix, "ufw", out)?;
+
     let addresses: Vec<String> = peers.all().map(|it| it.to_string()).collect();
     writeln!(out, "\nnodes='{}'\n", addresses.join(" "))?;
     script::each_role(matrix, out, &|rows, indent, out| {

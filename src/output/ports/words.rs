@@ -32,8 +32,8 @@ impl Group<'_> {
 pub(super) fn groups<'m>(matrix: &'m Matrix) -> Vec<Group<'m>> {
     let mut groups: Vec<Group> = Vec::new();
     for row in &matrix.rows {
-        let is_same = |it: &&mut Group| {
-            let other = it.rows[0];
+        let is_same = |group: &&mut Group| {
+            let other = group.rows[0];
             numbers(&other.ports, "-") == numbers(&row.ports, "-")
                 && transport(&row.ports).is_some()
                 && (&other.purpose, &other.to) == (&row.purpose, &row.to)
@@ -48,6 +48,7 @@ pub(super) fn groups<'m>(matrix: &'m Matrix) -> Vec<Group<'m>> {
             }),
         }
     }
+
     for group in &mut groups {
         group.ports = together(&group.rows.iter().map(|it| &it.ports).collect::<Vec<_>>());
     }
@@ -70,6 +71,7 @@ pub(super) fn table(matrix: &Matrix, groups: &[Group], extras: &PortsExtras) -> 
     let mut add = |cells: [&str; 4]| {
         table.rows.push(cells[first..].iter().copied().map(Cell::from).collect());
     };
+
     for group in groups {
         let from = if group.purpose.is_inner() { "nodes" } else { "anyone" };
         let findings = group.rows.iter().filter_map(|it| extras.objections.to(it));
@@ -79,6 +81,7 @@ pub(super) fn table(matrix: &Matrix, groups: &[Group], extras: &PortsExtras) -> 
         };
         add([from, &place(matrix, group), &group.ports, &(purpose(group.purpose) + &remark)]);
     }
+
     if !matrix.unforeseen.is_empty() {
         let names: Vec<&str> = matrix.unforeseen.iter().copied().collect();
         add(["anyone", "its node", "random", &format!("{}, in host mode", few(&names))]);
@@ -205,9 +208,15 @@ impl ClosedPorts {
     }
 }
 
-/// Describes how the inventory's firewalls block a group of ports, or returns `None` if they do
-/// not.
-pub(super) fn blocked(matrix: &Matrix, group: &Group) -> Option<Blocked> {
+/// Nodes that block the same ports from the same sources.
+struct Blockers<'a> {
+    nodes: Vec<u32>,
+    ports: String,
+    /// The nodes that they block. Empty for clients, and for all other nodes.
+    from: &'a [u32],
+}
+
+fn blockers<'a>(matrix: &Matrix, group: &'a Group) -> Vec<Blockers<'a>> {
     let mut ports: BTreeMap<(&[u32], u32), Vec<&Ports>> = BTreeMap::new();
     for row in &group.rows {
         for blocker in &row.closed {
@@ -218,31 +227,51 @@ pub(super) fn blocked(matrix: &Matrix, group: &Group) -> Option<Blocked> {
             ports.entry((from, blocker.node)).or_default().push(&row.ports);
         }
     }
-    let mut nodes: Vec<(&[u32], String, Vec<u32>)> = Vec::new();
+
+    let mut all: Vec<Blockers> = Vec::new();
     for ((from, node), ports) in ports {
         let ports = together(&ports);
-        match nodes.iter_mut().find(|it| it.0 == from && it.1 == ports) {
-            Some(same) => same.2.push(node),
-            None => nodes.push((from, ports, vec![node])),
+        match all.iter_mut().find(|it| it.from == from && it.ports == ports) {
+            Some(same) => same.nodes.push(node),
+            None => all.push(Blockers { nodes: vec![node], ports, from }),
         }
     }
-    let inner = group.purpose.is_inner();
-    let mut closed: BTreeMap<&str, BTreeSet<u32>> = BTreeMap::new();
+    all
+}
+
+/// Describes how the inventory's firewalls block a group of ports, or returns `None` if they do
+/// not.
+pub(super) fn blocked(matrix: &Matrix, group: &Group) -> Option<Blocked> {
+    let blockers = blockers(matrix, group);
+    if blockers.is_empty() {
+        return None;
+    }
+
     let mut what = Vec::new();
-    for (from, ports, at) in &nodes {
-        let verb = if at.len() == 1 { "blocks" } else { "block" };
-        let whom = if !inner {
+    for Blockers { nodes, ports, from } in &blockers {
+        let verb = if nodes.len() == 1 { "blocks" } else { "block" };
+        let whom = if !group.purpose.is_inner() {
             "clients".to_owned()
         } else if from.is_empty() {
             "the other nodes".to_owned()
         } else {
             named(matrix, from)
         };
-        what.push(format!("{} {verb} {ports} from {whom}", named(matrix, at)));
-        closed.entry(ports).or_default().extend(at);
+        what.push(format!("{} {verb} {ports} from {whom}", named(matrix, nodes)));
     }
+
+    Some(Blocked { what, symptom: symptom(group), fix: how_to_open(matrix, group, &blockers) })
+}
+
+/// Says which ports to allow on which nodes.
+fn how_to_open(matrix: &Matrix, group: &Group, blockers: &[Blockers]) -> String {
+    let mut closed: BTreeMap<&str, BTreeSet<u32>> = BTreeMap::new();
+    for Blockers { nodes, ports, .. } in blockers {
+        closed.entry(ports).or_default().extend(nodes);
+    }
+
     let allowed = match group.ports.split('/').next() {
-        _ if inner => " from the other nodes",
+        _ if group.purpose.is_inner() => " from the other nodes",
         Some("80" | "443") => " from clients",
         // The firewall can be all that protects a database.
         _ => " from only the clients that need it,",
@@ -251,7 +280,7 @@ pub(super) fn blocked(matrix: &Matrix, group: &Group) -> Option<Blocked> {
         format!("allow {ports}{allowed} on {}", named(matrix, &Vec::from_iter(at)))
     };
     let fixes: Vec<String> = closed.into_iter().map(fix).collect();
-    (!what.is_empty()).then(|| Blocked { what, symptom: symptom(group), fix: listed(&fixes) })
+    listed(&fixes)
 }
 
 /// Returns warnings about common firewall mistakes.
@@ -267,6 +296,7 @@ pub(super) fn warnings(matrix: &Matrix) -> Vec<String> {
         let ports = &data_path.ports;
         warnings.push(format!("Allow {ports} only between nodes: it has no authentication."));
     }
+
     if let Some(published) = first(|it| !it.is_inner()) {
         let ports = &published.ports;
         warnings.push(format!("ufw and firewalld do not block published ports such as {ports}."));
@@ -284,24 +314,28 @@ pub(super) fn notes(matrix: &Matrix) -> Vec<String> {
              For IPv6 connections to networks without IPv6, use the chain `INPUT`.",
         );
     }
+
     if has(|it| matches!(it, Purpose::Ingress(_))) {
         notes.push(
             "The routing mesh accepts connections on every node, also on drained nodes and on nodes \
              without a task. Since Docker 29.8, it also answers over IPv6.",
         );
     }
+
     if has(|it| matches!(it, Purpose::Host(_))) {
         notes.push(
             "Ports in host mode are open only on nodes with a task. Swarm can start the next task on \
              another node.",
         );
     }
+
     if !has_one_node(matrix) {
         notes.push(
             "If a node has a `--data-path-addr`, overlay network traffic and ESP come from that address. \
              The inventory does not contain it.",
         );
     }
+
     notes.push(
         "Nodes also need outgoing connections: 443/tcp to registries, 53/tcp+udp to DNS servers, \
          123/udp to time servers, and ICMP \"fragmentation needed\" between nodes.",
@@ -339,6 +373,7 @@ pub(super) fn plain(purpose: &Purpose) -> String {
             them.iter().copied().collect::<Vec<_>>().join(" ")
         }
     };
+
     let fits = |c: char| c.is_ascii_alphanumeric() || "-_ .".contains(c);
     text.chars().take(60).map(|c| if fits(c) { c } else { '-' }).collect()
 }

@@ -78,6 +78,7 @@ fn merge_variants(keywords: &mut Map<String, Value>) {
             _ => return,
         }
     }
+
     keywords.shift_remove("oneOf");
     keywords.insert("type".to_owned(), "string".into());
     keywords.insert("enum".to_owned(), values.into());
@@ -98,6 +99,7 @@ fn simplify_optional_fields(keywords: &mut Map<String, Value>) {
             forbid_null(field);
         }
     }
+
     if let Some(required) = required {
         keywords.insert("required".to_owned(), required.into());
     }

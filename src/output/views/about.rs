@@ -15,21 +15,24 @@ impl StackDeploy {
             files: self.files.iter().map(shown).collect(),
             env_files: self.all_env_files().map(shown).collect(),
             given: self.given.names.iter().cloned().collect(),
-            from: match &self.from {
-                None => "named by the user".to_owned(),
-                Some(Origin::Look) => match self.files.last().zip(self.comment) {
-                    Some((file, line)) => format!("described in {}:{line}", shown(file)),
-                    None => "looks like a stack".to_owned(),
-                },
-                Some(Origin::Deployed { path, line }) => match self.evidence {
-                    Evidence::Deployed => format!("deployed by {path}:{line}"),
-                    Evidence::Described => format!("described in {path}:{line}"),
-                    Evidence::Resembles => {
-                        format!("looks like a stack, and is named in {path}:{line}")
-                    }
-                },
-                Some(Origin::Settings { path, line }) => format!("listed in {path}:{line}"),
+            from: self.origin_in_words(),
+        }
+    }
+
+    /// Says how the stack was found, such as `deployed by Makefile:12`.
+    fn origin_in_words(&self) -> String {
+        match &self.from {
+            None => "named by the user".to_owned(),
+            Some(Origin::Look) => match self.files.last().zip(self.comment) {
+                Some((file, line)) => format!("described in {}:{line}", file.display()),
+                None => "looks like a stack".to_owned(),
             },
+            Some(Origin::Deployed { path, line }) => match self.evidence {
+                Evidence::Deployed => format!("deployed by {path}:{line}"),
+                Evidence::Described => format!("described in {path}:{line}"),
+                Evidence::Resembles => format!("looks like a stack, and is named in {path}:{line}"),
+            },
+            Some(Origin::Settings { path, line }) => format!("listed in {path}:{line}"),
         }
     }
 }

@@ -12,7 +12,7 @@ use crate::deploy::{Inputs, digests, make_names_relative};
 use crate::output::changes::DraftEdits;
 use crate::output::views::order::{OrderSections, UpdateOrder};
 use crate::output::views::{concerns, connections};
-use crate::output::{Checked, Comparison, Refusal, Review, Reviewed};
+use crate::output::{Checked, Comparison, Refusal, Review, Reviewed, ShownConcern};
 use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::Stops;
@@ -41,81 +41,104 @@ pub(crate) fn compare<T>(
 ) -> Result<T, Box<Refused>> {
     let scope = Scope { simulation: options.simulation, ..Scope::default() };
     let least = options.fail_on.map_or(Severity::Warning, |it| it.min(Severity::Warning));
+
     judge_after(inputs, None, old, scope, Some(least), |prepared, outcome, sources| {
         let diff =
             outcome.diff.as_ref().expect("Docker reads the files, and the old state is known");
+
         let hidden = inputs.secrets(sources, &prepared.stack);
         let mut secrets = vec![Checked { hidden: &hidden, ..Checked::new(sources, &[]) }];
         if let Some(old) = &old.stack {
             secrets.push(Checked { hidden: &old.hidden, ..Checked::new(&old.sources, &[]) });
         }
-        let is_masked = !options.show_secrets;
-        let plan = outcome.plan.as_ref();
-        let secrets = is_masked.then_some(secrets.as_slice());
+        let secrets = (!options.show_secrets).then_some(secrets.as_slice());
+
         let mut named = sources.clone();
         if !inputs.in_editor {
             make_names_relative(&mut named);
         }
-        let comparison = Comparison { diff, plan, sources: &named, hidden: secrets };
-        let old_variables = old.stack.as_ref().and_then(OldStack::environment);
-        let change = outcome.report.change.clone().unwrap_or_default();
-        let gaps =
-            not_checked(inputs, old, &prepared.stack, sources, diff, &change, plan.is_some());
-        let is_untouched = old.effect.as_ref().is_some_and(|it| !it.is_touched);
-        let is_old_refused = old.stack.as_ref().is_some_and(|it| it.is_refused);
-        let mut concerns =
-            concerns::describe(outcome, sources, is_masked.then_some(&hidden), inputs);
-        // After a refused version, each service only seems to start anew.
-        concerns.retain(|it| !is_old_refused || it.is_new || it.breaks);
-        let mut review = Review {
-            order: UpdateOrder::default(),
-            routes: if diff.succeeds() { change.routes.clone() } else { Vec::new() },
-            swarm: inputs.deploy.swarm().cloned().unwrap_or_default(),
-            label: Some(inputs.deploy.label()),
-            qualifier: inputs.deploy.qualifier.clone(),
-            variables: old_variables
-                .map(|it| inputs.changed_variables(&prepared.stack, it))
-                .unwrap_or_default(),
-            concerns,
-            connections: connections::describe(
-                prepared,
-                sources,
-                is_masked.then_some(&hidden),
-                inputs,
-                &[],
-            ),
-            image_reasons: digests::reasons(prepared, &old.running),
-            is_old_refused,
-            draft_edits: draft_edits(old, prepared, (&named, &hidden), is_masked),
-            old_gaps: old.effect.as_ref().map(|it| it.old_gaps.clone()),
-            is_untouched,
-            has_only_old_failures: is_untouched || has_only_old_failures(outcome),
-            adds_too_much: options.fail_on.filter(|level| {
-                outcome.report.findings.iter().any(|it| it.is_new && it.severity >= *level)
-            }),
-            is_inventory_half_read: prepared.context.is_inventory_half_read && !diff.is_empty(),
-            shares_files: prepared.stack.may_share_files(),
-            is_name_guessed: prepared.stack.unknown.name && !diff.running.is_whole,
-            asides: concerns::asides(outcome, &named),
-            not_checked: gaps,
-        };
+
+        let comparison =
+            Comparison { diff, plan: outcome.plan.as_ref(), sources: &named, hidden: secrets };
+        let new = NewSide { inputs, prepared, outcome, sources, hidden: &hidden };
+        let mut review = review(new, old, comparison, options);
         if diff.succeeds() && !inputs.in_editor {
             review.order = UpdateOrder::of(&comparison, &review, prepared, inputs, options);
         }
+
         show(&Reviewed { comparison, review: &review })
     })
+}
+
+/// The judged deploy that a comparison leads to.
+#[derive(Clone, Copy)]
+struct NewSide<'a, 'p, 'j> {
+    inputs: &'a Inputs,
+    prepared: &'a Prepared<'p>,
+    outcome: &'a Judgment<'j>,
+    /// Its files, before their names are made relative.
+    sources: &'a Sources,
+    /// Its secrets.
+    hidden: &'a Hidden,
+}
+
+/// Collects what is reported together with a comparison, except for the order of the updates.
+fn review(new: NewSide, old: &OldState, comparison: Comparison, options: Options) -> Review {
+    let NewSide { inputs, prepared, outcome, sources, hidden } = new;
+    let Comparison { diff, plan, sources: named, .. } = comparison;
+    let is_masked = !options.show_secrets;
+    let to_mask = is_masked.then_some(hidden);
+
+    let old_variables = old.stack.as_ref().and_then(OldStack::environment);
+    let change = outcome.report.change.clone().unwrap_or_default();
+    let gaps = not_checked(inputs, old, &prepared.stack, sources, diff, &change, plan.is_some());
+
+    let is_untouched = old.effect.as_ref().is_some_and(|it| !it.is_touched);
+    let is_old_refused = old.stack.as_ref().is_some_and(|it| it.is_refused);
+    let mut concerns = concerns::describe(outcome, sources, to_mask, inputs);
+    // After a refused version, each service only seems to start anew.
+    concerns.retain(|it| !is_old_refused || it.is_new || it.breaks);
+
+    Review {
+        order: UpdateOrder::default(),
+        routes: if diff.succeeds() { change.routes.clone() } else { Vec::new() },
+        swarm: inputs.deploy.swarm().cloned().unwrap_or_default(),
+        label: Some(inputs.deploy.label()),
+        qualifier: inputs.deploy.qualifier.clone(),
+        variables: old_variables
+            .map(|it| inputs.changed_variables(&prepared.stack, it))
+            .unwrap_or_default(),
+        concerns,
+        connections: connections::describe(prepared, sources, to_mask, inputs, &[]),
+        image_reasons: digests::reasons(prepared, &old.running),
+        is_old_refused,
+        draft_edits: draft_edits(old, prepared, named, hidden, is_masked),
+        old_gaps: old.effect.as_ref().map(|it| it.old_gaps.clone()),
+        is_untouched,
+        has_only_old_failures: is_untouched || has_only_old_failures(outcome),
+        adds_too_much: options.fail_on.filter(|level| {
+            outcome.report.findings.iter().any(|it| it.is_new && it.severity >= *level)
+        }),
+        is_inventory_half_read: prepared.context.is_inventory_half_read && !diff.is_empty(),
+        shares_files: prepared.stack.may_share_files(),
+        is_name_guessed: prepared.stack.unknown.name && !diff.running.is_whole,
+        asides: concerns::asides(outcome, named),
+        not_checked: gaps,
+    }
 }
 
 /// Returns the edits of a stack whose old files Docker refuses.
 fn draft_edits(
     old: &OldState,
     new: &Prepared,
-    (sources, hidden): (&Sources, &Hidden),
+    sources: &Sources,
+    hidden: &Hidden,
     is_masked: bool,
 ) -> DraftEdits {
     let Some(old) = old.stack.as_ref().filter(|it| it.is_refused) else {
         return DraftEdits::default();
     };
+
     let stacks = [(&old.sources, &old.hidden), (sources, hidden)]
         .map(|(sources, hidden)| Checked { hidden, ..Checked::new(sources, &[]) });
     let hidden = is_masked.then_some(&stacks[..]);
@@ -134,32 +157,42 @@ pub(crate) fn refusal(
     let effect = old.effect.clone().unwrap_or_default();
     let mut outcome = Judgment::default();
     outcome.report.findings = effect.findings;
+
     let hidden = inputs.secrets(&refused.sources, &refused.stack);
     let mut named = refused.sources.clone();
     make_names_relative(&mut named);
     let edits = judge_refused(inputs, old, Rules::Verdict, |prepared, findings| {
         outcome.report.findings.extend(findings);
-        draft_edits(old, prepared, (&named, &hidden), !show_secrets)
+        draft_edits(old, prepared, &named, &hidden, !show_secrets)
     });
+
     let mut findings =
         concerns::describe(&outcome, &refused.sources, (!show_secrets).then_some(&hidden), inputs);
-    let stopping =
-        findings.iter().enumerate().filter(|(_, it)| it.breaks && it.stops == Stops::Deploy);
-    let first =
-        stopping.min_by_key(|(_, it)| !it.is_new).map(|(at, _)| at).map(|at| findings.remove(at));
-    // What the service of the mistake lacks can be below a misspelled key.
+    let first = take_first_mistake(&mut findings);
     let service = first.as_ref().and_then(|it| it.service.as_ref());
-    let is_of_absence = |rule| rules::find(rule).is_some_and(|it| rules::is_of_absence(it.rule));
-    findings.retain(|it| {
-        it.is_new
-            && !(service.is_some() && it.service.as_ref() == service && is_of_absence(it.rule))
-    });
+    // What the service of the mistake lacks can be below a misspelled key.
+    findings.retain(|finding| finding.is_new && !service.is_some_and(|it| is_lack_of(it, finding)));
+
     Refusal {
         dockers_error: first.is_none().then(|| dockers_error(refused)),
         findings: first.into_iter().chain(findings).collect(),
         is_untouched: !effect.is_touched,
         draft_edits: edits.unwrap_or_default(),
     }
+}
+
+/// Removes and returns the first finding that stops the deploy, a new one if there is any.
+fn take_first_mistake(findings: &mut Vec<ShownConcern>) -> Option<ShownConcern> {
+    let stopping =
+        findings.iter().enumerate().filter(|(_, it)| it.breaks && it.stops == Stops::Deploy);
+    let (at, _) = stopping.min_by_key(|(_, it)| !it.is_new)?;
+    Some(findings.remove(at))
+}
+
+/// Whether a finding says that this service lacks something.
+fn is_lack_of(service: &str, finding: &ShownConcern) -> bool {
+    finding.service.as_deref() == Some(service)
+        && rules::find(finding.rule).is_some_and(|it| rules::is_of_absence(it.rule))
 }
 
 /// The options for showing a stack that a change does not touch.
@@ -189,12 +222,14 @@ pub(crate) fn unchanged<T>(
         if has_concern && !is_brief {
             return None;
         }
+
         let is_masked = !options.show_secrets && (has_concern || with_calls);
         let hidden = is_masked.then(|| inputs.secrets(sources, &prepared.stack));
-        // No value is shown, so there is nothing to mask.
         let diff = outcome.diff.as_ref()?;
         let plan = outcome.plan.as_ref();
+        // No value is shown, so there is nothing to mask.
         let comparison = Comparison { diff, plan, sources, hidden: Some(&[]) };
+
         let concerns = concerns::describe(outcome, sources, hidden.as_ref(), inputs);
         let label = Some(inputs.deploy.label());
         let swarm = inputs.deploy.swarm().cloned().unwrap_or_default();
@@ -206,6 +241,7 @@ pub(crate) fn unchanged<T>(
             has_only_old_failures: true,
             ..Review::default()
         };
+
         if with_calls {
             review.connections =
                 connections::describe(prepared, sources, hidden.as_ref(), inputs, &[]);

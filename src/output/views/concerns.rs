@@ -43,10 +43,10 @@ pub(super) fn asides(outcome: &Judgment, sources: &Sources) -> Vec<String> {
         .unnamed_harms
         .iter()
         .map(|it| format!("A comment ignores that {}.", located(it, sources)));
-    let pins = report.findings.iter().filter(|it| {
-        it.rule == rules::id::DATA_LEFT_BEHIND
-            && it.assumptions.contains(&Assumption::Possible)
-            && !it.is_concern()
+    let pins = report.findings.iter().filter(|finding| {
+        finding.rule == rules::id::DATA_LEFT_BEHIND
+            && finding.assumptions.contains(&Assumption::Possible)
+            && !finding.is_concern()
     });
     silenced.chain(pins.map(|it| format!("Note that {}.", located(it, sources)))).collect()
 }
@@ -77,48 +77,55 @@ pub(super) fn shown(
     if concerns.is_empty() {
         return Vec::new();
     }
+
     let mut findings: Vec<Diagnostic> =
         concerns.iter().map(|it| it.finding.diagnostic.clone()).collect();
     if let Some(hidden) = hidden {
         findings = without_secrets(&Checked { hidden, ..Checked::new(sources, &findings) });
     }
+
     let mut sources = sources.clone();
     if is_relative {
         make_names_relative(&mut sources);
     }
-    let describe = |(concern, finding): (&Concern, Diagnostic)| {
-        let span = finding.span;
-        let (line, column) = output::place(&sources, span, span.start());
-        ShownConcern {
-            rule: finding.rule,
-            severity: finding.severity,
-            message: finding.message().to_string(),
-            help: finding.advice().map(ToString::to_string),
-            path: sources.get(span.source).name.clone(),
-            line,
-            column,
-            breaks: concern.sign == DeploySign::Fails,
-            is_new: concern.finding.is_new,
-            doubted_service: crate::analysis::outcome::doubted_service(concern.finding)
-                .map(str::to_owned),
-            stops: concern.finding.stops,
-            copies: concern.finding.copies(&sources),
-            is_other_side: concern.finding.origin == Origin::OtherSide,
-            is_in_diff: rules::traits(finding.rule).is_in_diff
-                || rules::is_refusal(finding.rule, finding.severity),
-            is_of_removal: concern.finding.removed_service.is_some(),
-            harm: concern.finding.harm(),
-            effects: concern.finding.effects.clone(),
-            outages: concern.finding.outages.clone(),
-            accepted_by: concern
-                .finding
-                .can_be_planned()
-                .then(|| concern.finding.name_in_comment()),
-            is_of_placement: is_of_placement(&finding),
-            service: finding.service,
-        }
-    };
-    concerns.iter().zip(findings).map(describe).collect()
+
+    concerns
+        .iter()
+        .zip(findings)
+        .map(|(concern, finding)| describe_one(concern, finding, &sources))
+        .collect()
+}
+
+/// Describes a concern with the texts of `finding`, which is its diagnostic after masking.
+fn describe_one(concern: &Concern, finding: Diagnostic, sources: &Sources) -> ShownConcern {
+    let span = finding.span;
+    let (line, column) = output::place(sources, span, span.start());
+
+    ShownConcern {
+        rule: finding.rule,
+        severity: finding.severity,
+        message: finding.message().to_string(),
+        help: finding.advice().map(ToString::to_string),
+        path: sources.get(span.source).name.clone(),
+        line,
+        column,
+        breaks: concern.sign == DeploySign::Fails,
+        is_new: concern.finding.is_new,
+        doubted_service: crate::analysis::outcome::doubted_service(concern.finding)
+            .map(str::to_owned),
+        stops: concern.finding.stops,
+        copies: concern.finding.copies(sources),
+        is_other_side: concern.finding.origin == Origin::OtherSide,
+        is_in_diff: rules::traits(finding.rule).is_in_diff
+            || rules::is_refusal(finding.rule, finding.severity),
+        is_of_removal: concern.finding.removed_service.is_some(),
+        harm: concern.finding.harm(),
+        effects: concern.finding.effects.clone(),
+        outages: concern.finding.outages.clone(),
+        accepted_by: concern.finding.can_be_planned().then(|| concern.finding.name_in_comment()),
+        is_of_placement: is_of_placement(&finding),
+        service: finding.service,
+    }
 }
 
 /// Whether a finding is about a problem that a plan explains.

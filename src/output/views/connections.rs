@@ -26,6 +26,7 @@ pub(super) fn describe(
         _ => name.to_owned(),
     };
     let hidden = hidden.map(|hidden| Checked { hidden, ..Checked::new(sources, &[]) });
+
     let own = CallingStack {
         name: &inputs.name,
         stack: &prepared.stack,

@@ -76,26 +76,17 @@ impl UpdateOrder {
 
         let shows_both = sections.if_needed && steps.len() > 1;
         if sections.updates || shows_both {
-            let times = options.simulation.unwrap_or_default().assumptions;
-            order.timeline = match comparison.plan {
-                Some(plan) => axis(plan, review, ""),
-                None => prepared
-                    .with_assumed_plan(comparison.sources, times, |it| {
-                        axis(it, review, " The nodes are assumed too.")
-                    })
-                    .flatten(),
-            };
+            order.timeline = timeline(comparison, review, prepared, options);
         }
 
         if sections.steps || shows_both {
             let swarm = inputs.deploy.swarm().cloned().unwrap_or_default();
-            order.listings.extend(match hazard(&updated, diff, dependencies, &swarm) {
-                Some(reason) => vec![
-                    format!("There are no steps for {}, because {reason}.", inputs.deploy.label())
-                        .into(),
-                ],
-                None => steps::describe(&steps, diff, dependencies, &prepared.stack, inputs),
-            });
+            order.listings = if let Some(reason) = hazard(&updated, diff, dependencies, &swarm) {
+                let label = inputs.deploy.label();
+                vec![format!("There are no steps for {label}, because {reason}.").into()]
+            } else {
+                steps::describe(&steps, diff, dependencies, &prepared.stack, inputs)
+            };
         } else if sections.updates {
             let sentence = order_sentence(&steps, diff.name);
             order.listings.extend(sentence.map(|it| format!("{it} (--show steps)").into()));
@@ -115,9 +106,9 @@ fn updated_services<'a>(diff: &'a Diff, stack: &Stack, inputs: &Inputs) -> BTree
 
     let services =
         diff.changes().filter(|it| it.object == Object::Service && it.outcome != Outcome::Delete);
-    let updated = services.filter(|it| {
-        it.outcome >= Outcome::InPlace
-            || it.key.as_deref().is_some_and(|key| may_differ.contains(key))
+    let updated = services.filter(|change| {
+        change.outcome >= Outcome::InPlace
+            || change.key.as_deref().is_some_and(|key| may_differ.contains(key))
     });
     updated.map(|it| it.name.as_str()).collect()
 }
@@ -139,6 +130,23 @@ fn safe_order<'a>(
 
     dependencies.set_down(services().filter(|it| is_down(it, diff)).map(|it| &*it.name));
     dependencies.steps(updated)
+}
+
+/// Draws the updates on the known nodes, or else on assumed ones.
+fn timeline(
+    comparison: &Comparison,
+    review: &Review,
+    prepared: &Prepared,
+    options: Options,
+) -> Option<Listing> {
+    if let Some(plan) = comparison.plan {
+        return axis(plan, review, "");
+    }
+
+    let times = options.simulation.unwrap_or_default().assumptions;
+    prepared.with_assumed_plan(comparison.sources, times, |plan| {
+        axis(plan, review, " The nodes are assumed too.")
+    })?
 }
 
 /// Draws the updates of the deploy, if it makes any. A `remark` ends the text.

@@ -26,7 +26,8 @@ impl Pages {
         swarm: &SwarmSelection,
         extras: PlanExtras,
     ) -> io::Result<()> {
-        self.0[index].1 = Some(SwarmPage::new(plan, swarm, Some(extras))?);
+        let (_, page) = &mut self.0[index];
+        *page = Some(SwarmPage::new(plan, swarm, Some(extras))?);
         Ok(())
     }
 

@@ -28,6 +28,7 @@ impl Deploys {
         for deploy in swarms.iter().flat_map(Self::chosen) {
             *users.entry(deploy.files.last()).or_default() += 1;
         }
+
         let name = |deploy: &StackDeploy| match deploy.files.last() {
             Some(file) if deploy.qualifier.is_some() && users[&Some(file)] == 1 => {
                 format!("{} in {}", deploy.label(), file.display())
@@ -76,11 +77,13 @@ impl Planned {
         let names: Vec<String> = deploys.chosen().map(StackDeploy::stack_name).collect();
         let mut accepted = Vec::new();
         let mut connections = Connections::default();
-        let (swarm, rejected) = deploys.judge(cluster, are_assumed, |it| {
-            inspect(&it);
-            let JudgedStack { inputs, sources, prepared, concerns, member, index, sign } = it;
+
+        let (swarm, rejected) = deploys.judge(cluster, are_assumed, |judged| {
+            inspect(&judged);
+            let JudgedStack { inputs, sources, prepared, concerns, member, index, sign } = judged;
             let hidden = (!show_secrets).then(|| inputs.secrets(sources, &prepared.stack));
             let hidden = hidden.as_ref();
+
             let concerns = concerns::shown(concerns, sources, hidden, !inputs.in_editor);
             connections.extend(connections::describe(prepared, sources, hidden, inputs, &names));
             let not_checked = inputs.not_checked(&prepared.stack, sources, true);
@@ -110,7 +113,7 @@ impl Planned {
             all.flat_map(|(at, it)| it.concerns.iter().map(move |it| (at, it))).collect();
         let holders = first_holders(all.iter().map(|(at, it)| (*at, &it.copies, it.is_other_side)));
         let first = all.iter().zip(holders).enumerate().filter(|(at, (_, holder))| at == holder);
-        first.map(|(_, (it, _))| it.1.clone()).collect()
+        first.map(|(_, (&(_, concern), _))| concern.clone()).collect()
     }
 
     /// Returns the name of each accepted stack with all of its findings that affect the verdict.
@@ -187,6 +190,7 @@ impl Planned {
                         names.extend(unknown.names_of_placement());
                     }
                 }
+
                 // Alternatives can have services of one name.
                 specs.services.insert(format!("{:06}", specs.services.len()), spec);
             }

@@ -136,6 +136,7 @@ fn as_commands(steps: &[Step], diff: &Diff, stack: &Stack, deploy: &StackDeploy)
         if unknown.is_empty() { String::new() } else { format!("export {}, then ", few(&unknown)) };
     let set = if is_guessed { "set STACK to its name, then " } else { "" };
     let label = deploy.label();
+
     Listing {
         text: format!("To deploy {label} in {}, {set}{export}run:", count(steps.len(), "step")),
         lines,
@@ -167,33 +168,32 @@ fn obstacle(deploy: &StackDeploy, stack: &Stack) -> Option<String> {
         || !method.variables.is_empty()
         || !method.loaded.files.is_empty()
         || script.is_some() && !(deploy.given.is_empty() && stack.unknown_variables.is_empty());
+
+    let prepares_files = !stack.unknown.is_final()
+        || method.interpolates_twice
+        || !stack.files_elsewhere.is_empty()
+        || method.working_dir.is_some();
+    let runs_elsewhere = matches!(deploy.from, Some(Origin::Deployed { .. }))
+        && script.is_some()
+        && deploy.swarm().is_none();
+    let mut files = deploy.files.iter().chain(&deploy.env_files);
+
     let action = if method.tool() != Tool::Docker {
         "deploys it through another tool"
     } else if takes_values && gives_values || !stack.unknown.marks.is_empty() {
         "supplies its values"
-    } else if !stack.unknown.is_final()
-        || method.interpolates_twice
-        || !stack.files_elsewhere.is_empty()
-        || method.working_dir.is_some()
-    {
+    } else if prepares_files {
         "prepares its files"
     } else if method.removal.is_some() {
         "removes it first"
-    } else if matches!(deploy.from, Some(Origin::Deployed { .. }))
-        && script.is_some()
-        && deploy.swarm().is_none()
-    {
+    } else if runs_elsewhere {
         "deploys it from another machine"
-    } else if deploy
-        .files
-        .iter()
-        .chain(&deploy.env_files)
-        .any(|it| is_stdin(it) || is_handed_over(it))
-    {
+    } else if files.any(|it| is_stdin(it) || is_handed_over(it)) {
         return Some("a pipe can be read only once".to_owned());
     } else {
         return None;
     };
+
     Some(format!("{} {action}", script.unwrap_or("its deploy")))
 }
 
@@ -222,6 +222,7 @@ fn caveat(diff: &Diff, dependencies: &Dependencies) -> Option<String> {
     let members = restarted
         .filter(|it| dependencies.is_member(&it.name))
         .filter_map(|it| diff.specs.services.get(it.key.as_ref()?));
+
     let is_unchecked = |spec: &&ServiceSpec| {
         !has_health_check(spec) && spec.update_config.iter().all(|it| it.monitor == 0)
     };

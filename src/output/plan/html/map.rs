@@ -7,6 +7,7 @@ use serde::Serialize;
 use swarm_plan_core::plan::Plan;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
+use crate::output::connections::ShownCall;
 use crate::output::plan::{PlanExtras, words};
 
 /// A plan with more services than this has no map.
@@ -86,6 +87,7 @@ impl Map {
         if own.clone().count() > MAX_SERVICES {
             return None;
         }
+
         let mut builder = Builder::default();
         for at in own {
             let index = builder.index(Kind::Service, plan.services[at].name);
@@ -98,22 +100,9 @@ impl Map {
             builder.entrance(Kind::Route, &route.service, route.address(), route.proxy.as_deref());
         }
         for call in &connections.calls {
-            if call.is_missing() {
-                let from = builder.service(&call.caller);
-                let to = builder.index(Kind::Missing, &call.host);
-                builder.connect(from, to, Link::Broken);
-            }
-            let link = match call.shares_network {
-                Some(false) => Link::Broken,
-                _ if call.is_scrape => Link::Scrape,
-                _ => Link::Needed,
-            };
-            for name in call.services.iter().filter(|it| **it != call.caller) {
-                let from = builder.service(&call.caller);
-                let to = builder.service(name);
-                builder.connect(from, to, link);
-            }
+            builder.call(call);
         }
+
         let arrows = builder.arrows.into_iter();
         let arrows: Vec<_> = arrows
             .map(|((from, to), link)| Arrow {
@@ -163,6 +152,26 @@ impl<'a> Builder<'a> {
         }
     }
 
+    /// Adds an arrow to each service that answers a call, or to its missing host.
+    fn call(&mut self, call: &'a ShownCall) {
+        if call.is_missing() {
+            let from = self.service(&call.caller);
+            let to = self.index(Kind::Missing, &call.host);
+            self.connect(from, to, Link::Broken);
+        }
+
+        let link = match call.shares_network {
+            Some(false) => Link::Broken,
+            _ if call.is_scrape => Link::Scrape,
+            _ => Link::Needed,
+        };
+        for name in call.services.iter().filter(|it| **it != call.caller) {
+            let from = self.service(&call.caller);
+            let to = self.service(name);
+            self.connect(from, to, link);
+        }
+    }
+
     fn connect(&mut self, from: usize, to: usize, link: Link) {
         let most = self.arrows.entry((from, to)).or_insert(link);
         *most = link.max(*most);
@@ -187,6 +196,7 @@ fn mark(plan: &Plan, extras: Option<PlanExtras>, at: usize) -> Option<Mark> {
     let mark = |kind, text: &str| Some(Mark { kind, text: text.to_owned() });
     let failed =
         |kind, text: &str| mark(kind, &format!("{} {text}", PlanExtras::fault(extras).sign()));
+
     if service.is_refused() {
         return failed("fails", "refused");
     }
@@ -201,6 +211,7 @@ fn mark(plan: &Plan, extras: Option<PlanExtras>, at: usize) -> Option<Mark> {
     if PlanExtras::broken(extras, service.name).is_some() {
         return mark("fails certain", words::SEE_ERROR);
     }
+
     match (plan.update_of(at).filter(|it| it.is_deploy), &service.change) {
         (Some(update), _) if update.never_ends() => failed("fails", "update cannot finish"),
         (Some(update), _) => {

@@ -75,6 +75,7 @@ impl SwarmPage {
         let mut text = NoColor::new(Vec::new());
         json::write(plan, swarm, extras, &mut data)?;
         human::write(plan, swarm, extras, &PlanView::whole(), &mut text)?;
+
         Ok(Self {
             title: PlanExtras::title(extras, plan).to_owned(),
             sign: words::verdict_with(plan, swarm, extras).sign,
@@ -105,35 +106,48 @@ pub(in crate::output) fn write_pages(
     let Some((_, first)) = pages.first() else { return Ok(()) };
     let is_one = swarms.len() == 1;
     let title = if is_one { first.title.clone() } else { count(swarms.len(), "swarm") };
-    let data: Vec<&str> = pages.iter().map(|it| it.1.data.as_str()).collect();
+    let data: Vec<&str> = pages.iter().map(|(_, page)| page.data.as_str()).collect();
     let data = if is_one { data.concat() } else { format!("[{}]", data.join(",")) };
+
     let answers = swarms.iter().map(|(name, page)| {
         let verdict = verdict_word(page.as_ref().map_or(Sign::Fails, |it| it.sign));
         json!({ "name": name, "verdict": verdict, "answer": page.as_ref().map(|it| &it.answer) })
     });
     let answers = answers.collect::<Value>().to_string();
+
     let mut gaps = Vec::new();
     let mut text = Vec::new();
     for (name, page) in pages {
         gaps.push(format!("<div class=\"gaps\">{}</div>", page.gaps));
-        text.extend((!is_one).then(|| format!("The swarm of {name}:\n")));
+        if !is_one {
+            text.push(format!("The swarm of {name}:\n"));
+        }
         text.push(page.text.clone());
     }
+
+    fill_template(out, |name, out| match name {
+        "title" => write!(out, "{}", escaped(&title)),
+        "style" => write!(out, "{STYLE}{MAP_STYLE}"),
+        "script" => write!(out, "{}{SCRIPT}", SwarmPage::SECTIONS_SCRIPT),
+        // Escape `<`, so that a name cannot close the enclosing script element.
+        "data" => write!(out, "{}", data.replace('<', "\\u003c")),
+        "answer" => write!(out, "{}", answers.replace('<', "\\u003c")),
+        "not-checked" => write!(out, "{}", gaps.concat()),
+        "text" => write!(out, "{}", escaped(&text.join("\n"))),
+        _ => Ok(()),
+    })
+}
+
+/// Writes the template of the page, and calls `fill` in the place of each `{{name}}`.
+fn fill_template(
+    out: &mut dyn Write,
+    fill: impl Fn(&str, &mut dyn Write) -> io::Result<()>,
+) -> io::Result<()> {
     let mut rest = PAGE;
     while let Some((before, after)) = rest.split_once("{{") {
         let (name, after) = after.split_once("}}").unwrap_or((after, ""));
         write!(out, "{before}")?;
-        match name {
-            "title" => write!(out, "{}", escaped(&title))?,
-            "style" => write!(out, "{STYLE}{MAP_STYLE}")?,
-            "script" => write!(out, "{}{SCRIPT}", SwarmPage::SECTIONS_SCRIPT)?,
-            // Escape `<`, so that a name cannot close the enclosing script element.
-            "data" => write!(out, "{}", data.replace('<', "\\u003c"))?,
-            "answer" => write!(out, "{}", answers.replace('<', "\\u003c"))?,
-            "not-checked" => write!(out, "{}", gaps.concat())?,
-            "text" => write!(out, "{}", escaped(&text.join("\n")))?,
-            _ => {}
-        }
+        fill(name, out)?;
         rest = after;
     }
     write!(out, "{rest}")
@@ -142,17 +156,20 @@ pub(in crate::output) fn write_pages(
 /// Returns the problems, the service table and the map for the page's script, worded as in the terminal.
 fn answer(plan: &Plan, swarm: &SwarmSelection, extras: Option<PlanExtras>) -> Value {
     let fix = |it: &Advice| json!({ "text": it.text, "commands": it.commands });
-    let problem = |it: ProblemText| {
-        let fixes: Vec<Value> = it.fixes.iter().map(fix).collect();
-        json!({ "lead": it.lead, "rows": it.rows, "end": it.end, "fixes": fixes })
+    let problem = |text: ProblemText| {
+        let fixes: Vec<Value> = text.fixes.iter().map(fix).collect();
+        json!({ "lead": text.lead, "rows": text.rows, "end": text.end, "fixes": fixes })
     };
     let described = words::problems(plan, swarm).into_iter().chain(words::closed_ports(extras));
     let findings = PlanExtras::shown(extras, plan).into_iter().map(|it| finding(it, extras));
+
     let services = human::services(plan, extras);
     let cell = |it: &Cell| json!({ "text": it.text, "verdict": it.sign.map(verdict_word) });
     let row = |it: &Vec<Cell>| it.iter().map(cell).collect::<Value>();
+
     let has_risks =
         plan.succeeds() && plan.what_if.is_none() && !PlanExtras::has_assumed_nodes(extras);
+
     json!({
         "fault": verdict_word(PlanExtras::fault(extras)),
         "usual_gaps": PlanExtras::usual_gaps(extras).strip_prefix("; "),
@@ -171,8 +188,8 @@ fn answer(plan: &Plan, swarm: &SwarmSelection, extras: Option<PlanExtras>) -> Va
 
 /// Returns a finding for the page's script, with the names of the `stacks` that have it.
 fn finding(concern: &ShownConcern, extras: Option<PlanExtras>) -> Value {
-    let is_same = |it: &ShownConcern| {
-        (it.line, it.column, it.rule, &it.path)
+    let is_same = |other: &ShownConcern| {
+        (other.line, other.column, other.rule, &other.path)
             == (concern.line, concern.column, concern.rule, &concern.path)
     };
     let stacks = extras.iter().flat_map(|it| it.concerns_by_stack);

@@ -123,9 +123,9 @@ fn task_name(plan: &Plan, update: &Update, place: Place) -> String {
     let name = words::place(plan, update, place);
     let mut tasks = plan.services[update.service].tasks.iter();
     let node = tasks.find(|it| it.slot.map(Place::Slot) == Some(place)).and_then(|it| it.node);
-    match node.filter(|_| plan.cluster.nodes.len() > 1) {
-        Some(node) => format!("{name} on {}", plan.node(node)),
-        None => name,
+    match node {
+        Some(node) if plan.cluster.nodes.len() > 1 => format!("{name} on {}", plan.node(node)),
+        _ => name,
     }
 }
 
@@ -163,6 +163,7 @@ fn drawn(update: &Update, end: u64, room: u64) -> String {
     let last_start = update.steps.iter().rfind(|it| it.what == Happens::Runs).map(|it| it.at);
     let mut steps = update.steps.iter().peekable();
     let mut running = update.course.initial_running;
+
     let column = |column: u64| {
         let until = end.saturating_mul(column) / room;
         let mut least = running;

@@ -29,19 +29,23 @@ pub(super) fn write_asked(
 ) -> io::Result<()> {
     let is_affected = |it: &&Failure| !it.hits.is_empty();
     let Some(failure) = plan.what_if.as_ref().filter(is_affected) else { return Ok(()) };
+
     page.blank()?;
     let lost = words::lost(plan, &failure.lost);
     page.title(&format!("If {lost}:"))?;
+
     let mut rows = Vec::new();
     for hit in failure.hits.iter().take(MOST) {
         rows.push((plan.services[hit.service].name.to_owned(), words::hit(plan, failure, hit)));
-        let address = words::dead_address(plan, failure.moves_of(hit.service));
-        rows.extend(address.map(|it| (String::new(), it)));
-        rows.extend(words::affected(plan, hit, dependents).map(|it| (String::new(), it)));
-        let nodes = words::new_nodes(plan, failure.moves_of(hit.service));
-        rows.extend(nodes.map(|it| (String::new(), it)));
+        let details = [
+            words::dead_address(plan, failure.moves_of(hit.service)),
+            words::affected(plan, hit, dependents),
+            words::new_nodes(plan, failure.moves_of(hit.service)),
+        ];
+        rows.extend(details.into_iter().flatten().map(|it| (String::new(), it)));
     }
     page.items(2, &rows, 30)?;
+
     if failure.hits.len() > MOST {
         page.line(2, &format!("and {} more services", failure.hits.len() - MOST))?;
     }
@@ -63,11 +67,12 @@ fn rebalance(
 ) -> io::Result<()> {
     let steps = failures.iter().flat_map(|it| &it.moves);
     let elsewhere = steps.filter(|it| matches!(it.outcome, Outcome::To(_)));
-    let can_spread = |it: &Move| {
-        Action::Spread(&plan.services[it.service], slice::from_ref(it)).offer(it.service)
+    let can_spread = |task: &Move| {
+        Action::Spread(&plan.services[task.service], slice::from_ref(task)).offer(task.service)
     };
     let services: BTreeSet<usize> = elsewhere.filter_map(can_spread).collect();
     let Some(first) = services.first() else { return Ok(()) };
+
     page.line(0, "Swarm does not move tasks back when a node returns. To spread them again:")?;
     page.command(2, &Command::restart_service(swarm, plan.services[*first].name).to_string())?;
     match services.len() {
@@ -87,26 +92,11 @@ pub(super) fn write(
     if listed_failures.is_empty() || plan.services.is_empty() {
         return Ok(());
     }
+
     let matrix = words::matrix(plan, &listed_failures, fault);
     let rows = rows(plan, &listed_failures, &matrix.lines);
-    let mut services = &matrix.services[..matrix.services.len().min(MOST)];
-    let mut done = 0;
-    loop {
-        let has_managers = !plan.quorum.managers.is_empty();
-        // Take as many services as fit. The last table also has the column for the managers.
-        let table = |count: usize| {
-            let is_last = count == services.len() && has_managers;
-            part(plan, &rows, done, &services[..count], is_last)
-        };
-        let fits = |it: &usize| table(*it).width() <= page.width;
-        let count = (1..=services.len()).rev().find(fits).unwrap_or(services.len().min(1));
-        page.blank()?;
-        page.table(&table(count))?;
-        (services, done) = (&services[count..], done + count);
-        if services.is_empty() {
-            break;
-        }
-    }
+    write_parts(plan, &rows, &matrix.services[..matrix.services.len().min(MOST)], page)?;
+
     let rest = matrix.services.len().saturating_sub(MOST);
     if rest > 0 {
         page.line(0, &format!("and {} (--format json)", count(rest, "more service")))?;
@@ -115,9 +105,37 @@ pub(super) fn write(
     if more > 0 {
         page.line(0, &format!("and {} (--format json)", count(more, "more failure")))?;
     }
+
     explain(&listed_failures, page)?;
     rebalance(plan, swarm, &listed_failures, page)?;
     zone_hint(plan).map_or(Ok(()), |hint| page.line(0, &hint))
+}
+
+/// Writes at least one table, each with as many of the `services` as fit. The last also has the column for the managers.
+fn write_parts(
+    plan: &Plan,
+    rows: &[(String, &Line)],
+    mut services: &[usize],
+    page: &mut Page,
+) -> io::Result<()> {
+    let has_managers = !plan.quorum.managers.is_empty();
+    let mut done = 0;
+    loop {
+        let table = |count: usize| {
+            let is_last = count == services.len();
+            part(plan, rows, done, &services[..count], is_last && has_managers)
+        };
+        let fits = |count: &usize| table(*count).width() <= page.width;
+        let count = (1..=services.len()).rev().find(fits).unwrap_or(services.len().min(1));
+        page.blank()?;
+        page.table(&table(count))?;
+
+        services = &services[count..];
+        done += count;
+        if services.is_empty() {
+            return Ok(());
+        }
+    }
 }
 
 /// Returns a hint if a label looks like a zone, but no node has the `zone` key.
@@ -126,11 +144,13 @@ fn zone_hint(plan: &Plan) -> Option<String> {
     if nodes.iter().any(|it| it.zone.is_some()) {
         return None;
     }
+
     let is_zone = |label: &str| {
         let last = label.rsplit(['.', '/', '_', '-']).next().unwrap_or_default();
         ["zone", "az", "datacenter", "dc"].iter().any(|it| last.eq_ignore_ascii_case(it))
     };
-    let (label, value) = nodes.iter().flat_map(|it| it.labels.iter()).find(|it| is_zone(it.0))?;
+    let (label, value) =
+        nodes.iter().flat_map(|it| it.labels.iter()).find(|(label, _)| is_zone(label))?;
     Some(format!(
         "To simulate the failure of a zone, add `--down {label}={value}`, or set the key `zone` on \
          each node in the inventory."
@@ -159,6 +179,7 @@ fn explain(listed_failures: &[&Failure], page: &mut Page) -> io::Result<()> {
     let Some((hit, back)) = hits.find_map(|it| Some((it, it.back_after?))) else {
         return Ok(());
     };
+
     let now = hit.at_once;
     let after = hit.after;
     let verb = if now == 1 { "runs" } else { "run" };
@@ -176,14 +197,15 @@ fn explain(listed_failures: &[&Failure], page: &mut Page) -> io::Result<()> {
 fn rows<'l>(plan: &Plan, failures: &[&Failure], lines: &'l [Line]) -> Vec<(String, &'l Line)> {
     let pairs = failures.iter().filter(|it| matches!(it.lost, Lost::Managers(..))).count();
     let mut rows: Vec<(&Lost, Vec<String>, &Line)> = Vec::new();
-    for (it, line) in failures.iter().zip(lines) {
-        let is_same_kind = |other: &Lost| discriminant(other) == discriminant(&it.lost);
-        let name = words::lost_short(plan, &it.lost);
-        match rows.iter_mut().find(|row| is_same_kind(row.0) && row.2 == line) {
-            Some(same) => same.1.push(name),
-            None => rows.push((&it.lost, vec![name], line)),
+    for (Failure { lost, .. }, line) in failures.iter().zip(lines) {
+        let is_same_kind = |other: &Lost| discriminant(other) == discriminant(lost);
+        let name = words::lost_short(plan, lost);
+        match rows.iter_mut().find(|(other, _, cells)| is_same_kind(other) && *cells == line) {
+            Some((_, names, _)) => names.push(name),
+            None => rows.push((lost, vec![name], line)),
         }
     }
+
     let named = |(lost, names, line): (&Lost, Vec<String>, &'l Line)| {
         let is_any = matches!(lost, Lost::Managers(..)) && names.len() > 1 && names.len() == pairs;
         (if is_any { "any 2 managers".to_owned() } else { either(&names) }, line)
@@ -203,6 +225,7 @@ fn part(
     heads.extend(services.iter().map(|it| plan.services[*it].name));
     heads.extend(has_managers.then_some("MANAGERS"));
     let mut table = Table::new(&heads, &[]);
+
     for (name, line) in rows.iter().take(MOST) {
         let cell = |it: &words::Cell| Cell { sign: it.sign, ..Cell::from(it.text.as_str()) };
         let mut row = vec![Cell::from(name.as_str())];

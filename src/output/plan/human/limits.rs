@@ -36,6 +36,7 @@ pub(in crate::output::plan) fn addresses(plan: &Plan, fault: Sign) -> Table {
             }
             _ => Cell::from(of(used)),
         };
+
         let row = vec![
             Cell::from(network.name.as_str()),
             cell(network.used()),

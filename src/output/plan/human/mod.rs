@@ -38,15 +38,10 @@ pub(super) fn write(
 ) -> io::Result<()> {
     let page = &mut Page { out, width: view.width };
     let verdict = words::verdict_with(plan, swarm, extras);
-    page.verdict(
-        verdict.sign,
-        &format!(
-            "{}: {}{}",
-            PlanExtras::title(extras, plan),
-            verdict.text,
-            PlanExtras::usual_gaps(extras)
-        ),
-    )?;
+    let title = PlanExtras::title(extras, plan);
+    let gaps = PlanExtras::usual_gaps(extras);
+    page.verdict(verdict.sign, &format!("{title}: {}{gaps}", verdict.text))?;
+
     problem::write(plan, swarm, page)?;
     words::closed_ports(extras).iter().try_for_each(|it| problem::one(it, page))?;
     for concern in PlanExtras::shown(extras, plan) {
@@ -54,16 +49,31 @@ pub(super) fn write(
         concern.write(Some(view.width), page.out)?;
     }
     failure::write_asked(plan, swarm, &PlanExtras::dependents(extras), page)?;
+
     let has_failures = !PlanExtras::has_assumed_nodes(extras) || view.shows(PlanSection::Failures);
     let has_all_rows = service::write(plan, extras, view.is_whole(), has_failures, page)?;
     for advice in PlanExtras::about_updates(extras, plan) {
         page.blank()?;
         page.line(0, &advice)?;
     }
+
     let has_risks = plan.what_if.is_none() || view.shows(PlanSection::Failures);
     if verdict.sign != Sign::Fails && has_failures && has_risks {
         risks(plan, view, has_all_rows, page)?;
     }
+
+    optional_sections(plan, swarm, extras, view, page)?;
+    footer(plan, extras, view, verdict.sign != Sign::Fails, page)
+}
+
+/// Writes the sections that the `view` asks for.
+fn optional_sections(
+    plan: &Plan,
+    swarm: &SwarmSelection,
+    extras: Option<PlanExtras>,
+    view: &PlanView,
+    page: &mut Page,
+) -> io::Result<()> {
     let fault = PlanExtras::fault(extras);
     for section in PlanSection::ALL.into_iter().filter(|it| view.shows(*it)) {
         match section {
@@ -74,7 +84,8 @@ pub(super) fn write(
             PlanSection::Capacity => limits::write_capacities(plan, page)?,
         }
     }
-    footer(plan, extras, view, verdict.sign != Sign::Fails, page)
+
+    Ok(())
 }
 
 /// Writes the table of services and their nodes.
@@ -108,10 +119,12 @@ const RISKS: usize = 3;
 /// Writes the single failures from which a service or the quorum does not recover. If the table
 /// `has_all_rows`, it has named the services that are pinned to a node.
 fn risks(plan: &Plan, view: &PlanView, has_all_rows: bool, page: &mut Page) -> io::Result<()> {
-    let shared = words::shared(plan).into_iter().filter(|it| it.0).map(|it| it.1);
+    let shared =
+        words::shared(plan).into_iter().filter(|(decides, _)| *decides).map(|(_, text)| text);
     let mut risks: Vec<String> =
         words::unrecovered(plan, !has_all_rows || view.shows(PlanSection::Failures));
     risks.extend(shared.map(|it| format!("{}.", capitalized(&it))));
+
     let most = if view.shows(PlanSection::Failures) { risks.len() } else { RISKS };
     if !risks.is_empty() {
         page.blank()?;
@@ -145,12 +158,16 @@ fn footer(
     let more = PlanSection::ALL.into_iter().filter(|it| is_last && !view.shows(*it));
     let more: Vec<&str> = more.map(PlanSection::word).collect();
     let left_out = words::left_out(plan);
-    let remarks: Vec<String> = words::after_deploy(plan)
-        .into_iter()
-        .chain(words::resumed(plan))
-        .chain(words::partly_known(plan).filter(|_| works))
-        .chain((works && is_last).then(|| words::one_possibility(plan)).flatten())
-        .collect();
+
+    let mut remarks = Vec::from_iter(words::after_deploy(plan));
+    remarks.extend(words::resumed(plan));
+    if works {
+        remarks.extend(words::partly_known(plan));
+    }
+    if works && is_last {
+        remarks.extend(words::one_possibility(plan));
+    }
+
     if quorum.is_some() || left_out.is_some() || !remarks.is_empty() || !more.is_empty() {
         page.blank()?;
     }

@@ -21,13 +21,16 @@ pub(super) fn write(plan: &Plan, page: &mut Page) -> io::Result<()> {
     if plan.cluster.nodes.is_empty() {
         return Ok(());
     }
+
     let (table, more) = nodes(plan);
     page.blank()?;
     page.table(&table)?;
     if more > 0 {
         page.line(0, &format!("and {} (--format json)", count(more, "more node")))?;
     }
+
     write_limits(plan, page)?;
+    write_busy_managers(plan, page)?;
     write_reasons(plan, page)?;
     write_messages(plan, page)
 }
@@ -39,17 +42,18 @@ pub(in crate::output::plan) fn nodes(plan: &Plan) -> (Table, usize) {
     let mut rows: Vec<(Vec<&str>, [String; 5])> = Vec::new();
     for (node, load) in plan.cluster.nodes.iter().zip(&plan.loads) {
         let cells = cells(node, load);
-        match rows.iter_mut().find(|it| it.1 == cells) {
-            Some(same) => same.0.push(&node.name.value),
+        match rows.iter_mut().find(|(_, known)| *known == cells) {
+            Some((names, _)) => names.push(&node.name.value),
             None => rows.push((vec![&node.name.value], cells)),
         }
     }
+
     for (names, cells) in rows.iter().take(SHOWN) {
         table
             .rows
             .push([column(names)].iter().chain(cells).map(|it| Cell::from(it.as_str())).collect());
     }
-    (table, rows.iter().skip(SHOWN).map(|it| it.0.len()).sum())
+    (table, rows.iter().skip(SHOWN).map(|(names, _)| names.len()).sum())
 }
 
 fn cells(node: &Node, load: &Load) -> [String; 5] {
@@ -64,6 +68,7 @@ fn cells(node: &Node, load: &Load) -> [String; 5] {
         (NodeStatus::Ready, Availability::Pause) => "paused",
         (state, _) => state.as_str(),
     };
+
     [
         role.to_owned(),
         state.to_owned(),
@@ -76,13 +81,13 @@ fn cells(node: &Node, load: &Load) -> [String; 5] {
 /// Formats a share such as `4 of 8 GiB`. Omits the unit of `part` if it is the same or if `part` is
 /// zero.
 fn part_of(part: &str, total: &str) -> String {
-    let unit = |it: &str| it.split_once(' ').map(|it| it.1.to_owned());
+    let unit = |amount: &str| amount.split_once(' ').map(|(_, unit)| unit.to_owned());
     let number = part.split(' ').next().unwrap_or_default();
     let is_same = unit(part) == unit(total) || number == "0";
     format!("{} of {total}", if is_same { number } else { part })
 }
 
-/// Warns about nodes whose tasks' limits exceed their resources, and about managers that run tasks.
+/// Warns about nodes whose tasks' limits exceed their resources.
 fn write_limits(plan: &Plan, page: &mut Page) -> io::Result<()> {
     for (node, load) in plan.cluster.nodes.iter().zip(&plan.loads).take(SHOWN) {
         let over = |what: &str, it: Share, words: fn(i64, i64) -> String| {
@@ -93,6 +98,7 @@ fn write_limits(plan: &Plan, page: &mut Page) -> io::Result<()> {
             over(" CPUs", load.cpus, |it, _| cpus(it)),
             over(" of memory", load.memory, memory_next_to),
         ];
+
         for excess in parts.into_iter().flatten() {
             let name = &node.name.value;
             page.marked(
@@ -102,12 +108,18 @@ fn write_limits(plan: &Plan, page: &mut Page) -> io::Result<()> {
             )?;
         }
     }
+    Ok(())
+}
+
+/// Warns about managers that run tasks, unless the swarm has no workers.
+fn write_busy_managers(plan: &Plan, page: &mut Page) -> io::Result<()> {
     let managers = &plan.quorum.managers;
     let busy = |it: &&u32| plan.loads.get(**it as usize).is_some_and(|it| it.tasks > 0);
     let busy: Vec<&str> = managers.iter().filter(busy).map(|it| plan.node(*it)).collect();
     if busy.is_empty() || managers.len() == plan.cluster.nodes.len() {
         return Ok(());
     }
+
     let text = if busy.len() == 1 {
         format!("{} is a manager and runs tasks. Limit their memory, or drain it.", busy[0])
     } else {
@@ -126,6 +138,7 @@ fn write_reasons(plan: &Plan, page: &mut Page) -> io::Result<()> {
     if rows.is_empty() {
         return Ok(());
     }
+
     page.blank()?;
     page.title("WHY THERE")?;
     page.items(0, &rows, 30)?;
@@ -137,7 +150,8 @@ fn write_reasons(plan: &Plan, page: &mut Page) -> io::Result<()> {
 fn write_messages(plan: &Plan, page: &mut Page) -> io::Result<()> {
     for pending in &plan.pending {
         page.blank()?;
-        let who = few(&words::waiting(plan, pending).0);
+        let (tasks, ..) = words::waiting(plan, pending);
+        let who = few(&tasks);
         for (message, _) in pending.messages() {
             page.entry(0, &format!("Docker reports for {who}: {message}"))?;
         }

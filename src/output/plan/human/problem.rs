@@ -37,6 +37,7 @@ fn fixes(them: &[Advice], page: &mut Page) -> io::Result<()> {
         [_] => page.line(2, "Fix:")?,
         _ => page.line(2, "Fix one of these:")?,
     }
+
     for Advice { text, commands } in them.iter().take(FIXES) {
         let indent = if text.is_empty() { 4 } else { 6 };
         if !text.is_empty() {
@@ -48,6 +49,7 @@ fn fixes(them: &[Advice], page: &mut Page) -> io::Result<()> {
             page.command(indent, &format!("{command}{link}"))?;
         }
     }
+
     let more = them.len().saturating_sub(FIXES);
     if more > 0 { page.line(4, &format!("{more} more with --format json")) } else { Ok(()) }
 }

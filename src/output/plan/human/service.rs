@@ -59,6 +59,7 @@ pub(super) fn write(
         }
         return Ok(whole);
     }
+
     let mut rows = words::rows(plan, extras);
     let all = rows.len();
     if all == 0 {
@@ -67,6 +68,7 @@ pub(super) fn write(
     if all > MANY && !whole {
         rows.retain(|it| it.is_bad);
     }
+
     page.blank()?;
     if !rows.is_empty() {
         if let Some(table) = for_terminal(&rows, columns, page.width) {
@@ -78,6 +80,7 @@ pub(super) fn write(
             blocks(&rows, columns, page)?;
         }
     }
+
     write_rest(rows.len(), all, page)?;
     Ok(rows.len() == all)
 }
@@ -118,6 +121,7 @@ fn table(rows: &[Row], columns: Columns) -> Table {
     heads.extend(has_nodes.then_some("NODES"));
     heads.push(update);
     heads.extend(has_failures.then_some(FAILURES));
+
     let mut table = Table::new(&heads, &[]);
     for it in rows {
         let mut row = vec![Cell::from(it.name.as_str()), it.tasks.clone()];

@@ -19,6 +19,7 @@ pub(super) fn write(plan: &Plan, extras: Option<PlanExtras>, page: &mut Page) ->
         page.blank()?;
         page.title(&format!("{}: job, {}", plan.services[job.service].name, words::job(job)))?;
     }
+
     for (at, it) in plan.updates.iter().enumerate() {
         if at <= MOST {
             page.blank()?;
@@ -28,6 +29,7 @@ pub(super) fn write(plan: &Plan, extras: Option<PlanExtras>, page: &mut Page) ->
     if plan.updates.len() > MOST {
         page.line(0, "--format html draws all updates.")?;
     }
+
     if plan.updates.is_empty() && plan.jobs.is_empty() {
         return Ok(());
     }
@@ -38,33 +40,37 @@ pub(super) fn write(plan: &Plan, extras: Option<PlanExtras>, page: &mut Page) ->
 fn one(
     plan: &Plan,
     extras: Option<PlanExtras>,
-    it: &Update,
+    update: &Update,
     has_details: bool,
     page: &mut Page,
 ) -> io::Result<()> {
-    let service = &plan.services[it.service];
-    let course = match it.course.done_at {
+    let service = &plan.services[update.service];
+    let course = match update.course.done_at {
         _ if PlanExtras::broken(extras, service.name).is_some() => words::SEE_ERROR.to_owned(),
-        Some(done) if !it.never_ends() => {
-            format!("{}, takes ~{}", words::availability(plan, extras, it), time(done))
+        Some(done) if !update.never_ends() => {
+            format!("{}, takes ~{}", words::availability(plan, extras, update), time(done))
         }
         _ => "cannot finish".to_owned(),
     };
-    page.title(&format!("{}: {}, {course}", service.name, words::pace(it)))?;
+    page.title(&format!("{}: {}, {course}", service.name, words::pace(update)))?;
     if !has_details {
         return Ok(());
     }
-    if let Some(change) = words::change(service).filter(|_| it.is_deploy) {
+
+    if update.is_deploy
+        && let Some(change) = words::change(service)
+    {
         page.entry(2, &format!("changes: {change}"))?;
     }
-    for (_, text) in words::dead_ends(plan, it).into_iter().filter(|it| !it.0) {
+    for (_, text) in words::dead_ends(plan, update).into_iter().filter(|(blocks, _)| !blocks) {
         page.marked(2, Sign::Risk, &text)?;
     }
-    let notes = [words::delay(service.spec), words::health(service.spec, it, plan.assumptions)];
+
+    let notes = [words::delay(service.spec), words::health(service.spec, update, plan.assumptions)];
     for note in notes.into_iter().flatten() {
         page.line(2, &note)?;
     }
-    match words::crash(it) {
+    match words::crash(update) {
         crash if crash.is_empty() => Ok(()),
         crash => page.line(2, &crash),
     }

@@ -88,15 +88,16 @@ struct AffectedService<'a> {
 }
 
 impl<'a> Failure<'a> {
-    pub(super) fn new(plan: &'a Plan, it: &'a plan::Failure) -> Self {
-        let kind = match it.lost {
+    pub(super) fn new(plan: &'a Plan, failure: &'a plan::Failure) -> Self {
+        let kind = match failure.lost {
             Lost::Node(_) => FailureKind::Node,
             Lost::Zone(_) => FailureKind::Zone,
             Lost::Host(_) => FailureKind::Host,
             Lost::Managers(..) => FailureKind::Managers,
             Lost::Asked { .. } => FailureKind::Asked,
         };
-        let varying = matches!(it.lost, Lost::Asked { .. }).then(|| plan.left_to_chance());
+
+        let varying = matches!(failure.lost, Lost::Asked { .. }).then(|| plan.left_to_chance());
         let hit = |hit: &plan::Hit| AffectedService {
             varies: varying.as_ref().map(|it| it.contains(&hit.service)),
             service: plan.services[hit.service].name,
@@ -105,39 +106,41 @@ impl<'a> Failure<'a> {
             after: hit.after,
             back_after_ms: hit.back_after,
         };
+
         Self {
             kind,
-            lost: words::lost_short(plan, &it.lost),
-            text: words::summary(plan, it),
-            nodes: it.nodes.iter().map(|it| plan.node(*it)).collect(),
-            survived: it.is_survived(),
-            managers: it.managers,
-            quorum: it.has_quorum,
-            moves: it.moves.iter().map(|it| task_move(plan, it)).collect(),
-            services: it.hits.iter().map(hit).collect(),
+            lost: words::lost_short(plan, &failure.lost),
+            text: words::summary(plan, failure),
+            nodes: failure.nodes.iter().map(|it| plan.node(*it)).collect(),
+            survived: failure.is_survived(),
+            managers: failure.managers,
+            quorum: failure.has_quorum,
+            moves: failure.moves.iter().map(|it| task_move(plan, it)).collect(),
+            services: failure.hits.iter().map(hit).collect(),
         }
     }
 }
 
-fn task_move<'a>(plan: &'a Plan, it: &'a plan::Move) -> Move<'a> {
-    let (outcome, to, message) = match &it.outcome {
+fn task_move<'a>(plan: &'a Plan, moved: &'a plan::Move) -> Move<'a> {
+    let (outcome, to, message) = match &moved.outcome {
         Outcome::To(node) => (MoveOutcome::Moved, Some(plan.node(*node)), None),
         Outcome::Pending(..) => {
-            (MoveOutcome::Pending, None, it.outcome.message().map(AsRef::as_ref))
+            (MoveOutcome::Pending, None, moved.outcome.message().map(AsRef::as_ref))
         }
         Outcome::NoQuorum => (MoveOutcome::NoQuorum, None, None),
         Outcome::NotMoved => (MoveOutcome::NotMoved, None, None),
         Outcome::NotRestarted => (MoveOutcome::NotRestarted, None, None),
         Outcome::Gone => (MoveOutcome::Gone, None, None),
     };
+
     Move {
-        service: plan.services[it.service].name,
-        slot: it.slot,
-        from: plan.node(it.from),
+        service: plan.services[moved.service].name,
+        slot: moved.slot,
+        from: plan.node(moved.from),
         to,
         outcome,
         message,
-        left_behind: &it.left_behind,
-        moved_ports: plan.moved_ports(it).into_iter().collect(),
+        left_behind: &moved.left_behind,
+        moved_ports: plan.moved_ports(moved).into_iter().collect(),
     }
 }

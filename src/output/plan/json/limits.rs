@@ -67,23 +67,22 @@ struct Limit {
 }
 
 pub(super) fn quorum<'p>(plan: &'p Plan) -> Quorum<'p> {
-    let it = &plan.quorum;
+    let quorum = &plan.quorum;
+    let shared_hosts = quorum.shared_hosts().map(|(host, managers)| SharedHost {
+        host,
+        managers: managers.iter().map(|it| plan.node(*it)).collect(),
+        decides: quorum.decide(managers),
+    });
+
     Quorum {
-        managers: it.managers.iter().map(|it| plan.node(*it)).collect(),
-        reachable: it.reachable.len(),
-        needed: it.needed(),
-        spare: it.spare(),
-        kept: it.is_kept(),
-        deciding_zones: it.deciding_zones().collect(),
-        shared_hosts: it
-            .shared_hosts()
-            .map(|(host, managers)| SharedHost {
-                host,
-                managers: managers.iter().map(|it| plan.node(*it)).collect(),
-                decides: it.decide(managers),
-            })
-            .collect(),
-        warnings: words::shared(plan).into_iter().map(|it| it.1).collect(),
+        managers: quorum.managers.iter().map(|it| plan.node(*it)).collect(),
+        reachable: quorum.reachable.len(),
+        needed: quorum.needed(),
+        spare: quorum.spare(),
+        kept: quorum.is_kept(),
+        deciding_zones: quorum.deciding_zones().collect(),
+        shared_hosts: shared_hosts.collect(),
+        warnings: words::shared(plan).into_iter().map(|(_, text)| text).collect(),
     }
 }
 
@@ -101,7 +100,7 @@ pub(super) fn addresses(it: &plan::Addresses) -> Addresses<'_> {
 }
 
 pub(super) fn capacity<'p>(plan: &'p Plan, it: &plan::Capacity) -> Capacity<'p> {
-    let limit = |it| Limit { what: words::limit(it), nodes: it.1 };
+    let limit = |limit @ &(_, nodes)| Limit { what: words::limit(limit), nodes };
     Capacity {
         service: plan.services[it.service].name,
         more: it.more,

@@ -207,6 +207,7 @@ pub(super) fn write(
         not_checked: extras.map(|it| it.not_checked),
         findings: extras.map(|it| it.concerns).unwrap_or_default(),
     };
+
     write_json(out, &document)?;
     writeln!(out)
 }
@@ -225,62 +226,71 @@ impl Serialize for PlanJson<'_> {
     }
 }
 
+fn order<'a>(plan: &'a Plan, swarm: &SwarmSelection) -> Option<Order<'a>> {
+    let order = plan.order.as_ref()?;
+    let names = |them: &[usize]| them.iter().map(|it| plan.services[*it].name).collect();
+
+    Some(Order {
+        better: names(&order.better),
+        better_pending: order.better_pending,
+        worse: names(&order.worse),
+        worse_pending: order.worse_pending,
+        waiting: order.waiting.iter().map(|(service, ..)| plan.services[*service].name).collect(),
+        tried: order.tried,
+        failing: order.failing,
+        luck: order.is_luck,
+        text: words::order(plan, order),
+        remedies: plan.order_remedies.iter().map(|it| words::remedy(plan, swarm, it)).collect(),
+    })
+}
+
+fn summary<'a>(plan: &Plan, verdict: &'a words::Conclusion) -> Summary<'a> {
+    let causes = verdict.causes.iter().map(|(cause, text)| Cause {
+        verdict: if cause.is_fatal() { "bad" } else { "doubtful" },
+        text,
+    });
+
+    Summary {
+        verdict: verdict_word(verdict.sign),
+        text: &verdict.text,
+        causes: causes.collect(),
+        succeeds: verdict.sign != Sign::Fails,
+        tasks: words::tasks(plan),
+        pending: plan.waiting(),
+        abridged: plan.is_abridged,
+        left_out: words::left_out(plan),
+    }
+}
+
+fn job<'a>(plan: &'a Plan, job: &plan::Job) -> Job<'a> {
+    Job {
+        service: plan.services[job.service].name,
+        at_once: job.at_once,
+        total: job.total,
+        completed: job.completed,
+        duration_ms: job.done_at,
+    }
+}
+
 fn plan_fields<'a>(
     plan: &'a Plan,
     swarm: &SwarmSelection,
     entrances: &Entrances,
     verdict: &'a words::Conclusion,
 ) -> PlanFields<'a> {
-    let names = |them: &[usize]| them.iter().map(|it| plan.services[*it].name).collect();
-    let order = plan.order.as_ref().map(|order| Order {
-        better: names(&order.better),
-        better_pending: order.better_pending,
-        worse: names(&order.worse),
-        worse_pending: order.worse_pending,
-        waiting: order.waiting.iter().map(|it| plan.services[it.0].name).collect(),
-        tried: order.tried,
-        failing: order.failing,
-        luck: order.is_luck,
-        text: words::order(plan, order),
-        remedies: plan.order_remedies.iter().map(|it| words::remedy(plan, swarm, it)).collect(),
-    });
     PlanFields {
         schema: SCHEMA,
         version: env!("CARGO_PKG_VERSION"),
         stack: plan.stack,
-        summary: Summary {
-            verdict: verdict_word(verdict.sign),
-            text: &verdict.text,
-            causes: verdict
-                .causes
-                .iter()
-                .map(|(cause, text)| Cause {
-                    verdict: if cause.is_fatal() { "bad" } else { "doubtful" },
-                    text,
-                })
-                .collect(),
-            succeeds: verdict.sign != Sign::Fails,
-            tasks: words::tasks(plan),
-            pending: plan.waiting(),
-            abridged: plan.is_abridged,
-            left_out: words::left_out(plan),
-        },
+        summary: summary(plan, verdict),
         placement: placement::tasks(plan),
         leaving: placement::leaving(plan),
         services: placement::services(plan),
         pending: plan.pending.iter().map(|it| Pending::new(plan, swarm, it)).collect(),
-        order,
+        order: order(plan, swarm),
         nodes: node::nodes(plan),
         update: plan.updates.iter().map(|it| update::update(plan, swarm, entrances, it)).collect(),
-        jobs: (plan.jobs.iter())
-            .map(|update| Job {
-                service: plan.services[update.service].name,
-                at_once: update.at_once,
-                total: update.total,
-                completed: update.completed,
-                duration_ms: update.done_at,
-            })
-            .collect(),
+        jobs: plan.jobs.iter().map(|it| job(plan, it)).collect(),
         assumptions: Assumptions {
             pull_ms: plan.assumptions.pull,
             start_ms: plan.assumptions.start,

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use serde::Serialize;
-use swarm_plan_core::plan::{Load, Plan, Share};
+use swarm_plan_core::plan::{Plan, Share};
 use swarm_plan_core::value::constraint::Role;
 
 #[derive(Serialize)]
@@ -41,10 +41,7 @@ impl From<Share> for Amount {
 }
 
 pub(super) fn nodes<'p>(plan: &'p Plan) -> Vec<Node<'p>> {
-    let node = |(own, load): (
-        &'p swarm_plan_core::source::Named<swarm_plan_core::cluster::Node>,
-        &'p Load,
-    )| Node {
+    let nodes = plan.cluster.nodes.iter().zip(&plan.loads).map(|(own, load)| Node {
         name: &own.name.value,
         role: role(own.role.value),
         availability: own.availability.value.as_str(),
@@ -54,8 +51,8 @@ pub(super) fn nodes<'p>(plan: &'p Plan) -> Vec<Node<'p>> {
         nano_cpus: load.cpus.into(),
         memory_bytes: load.memory.into(),
         generic: load.generic.iter().map(|(kind, it)| (kind.as_str(), (*it).into())).collect(),
-    };
-    plan.cluster.nodes.iter().zip(&plan.loads).map(node).collect()
+    });
+    nodes.collect()
 }
 
 fn role(role: Role) -> &'static str {

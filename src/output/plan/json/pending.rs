@@ -57,7 +57,7 @@ struct FailedFilter {
 }
 
 impl<'a> Pending<'a> {
-    pub(super) fn new(plan: &'a Plan, swarm: &SwarmSelection, it: &'a plan::Pending) -> Self {
+    pub(super) fn new(plan: &'a Plan, swarm: &SwarmSelection, pending: &'a plan::Pending) -> Self {
         let message = |(text, tasks): (&'a Sentence, usize)| Message { text, tasks };
         let reason = |given: &'a plan::Reason| RejectedNodes {
             nodes: given.nodes.iter().map(|it| plan.node(*it)).collect(),
@@ -68,12 +68,13 @@ impl<'a> Pending<'a> {
                 })
                 .collect(),
         };
+
         Self {
-            service: plan.services[it.service].name,
-            tasks: plan.services[it.service].waiting(),
-            messages: it.messages().map(message).collect(),
-            reasons: it.reasons.iter().map(reason).collect(),
-            remedies: (it.remedies.iter())
+            service: plan.services[pending.service].name,
+            tasks: plan.services[pending.service].waiting(),
+            messages: pending.messages().map(message).collect(),
+            reasons: pending.reasons.iter().map(reason).collect(),
+            remedies: (pending.remedies.iter())
                 .map(|it| Remedy { text: words::remedy(plan, swarm, it), leaves: it.leaves })
                 .collect(),
         }

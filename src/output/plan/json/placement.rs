@@ -228,25 +228,25 @@ pub(super) fn services<'p>(plan: &'p Plan) -> Vec<Service<'p>> {
     plan.services.iter().map(service).collect()
 }
 
-fn why<'p>(plan: &'p Plan, service: &plan::Service, it: &'p plan::Why) -> Why<'p> {
+fn why<'p>(plan: &'p Plan, service: &plan::Service, why: &'p plan::Why) -> Why<'p> {
     let names = |them: &[u32]| them.iter().map(|it| plan.node(*it)).collect();
     Why {
         text: words::why(plan, service),
-        candidates: it.candidates.len(),
-        closed: it.closed,
-        constraints: (it.constraints.iter())
+        candidates: why.candidates.len(),
+        closed: why.closed,
+        constraints: (why.constraints.iter())
             .map(|(constraint, nodes)| UnmetConstraint { constraint, nodes: *nodes })
             .collect(),
-        lacks: (it.lacks.iter())
+        lacks: (why.lacks.iter())
             .map(|(lack, nodes)| UnmetRequirement { text: words::lack(lack), nodes: *nodes })
             .collect(),
-        spread: (it.spread.iter())
+        spread: (why.spread.iter())
             .map(|it| Spread { label: &it.label, tasks: &it.values, idle: &it.idle })
             .collect(),
-        full: (it.full.iter())
+        full: (why.full.iter())
             .map(|it| FullNodes { nodes: names(&it.nodes), lacks: words::lacks(plan, it) })
             .collect(),
-        stays: it.stays,
+        stays: why.stays,
     }
 }
 

@@ -70,6 +70,7 @@ fn requests(plan: &Plan, entrances: &Entrances, update: &plan::Update) -> Option
         Way::Traefik { .. } => "traefik",
         Way::ResolvedOnce(_) => "resolved-once",
     };
+
     let (all_fail_ms, some_fail_ms) =
         entrance.outage(update, plan.assumptions).map(|it| (it.all, it.some)).unzip();
     let text = entrances.lost_requests(plan, update);
@@ -155,6 +156,7 @@ pub(super) fn update<'p>(
         running: step.running,
     };
     let state = update.course.update.as_ref().map(|it| it.state).unwrap_or_default();
+
     Update {
         service: plan.services[update.service].name,
         deploy: update.is_deploy,

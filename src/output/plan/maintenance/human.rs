@@ -11,11 +11,13 @@ use crate::output::signs::Sign;
 pub(super) fn write(report: &MaintenanceReport, page: &mut Page) -> io::Result<()> {
     page.verdict(report.sign.into(), &report.headline())?;
     report.notes.iter().try_for_each(|it| page.line(2, it))?;
+
     for (index, step) in report.steps.iter().enumerate() {
         page.blank()?;
         page.title(&step.title(index))?;
         write_step(step, report.sign, page)?;
     }
+
     if !report.moved.is_empty() {
         page.blank()?;
         page.table(&report.table())?;
@@ -36,11 +38,13 @@ fn write_step(step: &Step, verdict: DeploySign, page: &mut Page) -> io::Result<(
             sign => page.marked(2, sign.into(), &text)?,
         }
     }
+
     match &step.quorum {
         Some(text) if step.has_quorum => page.entry(2, text)?,
         Some(text) => page.marked(2, Sign::Risk, text)?,
         None => {}
     }
+
     step.actions.iter().try_for_each(|action| match action {
         Action::Run(command) => page.command(4, command),
         Action::Wait(text) => page.entry(4, text),

@@ -4,7 +4,7 @@ use std::io::{self, Write};
 
 use crate::analysis::outcome::DeploySign;
 use crate::output::markdown::{block, code, plain, with_code};
-use crate::output::plan::maintenance::step::Action;
+use crate::output::plan::maintenance::step::{Action, Step};
 use crate::output::plan::maintenance::{MaintenanceReport, SPREAD};
 
 pub(super) fn write(report: &MaintenanceReport, out: &mut dyn Write) -> io::Result<()> {
@@ -13,28 +13,12 @@ pub(super) fn write(report: &MaintenanceReport, out: &mut dyn Write) -> io::Resu
     for note in &report.notes {
         writeln!(out, "\n{}", with_code(note))?;
     }
+
     for (index, step) in report.steps.iter().enumerate() {
         writeln!(out, "\n#### {}\n", plain(&step.title(index)))?;
-        for it in &step.services {
-            writeln!(
-                out,
-                "- {}{}: {}",
-                mark(it.sign().min(report.sign)),
-                code(it.service),
-                with_code(&it.text)
-            )?;
-        }
-        if let Some(text) = &step.quorum {
-            let sign = DeploySign::of_quorum(step.has_quorum);
-            writeln!(out, "- {}{}", mark(sign), plain(text))?;
-        }
-        for action in &step.actions {
-            match action {
-                Action::Run(command) => writeln!(out, "- [ ] {}", code(command))?,
-                Action::Wait(text) => writeln!(out, "- [ ] {}", with_code(text))?,
-            }
-        }
+        write_step(step, report.sign, out)?;
     }
+
     if !report.moved.is_empty() {
         writeln!(out, "\n| service | before | at the end |\n|---|---|---|")?;
     }
@@ -42,10 +26,28 @@ pub(super) fn write(report: &MaintenanceReport, out: &mut dyn Write) -> io::Resu
         let cells: Vec<String> = row.iter().map(|it| plain(&it.text)).collect();
         writeln!(out, "| {} |", cells.join(" | "))?;
     }
+
     if report.spread.is_empty() {
         return Ok(());
     }
     write!(out, "\n{SPREAD}\n\n{}", block(&report.spread.join("\n")))
+}
+
+/// Writes a step, with no sign that is worse than the `verdict` of the report.
+fn write_step(step: &Step, verdict: DeploySign, out: &mut dyn Write) -> io::Result<()> {
+    for effect in &step.services {
+        let sign = effect.sign().min(verdict);
+        writeln!(out, "- {}{}: {}", mark(sign), code(effect.service), with_code(&effect.text))?;
+    }
+    if let Some(text) = &step.quorum {
+        let sign = DeploySign::of_quorum(step.has_quorum);
+        writeln!(out, "- {}{}", mark(sign), plain(text))?;
+    }
+
+    step.actions.iter().try_for_each(|action| match action {
+        Action::Run(command) => writeln!(out, "- [ ] {}", code(command)),
+        Action::Wait(text) => writeln!(out, "- [ ] {}", with_code(text)),
+    })
 }
 
 fn mark(sign: DeploySign) -> &'static str {

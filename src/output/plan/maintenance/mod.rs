@@ -94,6 +94,7 @@ impl<'a> MaintenanceReport<'a> {
             .iter()
             .map(|it| Step::new(plan, swarm, it, &maintenance.before, managers, &dependents));
         let steps: Vec<Step> = steps.collect();
+
         // The tasks that wait for a drained node are no fault if the steps bring them back.
         let is_resumed = maintenance.steps.iter().any(|it| !it.awaited_by.is_empty());
         let start = if is_resumed && !maintenance.has_pending {
@@ -102,26 +103,12 @@ impl<'a> MaintenanceReport<'a> {
             extras.sign
         };
         let deploy_fails = start == DeploySign::Fails;
+
+        // With an inventory that was only half understood, no step fails for certain.
         let worst = DeploySign::of_concern(extras.half_read_inventory.is_none());
         let signs = steps.iter().map(|it| it.sign().min(worst));
         let sign = start.with_maintenance(!extras.assumed.is_empty(), signs);
-        let named =
-            |it: &Placement| it.iter().map(|(node, tasks)| (plan.node(*node), *tasks)).collect();
-        let placements =
-            plan.services.iter().zip(maintenance.before.iter().zip(&maintenance.after));
-        let moved = placements.filter(|(_, (before, after))| before != after).map(
-            |(it, (before, after))| Moved {
-                service: it.name,
-                before: named(before),
-                after: named(after),
-            },
-        );
-        let spread = |index: &usize| {
-            let service = &plan.services[*index];
-            let tasks = maintenance.steps.iter().flat_map(|it| it.drain.moves_of(*index));
-            Action::Spread(service, &tasks.cloned().collect::<Vec<_>>())
-                .offer(Command::restart_service(swarm, service.name).into())
-        };
+
         Self {
             schema: SCHEMA,
             stack: plan.stack,
@@ -134,8 +121,8 @@ impl<'a> MaintenanceReport<'a> {
             summary: summary(swarm, &steps, deploy_fails),
             notes: notes(plan, swarm, maintenance, managers, extras),
             steps,
-            moved: moved.collect(),
-            spread: maintenance.uneven.iter().filter_map(spread).collect(),
+            moved: moved_services(plan, maintenance),
+            spread: spread_commands(plan, swarm, maintenance),
             not_checked: extras.not_checked,
             other_swarms: &[],
             sign,
@@ -180,12 +167,38 @@ impl<'a> MaintenanceReport<'a> {
             let names: Vec<String> = tasks.iter().map(name).collect();
             if names.is_empty() { "-".to_owned() } else { column(&names) }
         };
+
         let mut table = Table::new(&["SERVICE", "BEFORE", "AT THE END"], &[]);
         let row =
             |it: &Moved| vec![it.service.into(), nodes(&it.before).into(), nodes(&it.after).into()];
         table.rows.extend(self.moved.iter().map(row));
         table
     }
+}
+
+fn moved_services<'a>(plan: &'a Plan, maintenance: &Maintenance) -> Vec<Moved<'a>> {
+    let named =
+        |it: &Placement| it.iter().map(|(node, tasks)| (plan.node(*node), *tasks)).collect();
+    let placements = maintenance.before.iter().zip(&maintenance.after);
+
+    let mut moved = Vec::new();
+    for (service, (before, after)) in plan.services.iter().zip(placements) {
+        if before != after {
+            moved.push(Moved { service: service.name, before: named(before), after: named(after) });
+        }
+    }
+    moved
+}
+
+/// Returns the commands that spread the tasks of uneven services again.
+fn spread_commands(plan: &Plan, swarm: &SwarmSelection, maintenance: &Maintenance) -> Vec<String> {
+    let commands = maintenance.uneven.iter().filter_map(|&index| {
+        let service = &plan.services[index];
+        let moves: Vec<_> =
+            maintenance.steps.iter().flat_map(|it| it.drain.moves_of(index)).cloned().collect();
+        Action::Spread(service, &moves).offer(Command::restart_service(swarm, service.name).into())
+    });
+    commands.collect()
 }
 
 fn summary(swarm: &SwarmSelection, steps: &[Step], deploy_fails: bool) -> String {
@@ -202,12 +215,14 @@ fn summary(swarm: &SwarmSelection, steps: &[Step], deploy_fails: bool) -> String
         ("services wait for the node", nodes(|it| it.is_awaited)),
         ("the quorum is lost", nodes(|it| !it.has_quorum && !it.is_only_node)),
     ];
+
     let clauses = clauses.iter().filter(|(_, nodes)| !nodes.is_empty());
     let mut parts: Vec<String> = clauses
         .map(|(text, nodes)| {
             format!("{text} in the {} of {}", plural(nodes.len(), "step"), few(nodes))
         })
         .collect();
+
     if deploy_fails {
         let plan = Command::swarm_plan(swarm, "plan").with_same_stacks();
         parts.insert(0, format!("`{plan}` already fails without it"));
@@ -229,6 +244,7 @@ fn notes(
     if let Some(names) = words::changed(plan) {
         notes.push(format!("The steps start after a deploy, which changes {names}."));
     }
+
     let all = 0..plan.cluster.nodes.len() as u32;
     let absent = all.filter(|node| maintenance.steps.iter().all(|it| it.node != *node));
     let absent: Vec<u32> = absent.collect();
@@ -242,10 +258,12 @@ fn notes(
         );
     }
     notes.extend(drained_nodes(plan, swarm, maintenance));
+
     let mut moves = maintenance.steps.iter().flat_map(|it| &it.drain.moves);
     if moves.any(|it| !plan.moved_ports(it).is_empty()) {
         notes.push(words::KEEP_ADDRESS.to_owned());
     }
+
     if managers.leader.is_none() && plan.quorum.reachable.len() > 1 {
         notes.push(format!(
             "Take the leader last. `{}` shows it, and `--live` uses it.",
@@ -258,6 +276,7 @@ fn notes(
             Command::docker(swarm, "swarm unlock-key")
         ));
     }
+
     let limited: Vec<&str> = maintenance.limited.iter().map(|it| plan.services[*it].name).collect();
     if !limited.is_empty() {
         notes.push(format!(
@@ -266,6 +285,7 @@ fn notes(
             few(&limited)
         ));
     }
+
     if !extras.assumed.is_empty() {
         notes.push(format!("The placement depends on unknown values: {}.", few(extras.assumed)));
     }
@@ -285,12 +305,14 @@ fn drained_nodes(plan: &Plan, swarm: &SwarmSelection, maintenance: &Maintenance)
         let Some(step) = maintenance.steps.iter().find(|it| it.node == index) else {
             return Some(format!("If {name} is rebooting, wait until it is Ready, and ask again."));
         };
+
         // Many swarms keep their managers drained.
         let how = if plan.quorum.managers.contains(&index) {
             "make it active".to_owned()
         } else {
             format!("run `{}`", set_availability(plan, swarm, index, Availability::Active))
         };
+
         step.awaited_by.is_empty().then(|| {
             format!(
                 "{name} stays drained, as no task waits for it. If you drained it for this \

@@ -1,6 +1,7 @@
 //! The facts and the wording of one step of a maintenance, for all formats.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::fmt::Display;
 
 use serde::Serialize;
 use swarm_plan_core::amount::time;
@@ -96,27 +97,35 @@ impl<'a> Step<'a> {
             Effect::new(plan, drain, swarm, start[hit.service].len() > 1)
         };
         let services: Vec<Effect> = hits.map(effect).collect();
+
         let is_manager = plan.quorum.managers.contains(&step.node);
         let loss = advice::Action::Reboot(step.node, &plan.quorum).losses().pop();
         let has_quorum = loss.is_none();
-        let left = plan.quorum.without(&[step.node]);
-        let all = count(plan.quorum.managers.len(), "manager");
         let is_only_node = plan.cluster.nodes.len() == 1;
-        let quorum = match (has_quorum, plan.quorum.is_kept()) {
-            (false, true) if is_only_node => {
-                Some("This is the only node: no task runs until it is active again.".to_owned())
+        let quorum = match loss {
+            None if is_manager => {
+                let left = plan.quorum.without(&[step.node]);
+                let all = count(plan.quorum.managers.len(), "manager");
+                Some(format!("The quorum holds, with {left} of {all}."))
             }
-            (true, _) => is_manager.then(|| format!("The quorum holds, with {left} of {all}.")),
-            (false, true) => loss.as_ref().map(Loss::sentence),
-            (false, false) => {
+            None => None,
+            Some(_) if !plan.quorum.is_kept() => {
                 Some("The swarm has no quorum, so it cannot drain a node.".to_owned())
             }
+            Some(_) if is_only_node => {
+                Some("This is the only node: no task runs until it is active again.".to_owned())
+            }
+            Some(loss) => Some(loss.sentence()),
         };
-        let role = match () {
-            () if managers.leader == Some(step.node) => "leader",
-            () if is_manager => "manager",
-            () => "worker",
+
+        let role = if managers.leader == Some(step.node) {
+            "leader"
+        } else if is_manager {
+            "manager"
+        } else {
+            "worker"
         };
+
         let actions =
             actions(plan, swarm, step, managers, &services, &without_callee(&services, dependents));
         let node = plan.node(step.node);
@@ -166,6 +175,40 @@ fn without_callee<'a>(services: &[Effect], dependents: &Dependents<'a>) -> BTree
     blocked
 }
 
+/// Says that services have these numbers of tasks. Returns `None` if there are no services.
+fn shows(
+    swarm: &SwarmSelection,
+    counts: impl Iterator<Item = (impl Display, usize)>,
+) -> Option<String> {
+    let counts: Vec<String> = counts.map(|(name, to)| format!("{name} at {to}")).collect();
+    let list = Command::docker(swarm, "service ls");
+    (!counts.is_empty()).then(|| format!("`{list}` shows {}", listed(&counts)))
+}
+
+/// Returns the action that reboots a node, which may be done if the node `is_drained` already.
+fn reboot(
+    plan: &Plan,
+    swarm: &SwarmSelection,
+    node: u32,
+    managers: Managers,
+    is_drained: bool,
+) -> Action {
+    let name = plan.node(node);
+    let is_manager = plan.quorum.managers.contains(&node);
+    let state = if is_manager { "Ready, and Reachable or Leader" } else { "Ready" };
+    let unless = if is_drained { " unless you have done so" } else { "" };
+    let unlock = if is_manager && managers.has_autolock {
+        format!(", run `{}` on it", Command::local("docker swarm unlock"))
+    } else {
+        String::new()
+    };
+
+    Action::Wait(format!(
+        "Reboot {name}{unless}{unlock}, and wait until `{}` shows it {state}.",
+        Command::docker(swarm, "node ls")
+    ))
+}
+
 /// Returns what to do for one node. The `blocked` services are awaited only once it is back.
 fn actions(
     plan: &Plan,
@@ -175,15 +218,8 @@ fn actions(
     services: &[Effect],
     blocked: &BTreeSet<&str>,
 ) -> Vec<Action> {
-    let name = plan.node(step.node);
     let availability = plan.cluster.nodes[step.node as usize].availability.value;
     let set = |to: Availability| Action::Run(set_availability(plan, swarm, step.node, to).into());
-    let shows = |counts: Vec<(&str, usize)>| {
-        let counts: Vec<String> =
-            counts.iter().map(|(name, to)| format!("{name} at {to}")).collect();
-        let list = Command::docker(swarm, "service ls");
-        (!counts.is_empty()).then(|| format!("`{list}` shows {}", listed(&counts)))
-    };
     let while_drained =
         |it: &Effect| if blocked.contains(it.service) { it.at_once } else { it.drained };
 
@@ -195,23 +231,12 @@ fn actions(
     if !services.is_empty() {
         let tasks = Command::docker(swarm, "node ps").argument(words::known_as(plan, step.node));
         let moving = services.iter().filter(|it| while_drained(it) > it.at_once);
-        let moved = shows(moving.map(|it| (it.service, it.drained)).collect())
-            .map(|it| format!(", and {it}"));
-        let moved = moved.unwrap_or_default();
+        let moved = shows(swarm, moving.map(|it| (it.service, it.drained)));
+        let moved = moved.map(|it| format!(", and {it}")).unwrap_or_default();
         actions.push(Action::Wait(format!("Wait until `{tasks}` shows no running task{moved}.")));
     }
-    let is_manager = plan.quorum.managers.contains(&step.node);
-    let state = if is_manager { "Ready, and Reachable or Leader" } else { "Ready" };
-    let unless = if is_drained { " unless you have done so" } else { "" };
-    let unlock = if is_manager && managers.has_autolock {
-        format!(", run `{}` on it", Command::local("docker swarm unlock"))
-    } else {
-        String::new()
-    };
-    actions.push(Action::Wait(format!(
-        "Reboot {name}{unless}{unlock}, and wait until `{}` shows it {state}.",
-        Command::docker(swarm, "node ls")
-    )));
+
+    actions.push(reboot(plan, swarm, step.node, managers, is_drained));
     if !is_drained {
         actions.push(set(availability));
     } else if !step.awaited_by.is_empty() {
@@ -219,9 +244,11 @@ fn actions(
     }
 
     let returning = services.iter().filter(|it| it.restored > while_drained(it));
-    let mut returning: Vec<_> = returning.map(|it| (it.service, it.restored)).collect();
-    returning.extend(step.awaited_by.iter().map(|(at, tasks)| (plan.services[*at].name, *tasks)));
-    actions.extend(shows(returning).map(|it| Action::Wait(format!("Wait until {it}."))));
+    let returning = returning.map(|it| (it.service, it.restored));
+    let awaiting = step.awaited_by.iter().map(|(at, tasks)| (plan.services[*at].name, *tasks));
+    if let Some(restored) = shows(swarm, returning.chain(awaiting)) {
+        actions.push(Action::Wait(format!("Wait until {restored}.")));
+    }
     actions
 }
 
@@ -244,11 +271,13 @@ impl<'a> Effect<'a> {
             ),
             ..Self::default()
         };
+
         for task in moves {
             if let Outcome::To(node) = task.outcome {
                 *effect.moves_to.entry(plan.node(node)).or_default() += 1;
             }
         }
+
         let node = moves.first().map_or("", |it| plan.node(it.from));
         let restart = Command::restart_service(swarm, service.name);
         let mut sentences = vec![effect.course(node, moves)];
@@ -258,14 +287,10 @@ impl<'a> Effect<'a> {
                 Loss::Address(_) => words::dead_address(plan, moves),
                 _ => Some(loss.sentence()),
             });
-            match loss {
-                Loss::DataOnDrained { places, .. } => effect.left_behind = places,
-                Loss::Address(port) => effect.moved_ports.push(port),
-                Loss::Dependents { callers, routes } => effect.affects = [callers, routes].concat(),
-                _ => {}
-            }
+            effect.record(loss);
         }
         sentences.dedup();
+
         if was_spread && hit.at_once == 0 && hit.after > 1 {
             sentences.extend(
                 advice::Action::Spread(service, moves)
@@ -276,12 +301,23 @@ impl<'a> Effect<'a> {
         effect
     }
 
+    /// Keeps the details of a loss that JSON has fields for.
+    fn record(&mut self, loss: Loss) {
+        match loss {
+            Loss::DataOnDrained { places, .. } => self.left_behind = places,
+            Loss::Address(port) => self.moved_ports.push(port),
+            Loss::Dependents { callers, routes } => self.affects = [callers, routes].concat(),
+            _ => {}
+        }
+    }
+
     /// Says what moves, and how many tasks run for how long.
     fn course(&self, node: &str, moves: &[Move]) -> String {
         let running = |tasks: usize| match tasks {
             0 => "down".to_owned(),
             _ => format!("{tasks} of {} up", self.before),
         };
+
         let mut parts = Vec::new();
         if let Some(duration) = self.back_after_ms {
             let tasks = self.drained - self.at_once;
@@ -290,6 +326,7 @@ impl<'a> Effect<'a> {
             parts.push(format!("{} {verb} to {}", count(tasks, "task"), few(&nodes)));
             parts.push(format!("{} for about {}", running(self.at_once), time(duration)));
         }
+
         if self.drained < self.before {
             let reason = moves.iter().find_map(|it| match it.outcome {
                 Outcome::Pending(_, true) => Some(", as the other nodes are full"),

@@ -49,6 +49,7 @@ pub(in crate::output::plan) fn hit(plan: &Plan, failure: &Failure, hit: &Hit) ->
     let lasts = hit.back_after.map(|it| format!(" for about {}", time(it))).unwrap_or_default();
     let moves = failure.moves_of(hit.service);
     let is_empty = moves.iter().any(starts_with_empty_volume);
+
     let text = match (at_once, after) {
         (0, 0) => "stays down".to_owned(),
         (0, _) if after < before => format!("is down{lasts}, then {}", running(after)),
@@ -58,11 +59,13 @@ pub(in crate::output::plan) fn hit(plan: &Plan, failure: &Failure, hit: &Hit) ->
         _ if after == before => format!("{}{lasts}, then all {after} again", running(at_once)),
         _ => format!("{}{lasts}, then {after} of {before}", running(at_once)),
     };
+
     let text = match (is_empty, at_once) {
         (false, _) => text,
         (true, 0) => format!("{text} with an empty volume"),
         (true, _) => format!("{text}; new tasks start with an empty volume"),
     };
+
     let reasons: BTreeSet<String> = moves.iter().filter_map(|it| reason(plan, it, 1)).collect();
     match reasons.len() {
         0 => text,
@@ -76,12 +79,16 @@ pub(in crate::output::plan) fn affected(
     hit: &Hit,
     dependents: &Dependents,
 ) -> Option<String> {
-    (hit.at_once == 0).then(|| dependents.of(plan.services[hit.service].name).sentence())?
+    if hit.at_once > 0 {
+        return None;
+    }
+    dependents.of(plan.services[hit.service].name).sentence()
 }
 
 /// Says that `--down` and `--drain` start from the deployed files, if those differ from what runs.
 pub(in crate::output::plan) fn after_deploy(plan: &Plan) -> Option<String> {
-    let names = changed(plan).filter(|_| plan.what_if.is_some())?;
+    plan.what_if.as_ref()?;
+    let names = changed(plan)?;
     Some(format!("This is the result after a deploy, which changes {names}."))
 }
 
@@ -100,59 +107,86 @@ pub(in crate::output::plan) fn chance(plan: &Plan) -> Option<String> {
 
 /// Describes a violated setting in one sentence.
 pub(in crate::output::plan) fn breach(plan: &Plan, breach: &Breach) -> String {
-    let (rule, text, when) = parts(plan, breach);
-    format!("{rule}: {}", sentence(&text, &when.into_iter().collect::<Vec<_>>()))
+    let text = BreachText::of(plan, breach);
+    format!("{}: {}", text.rule, text.sentence())
 }
 
 /// Returns each violated setting with a description. Failures with the same result share an entry.
 pub(in crate::output::plan) fn breaches(plan: &Plan) -> Vec<(String, String)> {
-    let mut found: Vec<(String, [String; 2], Vec<String>)> = Vec::new();
+    let mut found: Vec<BreachText> = Vec::new();
     for breach in &plan.breaches {
-        let (rule, text, when) = parts(plan, breach);
-        match found.iter_mut().find(|it| it.0 == rule && it.1 == text && when.is_some()) {
-            Some(same) => same.2.extend(when),
-            None => found.push((rule, text, when.into_iter().collect())),
+        let text = BreachText::of(plan, breach);
+        match found.iter_mut().find(|it| it.has_same_result(&text)) {
+            Some(same) if !text.failures.is_empty() => same.failures.extend(text.failures),
+            _ => found.push(text),
         }
     }
-    found.into_iter().map(|(rule, text, when)| (rule, sentence(&text, &when))).collect()
+
+    let entries = found.into_iter().map(|text| {
+        let sentence = text.sentence();
+        (text.rule, sentence)
+    });
+    entries.collect()
 }
 
-/// Joins a result, the alternative failures that cause it, and its duration.
-fn sentence([what, lasts]: &[String; 2], when: &[String]) -> String {
-    let when = match when {
-        [] => String::new(),
-        them => format!(" if {} fails", either(them)),
-    };
-    format!("{what}{when}{lasts}")
+/// The parts of the text about a violated setting.
+struct BreachText {
+    rule: String,
+    result: String,
+    /// A clause such as `, for about 30s`. Can be empty.
+    duration: String,
+    /// The failures of which each has this result.
+    failures: Vec<String>,
 }
 
-/// Splits a violation into the setting, the result with its duration, and the failure that causes
-/// it.
-fn parts(plan: &Plan, breach: &Breach) -> (String, [String; 2], Option<String>) {
-    let what = |it: usize| plan.failures.get(it).map(|it| lost_short(plan, &it.lost));
-    let lasts = |it: &Option<u64>| it.map(|it| format!(", for about {}", time(it)));
-    let rule = |service: usize, wanted: u64| {
-        format!("min-available {} = {wanted}", plan.services[service].name)
-    };
-    let run = |least: u64| match least {
-        0 => "no task runs".to_owned(),
-        1 => "only 1 task runs".to_owned(),
-        more => format!("only {more} tasks run"),
-    };
-    match breach {
-        Breach::Failure { policy, failure } => {
-            let text = ["not all tasks recover".to_owned(), String::new()];
-            (format!("survive {policy}"), text, what(*failure))
+impl BreachText {
+    fn of(plan: &Plan, breach: &Breach) -> Self {
+        let name = |failure: usize| plan.failures.get(failure).map(|it| lost_short(plan, &it.lost));
+        let duration = |lasts: Option<u64>| {
+            lasts.map(|it| format!(", for about {}", time(it))).unwrap_or_default()
+        };
+        let rule = |service: usize, wanted: u64| {
+            format!("min-available {} = {wanted}", plan.services[service].name)
+        };
+        let run = |least: u64| match least {
+            0 => "no task runs".to_owned(),
+            1 => "only 1 task runs".to_owned(),
+            more => format!("only {more} tasks run"),
+        };
+
+        match breach {
+            Breach::Failure { policy, failure } => Self {
+                rule: format!("survive {policy}"),
+                result: "not all tasks recover".to_owned(),
+                duration: String::new(),
+                failures: Vec::from_iter(name(*failure)),
+            },
+            Breach::Available { service, wanted, least, failure, lasts } => Self {
+                rule: rule(*service, *wanted),
+                result: run(*least),
+                duration: duration(*lasts),
+                failures: Vec::from_iter(failure.and_then(name)),
+            },
+            Breach::Update { service, wanted, least, lasts } => Self {
+                rule: rule(*service, *wanted),
+                result: format!("{} during an update", run(*least)),
+                duration: duration(*lasts),
+                failures: Vec::new(),
+            },
         }
-        Breach::Available { service, wanted, least, failure, lasts: time } => {
-            let text = [run(*least), lasts(time).unwrap_or_default()];
-            (rule(*service, *wanted), text, failure.and_then(what))
-        }
-        Breach::Update { service, wanted, least, lasts: time } => {
-            let text =
-                [format!("{} during an update", run(*least)), lasts(time).unwrap_or_default()];
-            (rule(*service, *wanted), text, None)
-        }
+    }
+
+    fn has_same_result(&self, other: &Self) -> bool {
+        self.rule == other.rule && self.result == other.result && self.duration == other.duration
+    }
+
+    /// Joins the result, the failures that cause it, and its duration.
+    fn sentence(&self) -> String {
+        let when = match self.failures.as_slice() {
+            [] => String::new(),
+            failures => format!(" if {} fails", either(failures)),
+        };
+        format!("{}{when}{}", self.result, self.duration)
     }
 }
 

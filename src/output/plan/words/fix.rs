@@ -71,18 +71,12 @@ fn of(plan: &Plan, swarm: &SwarmSelection, fix: &Fix) -> Advice {
             format!("set `deploy.placement.max_replicas_per_node` to {least} instead of {now}")
         }
         Fix::Nodes { count: number, like } => {
-            let node = &plan.cluster.nodes[*like as usize];
-            let amounts = [
-                node.nano_cpus.as_ref().map(|it| cpus_named(it.value)),
-                node.memory_bytes.as_ref().map(|it| memory(it.value)),
-            ];
-            let amounts: Vec<String> = amounts.into_iter().flatten().collect();
-            let size = if amounts.is_empty() {
-                String::new()
-            } else {
-                format!(" ({})", amounts.join(", "))
-            };
-            format!("add {} like {}{size}", count(*number, "node"), plan.node(*like))
+            format!(
+                "add {} like {}{}",
+                count(*number, "node"),
+                plan.node(*like),
+                node_size(plan, *like)
+            )
         }
         Fix::Replicas { now, most } => {
             let text = format!("run {} instead of {now}", count(*most, "replica"));
@@ -132,6 +126,18 @@ fn of(plan: &Plan, swarm: &SwarmSelection, fix: &Fix) -> Advice {
     Advice { text, commands: Vec::new() }
 }
 
+/// Returns a suffix such as ` (4 CPUs, 8 GiB)`, or an empty string if the size of the node is unknown.
+fn node_size(plan: &Plan, node: u32) -> String {
+    let node = &plan.cluster.nodes[node as usize];
+    let amounts = [
+        node.nano_cpus.as_ref().map(|it| cpus_named(it.value)),
+        node.memory_bytes.as_ref().map(|it| memory(it.value)),
+    ];
+
+    let amounts: Vec<String> = amounts.into_iter().flatten().collect();
+    if amounts.is_empty() { String::new() } else { format!(" ({})", amounts.join(", ")) }
+}
+
 /// Returns the services for whose pending tasks or stuck update the plan suggests a fix.
 fn services_with<'a>(plan: &'a Plan, fix: &'a Fix) -> impl Iterator<Item = &'a Service<'a>> {
     let pending = plan.pending.iter().map(|it| (it.service, &it.remedies));
@@ -160,6 +166,7 @@ fn label<'a>(
             commands: Vec::new(),
         };
     }
+
     let update = label_command(swarm, labels);
     let with_data = waiting
         .filter(|it| it.running() == 0)
@@ -172,6 +179,7 @@ fn label<'a>(
             commands: vec![update.text("NODE").into()],
         };
     }
+
     let services = plan.services.iter().map(|it| it.spec).collect();
     let action = Action::ChangeNodes {
         change: NodeChange::Labels(labels),

@@ -26,24 +26,19 @@ pub(in crate::output::plan) fn holders(plan: &Plan, reason: &Reason) -> Vec<Stri
     let lacks = reason.refusals.iter().flat_map(|it| &it.lacks);
     let mut lines = Vec::new();
     for lack in lacks {
-        let (what, held): (String, Held) = match lack {
-            Lack::Cpus { .. } => (
-                "CPUs are reserved".to_owned(),
-                Box::new(|it| {
-                    amount(it, |it| it.nano_cpus).map(|it| format!(" ({} each)", cpus_named(it)))
-                }),
-            ),
-            Lack::Memory { .. } => (
-                "memory is reserved".to_owned(),
-                Box::new(|it| {
-                    amount(it, |it| it.memory_bytes).map(|it| format!(" ({} each)", memory(it)))
-                }),
-            ),
+        let (what, held) = match lack {
+            Lack::Cpus { .. } => {
+                ("CPUs are reserved".to_owned(), reserves(|it| it.nano_cpus, cpus_named))
+            }
+            Lack::Memory { .. } => {
+                ("memory is reserved".to_owned(), reserves(|it| it.memory_bytes, memory))
+            }
             Lack::HostPort(port) => {
                 (format!("port {}/{} is used", port.port, port.transport), uses(port))
             }
             _ => continue,
         };
+
         let parts = tasks(plan, reason, &held);
         if !parts.is_empty() {
             lines.push(format!("{what} by {}", shortened(&parts, NAMED, "and")));
@@ -54,8 +49,8 @@ pub(in crate::output::plan) fn holders(plan: &Plan, reason: &Reason) -> Vec<Stri
 
 /// Returns a test for whether a service publishes `port` in host mode.
 fn uses(port: &HostPort) -> Held<'_> {
-    Box::new(|it| {
-        let ports = it.spec.endpoint_spec.iter().flat_map(|it| &it.ports);
+    Box::new(|service| {
+        let ports = service.spec.endpoint_spec.iter().flat_map(|it| &it.ports);
         let mut own = ports.filter(|it| it.publish_mode == "host");
         let is_it =
             |it: &PortConfig| (it.published_port, it.transport()) == (port.port, port.transport);
@@ -63,10 +58,13 @@ fn uses(port: &HostPort) -> Held<'_> {
     })
 }
 
-/// Returns the amount that each task of a service reserves, or `None` if it reserves nothing.
-fn amount(service: &Service, of: fn(&Reservations) -> i64) -> Option<i64> {
-    let resources = service.spec.task_template.resources.as_ref()?;
-    Some(of(resources.reservations.as_ref()?)).filter(|it| *it > 0)
+/// Returns a test for whether a service reserves a resource, whose amount is put into `words`.
+fn reserves(amount_of: fn(&Reservations) -> i64, words: fn(i64) -> String) -> Held<'static> {
+    Box::new(move |service| {
+        let resources = service.spec.task_template.resources.as_ref()?;
+        let amount = amount_of(resources.reservations.as_ref()?);
+        (amount > 0).then(|| format!(" ({} each)", words(amount)))
+    })
 }
 
 fn tasks(plan: &Plan, reason: &Reason, held: &Held) -> Vec<String> {
@@ -79,6 +77,7 @@ fn tasks(plan: &Plan, reason: &Reason, held: &Held) -> Vec<String> {
             counts.insert(service.name, (here, each));
         }
     }
+
     let one = |(name, (tasks, each)): (&&str, &(usize, String))| match tasks {
         1 => format!("{name}{each}"),
         more => format!("{name}\u{a0}×{more}{each}"),

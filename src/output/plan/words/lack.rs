@@ -20,6 +20,7 @@ fn words(lack: &Lack, is_one: bool, users: &[String]) -> String {
     let verb = |one: &'static str, many: &'static str| if is_one { one } else { many };
     let is = verb("is", "are");
     let has = verb("has", "have");
+
     match lack {
         Lack::Ready { state } => format!("{is} {state}"),
         Lack::Active { availability: "drain" } => format!("{is} drained"),
@@ -84,6 +85,7 @@ fn joined(reason: &Reason, users: &dyn Fn(&HostPort) -> Vec<String>) -> String {
             other => parts.push(words(other, is_one, &[])),
         }
     }
+
     if let Some((last, rest)) = constraints.split_last() {
         let all =
             if rest.is_empty() { last.clone() } else { format!("{} or {last}", rest.join(", ")) };

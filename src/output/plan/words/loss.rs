@@ -39,20 +39,21 @@ pub(super) fn starts_with_empty_volume(task: &Move) -> bool {
 
 /// Explains why a task does not fully recover, such as `its data is on w1, and no other node
 /// matches …`. Returns `None` if it recovers, or if the quorum is lost. The text is about a number of `services`.
-pub(in crate::output::plan) fn reason(plan: &Plan, it: &Move, services: usize) -> Option<String> {
+pub(in crate::output::plan) fn reason(plan: &Plan, task: &Move, services: usize) -> Option<String> {
     let (its, them) = if services == 1 { ("its", "it") } else { ("their", "them") };
-    let from = plan.node(it.from);
-    let home = plan.node(node_with_data(plan, it));
-    let volumes: Vec<String> = it.left_behind.iter().map(|it| format!("`{it}`")).collect();
-    match &it.outcome {
+    let from = plan.node(task.from);
+    let home = plan.node(node_with_data(plan, task));
+    let volumes: Vec<String> = task.left_behind.iter().map(|name| format!("`{name}`")).collect();
+
+    match &task.outcome {
         Outcome::To(_) if volumes.is_empty() => None,
-        Outcome::To(_) if !starts_with_empty_volume(it) => Some(format!(
+        Outcome::To(_) if !starts_with_empty_volume(task) => Some(format!(
             "the data in {} is only on {home}, unless the nodes share it",
             listed(&volumes)
         )),
         Outcome::To(_) => Some(format!("{} stays on {home}", listed(&volumes))),
         Outcome::Pending(.., is_full) => {
-            let others = others(plan, it, *is_full, them);
+            let others = others(plan, task, *is_full, them);
             let data = if volumes.is_empty() {
                 String::new()
             } else {
@@ -73,6 +74,7 @@ fn node_with_data(plan: &Plan, task: &Move) -> u32 {
     if task.left_behind.is_empty() {
         return task.from;
     }
+
     let name = plan.services[task.service].name;
     let running = plan.cluster.tasks.iter().flatten().filter(|it| it.state == TaskState::Running);
     let mut own = running.filter(|it| it.service.value == name);
@@ -91,9 +93,10 @@ fn others(plan: &Plan, task: &Move, is_full: bool, them: &str) -> String {
         let needs = needs.unwrap_or_else(|| format!("room for {them}"));
         return format!("no other node has {needs}");
     }
+
     let constraints = service.why.iter().flat_map(|it| &it.constraints);
     let constraints: Vec<String> =
-        constraints.map(|it| format!("`{}`", constraint(&it.0))).collect();
+        constraints.map(|(text, _)| format!("`{}`", constraint(text))).collect();
     if constraints.is_empty() {
         return "no other node is suitable".to_owned();
     }
@@ -113,12 +116,14 @@ pub(in crate::output::plan) fn summary(plan: &Plan, failure: &Failure) -> String
             failure.managers
         ));
     }
+
     let is_brief = plan.failures.len() > MANY && !matches!(failure.lost, Lost::Asked { .. });
     if is_brief && failure.is_survived() && !failure.moves.is_empty() {
         parts.push("all tasks are replaced on other nodes".to_owned());
     } else {
         parts.extend(fates(plan, failure));
     }
+
     let services =
         failure.hits.iter().filter_map(|it| moved_ports(plan, failure.moves_of(it.service)));
     parts.extend(
@@ -127,6 +132,7 @@ pub(in crate::output::plan) fn summary(plan: &Plan, failure: &Failure) -> String
     if parts.is_empty() {
         parts.push("no task is affected".to_owned());
     }
+
     if failure.has_quorum && failure.managers < plan.quorum.reachable.len() {
         parts.push(format!(
             "{} of {} managers remain",
@@ -144,6 +150,7 @@ fn fates(plan: &Plan, failure: &Failure) -> Vec<String> {
     for step in &failure.moves {
         *fates.entry(fate(step)).or_default().entry(step.service).or_default() += 1;
     }
+
     let name = |(service, tasks): (&usize, &usize)| {
         // With several stacks, the name of the stack is not the title, and has to stay.
         let name = plan.services[*service].name;

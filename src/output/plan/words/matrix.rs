@@ -39,13 +39,14 @@ pub(in crate::output::plan) fn matrix(plan: &Plan, failures: &[&Failure], fault:
         failures.iter().flat_map(|it| &it.hits).map(|it| it.service).collect();
     let services: Vec<usize> = hit.into_iter().collect();
     let all = plan.quorum.managers.len();
-    let line = |it: &&Failure| {
+
+    let line = |failure: &&Failure| {
         let quorum =
-            if it.has_quorum { String::new() } else { format!(" {} no quorum", fault.sign()) };
-        let managers = format!("{} of {all}{quorum}", it.managers);
+            if failure.has_quorum { String::new() } else { format!(" {} no quorum", fault.sign()) };
+        let managers = format!("{} of {all}{quorum}", failure.managers);
         Line {
-            cells: services.iter().map(|at| cell(plan, it, *at, fault)).collect(),
-            managers: Cell { text: managers, sign: (!it.has_quorum).then_some(fault) },
+            cells: services.iter().map(|at| cell(plan, failure, *at, fault)).collect(),
+            managers: Cell { text: managers, sign: (!failure.has_quorum).then_some(fault) },
         }
     };
     Matrix { lines: failures.iter().map(line).collect(), services }
@@ -55,6 +56,7 @@ fn cell(plan: &Plan, failure: &Failure, service: usize, fault: Sign) -> Cell {
     let Some(hit) = failure.hit_of(service) else {
         return Cell { text: plan.services[service].running().to_string(), sign: None };
     };
+
     let is_bad = !failure.moves_of(service).iter().all(is_harmless);
     let sign = match (is_bad, loses_data(failure, service)) {
         (_, true) => format!(" {} without data", fault.sign()),

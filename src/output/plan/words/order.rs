@@ -8,7 +8,8 @@ use crate::output::text::few;
 
 /// Describes how many simulated orders leave tasks pending, and of which services.
 pub(in crate::output::plan) fn order(plan: &Plan, order: &OrderMatters) -> String {
-    let names: Vec<&str> = order.waiting.iter().map(|it| plan.services[it.0].name).collect();
+    let names: Vec<&str> =
+        order.waiting.iter().map(|(service, ..)| plan.services[*service].name).collect();
     let more = if order.better_pending > 0 { "more tasks" } else { "tasks" };
     format!(
         "Docker deploys services in random order, and {} of {} simulated orders leave {more} of {} \
@@ -27,7 +28,7 @@ pub(in crate::output::plan) fn near(plan: &Plan, waits: &Waits) -> Vec<(String, 
 
 /// Describes an order that leaves tasks pending, such as `shop_api and shop_jobs come first`.
 pub(in crate::output::plan) fn example(plan: &Plan, order: &OrderMatters) -> Option<String> {
-    let waits = |at: &&usize| order.waiting.iter().any(|it| it.0 == **at);
+    let waits = |at: &&usize| order.waiting.iter().any(|(service, ..)| service == *at);
     let before = order.worse.iter().take_while(|it| !waits(it));
     let names: Vec<&str> = before.map(|it| plan.services[*it].name).collect();
     let come = if names.len() == 1 { "comes" } else { "come" };

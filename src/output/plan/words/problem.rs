@@ -56,27 +56,32 @@ const GROUPS: usize = 8;
 pub(in crate::output::plan) fn problems(plan: &Plan, swarm: &SwarmSelection) -> Vec<ProblemText> {
     let mut all: Vec<ProblemText> = Vec::new();
     for mut description in plan.problems().iter().filter_map(|it| problem(plan, swarm, it)) {
-        let is_same = |other: &&mut ProblemText| {
-            let has_node = |it: &ProblemText| it.waiting.as_ref().map(|it| it.has_node);
-            description.waiting.is_some()
-                && has_node(other) == has_node(&description)
-                && (&other.rows, &other.fixes) == (&description.rows, &description.fixes)
-        };
-        match all.iter_mut().find(is_same).and_then(|it| it.waiting.as_mut()) {
-            Some(same) => {
-                let more = description.waiting.take();
-                same.tasks += more.as_ref().map_or(0, |it| it.tasks);
-                same.names.extend(more.into_iter().flat_map(|it| it.names));
-            }
-            None => all.push(description),
+        let alike = all.iter_mut().find(|it| are_pending_alike(it, &description));
+        if let Some(same) = alike.and_then(|it| it.waiting.as_mut())
+            && let Some(more) = description.waiting.take()
+        {
+            same.tasks += more.tasks;
+            same.names.extend(more.names);
+        } else {
+            all.push(description);
         }
     }
+
     for description in &mut all {
         if let Some(waiting) = &description.waiting {
             description.lead = lead(waiting);
         }
     }
     all
+}
+
+/// Whether both are about pending tasks of one kind, with the same reasons and fixes.
+fn are_pending_alike(one: &ProblemText, other: &ProblemText) -> bool {
+    let has_node = |text: &ProblemText| text.waiting.as_ref().map(|it| it.has_node);
+    one.waiting.is_some()
+        && has_node(one) == has_node(other)
+        && one.rows == other.rows
+        && one.fixes == other.fixes
 }
 
 fn lead(waiting: &Waiting) -> String {
@@ -119,6 +124,7 @@ fn no_quorum(plan: &Plan) -> ProblemText {
     let away: Vec<&str> = away.map(|it| plan.node(*it)).collect();
     let missing = quorum.needed() - here;
     let verb = if here == 1 { "is" } else { "are" };
+
     ProblemText {
         lead: format!(
             "Only {here} of {} {verb} reachable, and the quorum is {}. Swarm refuses every change \
@@ -158,6 +164,7 @@ fn rejected(swarm: &SwarmSelection, service: &Service) -> Option<ProblemText> {
             ..ProblemText::default()
         });
     }
+
     let reason = service.rejected.as_ref()?;
     Some(ProblemText {
         lead: format!(
@@ -176,43 +183,50 @@ fn pending(plan: &Plan, swarm: &SwarmSelection, pending: &Pending) -> ProblemTex
     let (names, tasks) = waiting(plan, pending);
     let mut own = plan.services[pending.service].tasks.iter().filter(|it| is_pending(it));
     let has_node = own.next().is_some_and(|it| it.node.is_some());
-    let mut fixes: Vec<Advice> =
-        pending.remedies.iter().map(|it| advice(plan, swarm, it)).collect();
-    let mut lacks = pending.reasons.iter().flat_map(|it| &it.refusals).flat_map(|it| &it.lacks);
-    // A node that only its state rules out is the right one. The data of the service may be there.
-    let is_away = |it: &&Reason| {
-        let mut lacks = it.refusals.iter().flat_map(|it| &it.lacks).peekable();
-        lacks.peek().is_some()
-            && lacks.all(|it| matches!(it, Lack::Ready { .. } | Lack::Active { .. }))
-    };
-    let away = pending.reasons.iter().filter(is_away).flat_map(|it| &it.nodes);
-    let away: Vec<&str> = away
-        .filter(|it| plan.cluster.living_twin(**it as usize).is_none())
-        .map(|it| plan.node(*it))
-        .collect();
-    let is_pinned = plan.services[pending.service]
-        .spec
-        .task_template
-        .placement
-        .as_ref()
-        .is_some_and(|it| !it.constraints.is_empty());
-    if is_pinned && !away.is_empty() {
-        let activations =
-            pending.remedies.iter().filter(|it| matches!(it.fix, Fix::Activate { .. }));
-        fixes = activations.map(|it| advice(plan, swarm, it)).collect();
-        if fixes.is_empty() {
-            fixes.push(text(format!("bring {} back", few(&away))));
-        }
-    }
-    if fixes.is_empty() && lacks.any(|it| matches!(it, Lack::Constraint { .. })) {
-        fixes.push(text("correct the placement constraint".to_owned()));
-    }
+
     ProblemText {
-        rows: reasons(plan, &pending.reasons, self::lacks),
-        fixes,
+        rows: reasons(plan, &pending.reasons, lacks),
+        fixes: fixes_for_pending(plan, swarm, pending),
         waiting: Some(Waiting { names, tasks, has_node }),
         ..ProblemText::default()
     }
+}
+
+fn fixes_for_pending(plan: &Plan, swarm: &SwarmSelection, pending: &Pending) -> Vec<Advice> {
+    let placement = plan.services[pending.service].spec.task_template.placement.as_ref();
+    let is_pinned = placement.is_some_and(|it| !it.constraints.is_empty());
+
+    // A node that only its state rules out is the right one. The data of the service may be there.
+    let away = nodes_away(plan, pending);
+    if is_pinned && !away.is_empty() {
+        let activations =
+            pending.remedies.iter().filter(|it| matches!(it.fix, Fix::Activate { .. }));
+        let mut fixes: Vec<_> = activations.map(|it| advice(plan, swarm, it)).collect();
+        if fixes.is_empty() {
+            fixes.push(text(format!("bring {} back", few(&away))));
+        }
+        return fixes;
+    }
+
+    let mut lacks = pending.reasons.iter().flat_map(|it| &it.refusals).flat_map(|it| &it.lacks);
+    if pending.remedies.is_empty() && lacks.any(|it| matches!(it, Lack::Constraint { .. })) {
+        return vec![text("correct the placement constraint".to_owned())];
+    }
+    pending.remedies.iter().map(|it| advice(plan, swarm, it)).collect()
+}
+
+/// Names the nodes that only their state rules out, unless they have joined again.
+fn nodes_away<'a>(plan: &'a Plan, pending: &Pending) -> Vec<&'a str> {
+    let is_away = |reason: &&Reason| {
+        let mut lacks = reason.refusals.iter().flat_map(|it| &it.lacks).peekable();
+        lacks.peek().is_some()
+            && lacks.all(|it| matches!(it, Lack::Ready { .. } | Lack::Active { .. }))
+    };
+
+    let away = pending.reasons.iter().filter(is_away).flat_map(|it| &it.nodes);
+    away.filter(|it| plan.cluster.living_twin(**it as usize).is_none())
+        .map(|it| plan.node(*it))
+        .collect()
 }
 
 /// Names and counts the pending tasks of a service: `shop_api.3` and `shop_api.4`, or
@@ -223,6 +237,7 @@ pub(in crate::output::plan) fn waiting(plan: &Plan, pending: &Pending) -> (Vec<S
     if waiting.len() > 3 {
         return (vec![format!("{} tasks of {}", waiting.len(), service.name)], waiting.len());
     }
+
     let name = |slot: Option<u64>, node: Option<u32>| match (slot, node) {
         (Some(slot), _) => format!("{}.{slot}", service.name),
         (None, Some(node)) => format!("{} on {}", service.name, plan.node(node)),
@@ -255,6 +270,7 @@ fn stuck(plan: &Plan, swarm: &SwarmSelection, update: &Update) -> ProblemText {
         "{name} uses `order: start-first`, so Swarm starts a new task before it stops an old one."
     );
     let all = || reasons(plan, &update.reasons, lacks);
+
     let (lead, rows) = match kind {
         Some(DeadEndKind::StartFirstNoRoom) => {
             let needs = missing(&update.reasons).unwrap_or_else(|| "more resources".to_owned());
@@ -288,6 +304,7 @@ fn stuck(plan: &Plan, swarm: &SwarmSelection, update: &Update) -> ProblemText {
         }
         _ => (format!("No node is suitable for the new task of {name}:"), all()),
     };
+
     let next = if update.is_deploy { "Swarm" } else { "In the next update, Swarm" };
     ProblemText {
         lead,
@@ -348,6 +365,7 @@ fn addresses(network: &Addresses) -> ProblemText {
             network.surge
         )
     };
+
     let subnet = larger(network).map(|it| format!(", such as a `/{it}`")).unwrap_or_default();
     let fixes = vec![text(format!("create the network with a larger subnet{subnet}"))];
     ProblemText { lead, fixes, ..ProblemText::default() }

@@ -39,7 +39,9 @@ pub(in crate::output::plan) fn about_nodes(
         Some(format!("For your real nodes, add --live, or {advice}."))
     } else if plan.cluster.nodes.len() == 1 && plan.quorum.is_kept() {
         Some(format!("{} is the only node: if it fails, every service is down.", plan.node(0)))
-    } else if let Some(failure) = plan.what_if.as_ref().filter(|_| plan.quorum.is_kept()) {
+    } else if plan.quorum.is_kept()
+        && let Some(failure) = &plan.what_if
+    {
         quorum_after(&plan.quorum, failure)
     } else if plan.quorum.is_kept() && plan.quorum.spare() == 0 {
         quorum(&plan.quorum).map(|it| format!("{it}. {NO_QUORUM}"))
@@ -76,6 +78,7 @@ pub(in crate::output::plan) fn lost_nodes(plan: &Plan) -> Option<String> {
     };
     let (silent, down): (Vec<u32>, Vec<u32>) =
         plan.cluster.down_nodes().map(|it| it as u32).partition(is_silent);
+
     let clauses = [
         in_state(plan, &down, "down"),
         in_state(plan, &silent, "Unknown, as for some seconds after an election"),
@@ -105,6 +108,7 @@ pub(in crate::output::plan) fn shared(plan: &Plan) -> Vec<(bool, String)> {
         listed(&names)
     };
     let without = ": if it fails, the managers have no quorum";
+
     let mut found = Vec::new();
     for WeakSpot { domain, name, managers } in quorum.weak_spots() {
         let place = domain.phrase();

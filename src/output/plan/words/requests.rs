@@ -117,6 +117,7 @@ impl Entrances {
                 format!("use `order: start-first` for {} (also in `rollback_config`)", few(names))
             }
         };
+
         let clauses: Vec<String> = edits.iter().map(clause).collect();
         let goal = if is_partial { "lose fewer requests" } else { "keep answering" };
         (!clauses.is_empty()).then(|| format!("To {goal} during an update, {}.", listed(&clauses)))

@@ -3,6 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
+use indexmap::IndexMap;
 use swarm_plan_core::amount::time;
 use swarm_plan_core::plan::{Failure, Hit, Lost, Move, Outcome, Plan, Service, is_running};
 
@@ -59,11 +60,15 @@ fn row(plan: &Plan, extras: Option<PlanExtras>, at: usize, is_deploy: bool, wors
         }
         cell => cell,
     };
+
     // Jobs have no failure cell: they are not meant to keep running, and Swarm does not move their
     // tasks.
-    let failure = worst
-        .filter(|_| !service.spec.mode.is_job() && !service.is_rejected())
-        .map(|(it, hit)| outcome(plan, it, hit));
+    let has_failure_cell = !service.spec.mode.is_job() && !service.is_rejected();
+    let failure = match worst {
+        Some((failure, hit)) if has_failure_cell => Some(outcome(plan, failure, hit)),
+        _ => None,
+    };
+
     Row {
         name: service.name.to_owned(),
         nodes: places(plan, nodes_of(service)),
@@ -120,47 +125,53 @@ pub(in crate::output::plan) fn rows_after(
     failure: &Failure,
 ) -> Vec<RowAfter> {
     let fault = PlanExtras::fault(extras);
-    let row = |(at, service): (usize, &Service)| {
+    let mut rows = Vec::new();
+    for (at, service) in
+        plan.services.iter().enumerate().filter(|(_, service)| service.key.is_some())
+    {
         let before = task_count(plan, extras, at);
-        let moves = failure.moves_of(at);
-        let kept = nodes_of(service).filter(|node| !moves.iter().any(|it| it.from == *node));
-        let started = moves.iter().filter(|_| !service.is_rejected());
-        let started = started.filter_map(|it| match it.outcome {
-            Outcome::To(node) => Some(node),
-            _ => None,
-        });
         let after = match failure.hit_of(at) {
+            Some(hit) => task_count_after(service, failure, hit, fault),
             None => before.clone(),
-            Some(hit) => {
-                // A global service needs no task on a node that is gone.
-                let gone = moves.iter().filter(|it| it.outcome == Outcome::Gone).count() as u64;
-                let wanted = service.wanted().saturating_sub(gone).max(1);
-                let left = hit.after.min(running(service)) as u64;
-                if left < wanted {
-                    Cell::signed(&format!("{left}/{wanted} {}", fault.sign()), fault)
-                } else if loses_data(failure, at) {
-                    Cell::signed(&format!("{left}/{wanted} {} without data", fault.sign()), fault)
-                } else {
-                    Cell::from(format!("{left}/{wanted}"))
-                }
-            }
         };
-        let nodes = places(plan, kept.chain(started));
-        RowAfter { name: service.name.to_owned(), before, after, nodes }
-    };
-    let own = plan.services.iter().enumerate().filter(|it| it.1.key.is_some());
-    let mut rows: Vec<RowAfter> = own.map(row).collect();
+
+        let moves = if service.is_rejected() { &[] } else { failure.moves_of(at) };
+        let kept = nodes_of(service).filter(|node| !moves.iter().any(|it| it.from == *node));
+        let nodes = places(plan, kept.chain(targets(moves)));
+        rows.push(RowAfter { name: service.name.to_owned(), before, after, nodes });
+    }
+
     rows.sort_by_key(|it| it.after.sign.is_none());
     rows
 }
 
-/// Says where the lost tasks of a service start again, if any does.
-pub(in crate::output::plan) fn new_nodes(plan: &Plan, moves: &[Move]) -> Option<String> {
-    let targets = moves.iter().filter_map(|it| match it.outcome {
+/// Like [`task_count`], after the recovery from a failure. Missing tasks and lost data get the sign `fault`.
+fn task_count_after(service: &Service, failure: &Failure, hit: &Hit, fault: Sign) -> Cell {
+    // A global service needs no task on a node that is gone.
+    let gone = failure.moves_of(hit.service).iter().filter(|it| it.outcome == Outcome::Gone);
+    let wanted = service.wanted().saturating_sub(gone.count() as u64).max(1);
+    let left = hit.after.min(running(service)) as u64;
+
+    if left < wanted {
+        Cell::signed(&format!("{left}/{wanted} {}", fault.sign()), fault)
+    } else if loses_data(failure, hit.service) {
+        Cell::signed(&format!("{left}/{wanted} {} without data", fault.sign()), fault)
+    } else {
+        Cell::from(format!("{left}/{wanted}"))
+    }
+}
+
+/// Returns the new node of each task that is replaced.
+fn targets(moves: &[Move]) -> impl Iterator<Item = u32> {
+    moves.iter().filter_map(|task| match task.outcome {
         Outcome::To(node) => Some(node),
         _ => None,
-    });
-    let nodes = places(plan, targets);
+    })
+}
+
+/// Says where the lost tasks of a service start again, if any does.
+pub(in crate::output::plan) fn new_nodes(plan: &Plan, moves: &[Move]) -> Option<String> {
+    let nodes = places(plan, targets(moves));
     (!nodes.is_empty()).then(|| format!("Moves to {}.", few(&nodes)))
 }
 
@@ -188,6 +199,7 @@ fn update(plan: &Plan, extras: Option<PlanExtras>, at: usize, is_deploy: bool) -
     let fault = PlanExtras::fault(extras);
     let service = &plan.services[at];
     let failed = |text: &str| Cell::signed(&format!("{} {text}", fault.sign()), fault);
+
     if service.is_refused() {
         return failed("refused");
     }
@@ -197,6 +209,7 @@ fn update(plan: &Plan, extras: Option<PlanExtras>, at: usize, is_deploy: bool) -
     if service.missing() > 0 || service.is_rejected() {
         return Cell::from("-");
     }
+
     let Some(update) = plan.update_of(at) else {
         return Cell::from("-");
     };
@@ -210,17 +223,17 @@ fn update(plan: &Plan, extras: Option<PlanExtras>, at: usize, is_deploy: bool) -
     if is_deploy && !update.is_deploy {
         return Cell::from(if service.change.is_none() { "new" } else { "-" });
     }
+
     let running = availability(plan, extras, update);
-    match update.course.done_at {
-        // Next to an outage, the total duration adds little.
-        Some(_)
-            if update.course.min_running == 0 && update.course.initial_running > 0
-                || PlanExtras::entrances(extras).lost_requests(plan, update).is_some() =>
-        {
-            Cell::from(running)
-        }
-        Some(done) => Cell::from(format!("{running}, takes ~{}", time(done))),
-        None => Cell::from(running),
+    let Some(done) = update.course.done_at else { return Cell::from(running) };
+
+    // Next to an outage, the total duration adds little.
+    let has_outage = update.course.min_running == 0 && update.course.initial_running > 0
+        || PlanExtras::entrances(extras).lost_requests(plan, update).is_some();
+    if has_outage {
+        Cell::from(running)
+    } else {
+        Cell::from(format!("{running}, takes ~{}", time(done)))
     }
 }
 
@@ -233,6 +246,7 @@ fn worst<'p>(plan: &'p Plan) -> Vec<Worst<'p>> {
         let keeps_data = !loses_data(it, hit.service);
         (keeps_data, hit.after, hit.at_once, Reverse(hit.back_after))
     };
+
     let mut all: Vec<Worst> = vec![None; plan.services.len()];
     for failure in plan.failures.iter().filter(|it| matches!(it.lost, Lost::Node(_))) {
         for hit in &failure.hits {
@@ -265,6 +279,7 @@ fn outcome(plan: &Plan, failure: &Failure, hit: &Hit) -> String {
     if let Some((ports, _)) = moved_ports(plan, failure.moves_of(hit.service)) {
         return format!("old address stays dead on {ports} ({node})");
     }
+
     let wanted = plan.services[hit.service].wanted().max(before as u64);
     let effect = match (back_after, at_once) {
         (Some(back), 0) if after == before => format!("down for {}", time(back)),
@@ -272,6 +287,7 @@ fn outcome(plan: &Plan, failure: &Failure, hit: &Hit) -> String {
         _ if after == 0 => "stays down".to_owned(),
         _ => format!("stays at {after}/{wanted}"),
     };
+
     let is_stopped = |it: &Move| it.outcome == Outcome::NoQuorum;
     let why = if failure.moves_of(hit.service).iter().any(is_stopped) { ": no quorum" } else { "" };
     format!("{effect} ({node}{why})")
@@ -281,28 +297,32 @@ fn outcome(plan: &Plan, failure: &Failure, hit: &Hit) -> String {
 /// warnings are merged. Failures that break the quorum are reported separately. Services that only one
 /// node may run are left out, unless `with_pinned` is set.
 pub(in crate::output::plan) fn unrecovered(plan: &Plan, with_pinned: bool) -> Vec<String> {
-    let mut found: Vec<(_, &Move, Vec<&str>)> = Vec::new();
+    let mut found: IndexMap<_, (&Move, Vec<&str>)> = IndexMap::new();
     let worst = worst(plan);
-    for (at, service) in plan.services.iter().enumerate().filter(|it| it.1.key.is_some()) {
+    for (at, service) in
+        plan.services.iter().enumerate().filter(|(_, service)| service.key.is_some())
+    {
         let Some((failure, hit)) = worst[at] else { continue };
         let is_lost = loses_data(failure, at);
         if !failure.has_quorum || service.spec.mode.is_job() || (hit.after > 0 && !is_lost) {
             continue;
         }
+
         let mut own = failure.moves_of(at).iter();
         let Some((task, why)) = own.find_map(|it| Some((it, reason(plan, it, 1)?))) else {
             continue;
         };
-        if !with_pinned && matches!(task.outcome, Outcome::Pending(.., false)) {
+        let is_pinned = matches!(task.outcome, Outcome::Pending(.., false));
+        if is_pinned && !with_pinned {
             continue;
         }
+
         let key = (is_lost, name(plan, failure), why);
-        match found.iter_mut().find(|it| it.0 == key) {
-            Some(same) => same.2.push(service.name),
-            None => found.push((key, task, vec![service.name])),
-        }
+        let (_, names) = found.entry(key).or_insert((task, Vec::new()));
+        names.push(service.name);
     }
-    let lines = found.into_iter().filter_map(|((is_lost, node, _), task, names)| {
+
+    let lines = found.into_iter().filter_map(|((is_lost, node, _), (task, names))| {
         let verb = match (is_lost, names.len() == 1) {
             (false, true) => "does not recover",
             (false, false) => "do not recover",

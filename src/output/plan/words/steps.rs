@@ -17,10 +17,12 @@ pub(in crate::output::plan) fn safe_order<'a>(
 ) -> Vec<Vec<&'a str>> {
     let Some(extras) = extras else { return Vec::new() };
     let is_next = !replaces(plan);
-    let is_updated = |it: &&Service| {
-        let starts = it.spec.mode.is_job() || it.change.as_ref().is_none_or(|it| it.replaced > 0);
-        it.key.is_some() && it.wanted() > 0 && (is_next || starts)
+    let is_updated = |service: &&Service| {
+        let starts =
+            service.spec.mode.is_job() || service.change.as_ref().is_none_or(|it| it.replaced > 0);
+        service.key.is_some() && service.wanted() > 0 && (is_next || starts)
     };
+
     let updated = plan.services.iter().filter(is_updated).map(|it| it.name).collect();
     let steps = extras.connections.dependencies.steps(&updated);
     if steps.len() > 1 { steps } else { Vec::new() }
@@ -44,8 +46,11 @@ pub(in crate::output) fn order_sentence(steps: &[Vec<&str>], stack: &str) -> Opt
         let list = in_column(&keys, MAX_NAMES);
         if keys.len() > 1 { format!("({list})") } else { list }
     };
+
     let mut shown: Vec<String> = steps.iter().take(MAX_STEPS).map(step).collect();
-    shown.extend((steps.len() > MAX_STEPS).then(|| "… (--format json)".to_owned()));
+    if steps.len() > MAX_STEPS {
+        shown.push("… (--format json)".to_owned());
+    }
     (steps.len() > 1).then(|| {
         format!("Swarm does not wait between services. A safe order: {}", shown.join(" → "))
     })

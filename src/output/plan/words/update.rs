@@ -37,11 +37,15 @@ pub(in crate::output::plan) fn availability(
         return downtime.to_string();
     }
 
-    let before = update.course.initial_running;
-    let least = update.course.min_running;
+    let mut before = update.course.initial_running;
     // Tasks that the deploy removes by scaling down do not count as downtime.
-    let wanted = plan.services.get(update.service).filter(|_| update.is_deploy);
-    let before = wanted.map_or(before, |it| it.wanted().min(before));
+    if update.is_deploy
+        && let Some(service) = plan.services.get(update.service)
+    {
+        before = before.min(service.wanted());
+    }
+
+    let least = update.course.min_running;
     if least >= before {
         entrances.no_downtime(plan.services[update.service].spec).to_owned()
     } else {
@@ -61,6 +65,7 @@ pub(in crate::output::plan) fn delay(spec: &ServiceSpec) -> Option<String> {
     let monitor = millis(config.monitor);
     let monitor = if monitor == 0 { MONITOR } else { monitor };
     let watched = if delay >= monitor { delay.saturating_add(1_000) } else { monitor };
+
     (delay > 0 || monitor != MONITOR).then(|| {
         let wait = match delay {
             0 => String::new(),
@@ -90,6 +95,7 @@ pub(in crate::output::plan) fn health(
         });
         runs.at.checked_sub(ready.max()?).filter(|it| it.abs_diff(assumptions.start) >= 1000)?
     };
+
     let after = time(start);
     (start != assumptions.start)
         .then(|| format!("A new task runs after its first health check, {after} after its start."))
@@ -143,6 +149,7 @@ fn overlap(spec: &ServiceSpec, shared: &[String]) -> String {
     } else {
         format!("both can write to {}", listed(&volumes))
     };
+
     format!(
         "`stop_grace_period` is {}, but Swarm starts the new task after {}: for up to {}, {both}",
         time(grace),
@@ -170,6 +177,7 @@ pub(in crate::output::plan) fn crash(update: &Update) -> String {
         1 => format!("1 of {all} tasks runs the old version"),
         more => format!("{more} of {all} tasks run the old version"),
     };
+
     let end = match crash.state {
         UpdateState::Paused => format!("the update pauses, and {}", run(crash.old_running)),
         UpdateState::RollbackCompleted | UpdateState::RollbackStarted if crash.min_running == 0 => {

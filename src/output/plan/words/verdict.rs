@@ -32,45 +32,87 @@ pub(in crate::output::plan) fn verdict_with(
     swarm: &SwarmSelection,
     extras: Option<PlanExtras>,
 ) -> Conclusion {
-    let blockers = extras.iter().flat_map(|it| it.blockers).map(|it| (Cause::Refused, it.clone()));
-    let concerns = PlanExtras::shown(extras, plan).into_iter().map(|it| {
-        (if it.breaks { Cause::Rejected } else { Cause::NotRunning }, it.message.clone())
-    });
-    let assumed = extras.map(|it| it.assumed).filter(|it| !it.is_empty()).map(|names| {
-        (
-            Cause::NotRunning,
-            format!("this rests on an assumption about {}", crate::output::few(names)),
-        )
-    });
-    // If the simulated order loses tasks too, the plan has that problem already.
-    let varies = extras.is_some_and(|it| it.recovery_varies);
-    let chance = plan.what_if.as_ref().filter(|it| varies && it.is_survived()).map(|it| {
-        let event = lost(plan, &it.lost);
-        (Cause::OrderMatters, format!("whether all tasks recover if {event} depends on chance"))
-    });
-    let closed =
-        extras.and_then(|it| it.closed_ports).map(|it| (Cause::NotRunning, it.clause.clone()));
-    let mut causes: Vec<_> =
-        blockers.chain(causes(plan)).chain(closed).chain(concerns).chain(assumed).collect();
-    if extras.is_some_and(|it| !it.is_certain) {
-        let first = extras.map_or(0, |it| it.blockers.len());
-        let count = self::causes(plan).len();
-        // What fails only because of a guess is a risk like any other.
-        for (cause, _) in causes.iter_mut().skip(first).take(count).filter(|it| it.0.is_fatal()) {
-            *cause = Cause::OrderMatters;
-        }
+    let causes = all_causes(plan, extras);
+    let sign = extras.map_or_else(|| outcome::sign_of_problems(plan), |it| it.sign);
+
+    let mut text = headline(plan, swarm, extras, &causes, sign);
+    // Without a quorum, the problem itself names the managers.
+    if plan.quorum.is_kept()
+        && let Some(nodes) = lost_nodes(plan)
+    {
+        text.extend(["; ", &nodes]);
     }
-    causes.splice(..0, chance);
-    causes.extend(dead_address_clause(plan).map(|it| (Cause::NotRunning, it)));
+    if let Some(nodes) = extras.and_then(|it| it.assumed_nodes) {
+        text.extend(["; assumed ", nodes]);
+    }
+
+    Conclusion { sign: sign.into(), text, causes }
+}
+
+/// Returns a clause for each problem of the simulation and of the extras, the fatal ones first.
+fn all_causes(plan: &Plan, extras: Option<PlanExtras>) -> Vec<(Cause, String)> {
+    let mut all = match extras {
+        Some(extras) => causes_with(plan, extras),
+        None => causes(plan),
+    };
+
+    all.extend(dead_address_clause(plan).map(|it| (Cause::NotRunning, it)));
     let nowhere: Vec<&str> = plan.without_node().map(|it| it.name).collect();
     if !nowhere.is_empty() {
-        causes.push((Cause::NotRunning, format!("no node matches {}", few(&nowhere))));
+        all.push((Cause::NotRunning, format!("no node matches {}", few(&nowhere))));
     }
-    causes.sort_by_key(|it| !it.0.is_fatal());
-    let fatal = causes.iter().filter(|it| it.0.is_fatal()).count();
-    let sign = extras.map_or_else(|| outcome::sign_of_problems(plan), |it| it.sign);
+
+    all.sort_by_key(|(cause, _)| !cause.is_fatal());
+    all
+}
+
+/// Like [`causes`], with what the `plan` command knows besides the simulation.
+fn causes_with(plan: &Plan, extras: PlanExtras) -> Vec<(Cause, String)> {
+    let mut all = Vec::new();
+
+    // If the simulated order loses tasks too, the plan has that problem already.
+    if extras.recovery_varies
+        && let Some(failure) = &plan.what_if
+        && failure.is_survived()
+    {
+        let event = lost(plan, &failure.lost);
+        let text = format!("whether all tasks recover if {event} depends on chance");
+        all.push((Cause::OrderMatters, text));
+    }
+
+    all.extend(extras.blockers.iter().map(|it| (Cause::Refused, it.clone())));
+    for (cause, text) in causes(plan) {
+        // What fails only because of a guess is a risk like any other.
+        let is_guess = cause.is_fatal() && !extras.is_certain;
+        all.push((if is_guess { Cause::OrderMatters } else { cause }, text));
+    }
+
+    all.extend(extras.closed_ports.map(|it| (Cause::NotRunning, it.clause.clone())));
+    for concern in PlanExtras::shown(Some(extras), plan) {
+        let cause = if concern.breaks { Cause::Rejected } else { Cause::NotRunning };
+        all.push((cause, concern.message.clone()));
+    }
+
+    if !extras.assumed.is_empty() {
+        let text = format!("this rests on an assumption about {}", few(extras.assumed));
+        all.push((Cause::NotRunning, text));
+    }
+    all
+}
+
+/// Returns the start of the headline: the first of the `causes`, or what works despite it.
+fn headline(
+    plan: &Plan,
+    swarm: &SwarmSelection,
+    extras: Option<PlanExtras>,
+    causes: &[(Cause, String)],
+    sign: outcome::DeploySign,
+) -> String {
+    let fatal = causes.iter().filter(|(cause, _)| cause.is_fatal()).count();
+    let runs_nowhere = tasks(plan) == 0 && plan.without_node().next().is_some();
     let all = success(plan);
-    let text = match (causes.first(), sign) {
+
+    match (causes.first(), sign) {
         (Some((_, text)), _) if fatal > 1 => {
             format!("{text}, and {}", count(fatal - 1, "more problem"))
         }
@@ -84,25 +126,14 @@ pub(in crate::output::plan) fn verdict_with(
         (_, outcome::DeploySign::Fails) => {
             format!("the deploy stops; `{}` shows where", diff_command(swarm))
         }
-        (Some((_, text)), _) if tasks(plan) == 0 && !nowhere.is_empty() => text.clone(),
-        (Some((_, text)), _) if loses_variable(extras) => text.clone(),
+        (Some((_, text)), _) if runs_nowhere || loses_variable(extras) => text.clone(),
         (Some((_, text)), _) => format!("{all}, but {text}"),
         (None, _) if plan.cluster.down_nodes().next().is_some() => all,
         (None, outcome::DeploySign::Unknown | outcome::DeploySign::Risk) => {
             format!("{all}, but `{}` shows a risk", diff_command(swarm))
         }
         (None, outcome::DeploySign::Works) => all,
-    };
-    // Without a quorum, the problem itself names the managers.
-    let text = match lost_nodes(plan).filter(|_| plan.quorum.is_kept()) {
-        Some(nodes) => format!("{text}; {nodes}"),
-        None => text,
-    };
-    let text = match extras.and_then(|it| it.assumed_nodes) {
-        Some(nodes) => format!("{text}; assumed {nodes}"),
-        None => text,
-    };
-    Conclusion { sign: sign.into(), text, causes }
+    }
 }
 
 /// Whether the deploy lacks a value that the simulation has, so that its tasks may not run.
@@ -121,6 +152,7 @@ fn success(plan: &Plan) -> String {
             more => format!("all {more} tasks can run"),
         };
     };
+
     let event = lost(plan, &failure.lost);
     if failure.hits.is_empty() {
         format!("no task is affected if {event}")
@@ -139,8 +171,8 @@ pub(in crate::output::plan) fn tasks(plan: &Plan) -> u64 {
 /// Names the services that the deploy creates or changes in a running swarm. Returns `None` if there are none,
 /// or if it is not known what runs.
 pub(in crate::output::plan) fn changed(plan: &Plan) -> Option<String> {
-    let is_changed = |it: &&Service| {
-        it.key.is_some() && it.change.as_ref().is_none_or(|it| !it.fields.is_empty())
+    let is_changed = |service: &&Service| {
+        service.key.is_some() && service.change.as_ref().is_none_or(|it| !it.fields.is_empty())
     };
     let names: Vec<&str> = plan.services.iter().filter(is_changed).map(|it| it.name).collect();
     (plan.cluster.running.is_some() && !names.is_empty()).then(|| few(&names))
@@ -196,6 +228,7 @@ fn clause(plan: &Plan, cause: Cause, them: &[Problem]) -> String {
     let update = plural(them.len(), "update");
     let network = plural(them.len(), "network");
     let verb = |one: &'static str, many: &'static str| if them.len() == 1 { one } else { many };
+
     match cause {
         Cause::NoQuorum => "the managers have no quorum, so Swarm refuses the deploy".to_owned(),
         Cause::Refused => format!("the deploy stops at {}", services()),
@@ -232,6 +265,7 @@ fn not_survived(plan: &Plan, failure: &Failure) -> String {
     if !failure.has_quorum {
         return format!("the managers lose their quorum if {event}");
     }
+
     let is_replaced = |task: &Move| matches!(task.outcome, Outcome::To(_) | Outcome::Gone);
     let emptied = failure
         .hits
@@ -241,6 +275,7 @@ fn not_survived(plan: &Plan, failure: &Failure) -> String {
     if names.is_empty() || !failure.moves.iter().all(is_replaced) {
         return format!("not all tasks recover if {event}");
     }
+
     let verb = if names.len() == 1 { "starts" } else { "start" };
     format!("{} {verb} with an empty volume if {event}", few(&names))
 }
@@ -266,9 +301,9 @@ pub(in crate::output) fn resumes(service: Option<&str>, tasks: Option<usize>) ->
 
 /// Returns a sentence for each unfinished update that the deploy continues.
 pub(in crate::output::plan) fn resumed(plan: &Plan) -> Vec<String> {
-    let resumed = plan.services.iter().filter_map(|it| {
-        let tasks = it.resumes()?;
-        Some(resumes(Some(it.name), Some(tasks)))
+    let resumed = plan.services.iter().filter_map(|service| {
+        let tasks = service.resumes()?;
+        Some(resumes(Some(service.name), Some(tasks)))
     });
     resumed.collect()
 }
@@ -276,11 +311,12 @@ pub(in crate::output::plan) fn resumed(plan: &Plan) -> Vec<String> {
 /// Warns about running services that seem unchanged, but whose settings the inventory has only in
 /// part.
 pub(in crate::output::plan) fn partly_known(plan: &Plan) -> Option<String> {
-    let is_open = |it: &&Service| {
-        let change = it.change.as_ref();
-        let is_open = |it: &Change| it.is_partly_known && it.replaced == 0 && it.refused.is_none();
-        change.is_some_and(is_open) && !it.spec.mode.is_job()
+    let seems_unchanged =
+        |it: &Change| it.is_partly_known && it.replaced == 0 && it.refused.is_none();
+    let is_open = |service: &&Service| {
+        service.change.as_ref().is_some_and(seems_unchanged) && !service.spec.mode.is_job()
     };
+
     let services: Vec<&str> = plan.services.iter().filter(is_open).map(|it| it.name).collect();
     (!services.is_empty()).then(|| {
         format!(

@@ -22,13 +22,17 @@ const VALUES: usize = 6;
 /// Explains a placement, such as "2 of 5 nodes match `node.role == worker`". Returns `None` if no
 /// task runs or the reason was not computed.
 pub(in crate::output::plan) fn why(plan: &Plan, service: &Service) -> Option<String> {
-    let why = service.why.as_ref().filter(|_| service.running() > 0)?;
+    let why = service.why.as_ref()?;
+    if service.running() == 0 {
+        return None;
+    }
+
     let is_global = matches!(service.spec.mode, Mode::Global(_) | Mode::GlobalJob(_));
-    let mut parts = Vec::new();
     if why.stays && !is_global {
         return Some("its tasks already run there".to_owned());
     }
-    parts.push(if is_global { everywhere(plan, why) } else { choice(plan, why) });
+
+    let mut parts = vec![if is_global { everywhere(plan, why) } else { choice(plan, why) }];
     parts.extend(why.spread.iter().map(spread));
     if why.full.len() > REASONS {
         let nodes: usize = why.full.iter().map(|it| it.nodes.len()).sum();
@@ -69,11 +73,13 @@ fn conditions(why: &Why, nodes: usize) -> String {
     let mut push = |many: &str, one: &str, rest: &str| {
         all.push(format!("{} {rest}", if nodes == 1 { one } else { many }));
     };
+
     if why.closed > 0 {
         push("accept", "accepts", "new tasks");
     }
     if !why.constraints.is_empty() {
-        let texts = why.constraints.iter().map(|it| format!("`{}`", words::constraint(&it.0)));
+        let texts =
+            why.constraints.iter().map(|(text, _)| format!("`{}`", words::constraint(text)));
         push("match", "matches", &listed(&texts.collect::<Vec<_>>()));
     }
     for (lack, _) in &why.lacks {
@@ -84,6 +90,7 @@ fn conditions(why: &Why, nodes: usize) -> String {
             _ => push("have", "has", "the platform of the image"),
         }
     }
+
     all.dedup();
     listed(&all)
 }
@@ -98,26 +105,32 @@ fn spread(spread: &Spread) -> String {
     if spread.values.len() == 1 {
         return format!("spread over `{}`, which is the same on all of them", spread.label);
     }
+
     let mut values: Vec<String> = spread.values.iter().take(VALUES).map(value).collect();
     if spread.values.len() > VALUES {
         values.push(format!("{} more", spread.values.len() - VALUES));
     }
-    let least = spread.values.values().min().copied().unwrap_or_default();
-    let most = spread.values.values().max().copied().unwrap_or_default();
-    let why = match spread.idle.as_slice() {
-        [_, ..] if most > least + 1 => {
-            let group = |value: &String| match value.as_str() {
-                "" => "without the label".to_owned(),
-                value => format!("in {value}"),
-            };
-            let idle: Vec<String> = spread.idle.iter().map(group).collect();
-            format!(
-                " (uneven: when Swarm divides the tasks, it also counts the nodes {}, although \
-                 they cannot run any)",
-                listed(&idle)
-            )
-        }
-        _ => String::new(),
-    };
+
+    let why = why_uneven(spread).unwrap_or_default();
     format!("spread over `{}`: {}{why}", spread.label, values.join(", "))
+}
+
+/// Returns a remark in parentheses if nodes that cannot run the service make its spread uneven.
+fn why_uneven(spread: &Spread) -> Option<String> {
+    let least = *spread.values.values().min()?;
+    let most = *spread.values.values().max()?;
+    if spread.idle.is_empty() || most <= least + 1 {
+        return None;
+    }
+
+    let group = |value: &String| match value.as_str() {
+        "" => "without the label".to_owned(),
+        value => format!("in {value}"),
+    };
+    let idle: Vec<String> = spread.idle.iter().map(group).collect();
+    Some(format!(
+        " (uneven: when Swarm divides the tasks, it also counts the nodes {}, although \
+         they cannot run any)",
+        listed(&idle)
+    ))
 }
