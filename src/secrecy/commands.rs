@@ -10,12 +10,14 @@ pub(super) fn defused(text: &str, is_allowed: impl Fn(&str) -> bool) -> Cow<'_, 
     if !text.contains("::") && !text.contains("##") {
         return Cow::Borrowed(text);
     }
+
     let mut out = String::with_capacity(text.len());
     for line in text.split_inclusive(['\n', '\r']) {
         if is_allowed(line.trim_end_matches('\n')) {
             out.push_str(line);
             continue;
         }
+
         // In a JSON string, this escape leaves the value unchanged.
         let line = line.replace("##[", r"#\u0023[").replace("##vso[", r"#\u0023vso[");
         if is_command(&line) {

@@ -46,6 +46,7 @@ pub(crate) fn add_outside_file(path: &Path, text: &str) {
         for (before, value) in text.lines().filter_map(|it| it.split_once(['=', ':'])) {
             let mut words = before.rsplit(|c: char| !c.is_ascii_alphanumeric() && c != '_');
             files.names.extend(words.find(|it| !it.is_empty()).map(str::to_owned));
+
             let value = value.trim().trim_matches(['"', '\'']);
             if is_distinctive(value) && files.values.len() < MAX_TRACED {
                 files.values.push(value.to_owned());
@@ -96,8 +97,11 @@ impl<'a> Confidential<'a> {
         values.extend(credentials.take(MAX_TRACED).cloned());
         let strings = FxHashSet::default();
         let mut found = Self { sources, environment, outside: outside.collect(), strings, values };
-        let is_hidden = |it: &&VariableUse| {
-            it.is_set && !stack.unknown_variables.contains(&it.name) && found.has_variable(&it.name)
+
+        let is_hidden = |used: &&VariableUse| {
+            used.is_set
+                && !stack.unknown_variables.contains(&used.name)
+                && found.has_variable(&used.name)
         };
         found.strings = stack.variables.iter().filter(is_hidden).map(|it| it.place.span).collect();
         found

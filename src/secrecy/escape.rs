@@ -53,6 +53,7 @@ impl io::Write for ControlEscaper<'_> {
             write!(self.0, "\\u{number:04x}")?;
             done = at + length;
         }
+
         self.0.write_all(&bytes[done..])?;
         Ok(bytes.len())
     }

@@ -59,12 +59,16 @@ fn starred(path: &str, name: &str, value: &Value, depth: usize) -> Value {
 }
 
 fn leaks(path: &str, name: &str, text: &str) -> Vec<Range<usize>> {
-    let context = match () {
-        () if path.contains("Env[") => Context::Environment,
-        () if path.contains("Labels[") => Context::Label,
-        () if ["Options[", "DriverOpts["].iter().any(|it| path.contains(it)) => Context::Option,
-        () => Context::Other,
+    let context = if path.contains("Env[") {
+        Context::Environment
+    } else if path.contains("Labels[") {
+        Context::Label
+    } else if path.contains("Options[") || path.contains("DriverOpts[") {
+        Context::Option
+    } else {
+        Context::Other
     };
+
     let mut ranges = secret::shapes(text);
     if context == Context::Environment {
         ranges.extend(secret::in_variable(name, text));

@@ -25,20 +25,21 @@ pub(super) fn add_forms(text: &str, found: &mut BTreeSet<String>) {
             values.push(value);
         }
     }
+
     let interpolated = values.iter().filter(|it| it.contains('$'));
     values.extend(interpolated.flat_map(|it| interpolated_forms(it)).collect::<Vec<_>>());
-    for value in values {
-        for line in value.lines() {
-            let is_syntax = |c: char| c.is_whitespace() || "\"'*&@%!".contains(c);
-            let line = line.trim_matches(is_syntax);
-            let quoted = quote(line);
-            // A YAML tag or a command-line option can precede the value.
-            let is_odd = |it: &&str| it.len() >= BEGINNING && !it.bytes().all(is_plain);
-            let words = line.split_whitespace().filter(is_odd);
-            for variant in words.chain([line, quoted.trim_matches('"')]) {
-                if variant.len() >= SHORTEST {
-                    found.insert(variant.to_owned());
-                }
+
+    for line in values.iter().flat_map(|it| it.lines()) {
+        let is_syntax = |c: char| c.is_whitespace() || "\"'*&@%!".contains(c);
+        let line = line.trim_matches(is_syntax);
+        let quoted = quote(line);
+
+        // A YAML tag or a command-line option can precede the value.
+        let is_odd = |it: &&str| it.len() >= BEGINNING && !it.bytes().all(is_plain);
+        let words = line.split_whitespace().filter(is_odd);
+        for variant in words.chain([line, quoted.trim_matches('"')]) {
+            if variant.len() >= SHORTEST {
+                found.insert(variant.to_owned());
             }
         }
     }
@@ -53,9 +54,11 @@ fn interpolated_forms(secret: &str) -> Vec<String> {
     let real = substitution.uses.iter().filter(|it| !stray.contains(&it.range.start));
     let mut public: FxHashSet<&str> =
         real.map(|it| it.written.as_str()).filter(|it| !is_odd(it)).collect();
+
     let is_separator = |c: char| !c.is_alphanumeric() && c != '_';
     let hashes = secret::HASH_PREFIXES.iter().filter_map(|it| secret.find(it));
     public.extend(hashes.filter_map(|at| secret[at + 1..].split(is_separator).next()));
+
     let is_distinct = |it: &&str| it.len() >= BEGINNING || !it.bytes().all(is_plain);
     let pieces = secret.split(is_separator).filter(is_distinct).filter(|it| !public.contains(it));
     let mut forms: Vec<String> = pieces.map(str::to_owned).collect();

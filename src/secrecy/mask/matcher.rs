@@ -76,7 +76,8 @@ impl Matcher {
     pub(super) fn add_value(&mut self, value: &str, even_if_public: bool) {
         // JSON doubles backslashes, which changes where the words begin.
         for form in [value, &value.replace('\\', r"\\")] {
-            let start = form.char_indices().nth(MAX_VALUE_LENGTH).map_or(form, |it| &form[..it.0]);
+            let start =
+                form.char_indices().nth(MAX_VALUE_LENGTH).map_or(form, |(end, _)| &form[..end]);
             let joined = Words::new(start).joined.trim_end().to_owned();
             if joined.len() >= MIN_VALUE && (even_if_public || self.values.len() < MAX_VALUES) {
                 if !self.values.contains_key(&joined) {
@@ -128,7 +129,7 @@ impl Matcher {
             return Vec::new();
         }
         let words = Words::new(text);
-        let place = |index: usize| words.places[index].1.clone();
+        let place = |index: usize| words.place(index);
 
         let mut hidden = Vec::new();
         for (index, word) in words.iter().enumerate() {
@@ -209,6 +210,7 @@ fn is_json_number(text: &str, word: &Range<usize>) -> bool {
     if !text[word.clone()].chars().all(is_numeric) {
         return false;
     }
+
     let before = text[..word.start].trim_end_matches(is_numeric).trim_end_matches(' ');
     let after = text[word.end..].trim_start_matches(is_numeric);
     let is_item = before.ends_with("[\n") || before.ends_with(",\n");

@@ -91,6 +91,7 @@ pub(crate) fn enable(
             state.of_process.push(secret.to_owned());
         }
     }
+
     state.public.add(arguments);
     SHOWS_SECRETS.get_or_init(|| shows_secrets);
     STATE.get_or_init(|| Mutex::new(state));
@@ -120,6 +121,7 @@ pub(crate) fn add_stack(name: &str, environment: &Environment, sources: &Sources
             state.variables.entry(variable.clone()).or_default().insert(value.clone());
             secrets(variable, value).for_each(|it| state.matcher.add_secret(it));
         }
+
         state.public.add(name);
         for (_, source) in sources.all() {
             state.public.add(&source.name);
@@ -168,6 +170,7 @@ pub(crate) fn add_outside_file(path: &Path, text: &str) {
         if text.is_empty() || confidential::is_outside(text) {
             return;
         }
+
         state.matcher.add_words(text);
         assigned_values(text).for_each(|it| state.matcher.add_value(it, false));
         state.public.add(&path.to_string_lossy());
@@ -177,7 +180,10 @@ pub(crate) fn add_outside_file(path: &Path, text: &str) {
 
 /// Returns the values of the `NAME=value` lines in `text`.
 pub(super) fn assigned_values(text: &str) -> impl Iterator<Item = &str> {
-    text.lines().filter_map(|it| Some(it.split_once('=')?.1)).filter(|it| !it.is_empty())
+    text.lines()
+        .filter_map(|it| it.split_once('='))
+        .map(|(_, value)| value)
+        .filter(|it| !it.is_empty())
 }
 
 /// Returns whether `text` is the content of a file outside the repository, which must not be quoted.

@@ -34,6 +34,12 @@ impl Words {
         self.joined.split_terminator(' ')
     }
 
+    /// Returns the bytes of a word in the original text.
+    pub(super) fn place(&self, index: usize) -> Range<usize> {
+        let (_, place) = &self.places[index];
+        place.clone()
+    }
+
     /// Returns the indexes of the words that overlap a non-empty range of `joined`.
     pub(super) fn overlapping(&self, range: Range<usize>) -> Range<usize> {
         let count_up_to = |at: usize| self.places.partition_point(|(start, _)| *start <= at);
@@ -93,6 +99,7 @@ fn escape_length(text: &[u8]) -> Option<usize> {
         let length = text[from..].iter().take(9).position(|it| *it == end)?;
         Some(hex(from, length)? + 1)
     };
+
     match text {
         [0x1b, b'[', rest @ ..] => {
             let length = rest.iter().position(|it| !matches!(it, b'0'..=b'9' | b';'))?;
