@@ -40,6 +40,7 @@ pub(super) fn of(client: &Client) -> Value {
             "workspaceFolders": { "supported": true, "changeNotifications": true },
         },
     });
+
     if client.pulls {
         capabilities["diagnosticProvider"] = json!({
             "identifier": "swarm-plan",
@@ -50,6 +51,7 @@ pub(super) fn of(client: &Client) -> Value {
     if client.reads_pages {
         capabilities["workspace"]["textDocumentContent"] = json!({ "schemes": ["swarm-plan"] });
     }
+
     json!({
         "capabilities": capabilities,
         "serverInfo": { "name": "swarm-plan", "version": env!("CARGO_PKG_VERSION") },

@@ -59,12 +59,14 @@ pub(super) fn check(job: Job, projects: &Projects, base: &Environment, disk: &Ov
     let workspace = projects.workspace(disk, base).with_files(recorded.clone());
     // An editor's workspace skips what it cannot read, so this does not fail.
     let inputs = deploy.read_from(&workspace).unwrap_or_default();
+
     let mut sources = inputs.sources.clone();
     let mut analyzed = inputs.findings(&mut sources);
     if inputs.files.is_empty() {
         // An inventory is checked without a stack.
         analyzed.report.findings.retain(|it| is_about_nodes(it.rule));
     }
+
     let index = related
         .keys
         .iter()
@@ -73,12 +75,12 @@ pub(super) fn check(job: Job, projects: &Projects, base: &Environment, disk: &Ov
     let clues = Clues::of(&analyzed.stack, &inputs.environment);
     let record = recorded.take_record();
     let mut report = StackReport::new(index, &inputs, sources.clone(), &mut analyzed, clues);
-    for (id, it) in sources.all() {
-        report.sources.rename(id, clean(&inputs.working_dir.join(&it.name)).display().to_string());
-    }
+    make_paths_absolute(&mut report, &sources, &inputs.working_dir);
+
     // Fixes work on the analysis.
     analyzed.report.findings.clone_from(&report.findings);
     analyzed.report.silenced = std::mem::take(&mut report.silenced);
+
     let snapshot = Snapshot {
         baselines: projects.baselines(&inputs.deploy, disk),
         listed_elsewhere: related.listed_elsewhere(&report, &projects.workspace(disk, base)),
@@ -94,10 +96,19 @@ pub(super) fn check(job: Job, projects: &Projects, base: &Environment, disk: &Ov
         findings: OnceLock::new(),
         placements: OnceLock::new(),
     };
+
+    // Searching a commit for stacks is slow, so the findings do not wait for that.
     if projects.commits.is_ready_for(&snapshot) {
         snapshot.past(projects, base);
     }
     snapshot
+}
+
+/// Names the `sources` of a report by their absolute paths, as the editor does.
+fn make_paths_absolute(report: &mut StackReport, sources: &Sources, working_dir: &Path) {
+    for (id, source) in sources.all() {
+        report.sources.rename(id, clean(&working_dir.join(&source.name)).display().to_string());
+    }
 }
 
 impl Deref for Snapshot {
@@ -156,7 +167,7 @@ impl Snapshot {
 
     /// Returns the files in which the stack can have findings.
     pub(super) fn paths(&self) -> impl Iterator<Item = &Path> {
-        self.report.sources.all().map(|it| Path::new(&it.1.name))
+        self.report.sources.all().map(|(_, source)| Path::new(&source.name))
     }
 
     /// Returns the placement of each service's tasks, computed on first use.
@@ -181,7 +192,9 @@ impl Snapshot {
 
     /// Returns the source that was read from `path`, if the check used that file.
     pub(super) fn source(&self, path: &Path) -> Option<SourceId> {
-        self.report.sources.all().find(|it| path.as_os_str() == it.1.name.as_str()).map(|it| it.0)
+        let (id, _) =
+            self.report.sources.all().find(|(_, it)| path.as_os_str() == it.name.as_str())?;
+        Some(id)
     }
 
     /// Returns the absolute path of a source.

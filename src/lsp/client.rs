@@ -72,13 +72,15 @@ impl Client {
         let can = |path: &str| params.pointer(&format!("/capabilities/{path}"));
         let yes = |path: &str| can(path).and_then(Value::as_bool).unwrap_or_default();
         let has = |path: &str| can(path).is_some_and(Value::is_object);
+
         let offered = can("general/positionEncodings").and_then(Value::as_array);
         let offered = offered.map_or(&[][..], Vec::as_slice).iter().filter_map(Value::as_str);
         let formats = can("textDocument/hover/contentFormat").and_then(Value::as_array);
         let initial = section(params.get("initializationOptions").unwrap_or(&Value::Null));
         // Asked to refresh, Neovim does not pull the diagnostics of open buffers again.
         let is_neovim = params.pointer("/clientInfo/name").is_some_and(|it| it == "Neovim");
-        let mut client = Self {
+
+        Self {
             encoding: Encoding::of(offered),
             related: yes("textDocument/publishDiagnostics/relatedInformation"),
             pulls: has("textDocument/diagnostic") && !is_neovim,
@@ -101,19 +103,12 @@ impl Client {
                 diagnostics: yes("workspace/diagnostics/refreshSupport"),
             },
             reads_pages: has("workspace/textDocumentContent"),
-            folders: Vec::new(),
+            folders: workspace_folders(params),
             settings: ClientSettings::of(&initial),
             initial,
             commands: commands(params.pointer("/initializationOptions/commands")),
             uris: BTreeMap::new(),
-        };
-        let uri = |it: &Value| it.as_str().map(|it| path_of(&Uri(it.to_owned())));
-        let folders = params.get("workspaceFolders").and_then(Value::as_array);
-        client.folders = match folders {
-            Some(folders) => folders.iter().filter_map(|it| it.get("uri").and_then(uri)).collect(),
-            None => params.get("rootUri").and_then(uri).into_iter().collect(),
-        };
-        client
+        }
     }
 
     /// Applies the editor's configuration.
@@ -154,6 +149,15 @@ impl Client {
     }
 }
 
+/// Reads the workspace folders from the parameters of `initialize`, or else the single root.
+fn workspace_folders(params: &Value) -> Vec<PathBuf> {
+    let path = |uri: &Value| uri.as_str().map(|it| path_of(&Uri(it.to_owned())));
+    match params.get("workspaceFolders").and_then(Value::as_array) {
+        Some(folders) => folders.iter().filter_map(|it| it.get("uri").and_then(path)).collect(),
+        None => params.get("rootUri").and_then(path).into_iter().collect(),
+    }
+}
+
 fn commands(list: Option<&Value>) -> Vec<String> {
     let list = list.and_then(Value::as_array).into_iter().flatten();
     list.filter_map(Value::as_str).map(str::to_owned).collect()
@@ -167,7 +171,10 @@ fn section(value: &Value) -> Map<String, Value> {
 
 impl ClientSettings {
     fn of(map: &Map<String, Value>) -> Self {
-        let off = map.iter().filter(|it| it.1.as_bool() == Some(false)).map(|it| it.0.clone());
+        let off = map
+            .iter()
+            .filter(|(_, value)| value.as_bool() == Some(false))
+            .map(|(name, _)| name.clone());
         let text = |key: &str| {
             let text = map.get(key).and_then(Value::as_str).map(str::trim);
             text.filter(|it| !it.is_empty()).map(str::to_owned)

@@ -64,8 +64,8 @@ impl Commits {
 
     /// Forgets the commits whose stacks were found with ignored files that have changed since.
     pub(super) fn forget_outdated(&self) {
-        lock(&self.0).retain(|_, it| {
-            it.1.get().and_then(Option::as_ref).is_none_or(|it| it.1.holds_in(&Disk))
+        lock(&self.0).retain(|_, (_, commit)| {
+            commit.get().and_then(Option::as_ref).is_none_or(|(_, record)| record.holds_in(&Disk))
         });
     }
 
@@ -81,11 +81,12 @@ impl Commits {
     fn last(&self, root: &Path) -> LazyCommit {
         let mut all = lock(&self.0);
         let head = Head::of(root);
-        let known = all.entry(root.to_owned()).or_default();
-        if known.0 != head {
-            *known = (head, Arc::default());
+        let (known_head, commit) = all.entry(root.to_owned()).or_default();
+        if *known_head != head {
+            *known_head = head;
+            *commit = Arc::default();
         }
-        Arc::clone(&known.1)
+        Arc::clone(commit)
     }
 }
 
@@ -101,6 +102,17 @@ struct KeptState {
 }
 
 impl OldStates {
+    /// Returns the state of a stack, if it was kept for the same commit and inputs.
+    fn get(&self, key: &Key, head: &Head, deploy: &StackDeploy) -> Option<Arc<OldState>> {
+        let all = lock(&self.0);
+        let kept = all.get(key)?;
+        (kept.head == *head && kept.deploy.has_same_inputs(deploy)).then(|| Arc::clone(&kept.state))
+    }
+
+    fn keep(&self, key: Key, state: KeptState) {
+        lock(&self.0).insert(key, state);
+    }
+
     /// Returns those that outlast an edit of `path`. A state includes today's nodes and neighbors, so only that of
     /// the edited stack does.
     pub(super) fn of_stacks_with(&self, path: &Path) -> Self {
@@ -126,6 +138,7 @@ impl Commit {
             self.pairs =
                 today.keys.iter().cloned().zip(self.earlier.pair_again(&deploys)).collect();
         }
+
         let mut new = StackDeploy { name: Some(snapshot.name.clone()), ..snapshot.deploy.clone() };
         let old = self.earlier.version(self.pairs.get(key).copied().flatten(), &mut new, true)?;
         Ok((self.earlier.texts(), old))
@@ -150,15 +163,9 @@ pub(super) fn compare(snapshot: &Snapshot, projects: &Projects, variables: &Envi
 
     let head = Head::of(&root);
     let commit = projects.commits.last(&root);
-    let commit = commit.get_or_init(|| {
-        let mut earlier =
-            EarlierProject::open(&root, "HEAD", projects.settings.clone(), Some(&today)).ok()?;
-        let neighbors =
-            earlier.neighbors(&projects.workspace(&snapshot.tree, variables)).unwrap_or_default();
-        let record = unversioned(&*earlier.texts(), snapshot, projects);
-        Some((Mutex::new(Commit { earlier, neighbors, pairs: BTreeMap::new() }), record))
-    });
+    let commit = commit.get_or_init(|| read_commit(&root, &today, snapshot, projects, variables));
     let Some((commit, _)) = commit else { return Past::Unknown };
+
     let Ok((files, old)) = lock(commit).version(snapshot) else {
         return Past::Unknown;
     };
@@ -166,22 +173,36 @@ pub(super) fn compare(snapshot: &Snapshot, projects: &Projects, variables: &Envi
     if deploy.has_same_inputs(&snapshot.deploy) && reads_the_same(snapshot, &*files) {
         return Past::Same;
     }
+
     let key = &snapshot.job.key;
-    let states = &projects.old_states.0;
-    let kept = lock(states)
-        .get(key)
-        .filter(|it| it.head == head && it.deploy.has_same_inputs(&deploy))
-        .map(|it| Arc::clone(&it.state));
-    let state = kept.or_else(|| {
-        let workspace = projects.workspace(&snapshot.tree, variables).with_files(files);
-        let loaded = Loaded::read(deploy.clone(), &workspace).ok()?;
-        let mut state = OldState::revision(loaded, "HEAD", Depth::Secrets);
-        state.others = lock(commit).other_stacks(snapshot);
-        let state = Arc::new(state);
-        lock(states).insert(key.clone(), KeptState { head, deploy, state: Arc::clone(&state) });
-        Some(state)
-    });
-    state.map_or(Past::Unknown, |it| different(snapshot, it))
+    if let Some(state) = projects.old_states.get(key, &head, &deploy) {
+        return different(snapshot, state);
+    }
+
+    let workspace = projects.workspace(&snapshot.tree, variables).with_files(files);
+    let Ok(loaded) = Loaded::read(deploy.clone(), &workspace) else { return Past::Unknown };
+    let mut state = OldState::revision(loaded, "HEAD", Depth::Secrets);
+    state.others = lock(commit).other_stacks(snapshot);
+
+    let state = Arc::new(state);
+    projects.old_states.keep(key.clone(), KeptState { head, deploy, state: Arc::clone(&state) });
+    different(snapshot, state)
+}
+
+/// Finds the stacks of the last commit, and records what they take from the disk.
+fn read_commit(
+    root: &Path,
+    today: &Project,
+    snapshot: &Snapshot,
+    projects: &Projects,
+    variables: &Environment,
+) -> Option<(Mutex<Commit>, Record)> {
+    let mut earlier =
+        EarlierProject::open(root, "HEAD", projects.settings.clone(), Some(today)).ok()?;
+    let neighbors =
+        earlier.neighbors(&projects.workspace(&snapshot.tree, variables)).unwrap_or_default();
+    let record = unversioned(&*earlier.texts(), snapshot, projects);
+    Some((Mutex::new(Commit { earlier, neighbors, pairs: BTreeMap::new() }), record))
 }
 
 /// Records the inputs that a commit takes from the disk, such as an ignored `.env`, and those that are still missing.
@@ -189,8 +210,9 @@ fn unversioned(commit: &dyn Files, snapshot: &Snapshot, projects: &Projects) -> 
     let env_files = snapshot.related.deploys.values().flat_map(StackDeploy::all_env_files);
     let mut asked: Vec<_> = env_files.map(|it| (Question::Content, it.clone())).collect();
     projects.for_each_question(|question, path| asked.push((question, path.to_owned())));
+
     let disk = Recorded::new(&Disk, Record::default());
-    for (question, path) in asked.iter().filter(|it| !commit.is_tracked(&it.1)) {
+    for (question, path) in asked.iter().filter(|(_, path)| !commit.is_tracked(path)) {
         if question == &Question::Content && commit.is_ignored(path) || !path.exists() {
             // A failure is recorded too.
             let _ = disk.read(path);
@@ -209,15 +231,18 @@ fn reads_the_same(snapshot: &Snapshot, commit: &dyn Files) -> bool {
 
 fn different(snapshot: &Snapshot, old: Arc<OldState>) -> Past {
     let mut found = consequences(&snapshot.with_unknown_variables(), None, &old, false).findings;
+    let checked = &snapshot.report.findings;
+
     found.retain(|new| {
         // The error that takes a route down is already on its line.
-        let is_cause = |it: &Finding| {
-            it.is_certain && it.route_faults.iter().any(|it| new.route_faults.contains(it))
+        let is_cause = |known: &Finding| {
+            known.is_certain && known.route_faults.iter().any(|it| new.route_faults.contains(it))
         };
+        let is_explained =
+            || new.rule == crate::rules::id::ROUTE_REMOVED && checked.iter().any(is_cause);
         new.origin == Origin::Change
-            && !(new.rule == crate::rules::id::ROUTE_REMOVED
-                && snapshot.report.findings.iter().any(is_cause))
-            && !snapshot.report.findings.iter().any(|it| it.is_at_place_of(new))
+            && !is_explained()
+            && !checked.iter().any(|it| it.is_at_place_of(new))
     });
     Past::Different(old, found)
 }

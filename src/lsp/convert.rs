@@ -94,6 +94,7 @@ impl Lines {
         if line >= self.starts.len() {
             return text.len();
         }
+
         let range = self.line(text, line);
         let wanted = position.character as usize;
         let mut column = 0;
@@ -144,6 +145,7 @@ pub(super) fn path_of(uri: &Uri) -> PathBuf {
         Some(rest) => rest.find('/').map_or("/", |at| &rest[at..]),
         None => rest,
     };
+
     let rest = rest.split(['?', '#']).next().unwrap_or_default();
     let path = percent_decode_str(rest).decode_utf8_lossy();
     let drive = cfg!(windows) && path.as_bytes().get(2) == Some(&b':');
@@ -161,7 +163,7 @@ pub(super) fn uri_of(path: &Path) -> Uri {
         return Uri(path.into_owned());
     }
     let path = if cfg!(windows) { format!("/{}", path.replace('\\', "/")) } else { path.into() };
-    let path = path.strip_prefix("///").filter(|_| cfg!(windows)).unwrap_or(&path);
+    let path = if cfg!(windows) { path.strip_prefix("///").unwrap_or(&path) } else { &path };
     Uri(format!("file://{}", utf8_percent_encode(path, ESCAPED_IN_PATH)))
 }
 

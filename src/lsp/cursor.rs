@@ -46,6 +46,14 @@ pub(super) enum Segment {
 }
 
 impl Segment {
+    /// Whether content at `column` is nested in this. A list item can have the column of its key.
+    fn encloses(&self, column: usize, is_item: bool) -> bool {
+        match self {
+            Self::Key(own, _) if is_item => *own <= column,
+            _ => self.column() < column,
+        }
+    }
+
     fn column(&self) -> usize {
         match self {
             Self::Dash(column) | Self::Key(column, _) => *column,
@@ -63,10 +71,12 @@ pub(super) fn place(text: &str, offset: usize) -> Option<Place> {
     if let Some(place) = flow::place(text, offset) {
         return Some(place);
     }
+
     let (segments, rest) = segments(before);
     let typed = &before[rest..];
     let quoted = typed.starts_with(['"', '\'']);
     let typed_start = start + rest + usize::from(quoted);
+
     let column = segments.first().map_or(rest, Segment::column);
     let is_item = matches!(segments.first(), Some(Segment::Dash(_)));
     let mut path = parents(text, start, column, is_item)?;
@@ -76,6 +86,7 @@ pub(super) fn place(text: &str, offset: usize) -> Option<Place> {
         Some(Segment::Key(..)) => Slot::Value,
     };
     extend(&mut path, &segments);
+
     Some(Place {
         path,
         slot,
@@ -171,6 +182,7 @@ fn key(text: &str) -> Option<(String, usize)> {
         let fits = after.is_empty() || after.starts_with([' ', '\r']);
         return fits.then(|| (text[1..end].to_owned(), text.len() - after.len()));
     }
+
     if text.starts_with(['#', '[', '{', '|', '>', '!', '&', '*', '%', '@', '`']) {
         return None;
     }
@@ -200,6 +212,7 @@ pub(super) fn parents(
     let mut column = column;
     // While searching for the parent of a list item, this counts the items before it.
     let mut item = is_item.then_some(0_usize);
+
     for line in text.get(..start)?.lines().rev() {
         if column == 0 && item.is_none() {
             break;
@@ -209,24 +222,21 @@ pub(super) fn parents(
         if content.trim_end().is_empty() || content.starts_with('#') || indent > column {
             continue;
         }
+
         let (segments, rest) = segments(line);
-        let parent = match &mut item {
-            Some(before) => {
-                if matches!(segments.first(), Some(Segment::Dash(it)) if *it == column) {
-                    *before += 1;
-                    continue;
-                }
-                segments.iter().rposition(|it| match it {
-                    Segment::Dash(it) => *it < column,
-                    Segment::Key(it, _) => *it <= column,
-                })
-            }
-            None => segments.iter().rposition(|it| it.column() < column),
-        };
+        if let Some(before) = &mut item
+            && segments.first() == Some(&Segment::Dash(column))
+        {
+            *before += 1;
+            continue;
+        }
+
+        let parent = segments.iter().rposition(|it| it.encloses(column, item.is_some()));
         let Some(parent) = parent else { continue };
         if parent + 1 == segments.len() && !opens(line.get(rest..).unwrap_or_default()) {
             return None;
         }
+
         if let Some(before) = item.take() {
             path.push(before.to_string());
         }
@@ -239,6 +249,7 @@ pub(super) fn parents(
         }
         column = segments[0].column();
     }
+
     path.extend(item.map(|it| it.to_string()));
     path.reverse();
     Some(path)
@@ -249,7 +260,7 @@ pub(super) fn parents(
 fn opens(rest: &str) -> bool {
     let mut rest = rest.trim();
     while rest.starts_with(['&', '!']) {
-        rest = rest.split_once(' ').map_or("", |it| it.1).trim_start();
+        rest = rest.split_once(' ').map_or("", |(_, after)| after).trim_start();
     }
     rest.is_empty() || rest.starts_with('#')
 }

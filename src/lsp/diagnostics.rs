@@ -35,28 +35,19 @@ pub(super) fn of(path: &Path, mut stacks: Vec<&Snapshot>, client: &Client) -> Ve
     if stacks.iter().any(|it| !it.files.is_empty()) {
         stacks.retain(|it| !it.files.is_empty());
     }
+
     let has_finding = |stack: &&Snapshot| {
         let source = stack.source(path);
-        stack
-            .report
-            .findings
-            .iter()
-            .chain(stack.consequences())
-            .any(|it| Some(it.span.source) == source)
+        let mut findings = stack.report.findings.iter().chain(stack.consequences());
+        findings.any(|it| Some(it.span.source) == source)
     };
     if !stacks.iter().any(has_finding) {
         return Vec::new();
     }
+
     stacks.sort_by_key(|it| it.report.index);
-    let mut report = Report::default();
-    for snapshot in &stacks {
-        let mut stack = snapshot.report.clone();
-        stack.add(snapshot.consequences().to_vec());
-        report.stacks.push(stack);
-    }
-    report.settle(
-        stacks.iter().map(|it| &*it.baselines).find(|it| !it.is_empty()).unwrap_or_default(),
-    );
+    let report = settled_report(&stacks);
+
     let mut found = Vec::new();
     for (snapshot, stack) in stacks.into_iter().zip(report.stacks) {
         let source = snapshot.source(path);
@@ -65,17 +56,35 @@ pub(super) fn of(path: &Path, mut stacks: Vec<&Snapshot>, client: &Client) -> Ve
             .into_iter()
             .filter(Finding::is_listed)
             .filter(|it| Some(it.span.source) == source);
-        let shown = |mut finding: Finding| {
-            if snapshot.listed_elsewhere.iter().any(|it| it.is_at_place_of(&finding)) {
-                finding.diagnostic.severity = Severity::Info;
-            }
-            output::Mark::split(finding).0
-        };
-        let listed: Vec<_> = listed.map(shown).collect();
+        let listed: Vec<_> = listed.map(|it| as_shown(it, snapshot)).collect();
+
         let mut converter = Converter { snapshot, client, lines: BTreeMap::new() };
         found.extend(snapshot.without_secrets(&listed).iter().map(|it| converter.diagnostic(it)));
     }
     found
+}
+
+/// Joins stacks and the consequences of their changes in one report, and applies the baseline.
+fn settled_report(stacks: &[&Snapshot]) -> Report {
+    let mut report = Report::default();
+    for snapshot in stacks {
+        let mut stack = snapshot.report.clone();
+        stack.add(snapshot.consequences().to_vec());
+        report.stacks.push(stack);
+    }
+
+    let baselines = stacks.iter().map(|it| &*it.baselines).find(|it| !it.is_empty());
+    report.settle(baselines.unwrap_or_default());
+    report
+}
+
+/// Returns the diagnostic of a finding, as info if it is listed on the other side of a conflict.
+fn as_shown(mut finding: Finding, snapshot: &Snapshot) -> Diagnostic {
+    if snapshot.listed_elsewhere.iter().any(|it| it.is_at_place_of(&finding)) {
+        finding.diagnostic.severity = Severity::Info;
+    }
+    let (diagnostic, _) = output::Mark::split(finding);
+    diagnostic
 }
 
 /// Returns the hint for a file that looks like a stack file, but that `check` does not take for one.
@@ -108,11 +117,13 @@ impl Converter<'_> {
             message: label.text().to_string(),
         });
         let related: Vec<_> = related.collect();
+
         let mut message = it.message().to_string();
         for it in it.advice().into_iter().chain(it.remarks()) {
             message.push('\n');
             message.push_str(it);
         }
+
         LspDiagnostic {
             range: self.location(it.span).range,
             severity: Some(severity(it.severity)),
@@ -145,6 +156,7 @@ pub(super) fn of_settings(
     let text = files.text(&found.path).unwrap_or_default();
     let lines = Lines::of(&text, client.encoding);
     let mistakes = found.mistakes.iter().cloned().chain(missing(found, project, files));
+
     let diagnostic = |mistake: Mistake| LspDiagnostic {
         range: lines.range(&text, mistake.span.range()),
         severity: Some(DiagnosticSeverity::Error),
@@ -186,5 +198,8 @@ pub(super) fn page(rule: &str) -> Uri {
 
 /// Returns the rule id in a URI that [`page`] created.
 pub(super) fn rule_of(uri: &Uri) -> Option<&str> {
-    Path::new(&uri.0).file_stem()?.to_str().filter(|_| uri.0.starts_with("swarm-plan:/rules/"))
+    if !uri.0.starts_with("swarm-plan:/rules/") {
+        return None;
+    }
+    Path::new(&uri.0).file_stem()?.to_str()
 }

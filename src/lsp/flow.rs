@@ -18,12 +18,14 @@ pub(super) fn place(text: &str, offset: usize) -> Option<Place> {
     for count in 0..MAX_LINES {
         let start = text.get(..end)?.rfind('\n').map_or(0, |it| it + 1);
         let line = text.get(start..end)?;
+
         // An earlier line can belong to the same collection only if it ends with a comma or an
         // opening bracket.
         let content = line.split(" #").next().unwrap_or_default().trim_end();
         if count > 0 && !content.is_empty() && !content.ends_with([',', '[', '{']) {
             return None;
         }
+
         let (segments, rest) = segments(line);
         let value = value_start(line, rest);
         if line.get(value..).is_some_and(|it| it.starts_with(['[', '{']))
@@ -54,8 +56,9 @@ fn inside(
     offset: usize,
     segments: &[Segment],
 ) -> Option<Place> {
-    let (levels, token, quoted) = levels(text.get(..offset)?, open);
+    let Scanner { levels, word_start, quote, .. } = Scanner::run(text.get(..offset)?, open);
     let innermost = levels.last()?;
+
     let column = match segments.first() {
         Some(Segment::Dash(column) | Segment::Key(column, _)) => *column,
         None => open - line,
@@ -63,6 +66,7 @@ fn inside(
     let is_item = matches!(segments.first(), Some(Segment::Dash(_)));
     let mut path = parents(text, line, column, is_item)?;
     extend(&mut path, segments);
+
     let slot = match innermost {
         Level::List(_) => Slot::Item,
         Level::Map(None) => Slot::Key,
@@ -74,76 +78,98 @@ fn inside(
             Level::Map(key) => path.extend(key),
         }
     }
+
     let end = word_end(text, offset, true);
-    Some(Place { path, slot, typed: token..offset, end, column: 0, flow: true, quoted })
+    Some(Place {
+        path,
+        slot,
+        typed: word_start..offset,
+        end,
+        column: 0,
+        flow: true,
+        quoted: quote.is_some(),
+    })
 }
 
-/// Scans `text` from the bracket at `open`. Returns the collections that are still open at the end,
-/// the start of the last word, and whether that word is inside an unclosed quote.
-fn levels(text: &str, open: usize) -> (Vec<Level>, usize, bool) {
-    let mut levels = Vec::new();
-    let mut token = open;
-    let mut quote: Option<char> = None;
-    let mut begun = false;
-    let mut last = ' ';
-    let mut skip_line = false;
-    for (at, c) in text.get(open..).unwrap_or_default().char_indices() {
-        let at = open + at;
-        let next = at + c.len_utf8();
-        if skip_line {
-            skip_line = c != '\n';
-        } else if let Some(open) = quote {
-            if c == open {
-                quote = None;
+/// What is still open at some point in a flow collection.
+#[derive(Default)]
+struct Scanner {
+    levels: Vec<Level>,
+    /// The offset of the last key or value, after its quote.
+    word_start: usize,
+    /// Whether that key or value has begun.
+    in_word: bool,
+    quote: Option<char>,
+    in_comment: bool,
+}
+
+impl Scanner {
+    /// Scans `text` from the bracket at `open`, until the text or that collection ends.
+    fn run(text: &str, open: usize) -> Self {
+        let mut scanner = Self { word_start: open, ..Self::default() };
+        let mut last = ' ';
+
+        for (at, c) in text.get(open..).unwrap_or_default().char_indices() {
+            if scanner.in_comment {
+                scanner.in_comment = c != '\n';
+            } else if scanner.quote == Some(c) {
+                scanner.quote = None;
+            } else if scanner.quote.is_none() {
+                scanner.take(text, open + at, c, last);
             }
-        } else {
-            match c {
-                '[' if !begun => levels.push(Level::List(0)),
-                '{' if !begun => levels.push(Level::Map(None)),
-                ']' | '}' => {
-                    levels.pop();
-                    if levels.is_empty() {
-                        return (levels, token, false);
-                    }
-                    begun = true;
-                }
-                ',' => {
-                    match levels.last_mut() {
-                        Some(Level::List(at)) => *at += 1,
-                        Some(Level::Map(key)) => *key = None,
-                        None => {}
-                    }
-                    begun = false;
-                }
-                ':' if is_colon(text, next, last) => {
-                    if let Some(Level::Map(key)) = levels.last_mut() {
-                        let word = text.get(token..at).unwrap_or_default();
-                        *key = Some(word.trim_matches(['"', '\'', ' ']).to_owned());
-                        begun = false;
-                    }
-                }
-                '"' | '\'' if !begun => {
-                    quote = Some(c);
-                    begun = true;
-                    token = next;
-                    last = c;
-                    continue;
-                }
-                '#' if last.is_whitespace() => skip_line = true,
-                c if c.is_whitespace() => {}
-                _ => {
-                    begun = true;
-                    last = c;
-                    continue;
-                }
+
+            if scanner.levels.is_empty() {
+                break;
             }
-            if !begun {
-                token = next;
-            }
+            last = c;
         }
-        last = c;
+        scanner
     }
-    (levels, token, quote.is_some())
+
+    /// Takes the character at offset `at`, which follows `last` outside quotes and comments.
+    fn take(&mut self, text: &str, at: usize, c: char, last: char) {
+        let next = at + c.len_utf8();
+        match c {
+            '[' if !self.in_word => self.levels.push(Level::List(0)),
+            '{' if !self.in_word => self.levels.push(Level::Map(None)),
+            ']' | '}' => {
+                self.levels.pop();
+                self.in_word = true;
+            }
+            ',' => self.end_entry(),
+            ':' if is_colon(text, next, last) => {
+                self.end_key(text.get(self.word_start..at).unwrap_or_default());
+            }
+            '"' | '\'' if !self.in_word => {
+                self.quote = Some(c);
+                self.in_word = true;
+                self.word_start = next;
+            }
+            '#' if last.is_whitespace() => self.in_comment = true,
+            c if c.is_whitespace() => {}
+            _ => self.in_word = true,
+        }
+
+        if !self.in_word {
+            self.word_start = next;
+        }
+    }
+
+    fn end_entry(&mut self) {
+        match self.levels.last_mut() {
+            Some(Level::List(index)) => *index += 1,
+            Some(Level::Map(key)) => *key = None,
+            None => {}
+        }
+        self.in_word = false;
+    }
+
+    fn end_key(&mut self, word: &str) {
+        if let Some(Level::Map(key)) = self.levels.last_mut() {
+            *key = Some(word.trim_matches(['"', '\'', ' ']).to_owned());
+            self.in_word = false;
+        }
+    }
 }
 
 /// Returns whether the colon before offset `next` ends a key. `last` is the character before the

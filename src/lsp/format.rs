@@ -29,7 +29,7 @@ pub(super) fn range(server: &mut Server, params: &DocumentRangeFormattingParams)
 /// Returns the document if it is a stack file or an inventory and formatting is enabled.
 fn formattable<'a>(server: &'a Server, path: &Path) -> Option<&'a Document> {
     let is_ours = matches!(server.role(path), Role::Stack | Role::Draft | Role::Inventory);
-    server.documents.get(path).filter(|_| is_ours && server.client.wants("formatting"))
+    if is_ours && server.client.wants("formatting") { server.documents.get(path) } else { None }
 }
 
 fn edits(it: &Document, range: std::ops::Range<usize>) -> Vec<TextEdit> {

@@ -29,6 +29,7 @@ pub(super) fn answer(
     let Some(document) = server.documents.get(path) else { return json!([]) };
     let lines = &document.lines;
     let text = &document.text;
+
     let unseen = (!preview.is_refused).then_some("new service");
     let lens = |(name, span): (String, Range<usize>)| {
         // Give a service that is still being typed a lens too, so that the text below it moves only
@@ -41,6 +42,7 @@ pub(super) fn answer(
         };
         Some(json!({ "range": lines.range(text, span), "command": command }))
     };
+
     let hint = |(name, span): (String, Range<usize>)| {
         let placement = preview.placements.iter().find(|it| it.service == name)?;
         let position = lines.position(text, lines.line(text, lines.line_of(span.start)).end);
@@ -55,6 +57,7 @@ pub(super) fn answer(
             })
         })
     };
+
     match kind {
         PreviewKind::Lenses if preview.summaries.is_empty() => json!([]),
         PreviewKind::Lenses => services.into_iter().filter_map(lens).collect(),
@@ -73,33 +76,40 @@ fn visible_services(
 ) -> Option<(Vec<ServiceName>, Arc<DeployPreview>)> {
     let tree = server.tree(path)?;
     let cached = server.cached_preview(path)?;
+
     let mut found = services(&tree.document.root);
     if (cached.is_held() || !tree.document.errors.is_empty())
         && let Some(id) = cached.previewed.source(path)
         && let Some(old) = cached.previewed.analysis.stack.files.iter().find(|it| it.source == id)
     {
-        let text = &cached.previewed.sources.get(id).text;
-        let before = Lines::of(text, Encoding::Utf8);
-        let now = Lines::of(&tree.text, Encoding::Utf8);
-        let changed = ChangedLines::between(text, &tree.text);
-        let old = services(&old.document.root);
-        // A broken line can make the keys below it parse as services. Keep only names that were
-        // services before or are on a changed line.
-        found.retain(|(name, span)| {
-            changed.is_new(now.line_of(span.start)) || old.iter().any(|it| it.0 == *name)
-        });
-        for (name, span) in old {
-            let line = before.line_of(span.start);
-            if let Some(moved) = changed.line(line).filter(|_| found.iter().all(|it| it.0 != name))
-            {
-                let start = now.line(&tree.text, moved).start;
-                let start = start + span.start - before.line(text, line).start;
-                found.push((name, start..start + span.len()));
-            }
-        }
-        found.sort_by_key(|it| it.1.start);
+        let old_text = &cached.previewed.sources.get(id).text;
+        carry_over(&mut found, &tree.text, services(&old.document.root), old_text);
     }
     Some((found, Arc::clone(&cached.preview)))
+}
+
+/// Corrects the services `found` in a half-typed `text` with those of an older version.
+fn carry_over(found: &mut Vec<ServiceName>, text: &str, old: Vec<ServiceName>, old_text: &str) {
+    let before = Lines::of(old_text, Encoding::Utf8);
+    let now = Lines::of(text, Encoding::Utf8);
+    let changed = ChangedLines::between(old_text, text);
+    let has = |services: &[ServiceName], name: &str| services.iter().any(|(own, _)| own == name);
+
+    // A broken line can make the keys below it parse as services. Keep only names that were
+    // services before or are on a changed line.
+    found.retain(|(name, span)| changed.is_new(now.line_of(span.start)) || has(&old, name));
+
+    for (name, span) in old {
+        let line = before.line_of(span.start);
+        if let Some(moved) = changed.line(line)
+            && !has(found, &name)
+        {
+            let column = span.start - before.line(old_text, line).start;
+            let start = now.line(text, moved).start + column;
+            found.push((name, start..start + span.len()));
+        }
+    }
+    found.sort_by_key(|(_, span)| span.start);
 }
 
 impl Server {

@@ -41,10 +41,12 @@ impl Stacks {
         let files = server.files();
         let workspace = server.projects.workspace(&files, &server.environment);
         let jobs = server.projects.stacks_of(path, &files);
+
         let related = |job| Related::around(job, &server.projects, &server.environment, &files);
         let own: Vec<_> =
             jobs.iter().filter_map(|it| related(it).deploys.get(&it.key).cloned()).collect();
         let all = jobs.first().map(related).unwrap_or_default();
+
         let others = all.deploys.iter().filter(|(key, _)| jobs.iter().all(|it| it.key != **key));
         let others = others.map(|(_, deploy)| deploy);
         let around =
@@ -70,7 +72,8 @@ impl Stacks {
         let mut same = own.iter().filter(|it| it.path == host.path && it.range == host.range);
         let means_it =
             |it: &Host| it.name == host.name && it.services.iter().any(|it| services.contains(it));
-        host.name.clone().filter(|_| same.all(means_it))
+        let name = host.name.clone()?;
+        same.all(means_it).then_some(name)
     }
 
     /// Returns the files of the stacks with this name.
@@ -128,12 +131,14 @@ fn hosts(deploy: &StackDeploy, workspace: &Workspace) -> Vec<Host> {
     let mut sources = inputs.sources.clone();
     let prepared = analysis::prepare(&mut sources, inputs.context());
     let path_of = |name: &str| clean(&inputs.working_dir.join(name));
+
     let host = |call: &Call| {
         let span = call.span.unwrap_or(call.place.span);
         let (path, range) = match &call.file {
             Some(part) => (path_of(&part.path), part.range.clone()),
             None => (path_of(&sources.get(span.source).name), span.range()),
         };
+
         let target = call.target();
         let services =
             target.into_iter().flat_map(|it| [&it.service].into_iter().chain(&it.others));

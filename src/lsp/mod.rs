@@ -101,25 +101,31 @@ enum Event {
 
 /// Runs the server until the client exits or disconnects.
 pub fn serve(
-    mut input: impl BufRead + Send + 'static,
+    input: impl BufRead + Send + 'static,
     output: impl Write + 'static,
     options: Options,
 ) -> Ending {
     let (send, receive) = mpsc::channel();
     let reader = send.clone();
-    thread::spawn(move || {
-        while let Ok(Some(it)) = transport::read(&mut input) {
-            if reader.send(Event::Incoming(it)).is_err() {
-                return;
-            }
-        }
-        // Sending fails only if the main loop has already ended.
-        let _ = reader.send(Event::Disconnected);
-    });
+    thread::spawn(move || read_messages(input, &reader));
+
     // A write error means that the client has disconnected.
     yaml::usually(|| run(output, options, &send, &receive)).unwrap_or(Ending::Abrupt)
 }
 
+/// Passes the client's messages to the main loop, until either of them ends.
+fn read_messages(mut input: impl BufRead, events: &Sender<Event>) {
+    while let Ok(Some(message)) = transport::read(&mut input) {
+        if events.send(Event::Incoming(message)).is_err() {
+            return;
+        }
+    }
+
+    // Sending fails only if the main loop has already ended.
+    let _ = events.send(Event::Disconnected);
+}
+
+/// The main loop. It handles events in order, and does postponed work when none arrive.
 fn run(
     output: impl Write + 'static,
     options: Options,
@@ -129,40 +135,55 @@ fn run(
     let worker = worker::start(send.clone());
     let mut server = Server::new(output, options, worker);
     let mut queue = VecDeque::new();
+
     loop {
         server.watch()?;
         let Some(event) = next(receive, server.deadline()) else {
             server.idle()?;
             continue;
         };
+
         queue.push_back(event);
         loop {
             // Drain the channel first, so that a cancellation is seen before its request starts.
-            for event in receive.try_iter() {
-                match &event {
-                    Event::Incoming(Incoming::Message(Message::Notification(it)))
-                        if it.method == "$/cancelRequest" =>
-                    {
-                        server.cancel(it, &mut queue)?;
-                    }
-                    _ => queue.push_back(event),
-                }
-            }
+            drain(receive, &mut queue, &mut server)?;
             let Some(event) = queue.pop_front() else { break };
-            match event {
-                Event::Incoming(it) => {
-                    if let Some(ending) = server.incoming(it)? {
-                        return Ok(ending);
-                    }
-                }
-                Event::Checked(it) => server.checked(*it)?,
-                Event::PreviewReady(it) => server.handle_preview_result(*it)?,
-                Event::SwarmChanged => server.refresh_hints()?,
-                Event::Compared => server.publish_again(),
-                Event::Disconnected => return Ok(Ending::Abrupt),
+            if let Some(ending) = handle(event, &mut server)? {
+                return Ok(ending);
             }
         }
     }
+}
+
+/// Queues the events that have arrived. Cancellations take effect at once.
+fn drain(
+    receive: &Receiver<Event>,
+    queue: &mut VecDeque<Event>,
+    server: &mut Server,
+) -> io::Result<()> {
+    for event in receive.try_iter() {
+        if let Event::Incoming(Incoming::Message(Message::Notification(notification))) = &event
+            && notification.method == "$/cancelRequest"
+        {
+            server.cancel(notification, queue)?;
+        } else {
+            queue.push_back(event);
+        }
+    }
+    Ok(())
+}
+
+/// Handles one event. Returns an ending if the server has to stop.
+fn handle(event: Event, server: &mut Server) -> io::Result<Option<Ending>> {
+    match event {
+        Event::Incoming(message) => return server.incoming(message),
+        Event::Checked(checked) => server.checked(*checked)?,
+        Event::PreviewReady(result) => server.handle_preview_result(*result)?,
+        Event::SwarmChanged => server.refresh_hints()?,
+        Event::Compared => server.publish_again(),
+        Event::Disconnected => return Ok(Some(Ending::Abrupt)),
+    }
+    Ok(None)
 }
 
 /// Waits for the next event. Returns `None` if the deadline passes first.

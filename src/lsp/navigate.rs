@@ -79,13 +79,13 @@ impl<'s> Locator<'s> {
 
     /// Returns `None` if the file cannot be read.
     pub(super) fn locate(&mut self, path: &Path, range: &Range<usize>) -> Option<Location> {
-        let (text, lines) = (self.files.entry(path.to_owned()))
-            .or_insert_with(|| {
-                let text = self.server.files().text(path)?;
-                let lines = Lines::of(&text, self.server.client.encoding);
-                Some((text, lines))
-            })
-            .as_ref()?;
+        let read = || {
+            let text = self.server.files().text(path)?;
+            let lines = Lines::of(&text, self.server.client.encoding);
+            Some((text, lines))
+        };
+        let (text, lines) = self.files.entry(path.to_owned()).or_insert_with(read).as_ref()?;
+
         Some(Location {
             uri: self.server.client.uri(path),
             range: lines.range(text, range.clone()),
@@ -120,12 +120,14 @@ pub(super) fn definition(server: &mut Server, params: &DefinitionParams) -> Vec<
     let Some(cursor) = Cursor::at(server, &params.text_document_position_params) else {
         return Vec::new();
     };
+
     let found = variable::definitions(server, &cursor.path, cursor.offset);
     if let Some(found) = found.or_else(|| traefik::definitions(server, &cursor.path, cursor.offset))
     {
         let mut locator = Locator::new(server);
-        return found.iter().filter_map(|it| locator.locate(&it.0, &it.1)).collect();
+        return found.iter().filter_map(|(path, range)| locator.locate(path, range)).collect();
     }
+
     let all = if let Some(symbol) = &cursor.symbol {
         symbols::all(&cursor.trees, symbol)
     } else {
@@ -133,6 +135,7 @@ pub(super) fn definition(server: &mut Server, params: &DefinitionParams) -> Vec<
         let hosts = stacks.own_hosts();
         symbols_of(server, &stacks, &cursor.hosts(&hosts).flat_map(|it| &it.services).collect())
     };
+
     let mut locator = Locator::new(server);
     all.iter().filter(|it| it.is_declaration).filter_map(|it| locator.symbol(it)).collect()
 }
@@ -142,6 +145,7 @@ pub(super) fn references(server: &mut Server, params: &ReferenceParams) -> Vec<L
     let Some(cursor) = Cursor::at(server, &params.text_document_position_params) else {
         return Vec::new();
     };
+
     let (all, callers) = match &cursor.symbol {
         Some(symbol) if symbol.kind != Kind::Service => {
             (symbols::all(&cursor.trees, symbol), Vec::new())
@@ -157,6 +161,7 @@ pub(super) fn references(server: &mut Server, params: &ReferenceParams) -> Vec<L
             (all, stacks.callers(&services, own))
         }
     };
+
     let mut locator = Locator::new(server);
     let wanted = all.iter().filter(|it| params.context.include_declaration || !it.is_declaration);
     let places = wanted.map(|it| (&it.path, &it.range));
@@ -173,16 +178,17 @@ pub(super) fn highlight(
     let Some(Cursor { trees, symbol: Some(symbol), .. }) = cursor else {
         return Vec::new();
     };
+
     let all = symbols::all(&trees, &symbol);
     let own = all.iter().filter(|it| it.path == symbol.path);
     let mut locator = Locator::new(server);
-    let highlight = |it: &Symbol| {
-        let kind = if it.is_declaration {
+    let highlight = |symbol: &Symbol| {
+        let kind = if symbol.is_declaration {
             DocumentHighlightKind::Write
         } else {
             DocumentHighlightKind::Read
         };
-        let range = locator.symbol(it)?.range;
+        let range = locator.symbol(symbol)?.range;
         Some(DocumentHighlight { range, kind: Some(kind) })
     };
     own.filter_map(highlight).collect()

@@ -40,37 +40,34 @@ impl Related {
             let inputs = deploy.clone().read_from(workspace).unwrap_or_default();
             inputs.findings(&mut inputs.sources.clone()).report.findings
         };
-        let rank = |it: &Finding, index: usize| (it.origin == Origin::OtherSide, index);
-        let stops_tasks = |side: &Finding, all: &[Finding]| {
-            all.iter().any(|it| {
-                it.stops == Stops::Tasks && it.service == side.service && it.rule != side.rule
-            })
-        };
+
+        // The findings of the other stacks, each checked at most once.
         let mut checked = BTreeMap::new();
-        let is_copy = |own: &&Finding| {
-            let Some(Subject::Shared { stacks, .. }) = own.conflict() else { return false };
-            let sides = self.keys.iter().map(|it| &self.deploys[it]).enumerate();
-            let mut sides = sides.filter(|(index, it)| {
-                (false, *index) < rank(own, stack.index) && stacks.contains(&it.stack_name())
-            });
-            sides.any(|(index, deploy)| {
+        let mut copies = Vec::new();
+        for own in stack.findings.iter().filter(|it| it.severity == Severity::Error) {
+            let Some(Subject::Shared { stacks, .. }) = own.conflict() else { continue };
+            let own_rank = Rank::of(own, stack.index);
+
+            for (index, key) in self.keys.iter().enumerate() {
+                let deploy = &self.deploys[key];
+                let can_come_first = Rank { is_other_side: false, index } < own_rank;
+                if !can_come_first || !stacks.contains(&deploy.stack_name()) {
+                    continue;
+                }
+
                 let others = &*checked.entry(index).or_insert_with(|| check(deploy));
-                others.iter().any(|it| {
-                    (it.rule, it.severity, it.conflict())
-                        == (own.rule, own.severity, own.conflict())
-                        && index != stack.index
-                        && (stops_tasks(own, &stack.findings) || stops_tasks(it, others))
-                        && rank(it, index) < rank(own, stack.index)
-                })
-            })
-        };
-        stack
-            .findings
-            .iter()
-            .filter(|it| it.severity == Severity::Error)
-            .filter(is_copy)
-            .cloned()
-            .collect()
+                let is_listed_instead = |other: &Finding| {
+                    is_same_conflict(other, own)
+                        && (stops_tasks(own, &stack.findings) || stops_tasks(other, others))
+                        && Rank::of(other, index) < own_rank
+                };
+                if index != stack.index && others.iter().any(is_listed_instead) {
+                    copies.push(own.clone());
+                    break;
+                }
+            }
+        }
+        copies
     }
 
     /// Returns the stacks of the project of `job`, which is always among them.
@@ -87,15 +84,42 @@ impl Related {
             let deploys = keys.iter().cloned().zip(deploys).collect();
             Arc::new(Self { deploys, keys })
         };
+
         let Some(first) = job.key.files.first() else { return relate(vec![job.clone()]) };
-        let root = projects.root(&projects.folder_of(first), files).0;
+        let (root, _) = projects.root(&projects.folder_of(first), files);
+
         let mut cache = lock(&projects.current.related);
         let all = || projects.all(first, files);
         let found = cache.entry((root.clone(), None)).or_insert_with(|| relate(all()));
         if found.deploys.contains_key(&job.key) {
             return Arc::clone(found);
         }
+
         let with_own = || relate(std::iter::once(job.clone()).chain(all()).collect());
         Arc::clone(cache.entry((root, Some(job.key.clone()))).or_insert_with(with_own))
     }
+}
+
+/// Orders the sides of a conflict. A report lists the lowest.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Rank {
+    is_other_side: bool,
+    /// The index of the stack in the report.
+    index: usize,
+}
+
+impl Rank {
+    fn of(finding: &Finding, index: usize) -> Self {
+        Self { is_other_side: finding.origin == Origin::OtherSide, index }
+    }
+}
+
+fn is_same_conflict(one: &Finding, other: &Finding) -> bool {
+    one.rule == other.rule && one.severity == other.severity && one.conflict() == other.conflict()
+}
+
+/// Whether another rule reports that tasks of the service on one `side` of a conflict cannot run.
+fn stops_tasks(side: &Finding, all: &[Finding]) -> bool {
+    all.iter()
+        .any(|it| it.stops == Stops::Tasks && it.service == side.service && it.rule != side.rule)
 }

@@ -47,7 +47,11 @@ fn open(server: &mut Server, path: &Path) -> Option<(Document, Tree)> {
 }
 
 fn entries(document: &Document, node: &Node, path: &mut Vec<String>) -> Vec<Value> {
-    let map = node.as_map().filter(|_| path.len() < MAX_SYMBOL_DEPTH && node.place.via.is_none());
+    if path.len() >= MAX_SYMBOL_DEPTH || node.place.via.is_some() {
+        return Vec::new();
+    }
+
+    let map = node.as_map();
     let own = map.into_iter().flat_map(|it| &it.entries).filter(|it| it.key.via.is_none());
     let mut found = Vec::new();
     for it in own {
@@ -56,6 +60,7 @@ fn entries(document: &Document, node: &Node, path: &mut Vec<String>) -> Vec<Valu
         let end = written(&it.node).end().max(it.key.span.end());
         let range = document.lines.range(text, it.key.span.start()..end);
         let name = if it.key.text.trim().is_empty() { "(empty)" } else { &it.key.text };
+
         let mut symbol = json!({
             "name": name,
             "kind": kind(path),
@@ -66,16 +71,23 @@ fn entries(document: &Document, node: &Node, path: &mut Vec<String>) -> Vec<Valu
         if let Some(detail) = detail(path, it) {
             symbol["detail"] = json!(detail);
         }
+
         found.push(symbol);
         path.pop();
     }
     found
 }
 
-fn detail(path: &[String], it: &Entry) -> Option<String> {
-    let image = matches(path, "services.*").then(|| it.node.get("image")).flatten();
-    let found = image.or_else(|| matches(path, "services.*.image").then_some(&it.node))?;
-    found.as_text().map(str::to_owned)
+/// Returns the image to show next to a service or its `image` key.
+fn detail(path: &[String], entry: &Entry) -> Option<String> {
+    let image = if matches(path, "services.*") {
+        entry.node.get("image")?
+    } else if matches(path, "services.*.image") {
+        &entry.node
+    } else {
+        return None;
+    };
+    image.as_text().map(str::to_owned)
 }
 
 fn kind(path: &[String]) -> SymbolKind {
@@ -112,6 +124,7 @@ pub(super) fn workspace(server: &mut Server, params: &WorkspaceSymbolParams) -> 
     }
     paths.sort();
     paths.dedup();
+
     let mut found = Vec::new();
     for path in paths {
         let Some(tree) = server.tree(&path) else { continue };
@@ -130,6 +143,7 @@ pub(super) fn workspace(server: &mut Server, params: &WorkspaceSymbolParams) -> 
             break;
         }
     }
+
     server.drop_closed_trees();
     found.truncate(MAX_WORKSPACE_SYMBOLS);
     found
@@ -144,6 +158,7 @@ fn is_subsequence(query: &str, name: &str) -> bool {
 pub(super) fn folds(server: &mut Server, params: &FoldingRangeParams) -> Vec<FoldingRange> {
     let path = path_of(&params.text_document.uri);
     let Some((document, tree)) = open(server, &path) else { return Vec::new() };
+
     let mut found = Vec::new();
     let mut fold = |start: usize, end: usize, kind: Option<FoldingRangeKind>| {
         let first = document.lines.line_of(start);
@@ -154,44 +169,47 @@ pub(super) fn folds(server: &mut Server, params: &FoldingRangeParams) -> Vec<Fol
             found.push(FoldingRange { start_line, end_line, kind, ..FoldingRange::default() });
         }
     };
-    let text = &document.text;
-    let trimmed = |end: usize| {
-        let before = text.get(..end).unwrap_or_default();
-        before.trim_end().len()
-    };
-    let mut open = vec![&tree.document.root];
+
+    for_each_block(&tree.document.root, |start, end| {
+        let trimmed_end = document.text.get(..end).unwrap_or_default().trim_end().len();
+        fold(start, trimmed_end, None);
+    });
+
+    let comments: Vec<_> = tree.document.comments.iter().filter(|it| it.own_line).collect();
+    let line = |span: Span| document.lines.line_of(span.start());
+    for block in comments.chunk_by(|above, below| line(above.span) + 1 == line(below.span)) {
+        if let [first, .., last] = block {
+            fold(first.span.start(), last.span.start(), Some(FoldingRangeKind::Comment));
+        }
+    }
+
+    found.sort_by_key(|it| (it.start_line, it.end_line));
+    found.dedup();
+    found
+}
+
+/// Visits the start and the end of each entry and list item that does not come from an alias.
+fn for_each_block(root: &Node, mut visit: impl FnMut(usize, usize)) {
+    let mut open = vec![root];
     while let Some(node) = open.pop() {
         match &node.value {
             Yaml::Map(map) if node.place.via.is_none() => {
-                for it in map.entries.iter().filter(|it| it.key.via.is_none()) {
-                    if it.node.place.via.is_none() {
-                        fold(it.key.span.start(), trimmed(it.node.span().end()), None);
-                        open.push(&it.node);
+                for entry in &map.entries {
+                    if entry.key.via.is_none() && entry.node.place.via.is_none() {
+                        visit(entry.key.span.start(), entry.node.span().end());
+                        open.push(&entry.node);
                     }
                 }
             }
             Yaml::List(items) if node.place.via.is_none() => {
-                for it in items.iter().filter(|it| it.place.via.is_none()) {
-                    fold(it.span().start(), trimmed(it.span().end()), None);
-                    open.push(it);
+                for item in items.iter().filter(|it| it.place.via.is_none()) {
+                    visit(item.span().start(), item.span().end());
+                    open.push(item);
                 }
             }
             _ => {}
         }
     }
-    let own: Vec<_> = tree.document.comments.iter().filter(|it| it.own_line).collect();
-    let line = |at: usize| document.lines.line_of(at);
-    let follows = |a: &&swarm_plan_core::yaml::Comment, b: &&swarm_plan_core::yaml::Comment| {
-        line(a.span.start()) + 1 == line(b.span.start())
-    };
-    for block in own.chunk_by(follows) {
-        if let [first, .., last] = block {
-            fold(first.span.start(), last.span.start(), Some(FoldingRangeKind::Comment));
-        }
-    }
-    found.sort_by_key(|it| (it.start_line, it.end_line));
-    found.dedup();
-    found
 }
 
 /// Handles `textDocument/selectionRange`.
@@ -201,31 +219,33 @@ pub(super) fn selections(
 ) -> Vec<SelectionRange> {
     let path = path_of(&params.text_document.uri);
     let Some((document, tree)) = open(server, &path) else { return Vec::new() };
+    let offsets = params.positions.iter().map(|it| document.lines.offset(&document.text, *it));
+    offsets.map(|offset| selection(&document, &tree.document.root, offset)).collect()
+}
+
+/// Returns the innermost range around an offset, with each wider one as a parent.
+fn selection(document: &Document, root: &Node, offset: usize) -> SelectionRange {
     let text = &document.text;
-    let selection = |position: &gen_lsp_types::Position| {
-        let offset = document.lines.offset(text, *position);
-        let whole = Span::new(tree.document.root.span().source, 0, text.len());
-        let mut spans = vec![whole];
-        let mut node = &tree.document.root;
-        while let Some((around, next)) = inside(node, offset) {
-            spans.extend(around);
-            match next {
-                Some(next) => node = next,
-                None => break,
-            }
+    let mut spans = vec![Span::new(root.span().source, 0, text.len())];
+    let mut node = root;
+    while let Some((around, next)) = inside(node, offset) {
+        spans.extend(around);
+        match next {
+            Some(next) => node = next,
+            None => break,
         }
-        let mut found: Option<SelectionRange> = None;
-        let mut last: Option<Range> = None;
-        for span in spans {
-            let range = document.lines.range(text, span.range());
-            if last != Some(range) {
-                found = Some(SelectionRange { range, parent: found.take().map(Box::new) });
-                last = Some(range);
-            }
+    }
+
+    let mut found: Option<SelectionRange> = None;
+    let mut last: Option<Range> = None;
+    for span in spans {
+        let range = document.lines.range(text, span.range());
+        if last != Some(range) {
+            found = Some(SelectionRange { range, parent: found.take().map(Box::new) });
+            last = Some(range);
         }
-        found.unwrap_or(SelectionRange { range: Range::default(), parent: None })
-    };
-    params.positions.iter().map(selection).collect()
+    }
+    found.unwrap_or(SelectionRange { range: Range::default(), parent: None })
 }
 
 /// Finds the child of `node` that contains `offset`. Returns its spans from outermost to innermost,
@@ -234,21 +254,22 @@ fn inside(node: &Node, offset: usize) -> Option<(Vec<Span>, Option<&Node>)> {
     if node.place.via.is_some() {
         return None;
     }
+
     match &node.value {
         Yaml::Map(map) => {
-            let own = map.entries.iter().filter(|it| it.key.via.is_none());
-            let entry = |it: &&Entry| {
-                let end = written(&it.node).end().max(it.key.span.end());
-                Span::new(it.key.span.source, it.key.span.start(), end)
+            let mut own = map.entries.iter().filter(|it| it.key.via.is_none());
+            let extent = |entry: &Entry| {
+                let end = written(&entry.node).end().max(entry.key.span.end());
+                Span::new(entry.key.span.source, entry.key.span.start(), end)
             };
-            let mut own = own;
-            let it = own.find(|it| holds(entry(it), offset))?;
-            let whole = entry(&it);
-            if holds(it.key.span, offset) {
-                return Some((vec![whole, it.key.span], None));
+            let entry = own.find(|it| holds(extent(it), offset))?;
+
+            let whole = extent(entry);
+            if holds(entry.key.span, offset) {
+                return Some((vec![whole, entry.key.span], None));
             }
-            if holds(written(&it.node), offset) {
-                return Some((vec![whole, written(&it.node)], Some(&it.node)));
+            if holds(written(&entry.node), offset) {
+                return Some((vec![whole, written(&entry.node)], Some(&entry.node)));
             }
             Some((vec![whole], None))
         }
@@ -269,44 +290,49 @@ pub(super) fn links(server: &mut Server, params: &DocumentLinkParams) -> Vec<Doc
     let path = path_of(&params.text_document.uri);
     let Some((document, tree)) = open(server, &path) else { return Vec::new() };
     let folder = server.projects.folder_of(&path);
+
     let mut found = Vec::new();
-    let mut open = vec![(Vec::new(), &tree.document.root)];
+    for_each_text(&tree.document.root, |keys, text, span| {
+        let target = if text.is_empty() || text.contains('$') {
+            None
+        } else if FILES.iter().any(|it| matches(keys, it)) {
+            Some(server.client.uri(&clean(&folder.join(text))))
+        } else if matches(keys, "services.*.image") {
+            hub(text)
+        } else {
+            None
+        };
+
+        if target.is_some() {
+            let range = document.lines.range(&document.text, span.range());
+            found.push(DocumentLink { range, target, tooltip: None, data: None });
+        }
+    });
+
+    found.sort_by_key(|it| it.range.start);
+    found
+}
+
+/// Visits the strings of the first four levels with their paths, except those from an alias.
+fn for_each_text(root: &Node, mut visit: impl FnMut(&[String], &str, Span)) {
+    let mut open = vec![(Vec::<String>::new(), root)];
     while let Some((path, node)) = open.pop() {
+        let below = |step: String| path.iter().cloned().chain([step]).collect::<Vec<_>>();
         match &node.value {
             _ if node.place.via.is_some() || path.len() > 4 => {}
             Yaml::Map(map) => {
-                open.extend(map.entries.iter().filter(|it| it.key.via.is_none()).map(|entry| {
-                    let mut path: Vec<String> = path.clone();
-                    path.push(entry.key.text.clone());
-                    (path, &entry.node)
-                }));
+                let own = map.entries.iter().filter(|it| it.key.via.is_none());
+                open.extend(own.map(|entry| (below(entry.key.text.clone()), &entry.node)));
             }
-            Yaml::List(items) => open.extend(items.iter().enumerate().map(|(at, it)| {
-                let mut path = path.clone();
-                path.push(at.to_string());
-                (path, it)
-            })),
-            Yaml::Text(text) if !text.contains('$') && !text.is_empty() => {
-                let target = if FILES.iter().any(|it| matches(&path, it)) {
-                    server.client.uri(&clean(&folder.join(text)))
-                } else if matches(&path, "services.*.image") {
-                    let Some(uri) = hub(text) else { continue };
-                    uri
-                } else {
-                    continue;
-                };
-                found.push(DocumentLink {
-                    range: document.lines.range(&document.text, node.span().range()),
-                    target: Some(target),
-                    tooltip: None,
-                    data: None,
-                });
+            Yaml::List(items) => {
+                open.extend(
+                    items.iter().enumerate().map(|(at, item)| (below(at.to_string()), item)),
+                );
             }
+            Yaml::Text(text) => visit(&path, text, node.span()),
             _ => {}
         }
     }
-    found.sort_by_key(|it| it.range.start);
-    found
 }
 
 /// Returns the URL of an image's page on Docker Hub, or `None` if the image is hosted elsewhere.
@@ -316,6 +342,7 @@ fn hub(image: &str) -> Option<Uri> {
     if !name.chars().all(plain) || name.is_empty() {
         return None;
     }
+
     let page = match name.split_once('/') {
         None => format!("_/{name}"),
         // A first component with a dot, or `localhost`, names another registry.

@@ -42,18 +42,21 @@ pub(super) fn of(snapshot: &Snapshot) -> Vec<Placement> {
     let mut sources = inputs.sources.clone();
     let assumed = inputs.cluster.is_none().then(|| {
         let nodes = assume([(&snapshot.analysis.stack, inputs.deploy.node_signs)].into_iter());
-        inventory::read(SourceId::default(), &nodes.inventory()).0
+        let (cluster, _) = inventory::read(SourceId::default(), &nodes.inventory());
+        cluster
     });
     let prepared = prepare(
         &mut sources,
         assumed.as_ref().map_or_else(|| inputs.context(), |it| inputs.context_on(it)),
     );
+
     let nodes = prepared.context.request.cluster.map_or(0, |it| it.nodes.len());
     if prepared.verdict.is_some()
         || nodes.saturating_mul(prepared.specs.services.len()) > MAX_PLACED_IN_EDITOR
     {
         return Vec::new();
     }
+
     let scope = Scope { rules: Rules::Verdict, simulation: Some(PlanRequest::default()) };
     let entrances = Entrances::new(&prepared, &sources);
     let mut placements = judge(&prepared, &sources, scope)
@@ -73,18 +76,18 @@ pub(super) fn of_plan(plan: &Plan, entrances: &Entrances) -> Vec<Placement> {
     let mut found = Vec::new();
     for (at, service) in plan.services.iter().enumerate() {
         let Some(key) = service.key else { continue };
+
         let mut nodes = vec![0_usize; cluster.nodes.len()];
         for task in &service.tasks {
             let runs = matches!(task.fate, Fate::Kept | Fate::Placed);
-            if let Some(count) =
-                task.node.filter(|_| runs).and_then(|it| nodes.get_mut(it as usize))
-            {
+            if runs && let Some(count) = task.node.and_then(|it| nodes.get_mut(it as usize)) {
                 *count += 1;
             }
         }
-        let named = nodes.iter().enumerate().filter(|it| *it.1 > 0);
-        let update = plan.updates.iter().find(|it| it.service == at).map(|it| {
-            describe_update(it, entrances.downtime(plan, it).map(|lost| lost.to_string()))
+        let named = nodes.iter().enumerate().filter(|(_, count)| **count > 0);
+
+        let update = plan.updates.iter().find(|it| it.service == at).map(|update| {
+            describe_update(update, entrances.downtime(plan, update).map(|lost| lost.to_string()))
         });
         found.push(Placement {
             service: key.to_owned(),
@@ -100,12 +103,15 @@ pub(super) fn of_plan(plan: &Plan, entrances: &Entrances) -> Vec<Placement> {
 }
 
 /// Describes the duration of an update, and the requests that are `lost` or else the fewest tasks that run.
-fn describe_update(it: &Update, lost: Option<String>) -> String {
-    let Some(done) = it.course.done_at.filter(|_| !it.never_ends()) else {
-        return "update cannot finish".to_owned();
-    };
-    let effect = lost.unwrap_or_else(|| format!("at least {} running", it.course.min_running));
-    format!("update takes ~{}, {effect}", time(done))
+fn describe_update(update: &Update, lost: Option<String>) -> String {
+    match update.course.done_at {
+        Some(done) if !update.never_ends() => {
+            let effect =
+                lost.unwrap_or_else(|| format!("at least {} running", update.course.min_running));
+            format!("update takes ~{}, {effect}", time(done))
+        }
+        _ => "update cannot finish".to_owned(),
+    }
 }
 
 impl Placement {
@@ -114,6 +120,7 @@ impl Placement {
         if self.nodes.is_empty() {
             return "→ no node".to_owned();
         }
+
         let name = |(name, count): &(String, usize)| match count {
             1 => name.clone(),
             _ => format!("{name} ×{count}"),

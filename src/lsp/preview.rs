@@ -60,19 +60,25 @@ impl DeployPreview {
         let mut preview = if analysis::refusal(&snapshot.analysis.stack).is_some() {
             Self { is_refused: true, ..Self::default() }
         } else {
-            compare_with_baseline(snapshot, running, past).unwrap_or_else(|| {
-                let placements = snapshot.placements().to_vec();
-                let untold = placements.iter().filter(|it| {
-                    it.placed as u64 == it.wanted || !is_failure_told(snapshot, &it.service)
-                });
-                let summaries = untold.map(|it| (it.service.clone(), Some(it.counts()))).collect();
-                Self { summaries, placements, ..Self::default() }
-            })
+            compare_with_baseline(snapshot, running, past)
+                .unwrap_or_else(|| Self::of_task_counts(snapshot))
         };
+
         for service in &snapshot.analysis.stack.services {
             preview.summaries.entry(service.name.value.clone()).or_default();
         }
         preview
+    }
+
+    /// Counts the tasks that can run, except for services whose failure a diagnostic explains.
+    fn of_task_counts(snapshot: &Snapshot) -> Self {
+        let placements = snapshot.placements().to_vec();
+        let untold = placements.iter().filter(|placement| {
+            placement.placed as u64 == placement.wanted
+                || !is_failure_told(snapshot, &placement.service)
+        });
+        let summaries = untold.map(|it| (it.service.clone(), Some(it.counts()))).collect();
+        Self { summaries, placements, ..Self::default() }
     }
 
     /// Adds the previews of the other stacks of a file to that of the stack with the label `name`. If their summaries
@@ -82,7 +88,7 @@ impl DeployPreview {
             let more = others
                 .iter()
                 .filter_map(|(name, it)| Some((name.as_str(), it.summaries.get(service)?)));
-            if more.clone().any(|it| it.1 != own) {
+            if more.clone().any(|(_, summary)| summary != own) {
                 let all = [(name, &*own)].into_iter().chain(more);
                 let told = all.filter_map(|(name, it)| Some(format!("{name}: {}", it.as_ref()?)));
                 *own = Some(told.collect::<Vec<_>>().join(" | "));
@@ -94,8 +100,10 @@ impl DeployPreview {
     /// Returns a Markdown line with the summary of `service` and the name of the baseline, or
     /// `None` if the service has no summary or nothing was compared.
     pub(super) fn hover_text(&self, service: &str) -> Option<String> {
-        let summary =
-            self.summaries.get(service)?.as_ref().filter(|_| !self.baseline_name.is_empty())?;
+        if self.baseline_name.is_empty() {
+            return None;
+        }
+        let summary = self.summaries.get(service)?.as_ref()?;
         Some(format!("**deploy** (compared with {}): {summary}", self.baseline_name))
     }
 }
@@ -106,42 +114,53 @@ fn compare_with_baseline(
     running: Option<&RunningSwarm>,
     past: &Past,
 ) -> Option<DeployPreview> {
-    let (mut live, saved);
-    let (inputs, old, baseline_name): (&Inputs, _, _) = match (running, past) {
-        (Some(RunningSwarm { cluster, services: old }), _) => {
-            live = snapshot.with_cluster(cluster.clone());
+    match (running, past) {
+        (Some(RunningSwarm { cluster, services }), _) => {
+            let mut live = snapshot.with_cluster(cluster.clone());
             let swarm = SwarmSelection { is_read: true, ..SwarmSelection::default() };
             live.deploy.method.swarm = Some(swarm.into());
-            (&live, old, "the running swarm")
+            compare_with(snapshot, &live, services, "the running swarm")
         }
         (None, Past::Same) => {
-            let placements = snapshot.cluster.as_ref().map(|_| snapshot.placements().to_vec());
-            return Some(DeployPreview {
-                placements: placements.unwrap_or_default(),
-                ..DeployPreview::default()
-            });
+            let placements = if snapshot.cluster.is_some() {
+                snapshot.placements().to_vec()
+            } else {
+                Vec::new()
+            };
+            Some(DeployPreview { placements, ..DeployPreview::default() })
         }
-        (None, Past::Different(old, _)) => (snapshot, &**old, "the last commit"),
+        (None, Past::Different(old, _)) => compare_with(snapshot, snapshot, old, "the last commit"),
         (None, Past::Unknown) => {
-            saved = OldState::swarm(snapshot.cluster.as_ref()?.running.as_deref()?.clone());
-            (snapshot, &saved, "the saved swarm")
+            let saved = OldState::swarm(snapshot.cluster.as_ref()?.running.as_deref()?.clone());
+            compare_with(snapshot, snapshot, &saved, "the saved swarm")
         }
-    };
+    }
+}
+
+/// Previews a deploy of `inputs` over the `old` state. Returns `None` if the comparison fails.
+fn compare_with(
+    snapshot: &Snapshot,
+    inputs: &Inputs,
+    old: &OldState,
+    baseline_name: &'static str,
+) -> Option<DeployPreview> {
     let simulation = Some(PlanRequest { is_brief: true, ..PlanRequest::default() });
     let options = Options { simulation, show_secrets: false, ..Options::default() };
     // The deploy may set the variables that the editor lacks.
     let inputs = &inputs.with_unknown_variables();
+
     let is_told = |it: &str| is_failure_told(snapshot, it);
     let preview = compare(inputs, old, options, |comparison| DeployPreview {
         placements: placements_after(comparison),
         summaries: comparison
             .service_verdicts(&is_told)
             .into_iter()
-            .map(|it| (it.0, Some(it.1)))
+            .map(|(service, summary)| (service, Some(summary)))
             .collect(),
         is_refused: comparison.diff.reach(Stage::Services) == Reach::Not,
         baseline_name,
     });
+
     let mut preview = preview.ok()?;
     if preview.is_refused && verdict(&snapshot.analysis.stack.problems).is_some() {
         preview.summaries.clear();

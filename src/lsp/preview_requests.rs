@@ -150,10 +150,12 @@ impl Server {
                 return self.respond(id, Err(failure));
             }
         };
+
         let path = path_of(&params.text_document.uri);
         if !self.client.wants(kind.setting()) || !self.is_stack(&path) {
             return self.respond(id, Ok(json!([])));
         }
+
         let refreshes = self.client.refreshes;
         let can_refresh =
             if kind == PreviewKind::Lenses { refreshes.lenses } else { refreshes.hints };
@@ -180,6 +182,7 @@ impl Server {
                 self.previews.pending.push(request);
                 continue;
             }
+
             self.previews.needs_refresh |= !is_current;
             let answer = self.catch_panic(|server| {
                 Ok(hints::answer(server, &request.path, request.kind, request.range))
@@ -194,6 +197,7 @@ impl Server {
     fn poll_preview(&mut self, path: &Path) -> bool {
         let Some(snapshot) = self.snapshot(path) else { return true };
         let others = self.other_snapshots(path);
+
         let is_live = self.client.settings.is_live;
         let cached = self.previews.cache.get(&snapshot.job.key);
         if let Some(cached) = cached.filter(|it| Arc::ptr_eq(&it.latest, &snapshot))
@@ -202,6 +206,7 @@ impl Server {
         {
             return true;
         }
+
         if !self.previews.is_computing {
             self.previews.is_computing = true;
             let projects = self.projects.clone();
@@ -224,10 +229,12 @@ impl Server {
         self.previews.is_computing = false;
         let is_typed = self.is_being_typed(&result.snapshot);
         self.previews.store(result, is_typed);
+
         if let Some(failure) = self.previews.swarm.take_failure() {
             let message = format!("{failure}. Lenses do not compare with the running swarm.");
             self.notify("window/logMessage", json!({ "type": 2, "message": message }))?;
         }
+
         self.answer_preview_requests()?;
         // If that started another computation, `needs_refresh` stays set until its result arrives.
         if self.previews.is_computing || !std::mem::take(&mut self.previews.needs_refresh) {
@@ -271,9 +278,12 @@ impl PreviewState {
             && is_typed
             && is_half_typed(&cached.previewed, &snapshot)
         {
-            (cached.latest, cached.others, cached.running) = (snapshot, others, running);
+            cached.latest = snapshot;
+            cached.others = others;
+            cached.running = running;
             return;
         }
+
         let latest = Arc::clone(&snapshot);
         let previewed = snapshot;
         let preview = Arc::new(preview.unwrap_or_default());

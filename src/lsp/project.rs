@@ -114,7 +114,8 @@ struct Discovery {
 
 /// Returns the sorted paths of the files that discovery starts from.
 fn list(root: &Path, is_recursive: bool) -> Vec<String> {
-    if is_recursive { disk::walk::files(root).0 } else { disk::walk::beside(root).0 }
+    let (paths, ..) = if is_recursive { disk::walk::files(root) } else { disk::walk::beside(root) };
+    paths
 }
 
 /// Projects that take longer than this to discover are discovered again only when the user stops typing.
@@ -225,10 +226,12 @@ impl Projects {
         if let Some(it) = cache.get(&root) {
             return Arc::clone(it);
         }
+
         let started = Instant::now();
         let head = Head::of(&root);
         let disk = SeenDisk::default();
         let files = &files.over(&disk);
+
         // Recurse only in a repository or a workspace folder. Any other root could contain the
         // whole disk.
         let is_recursive = is_repository || self.folders.contains(&root);
@@ -239,6 +242,7 @@ impl Projects {
         paths.extend(opened);
         paths.sort_unstable();
         paths.dedup();
+
         let tree = Tree::new(root.clone(), paths, files);
         let project = Arc::new(Project::open(&tree, self.settings.clone()).unwrap_or_default());
         let found = Arc::new(Discovery {
@@ -268,7 +272,8 @@ impl Projects {
 
     /// Returns the path at which to create a settings file for `path`, in the project root.
     pub(super) fn default_settings_path(&self, path: &Path, files: &Overlay) -> PathBuf {
-        self.root(&self.folder_of(path), files).0.join(SETTINGS)
+        let (root, _) = self.root(&self.folder_of(path), files);
+        root.join(SETTINGS)
     }
 
     pub(super) fn folder_of(&self, path: &Path) -> PathBuf {
@@ -295,10 +300,12 @@ impl Projects {
         if name == SETTINGS || Some(path) == self.settings.as_ref() {
             return Role::Settings;
         }
+
         let found = self.discovery(&self.folder_of(path), files);
         if found.project.stacks_with(path).next().is_some() {
             return Role::Stack;
         }
+
         let nodes = || self.settings(path, files).and_then(|it| it.nodes());
         let used = || self.all(path, files).into_iter().filter_map(|it| it.key.nodes).collect();
         if is_named_inventory(path)
@@ -307,14 +314,12 @@ impl Projects {
         {
             return Role::Inventory;
         }
+
         let has_compose_language = LANGUAGES.contains(&document.language.as_str());
-        let kind = discover::kind_of(name);
-        let holds = |kind| discover::reason_to_pass(&document.text, kind).is_none();
-        match kind {
-            Some(_) => Role::Draft,
-            None if has_compose_language || holds(Kind::Stack) => Role::Draft,
-            None => Role::Nothing,
-        }
+        let looks_like_stack = discover::kind_of(name).is_some()
+            || has_compose_language
+            || discover::reason_to_pass(&document.text, Kind::Stack).is_none();
+        if looks_like_stack { Role::Draft } else { Role::Nothing }
     }
 
     /// Returns the jobs to check while `document` is open.
@@ -332,6 +337,7 @@ impl Projects {
                     nodes,
                     ..StackDeploy::default()
                 });
+
                 let stacks = self.all(path, files);
                 let served = stacks.into_iter().filter(|it| it.key.nodes.as_ref() == Some(path));
                 std::iter::once(job).chain(served).collect()
@@ -357,7 +363,8 @@ impl Projects {
             let Some(file) = job.key.files.iter().find(|it| it.starts_with(folder)) else {
                 continue;
             };
-            if self.root(&self.folder_of(file), files).0 == job.deploy.root {
+            let (root, _) = self.root(&self.folder_of(file), files);
+            if root == job.deploy.root {
                 jobs.push(job);
             } else {
                 jobs.extend(self.stacks_with(file, files));
@@ -391,6 +398,7 @@ impl Projects {
         let configuration = self.configuration(&first, files);
         let mut deploy =
             StackDeploy::found(project, stack, configuration.as_deref()).map_paths(|it| clean(&it));
+
         deploy.nodes = self.named_nodes(&first);
         if deploy.nodes.is_none() {
             deploy.find_nodes(

@@ -32,24 +32,38 @@ impl Server {
         self.follow_disk();
         self.deadline = None;
         self.check_started = Instant::now();
+
         let files = self.files();
         let jobs = self.jobs(&files);
         self.check_settings(&files);
+
         if self.client.pulls {
-            // An outdated stack is only of use for the open files that it reads.
-            let is_open = |it: &Key| {
-                self.snapshots
-                    .get(it)
-                    .is_some_and(|it| it.paths().any(|it| self.documents.contains_key(it)))
-            };
-            let unused: BTreeSet<_> =
-                self.stale.iter().filter(|it| !is_open(it)).cloned().collect();
-            self.retain_stacks(|it| !unused.contains(it));
-            return self.refresh();
+            self.drop_unused_stacks();
+        } else {
+            self.retain_stacks(|it| jobs.contains_key(it));
+            self.start_due_checks(jobs, files);
+            self.publish_all()?;
         }
-        self.retain_stacks(|it| jobs.contains_key(it));
+        self.refresh()
+    }
+
+    /// Drops the outdated stacks that read no open file, since only those files have a use for them.
+    fn drop_unused_stacks(&mut self) {
+        let reads_open_file = |key: &Key| {
+            self.snapshots
+                .get(key)
+                .is_some_and(|stack| stack.paths().any(|it| self.documents.contains_key(it)))
+        };
+        let unused: BTreeSet<_> =
+            self.stale.iter().filter(|it| !reads_open_file(it)).cloned().collect();
+        self.retain_stacks(|it| !unused.contains(it));
+    }
+
+    /// Gives the worker the jobs that are due, unless it already has them.
+    fn start_due_checks(&mut self, jobs: BTreeMap<Key, Job>, files: Overlay) {
         let is_due = |it: &Job| self.is_due(&it.key) && !self.published.checking.contains(&it.key);
         let jobs: Vec<Job> = jobs.into_values().filter(is_due).collect();
+
         if self.client.wants("diagnostics") && !jobs.is_empty() {
             self.published.checking.extend(jobs.iter().map(|it| it.key.clone()));
             let projects = self.projects.clone();
@@ -62,8 +76,6 @@ impl Server {
                 environment,
             });
         }
-        self.publish_all()?;
-        self.refresh()
     }
 
     /// Asks the client to refresh hints, lenses and pulled diagnostics if a dependency has changed.
@@ -103,9 +115,11 @@ impl Server {
         if it.round != self.round {
             return Ok(());
         }
+
         self.published.checking.remove(&it.key);
         let checks = self.snapshots.get(&it.key).into_iter().chain(&it.snapshot);
         let mut files: BTreeSet<_> = checks.flat_map(|it| it.paths()).map(Path::to_owned).collect();
+
         // A request can have checked the stack meanwhile.
         let snapshot = it.snapshot.filter(|it| self.is_due(&it.job.key));
         // Dropping the old snapshot is slow, so keep it until the diagnostics have been sent.
@@ -125,12 +139,15 @@ impl Server {
 
     /// Returns whether a running check includes `path`.
     fn is_checking(&self, path: &Path) -> bool {
-        self.published.checking.iter().any(|key| {
+        let checking = &self.published.checking;
+        let names_it = |key: &Key| {
             key.files.iter().chain(&key.nodes).any(|it| it.as_os_str() == path.as_os_str())
-        }) || self
-            .snapshots
-            .iter()
-            .any(|(key, it)| it.source(path).is_some() && self.published.checking.contains(key))
+        };
+        checking.iter().any(names_it)
+            || self
+                .snapshots
+                .iter()
+                .any(|(key, stack)| stack.source(path).is_some() && checking.contains(key))
     }
 
     /// Like [`Self::publish`], for every file that has or had diagnostics or is open.
@@ -150,12 +167,16 @@ impl Server {
             if self.is_checking(&path) {
                 continue;
             }
+
             let version = self.documents.get(&path).map(|it| it.version);
-            let now = (version, self.diagnostics(&path));
+            let diagnostics = self.diagnostics(&path);
+            let is_closed_and_clean = version.is_none() && diagnostics.is_empty();
+            let now = (version, diagnostics);
+
             let has_changed = match self.published.sent.get(&path) {
                 Some(known) => *known != now,
                 None if !self.client.wants("diagnostics") => continue,
-                None => version.is_some() || !now.1.is_empty(),
+                None => !is_closed_and_clean,
             };
             if has_changed {
                 let uri = self.client.uri(&path);
@@ -163,7 +184,8 @@ impl Server {
                 let params = PublishDiagnosticsParams { uri, version, diagnostics };
                 self.notify("textDocument/publishDiagnostics", params)?;
             }
-            if version.is_none() && now.1.is_empty() {
+
+            if is_closed_and_clean {
                 self.published.sent.remove(&path);
             } else {
                 self.published.sent.insert(path, now);

@@ -39,6 +39,7 @@ fn check_users(server: &mut Server, path: &Path) {
                 .flat_map(|it| projects.stacks_with(it, &files)),
         );
     }
+
     for job in jobs {
         server.current_snapshot(job, &files);
     }

@@ -160,23 +160,18 @@ impl Server {
         let Request { id, method, params } = request;
         if self.is_running() {
             self.follow_disk();
-        }
-        if self.stage == Lifecycle::Running && method == "workspace/diagnostic" {
-            return self.workspace_request(id, params);
-        }
-        if self.stage == Lifecycle::Running
-            && let Some(kind) = PreviewKind::from_method(&method)
-        {
-            return self.handle_preview_request(id, kind, params);
-        }
-        let answer = match (self.stage, method.as_str()) {
-            (Lifecycle::New, "initialize") => {
-                self.client = Client::of(&params);
-                self.projects.folders.clone_from(&self.client.folders);
-                self.projects.nodes.clone_from(&self.client.settings.nodes);
-                self.stage = Lifecycle::Running;
-                Ok(capabilities::of(&self.client))
+
+            // These may be answered later.
+            if method == "workspace/diagnostic" {
+                return self.workspace_request(id, params);
             }
+            if let Some(kind) = PreviewKind::from_method(&method) {
+                return self.handle_preview_request(id, kind, params);
+            }
+        }
+
+        let answer = match (self.stage, method.as_str()) {
+            (Lifecycle::New, "initialize") => Ok(self.initialize(&params)),
             (Lifecycle::New, _) => {
                 let text = "send `initialize` first";
                 Err(RequestError::new(ErrorCode::ServerNotInitialized, text))
@@ -185,11 +180,7 @@ impl Server {
                 Err(RequestError::new(ErrorCode::InvalidRequest, "send `initialize` only once"))
             }
             (Lifecycle::Running, "shutdown") => {
-                self.stage = Lifecycle::ShutDown;
-                (self.deadline, self.typing_ends) = (None, None);
-                self.worker.abandon(u64::MAX);
-                self.cancel_workspace_requests(None)?;
-                self.cancel_preview_requests(None)?;
+                self.shut_down()?;
                 Ok(Value::Null)
             }
             (Lifecycle::Running, _) => self.catch_panic(|it| requests::answer(it, &method, params)),
@@ -198,6 +189,26 @@ impl Server {
             }
         };
         self.respond(id, answer)
+    }
+
+    /// Takes the client's capabilities and settings, and returns the server's capabilities.
+    fn initialize(&mut self, params: &Value) -> Value {
+        self.client = Client::of(params);
+        self.projects.folders.clone_from(&self.client.folders);
+        self.projects.nodes.clone_from(&self.client.settings.nodes);
+        self.stage = Lifecycle::Running;
+        capabilities::of(&self.client)
+    }
+
+    /// Stops all work, and cancels the requests that wait for it.
+    fn shut_down(&mut self) -> io::Result<()> {
+        self.stage = Lifecycle::ShutDown;
+        self.deadline = None;
+        self.typing_ends = None;
+        self.worker.abandon(u64::MAX);
+
+        self.cancel_workspace_requests(None)?;
+        self.cancel_preview_requests(None)
     }
 
     /// Runs a handler and turns a panic into an error response, so that one bug does not stop the
@@ -248,7 +259,11 @@ impl Server {
     ) -> io::Result<()> {
         let id = it.params.get("id").cloned().unwrap_or_default();
         let Ok(id) = serde_json::from_value::<RequestId>(id) else { return Ok(()) };
-        let is_cancelled = |it: &Event| matches!(it, Event::Incoming(Incoming::Message(Message::Request(it))) if it.id == id);
+
+        let is_cancelled = |event: &Event| match event {
+            Event::Incoming(Incoming::Message(Message::Request(request))) => request.id == id,
+            _ => false,
+        };
         let Some(at) = queue.iter().position(is_cancelled) else {
             self.cancel_preview_requests(Some(&id))?;
             return self.cancel_workspace_requests(Some(&id));

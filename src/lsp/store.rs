@@ -54,9 +54,11 @@ impl Server {
                 self.tree_cache.put(Tree { path, text, document });
             }
         }
+
         if snapshot.known_past().is_none() {
             self.worker.compare(&snapshot, &self.projects, &self.environment);
         }
+
         let key = snapshot.job.key.clone();
         let is_obscured = self.is_being_typed(&snapshot)
             && self
@@ -66,6 +68,7 @@ impl Server {
         if !is_obscured {
             self.last_intact.insert(key.clone(), Arc::clone(&snapshot));
         }
+
         self.stale.remove(&key);
         self.snapshots.insert(key, snapshot)
     }
@@ -141,12 +144,14 @@ impl Server {
         if is_blank || !self.client.wants("diagnostics") {
             return Vec::new();
         }
+
         let stacks = self.snapshots.values().map(|it| &**it);
         let stacks: Vec<_> = stacks
             .filter(|it| it.source(path).is_some() && !self.stale.contains(&it.job.key))
             .collect();
         let mut found = diagnostics::of(path, stacks.clone(), &self.client);
         self.add_hidden(&mut found, path, &stacks);
+
         match document {
             Some(it) if it.is_edited && self.is_stack(path) => {
                 unfinished::hold_back(&mut found, it);
@@ -157,8 +162,13 @@ impl Server {
                 matches!(it.severity, Some(DiagnosticSeverity::Error | DiagnosticSeverity::Warning))
             }),
         }
+
         found.extend(self.published.settings.get(path).into_iter().flatten().cloned());
-        found.extend(document.filter(|_| stacks.is_empty()).and_then(|it| self.draft_hint(it)));
+        if stacks.is_empty()
+            && let Some(document) = document
+        {
+            found.extend(self.draft_hint(document));
+        }
         found.sort_by_key(|it| (it.range.start, it.range.end));
         found
     }
@@ -168,9 +178,9 @@ impl Server {
     fn draft_hint(&self, document: &Document) -> Option<Diagnostic> {
         const KEY: &str = "services:";
         let Document { path, text, lines, .. } = document;
-        let (start, _) = text.match_indices(KEY).find(|it| {
-            text[..it.0].chars().next_back().is_none_or(|it| matches!(it, '\n' | '\u{feff}'))
-        })?;
+        let starts_line = |at: usize| at == 0 || text[..at].ends_with(['\n', '\u{feff}']);
+        let (start, _) = text.match_indices(KEY).find(|(at, _)| starts_line(*at))?;
+
         let is_compose = path.file_name()?.to_string_lossy().contains("compose");
         let is_needed = self.role(path) == Role::Draft
             && (discover::reason_to_pass(text, Kind::Compose).is_none()
@@ -184,6 +194,7 @@ impl Server {
             let stack = *stack?;
             Some(&stack.sources.get(stack.source(path)?).text)
         }
+
         let intact = stacks.iter().filter_map(|now| {
             self.last_intact.get(&now.job.key).filter(|it| is_half_typed(it, now))
         });
@@ -193,21 +204,31 @@ impl Server {
         };
         intact.retain(|it| text(Some(it), path) == Some(old));
         let changed = ChangedLines::between(old, new);
+
+        // If the whole stack can still be read, only findings about its change can be hidden.
         let is_partial = stacks
             .iter()
             .any(|now| self.last_intact.get(&now.job.key).is_some_and(|it| hides_part(it, now)));
         let of_change = intact.iter().flat_map(|it| it.consequences());
         let of_change: Vec<_> = of_change.map(|it| Some(Code::String(it.rule.into()))).collect();
+
         let earlier = diagnostics::of(path, intact, &self.client).into_iter();
-        for mut it in earlier.filter(|it| is_partial || of_change.contains(&it.code)) {
-            let lines = [it.range.start.line, it.range.end.line];
-            let [Some(start), Some(end)] = lines.map(|it| changed.line(it as usize)) else {
-                continue;
-            };
-            (it.range.start.line, it.range.end.line) = (start as u32, end as u32);
-            if !found.iter().any(|own| own.code == it.code && own.range.start == it.range.start) {
-                found.push(it);
+        let hidden = earlier.filter(|it| is_partial || of_change.contains(&it.code));
+        for earlier in hidden.filter_map(|it| moved(it, &changed)) {
+            if !found
+                .iter()
+                .any(|it| it.code == earlier.code && it.range.start == earlier.range.start)
+            {
+                found.push(earlier);
             }
         }
     }
+}
+
+/// Moves a diagnostic to the lines that it has after a change. Returns `None` if they changed.
+fn moved(mut diagnostic: Diagnostic, changed: &ChangedLines) -> Option<Diagnostic> {
+    let range = &mut diagnostic.range;
+    range.start.line = changed.line(range.start.line as usize)? as u32;
+    range.end.line = changed.line(range.end.line as usize)? as u32;
+    Some(diagnostic)
 }

@@ -74,11 +74,13 @@ impl SwarmCache {
             Ok((json, running)) => (json, Ok(Arc::new(running))),
             Err(failure) => (String::new(), Err(failure)),
         };
+
         let mut swarm = lock(&self.swarm);
         if let Some(unchanged) = swarm.as_mut().filter(|it| it.json == json) {
             unchanged.queried_at = Instant::now();
             return false;
         }
+
         let (running, failure) = result.map_or_else(|it| (None, Some(it)), |it| (Some(it), None));
         *lock(&self.failure) = failure;
         *swarm = Some(CachedSwarm { queried_at: Instant::now(), json, running });
@@ -98,7 +100,7 @@ fn read_swarm() -> Result<(String, RunningSwarm), String> {
     let target = Target::find(None, None, &Surroundings::of_the_process()).map_err(message)?;
     let snapshot = engine::read(&target).map_err(message)?.snapshot.without_secrets();
     let json = serde_json::to_string(&snapshot).map_err(|it| it.to_string())?;
-    let cluster = inventory::read(SourceId::default(), &json).0;
+    let (cluster, _) = inventory::read(SourceId::default(), &json);
     let Some(running) = cluster.running.as_deref().cloned() else {
         return Err(format!("{target} does not show its services"));
     };

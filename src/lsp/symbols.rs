@@ -98,12 +98,14 @@ pub(super) fn of(tree: &Tree) -> Vec<Symbol> {
     for service in entries(root.get("services")) {
         collector.service(&service.node);
     }
+
     for anchor in &tree.document.anchors {
         collector.add(Kind::Anchor, &anchor.name, anchor.span.start() + 1..anchor.span.end(), true);
         for it in &anchor.uses {
             collector.add(Kind::Anchor, &anchor.name, it.start() + 1..it.end(), false);
         }
     }
+
     let mut found = collector.found;
     found.sort_by_key(|it| (it.range.start, it.range.end, it.kind, !it.is_declaration));
     found.dedup();
@@ -138,6 +140,7 @@ impl SymbolCollector<'_> {
                 self.key(kind, &it.key, false);
             }
         }
+
         let mut secrets = Vec::new();
         for (key, kind) in [("secrets", Kind::Secret), ("configs", Kind::Config)] {
             for it in items(service.get(key)) {
@@ -150,12 +153,14 @@ impl SymbolCollector<'_> {
                 }
             }
         }
+
         for it in items(service.get("volumes")) {
             self.mount(it);
         }
         if let Some(it) = service.get("credential_spec").and_then(|it| it.get("config")) {
             self.value(Kind::Config, it);
         }
+
         let environment = service.get("environment");
         for it in items(environment).chain(entries(environment).map(|it| &it.node)) {
             self.path(it, &secrets);
@@ -171,6 +176,7 @@ impl SymbolCollector<'_> {
             }
             return;
         }
+
         let Some(text) = it.as_text() else { return };
         // The rest can have variables, with colons of their own.
         if let Some((source, _)) = text.split_once(':')
@@ -185,9 +191,9 @@ impl SymbolCollector<'_> {
     /// Records the secret's name in a `/run/secrets/NAME` path, if it is one of `secrets`.
     fn path(&mut self, it: &Node, secrets: &[&str]) {
         let Some(text) = it.as_text() else { return };
-        let (Some(at), Written::Verbatim(start)) = (text.find(SECRETS), it.place.written) else {
-            return;
-        };
+        let Some(at) = text.find(SECRETS) else { return };
+        let Written::Verbatim(start) = it.place.written else { return };
+
         let name = &text[at + SECRETS.len()..];
         if secrets.contains(&name) {
             let start = start as usize + at + SECRETS.len();

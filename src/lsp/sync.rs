@@ -43,7 +43,9 @@ impl Server {
     /// that, and otherwise reads them from the notification.
     pub(super) fn configured(&mut self, params: &Value) -> io::Result<()> {
         let settings = params.get("settings").filter(|it| it.is_object());
-        if let Some(settings) = settings.filter(|_| !self.client.sends_configuration) {
+        if !self.client.sends_configuration
+            && let Some(settings) = settings
+        {
             self.change_settings(settings);
         }
         self.request_configuration()
@@ -88,6 +90,7 @@ impl Server {
         let path = path_of(&it.uri);
         self.client.remember_uri(&path, &it.uri);
         self.openings += 1;
+
         let document = Document {
             opening: self.openings,
             is_edited: false,
@@ -102,6 +105,7 @@ impl Server {
             lines: Lines::of(&it.text, self.client.encoding),
             text: Arc::new(it.text),
         };
+
         let is_known = document.is_on_disk() && self.projects.has_listed(&path);
         if self.documents.insert(path.clone(), document).is_some() || !is_known {
             self.all_changed();
@@ -119,8 +123,10 @@ impl Server {
         let Some(document) = self.documents.get_mut(&path) else { return };
         document.version = it.version;
         document.change(&params.content_changes, encoding);
+
         // An editor also reports it as an edit if it reloads a file that another program has changed.
-        (document.is_edited, document.is_saved) = (!document.is_on_disk(), false);
+        document.is_edited = !document.is_on_disk();
+        document.is_saved = false;
         if document.is_edited {
             self.edited(&path);
         } else {
@@ -130,7 +136,8 @@ impl Server {
 
     fn saved(&mut self, params: &DidSaveTextDocumentParams) {
         if let Some(it) = self.documents.get_mut(&path_of(&params.text_document.uri)) {
-            (it.is_edited, it.is_saved) = (false, true);
+            it.is_edited = false;
+            it.is_saved = true;
         }
         self.all_changed();
     }
@@ -175,6 +182,7 @@ impl Server {
         for typed in self.documents.values_mut().filter_map(|it| it.typed.as_mut()) {
             was_held_back |= std::mem::take(&mut typed.goes_on);
         }
+
         if self.projects.is_discovery_outdated {
             self.projects.forget();
             self.dependencies_changed = true;

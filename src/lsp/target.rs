@@ -31,30 +31,28 @@ impl Target<'_> {
 pub(super) fn target(root: &Node, offset: usize) -> Option<Target<'_>> {
     let mut found = Target { path: Vec::new(), key: None, node: root, on_key: false, alias: None };
     loop {
-        let next = match &found.node.value {
+        match &found.node.value {
             Value::Map(map) => {
-                let own = map.entries.iter().filter(|it| it.key.via.is_none());
-                let mut own =
-                    own.skip_while(|it| written(&it.node).end().max(it.key.span.end()) < offset);
-                own.find_map(|entry| {
-                    let on_key = holds(entry.key.span, offset);
-                    let here = on_key || holds(written(&entry.node), offset);
-                    here.then(|| (entry.key.text.clone(), Some(&entry.key), &entry.node, on_key))
-                })
+                let entry =
+                    map.entries.iter().filter(|it| it.key.via.is_none()).find(|it| {
+                        holds(it.key.span, offset) || holds(written(&it.node), offset)
+                    })?;
+                found.path.push(entry.key.text.clone());
+                found.key = Some(&entry.key);
+                found.node = &entry.node;
+                found.on_key = holds(entry.key.span, offset);
             }
             Value::List(items) => {
-                let at = items.iter().position(|it| holds(written(it), offset));
-                at.and_then(|at| Some((at.to_string(), None, items.get(at)?, false)))
+                let index = items.iter().position(|it| holds(written(it), offset))?;
+                found.path.push(index.to_string());
+                found.key = None;
+                found.node = &items[index];
             }
-            _ => None,
-        };
-        let is_container = matches!(found.node.value, Value::Map(_) | Value::List(_));
-        let Some((step, key, node, on_key)) = next else {
-            return (!is_container && !found.path.is_empty()).then_some(found);
-        };
-        found.path.push(step);
-        found = Target { key, node, on_key, alias: node.place.via, ..found };
-        if on_key || found.alias.is_some() {
+            _ => return (!found.path.is_empty()).then_some(found),
+        }
+
+        found.alias = found.node.place.via;
+        if found.on_key || found.alias.is_some() {
             return Some(found);
         }
     }

@@ -63,6 +63,7 @@ pub(super) fn range(server: &mut Server, params: &SemanticTokensRangeParams) -> 
 pub(super) fn delta(server: &mut Server, params: &SemanticTokensDeltaParams) -> Option<Value> {
     let path = path_of(&params.text_document.uri);
     let new = data(server, &path, None)?;
+
     let sent = server.sent_tokens.entry(path).or_default();
     let old = std::mem::replace(sent, SentTokens { id: sent.id + 1, data: new });
     let id = sent.id.to_string();
@@ -70,9 +71,13 @@ pub(super) fn delta(server: &mut Server, params: &SemanticTokensDeltaParams) -> 
     if old.id.to_string() != params.previous_result_id {
         return Some(json!({ "resultId": id, "data": new }));
     }
-    let same = |a: &mut dyn Iterator<Item = (&u32, &u32)>| a.take_while(|it| it.0 == it.1).count();
+
+    let same = |pairs: &mut dyn Iterator<Item = (&u32, &u32)>| {
+        pairs.take_while(|(old, new)| old == new).count()
+    };
     let start = same(&mut old.data.iter().zip(new));
     let end = same(&mut old.data[start..].iter().rev().zip(new[start..].iter().rev()));
+
     let removed = old.data.len() - start - end;
     let added = &new[start..new.len() - end];
     let edit = json!({ "start": start, "deleteCount": removed, "data": added });
@@ -90,11 +95,12 @@ fn data(
     if !server.client.wants("semanticTokens") || !server.is_stack(path) {
         return None;
     }
+
     let tree = server.tree(path)?;
     let document = server.documents.get(path)?;
     let mut found = tokens(&tree);
     if let Some(part) = part {
-        found.retain(|it| it.0.start < part.end && part.start < it.0.end);
+        found.retain(|(range, _)| range.start < part.end && part.start < range.end);
     }
     Some(encode(document, &found, server.client.encoding))
 }
@@ -111,7 +117,8 @@ fn encode(document: &Document, tokens: &[Token], encoding: Encoding) -> Vec<u32>
         }
         let length = encoding.length(text) as u32;
         data.extend([at.line - line, at.character - column, length, *kind as u32, 0]);
-        (line, column) = (at.line, at.character);
+        line = at.line;
+        column = at.character;
     }
     data
 }
@@ -121,7 +128,8 @@ fn tokens(tree: &Tree) -> Vec<Token> {
     let mut collector = TokenCollector { text: &tree.text, found: Vec::new() };
     collector.node(&tree.document.root, &mut Vec::new());
     let mut found = collector.found;
-    found.sort_by_key(|it| (it.0.start, it.0.end));
+    found.sort_by_key(|(range, _)| (range.start, range.end));
+
     let mut end = 0;
     found.retain(|(it, _)| {
         let text = tree.text.get(it.clone()).unwrap_or_default();
@@ -142,6 +150,7 @@ impl<'a> TokenCollector<'a> {
         if node.place.via.is_some() {
             return;
         }
+
         match &node.value {
             Yaml::Map(map) => {
                 for it in map.entries.iter().filter(|it| it.key.via.is_none()) {
@@ -168,6 +177,7 @@ impl<'a> TokenCollector<'a> {
             Written::Verbatim(at) => (at as usize, value),
             _ => (span.start(), self.text.get(span.range()).unwrap_or_default()),
         };
+
         if text.contains('$') {
             self.variables(start, text);
         }

@@ -38,6 +38,7 @@ pub(super) fn place(text: &str, offset: usize) -> Option<Place> {
     if comment {
         return None;
     }
+
     let flow = !open.is_empty();
     let mut slot = if key.is_some() { Slot::Value } else { Slot::Key };
     if header.is_some() {
@@ -57,6 +58,7 @@ pub(super) fn place(text: &str, offset: usize) -> Option<Place> {
             }
         };
     }
+
     Some(Place {
         path: section,
         slot,
@@ -75,7 +77,8 @@ pub(super) fn present(text: &str, offset: usize) -> Vec<String> {
     let (before, after) = text.split_at(offset.min(text.len()));
     let above = before.lines().rev().skip(1).take_while(|it| !is_header(it));
     let below = after.lines().skip(1).take_while(|it| !is_header(it));
-    let key = |line: &str| Some(line.split_once('=')?.0.trim().trim_matches('"').to_owned());
+    let key =
+        |line: &str| line.split_once('=').map(|(key, _)| key.trim().trim_matches('"').to_owned());
     above.chain(below).filter_map(key).collect()
 }
 
@@ -86,16 +89,11 @@ fn steps(key: &str) -> Vec<String> {
 }
 
 impl Reader {
+    /// Takes the character at offset `at` of the text.
     fn take(&mut self, text: &str, at: usize, c: char) {
         let next = at + c.len_utf8();
         if c == '\n' {
-            self.comment = false;
-            self.quote = None;
-            self.header = None;
-            if self.open.is_empty() {
-                self.key = None;
-            }
-            self.word = next;
+            self.end_line(next);
             return;
         }
         if self.comment {
@@ -105,6 +103,7 @@ impl Reader {
             self.quote = (c != quote).then_some(quote);
             return;
         }
+
         let word = text.get(self.word..at).unwrap_or_default();
         let is_first = word.trim().is_empty();
         match c {
@@ -121,26 +120,40 @@ impl Reader {
             '[' => self.begin(Level::List(0), next),
             '{' => self.begin(Level::Table(None), next),
             ']' | '}' => drop(self.open.pop()),
-            ',' => {
-                match self.open.last_mut() {
-                    Some(Level::List(at)) => *at += 1,
-                    Some(Level::Table(key)) => *key = None,
-                    None => {}
-                }
-                self.word = next;
-            }
-            '=' => {
-                let key = word.trim().trim_matches('"').to_owned();
-                match self.open.last_mut() {
-                    Some(Level::Table(own)) => *own = Some(key),
-                    Some(Level::List(_)) => {}
-                    None => self.key = Some(key),
-                }
-                self.word = next;
-            }
+            ',' => self.end_entry(next),
+            '=' => self.end_key(word, next),
             c if c.is_whitespace() && is_first => self.word = next,
             _ => {}
         }
+    }
+
+    fn end_line(&mut self, next: usize) {
+        self.comment = false;
+        self.quote = None;
+        self.header = None;
+        if self.open.is_empty() {
+            self.key = None;
+        }
+        self.word = next;
+    }
+
+    fn end_entry(&mut self, next: usize) {
+        match self.open.last_mut() {
+            Some(Level::List(at)) => *at += 1,
+            Some(Level::Table(key)) => *key = None,
+            None => {}
+        }
+        self.word = next;
+    }
+
+    fn end_key(&mut self, word: &str, next: usize) {
+        let key = word.trim().trim_matches('"').to_owned();
+        match self.open.last_mut() {
+            Some(Level::Table(own)) => *own = Some(key),
+            Some(Level::List(_)) => {}
+            None => self.key = Some(key),
+        }
+        self.word = next;
     }
 
     fn begin(&mut self, level: Level, next: usize) {

@@ -37,34 +37,52 @@ pub(super) struct Choice {
     pub values: usize,
 }
 
+/// A known key of Traefik, as it is written in a line.
+struct WrittenKey<'t> {
+    /// The offset of `path`, after `traefik.` or the dashes.
+    start: usize,
+    path: &'t str,
+    key: &'static Key,
+    is_option: bool,
+}
+
+impl<'t> WrittenKey<'t> {
+    /// Reads the label or option that starts a word at this offset.
+    fn at(text: &'t str, start: usize) -> Option<Self> {
+        if !text.get(..start)?.ends_with([' ', '"', '\'', '[', '{', ',']) {
+            return None;
+        }
+        let prefix = ["traefik.", "--"].into_iter().find(|it| text[start..].starts_with(it))?;
+        let start = start + prefix.len();
+
+        let mut is_in_variable = false;
+        let mut parts = text[start..].split(|c: char| {
+            is_in_variable = c == '{' || is_in_variable && c != '}';
+            c == '\n' || !is_in_variable && (c.is_whitespace() || "=:\"',".contains(c))
+        });
+        let path = parts.next()?.trim_end_matches(']');
+
+        let is_option = prefix == "--";
+        let table = if is_option { Key::options() } else { Key::routes() };
+        Some(Self { start, path, key: table.find(path)?, is_option })
+    }
+}
+
 impl<'t> Setting<'t> {
     pub(super) fn at(text: &'t str, offset: usize) -> Option<Self> {
         let (before, after) = text.split_at_checked(offset)?;
         let line = before.rfind('\n').map_or(0, |it| it + 1);
-        let mut starts = (line..=offset).rev().filter(|it| {
-            text.get(..*it).is_some_and(|it| it.ends_with([' ', '"', '\'', '[', '{', ',']))
-        });
-        let (start, path, key, is_option) = starts.find_map(|start| {
-            let prefix = ["traefik.", "--"].into_iter().find(|it| text[start..].starts_with(it))?;
-            let start = start + prefix.len();
-            let is_option = prefix == "--";
-            let mut is_in_variable = false;
-            let mut parts = text[start..].split(|it: char| {
-                is_in_variable = it == '{' || is_in_variable && it != '}';
-                it == '\n' || !is_in_variable && (it.is_whitespace() || "=:\"',".contains(it))
-            });
-            let path = parts.next()?.trim_end_matches(']');
-            Some((
-                start,
-                path,
-                if is_option { Key::options() } else { Key::routes() }.find(path)?,
-                is_option,
-            ))
-        })?;
+        let WrittenKey { start, path, key, is_option } =
+            (line..=offset).rev().find_map(|start| WrittenKey::at(text, start))?;
+
         let place = cursor::place(text, offset)?.path;
-        place.iter().find(|it| {
-            if is_option { *it == "command" } else { *it == "labels" || it.starts_with("x-") }
-        })?;
+        let can_hold_it = |step: &String| {
+            if is_option { step == "command" } else { step == "labels" || step.starts_with("x-") }
+        };
+        if !place.iter().any(can_hold_it) {
+            return None;
+        }
+
         let is_of_name = |it: char| it.is_alphanumeric() || "-_@".contains(it);
         let range = start..start + path.len();
         // In a flow list, the cursor can be in a later item.
@@ -73,7 +91,7 @@ impl<'t> Setting<'t> {
         Some(Self {
             path,
             key,
-            option_of: place.get(1).filter(|_| is_option).cloned(),
+            option_of: if is_option { place.get(1).cloned() } else { None },
             typed: text.get(range.end..offset).filter(is_own),
             range,
             word: before.trim_end_matches(is_of_name).len()
@@ -97,15 +115,18 @@ impl<'t> Setting<'t> {
 
     /// Returns the values that fit at the cursor. `None` if the table of keys does not decide them.
     pub(super) fn choices(&self, server: &Server, path: &Path) -> Option<Vec<Choice>> {
-        let typed =
-            self.typed.filter(|it| it.rsplit_once('$').is_none_or(|it| it.1.contains('}')))?;
+        let typed = self.typed?;
+        let is_in_variable = typed.rsplit_once('$').is_some_and(|(_, rest)| !rest.contains('}'));
+        let is_in_quotes = typed.matches('`').count() % 2 == 1;
+        if is_in_variable || is_in_quotes {
+            return None;
+        }
+
         let meaning = match self.key.kind {
             Type::Boolean if typed.starts_with('=') => Meaning::OneOf("true|false"),
             _ => self.key.meaning?,
         };
-        if typed.matches('`').count() % 2 == 1 {
-            return None;
-        }
+
         let find = |stack: &Stack, _: &dyn Fn(Span) -> PathBuf| {
             self.is_for_traefik(stack).then(|| self.names(meaning, &View::of_swarm(stack)))
         };
@@ -118,6 +139,7 @@ impl<'t> Setting<'t> {
         let protocol = self.protocol();
         let proxy = view.proxy();
         let choice = |name: &str, noun| Choice { name: name.to_owned(), noun, values: 0 };
+
         match (meaning, Section::of(meaning)) {
             (_, Some(section)) => {
                 let names = view.names(protocol, section, self.option_of.is_some());
@@ -125,8 +147,8 @@ impl<'t> Setting<'t> {
             }
             (Meaning::EntryPoint, _) => {
                 let all = proxy.into_iter().flat_map(traefik::Proxy::entry_points);
-                let usable = all.filter(|it| {
-                    it.address.is_none_or(|it| it.is_udp == (protocol == Protocol::Udp))
+                let usable = all.filter(|point| {
+                    point.address.is_none_or(|it| it.is_udp == (protocol == Protocol::Udp))
                 });
                 usable.map(|it| choice(it.name, "entry point")).collect()
             }
@@ -153,13 +175,13 @@ impl<'t> Setting<'t> {
         let meaning = self.key.meaning?;
         if let Some(section) = Section::of(meaning) {
             let all = view.find(self.protocol(), section, name, false);
-            return Some(
-                all.map(|it| {
-                    (it.entry.and_then(|it| it.stack.clone()), it.object.node.name_at.clone())
-                })
-                .collect(),
-            );
+            let definitions = all.map(|found| {
+                let stack = found.entry.and_then(|it| it.stack.clone());
+                (stack, found.object.node.name_at.clone())
+            });
+            return Some(definitions.collect());
         }
+
         let section = match meaning {
             Meaning::EntryPoint => "entrypoints",
             Meaning::Resolver => "certificatesresolvers",
@@ -168,6 +190,28 @@ impl<'t> Setting<'t> {
         let seen = view.seen.as_ref()?;
         let node = seen.proxy.options.below(section).iter().find(|it| it.name == name)?;
         Some(vec![(seen.stack.clone(), node.name_at.clone())])
+    }
+
+    /// Returns the places at which a stack defines a name. Adds the `others` that define it.
+    fn definitions_in(
+        &self,
+        stack: &Stack,
+        name: &str,
+        file_of: &dyn Fn(Span) -> PathBuf,
+        others: &mut BTreeSet<String>,
+    ) -> Vec<(PathBuf, Range<usize>)> {
+        let table = traefik::table(stack);
+        let mut own = Vec::new();
+        for (holder, at) in table.views.iter().filter_map(|it| self.find(name, it)).flatten() {
+            if let Some(holder) = holder {
+                others.insert(holder);
+            } else if let Some(file) = at.file() {
+                own.push((PathBuf::from(&*file.path), file.range.clone()));
+            } else {
+                own.push((file_of(at.place.span), at.place.span.range()));
+            }
+        }
+        own
     }
 }
 
@@ -180,10 +224,13 @@ pub(super) fn hover(
 ) -> Option<(String, Span)> {
     let setting = Setting::at(text, offset).filter(|it| offset <= it.range.end)?;
     if setting.option_of.is_some() {
-        Stacks::of(server, path)
-            .read(None, |it, _| setting.is_for_traefik(it).then_some(()))
-            .first()?;
+        let answers =
+            Stacks::of(server, path).read(None, |stack, _| Some(setting.is_for_traefik(stack)));
+        if !answers.contains(&true) {
+            return None;
+        }
     }
+
     let text = format!(
         "**{}** (Traefik): {}",
         setting.path.rsplit('.').next()?,
@@ -202,33 +249,19 @@ pub(super) fn definitions(
     let setting = Setting::at(text, offset).filter(|it| it.typed.is_some())?;
     let stacks = Stacks::of(server, path);
     let name = &text[setting.word.clone()];
-    let locate = |at: &Location, file_of: &dyn Fn(Span) -> PathBuf| match at.file() {
-        Some(file) => (PathBuf::from(&*file.path), file.range.clone()),
-        None => (file_of(at.place.span), at.place.span.range()),
-    };
+
     // A place has a meaning only among the sources of its own stack, so each holder finds its own definitions.
     let mut holders = BTreeSet::new();
     let search = |holder: Option<&str>, others: &mut BTreeSet<String>| {
         let found = stacks.read(holder, |stack, file_of| {
-            let all: Vec<_> = traefik::table(stack)
-                .views
-                .iter()
-                .filter_map(|it| setting.find(name, it))
-                .flatten()
-                .collect();
-            others.extend(all.iter().filter_map(|it| it.0.clone()));
-            Some(
-                all.iter()
-                    .filter(|it| it.0.is_none())
-                    .map(|it| locate(&it.1, file_of))
-                    .collect::<Vec<_>>(),
-            )
+            Some(setting.definitions_in(stack, name, file_of, others))
         });
         found.concat()
     };
     let mut found = search(None, &mut holders);
     found.extend(holders.iter().flat_map(|it| search(Some(it), &mut BTreeSet::new())));
-    found.sort_by_key(|it| (it.0.clone(), it.1.start));
+
+    found.sort_by_key(|(path, range)| (path.clone(), range.start));
     found.dedup();
     (!found.is_empty()).then_some(found)
 }

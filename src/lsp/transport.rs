@@ -27,6 +27,7 @@ pub(super) fn read(input: &mut impl BufRead) -> io::Result<Option<Incoming>> {
         let skipped = io::copy(&mut input.take(length), &mut io::sink())?;
         return Ok((skipped == length).then_some(Incoming::Invalid));
     }
+
     // Do not preallocate: the header can claim more bytes than the client sends.
     let mut body = Vec::new();
     input.take(length).read_to_end(&mut body)?;
@@ -48,11 +49,13 @@ fn header(input: &mut impl BufRead) -> io::Result<Option<u64>> {
         if input.take(MAX_HEADER_LINE_BYTES).read_until(b'\n', &mut line)? == 0 {
             return Ok(None);
         }
+
         let text = String::from_utf8_lossy(&line);
         let text = text.trim();
-        if let (true, Some(length)) = (text.is_empty(), length) {
-            return Ok(Some(length));
+        if text.is_empty() && length.is_some() {
+            return Ok(length);
         }
+
         let (name, value) = text.split_once(':').unwrap_or_default();
         // Match only the end of the name, since leftover bytes can precede it on the line.
         if name.to_ascii_lowercase().ends_with("content-length") {

@@ -79,16 +79,23 @@ impl Server {
         offset: usize,
     ) -> Option<(Arc<Document>, Vec<Tree>)> {
         let text = self.documents.get(path)?.text.clone();
-        let old = self.tree_cache.last(path).filter(|it| it.text != text).cloned();
-        let Some(old) = old.filter(|_| text.len() > LONG_FILE_BYTES) else {
+        let is_long = text.len() > LONG_FILE_BYTES;
+        let old = if is_long {
+            self.tree_cache.last(path).filter(|it| it.text != text).cloned()
+        } else {
+            None
+        };
+        let Some(old) = old else {
             let trees = self.trees(path);
             let own = trees.iter().find(|it| it.path == path)?.document.clone();
             return Some((own, trees));
         };
+
         let root = match isolate_entry(&text, offset) {
             Some(part) => Arc::new(yaml::parse(SourceId::default(), &part)),
             None => old.document.clone(),
         };
+
         // Use the old tree for this file and current trees for the others.
         let files = self.files();
         let paths = self.stack_files(path, &files);
@@ -126,9 +133,7 @@ fn isolate_entry(text: &str, offset: usize) -> Option<String> {
     let start = text.get(..offset)?.rfind('\n').map_or(0, |it| it + 1);
     let indent = |line: &str| line.len() - line.trim_start_matches(' ').len();
     let has_content = |line: &str| !matches!(line.trim_start().bytes().next(), None | Some(b'#'));
-    // Scan upwards to the top-level key. The least indented line on the way starts the entry.
-    let mut at = start;
-    let mut entry = start;
+
     let mut nearest = usize::MAX;
     let own = text.get(start..)?.lines().next().unwrap_or_default();
     if has_content(own) {
@@ -137,6 +142,10 @@ fn isolate_entry(text: &str, offset: usize) -> Option<String> {
     if nearest == 0 || offset == start {
         return None;
     }
+
+    // Scan upwards to the top-level key. The least indented line on the way starts the entry.
+    let mut at = start;
+    let mut entry = start;
     let section = loop {
         let end = at.checked_sub(1)?;
         at = text.get(..end)?.rfind('\n').map_or(0, |it| it + 1);
@@ -149,12 +158,15 @@ fn isolate_entry(text: &str, offset: usize) -> Option<String> {
             break at..end;
         }
         if indent < nearest {
-            (entry, nearest) = (at, indent);
+            entry = at;
+            nearest = indent;
         }
     };
+
     let below = text.get(start..)?.split_inclusive('\n').skip(1);
     let below = below.take_while(|it| !has_content(it) || indent(it) > nearest);
     let end = start + own.len() + 1 + below.map(str::len).sum::<usize>();
+
     let kept = |at: usize| section.contains(&at) || (entry..end).contains(&at);
     let byte = |(at, it): (usize, u8)| if it == b'\n' || kept(at) { it } else { b' ' };
     String::from_utf8(text.bytes().enumerate().map(byte).collect()).ok()

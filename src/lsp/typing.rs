@@ -44,16 +44,14 @@ pub(super) fn hides_services(previous: &Snapshot, now: &Snapshot) -> bool {
     files.iter().any(|file| {
         let old = previous.source(&now.path(file.source));
         let old = previous.analysis.stack.files.iter().find(|it| Some(it.source) == old);
-        old.is_some_and(|old| {
-            let before = previous.sources.get(old.source);
-            let text = now.sources.get(file.source);
-            let changed = ChangedLines::between(&before.text, &text.text);
-            let names = services(&file.document.root);
-            let is_there = |name: &str| names.iter().any(|it| it.0 == name);
-            let mut old = services(&old.document.root).into_iter();
-            old.any(|(name, at)| {
-                changed.line(before.line_of(at.start)).is_some() && !is_there(&name)
-            })
+        let Some(old) = old else { return false };
+
+        let before = previous.sources.get(old.source);
+        let changed = ChangedLines::between(&before.text, &now.sources.get(file.source).text);
+        let names = services(&file.document.root);
+        services(&old.document.root).into_iter().any(|(name, at)| {
+            let is_unchanged = changed.line(before.line_of(at.start)).is_some();
+            is_unchanged && names.iter().all(|(other, _)| *other != name)
         })
     })
 }
@@ -87,10 +85,12 @@ pub(super) struct ChangedLines {
 
 impl ChangedLines {
     pub(super) fn between(old: &str, new: &str) -> Self {
-        let (old, new): (Vec<&str>, Vec<&str>) = (old.lines().collect(), new.lines().collect());
-        let same = old.iter().zip(&new).take_while(|it| it.0 == it.1).count();
+        let old: Vec<&str> = old.lines().collect();
+        let new: Vec<&str> = new.lines().collect();
+
+        let same = old.iter().zip(&new).take_while(|(old, new)| old == new).count();
         let rest = old[same..].iter().rev().zip(new[same..].iter().rev());
-        let after = rest.take_while(|it| it.0 == it.1).count();
+        let after = rest.take_while(|(old, new)| old == new).count();
         Self { old: same..old.len() - after, new: same..new.len() - after }
     }
 

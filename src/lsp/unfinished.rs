@@ -26,8 +26,10 @@ impl Typed {
         let start = common_length(old.chars(), new.chars());
         let after = common_length(old[start..].chars().rev(), new[start..].chars().rev());
         let [removed, added] = [old, new].map(|it| &it[start..it.len() - after]);
+
         let is_key = |it: &str| it.trim().trim_end_matches(CLOSERS).chars().count() <= 1;
         let goes_on = is_key(removed) && is_key(added) && (removed.is_empty() || added.is_empty());
+
         let added =
             if added.trim().is_empty() { added } else { added.trim_end_matches(['\r', '\n']) };
         let mut offset = start + added.len();
@@ -51,6 +53,7 @@ impl Typed {
         let Some(place) = cursor::place(&before, before.len()) else { return self.goes_on };
         let word = before.get(place.typed).unwrap_or_default();
         let path: Vec<&str> = place.path.iter().map(String::as_str).collect();
+
         let is_key = place.slot == Slot::Key || place.slot == Slot::Item && !place.flow;
         shapes(&path, NEWEST).into_iter().any(|shape| match shape {
             _ if word.is_empty() && !before.ends_with(CLOSERS) => true,
@@ -78,17 +81,18 @@ pub(super) fn hold_back(found: &mut Vec<Diagnostic>, document: &Document) {
     let Some(typed) = document.typed.filter(|it| it.is_valid_start(&document.text)) else { return };
     let lines: Vec<&str> = document.text[..typed.offset].split('\n').collect();
     let own = lines.len() - 1;
+
     let indent = |line: &str| line.len() - line.trim_start_matches([' ', '-']).len();
     let is_parent = |at: usize| {
         let mut below = lines[at + 1..].iter().filter(|it| !it.trim().is_empty());
         lines[at].trim_end().ends_with(':') && below.all(|it| indent(it) > indent(lines[at]))
     };
+
     let is_blank = lines[own].trim().is_empty();
-    found.retain(|it| {
-        let (Some(Code::String(rule)), line) = (&it.code, it.range.start.line as usize) else {
-            return true;
-        };
-        match it.severity {
+    found.retain(|diagnostic| {
+        let Some(Code::String(rule)) = &diagnostic.code else { return true };
+        let line = diagnostic.range.start.line as usize;
+        match diagnostic.severity {
             Some(DiagnosticSeverity::Error | DiagnosticSeverity::Warning) if line == own => false,
             Some(DiagnosticSeverity::Error) if line < own => {
                 !(rules::is_refusal(rule, Severity::Error) && is_parent(line))

@@ -21,8 +21,41 @@ use crate::repository::disk::{Disk, Head, Question};
 /// The protocol's bits for the events of created and deleted files.
 const CREATED_OR_DELETED: u8 = 0b101;
 
-/// A glob, with the directory in which it starts unless that is any workspace folder.
-type Pattern = (Option<PathBuf>, String);
+/// The files that one watcher of the client follows.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+struct Pattern {
+    /// The directory in which the glob starts, unless that is any workspace folder.
+    base: Option<PathBuf>,
+    glob: String,
+    /// Whether edits matter, and not only that files come and go.
+    with_edits: bool,
+}
+
+impl Pattern {
+    fn listing(base: Option<PathBuf>) -> Self {
+        Self { base, glob: "**/*".to_owned(), with_edits: false }
+    }
+
+    fn contents(base: Option<PathBuf>, glob: String) -> Self {
+        Self { base, glob, with_edits: true }
+    }
+
+    /// Converts it to the protocol's format, for a client that may or may not take a base.
+    fn into_watcher(self, takes_base: bool) -> Value {
+        let Self { base, glob, with_edits } = self;
+        let glob = match base {
+            None => json!(glob),
+            Some(base) if takes_base => json!({ "baseUri": uri_of(&base), "pattern": glob }),
+            Some(base) => json!(format!("{}/{glob}", base.display()).replace('\\', "/")),
+        };
+
+        let mut watcher = json!({ "globPattern": glob });
+        if !with_edits {
+            watcher["kind"] = json!(CREATED_OR_DELETED);
+        }
+        watcher
+    }
+}
 
 /// What the client has been asked to watch.
 #[derive(Debug, Default)]
@@ -39,7 +72,7 @@ impl Server {
     /// Has the client report the files that come and go, because discovery lists them all.
     pub(super) fn start_watching(&mut self) -> io::Result<()> {
         self.watching.is_started = self.client.registers_watchers;
-        self.register(vec![((None, "**/*".to_owned()), false)])
+        self.register(vec![Pattern::listing(None)])
     }
 
     /// Has the client watch the files that were read or missed since the last call. Does nothing during a check.
@@ -48,6 +81,7 @@ impl Server {
         if !self.watching.is_started || is_busy || !self.is_running() {
             return Ok(());
         }
+
         let mut new = Vec::new();
         let covered = &mut self.watching.covered;
         self.projects.for_each_question(|question, path| {
@@ -59,16 +93,17 @@ impl Server {
         if new.is_empty() {
             return Ok(());
         }
+
         let roots = self.projects.repositories();
         let mut patterns = Vec::new();
         for root in &roots {
             new.extend(Head::files_to_watch(root));
             new.extend([".gitignore", ".ignore"].map(|it| root.join(it)));
             if !self.is_in_workspace(root) {
-                patterns.push(((Some(root.clone()), "**/*".to_owned()), false));
+                patterns.push(Pattern::listing(Some(root.clone())));
             }
         }
-        patterns.extend(new.iter().filter_map(|it| Some((self.pattern(it, &roots)?, true))));
+        patterns.extend(new.iter().filter_map(|it| self.pattern(it, &roots)));
         self.register(patterns)
     }
 
@@ -81,38 +116,31 @@ impl Server {
     fn pattern(&self, path: &Path, roots: &[PathBuf]) -> Option<Pattern> {
         // Globs have no escapes that all clients know.
         let name = path.file_name()?.to_str()?.replace(['*', '[', ']', '{', '}', ',', '\\'], "?");
-        let glob = match name.rsplit_once('.').filter(|it| !it.0.is_empty()) {
-            Some((_, extension)) => format!("**/*.{extension}"),
-            None => format!("**/{name}"),
+        let glob = match name.rsplit_once('.') {
+            Some((stem, extension)) if !stem.is_empty() => format!("**/*.{extension}"),
+            _ => format!("**/{name}"),
         };
+
         match roots.iter().find(|it| path.starts_with(it)) {
-            _ if self.is_in_workspace(path) => Some((None, glob)),
-            Some(root) => Some((Some(root.clone()), glob)),
-            None => path.is_file().then(|| (path.parent().map(Path::to_owned), name)),
+            _ if self.is_in_workspace(path) => Some(Pattern::contents(None, glob)),
+            Some(root) => Some(Pattern::contents(Some(root.clone()), glob)),
+            None => {
+                path.is_file().then(|| Pattern::contents(path.parent().map(Path::to_owned), name))
+            }
         }
     }
 
-    /// Registers the patterns that the client does not have yet. Each comes with whether edits matter.
-    fn register(&mut self, mut patterns: Vec<(Pattern, bool)>) -> io::Result<()> {
-        patterns.retain(|it| self.watching.patterns.insert(it.0.clone()));
+    /// Registers the patterns that the client does not have yet.
+    fn register(&mut self, mut patterns: Vec<Pattern>) -> io::Result<()> {
+        patterns.retain(|it| self.watching.patterns.insert(it.clone()));
         if patterns.is_empty() || !self.watching.is_started {
             return Ok(());
         }
-        let watcher = |((base, glob), with_edits): (Pattern, bool)| {
-            let glob = match base {
-                None => json!(glob),
-                Some(base) if self.client.watches_elsewhere => {
-                    json!({ "baseUri": uri_of(&base), "pattern": glob })
-                }
-                Some(base) => json!(format!("{}/{glob}", base.display()).replace('\\', "/")),
-            };
-            let mut watcher = json!({ "globPattern": glob });
-            if !with_edits {
-                watcher["kind"] = json!(CREATED_OR_DELETED);
-            }
-            watcher
-        };
-        let watchers: Vec<Value> = patterns.into_iter().map(watcher).collect();
+
+        let takes_base = self.client.watches_elsewhere;
+        let watchers: Vec<Value> =
+            patterns.into_iter().map(|it| it.into_watcher(takes_base)).collect();
+
         let registration = json!({
             "id": format!("files-{}", self.watching.patterns.len()),
             "method": "workspace/didChangeWatchedFiles",
@@ -133,6 +161,7 @@ impl Server {
         let mut matters = self.watching.must_look
             || paths.is_empty()
             || paths.iter().any(|it| is_of_git(it) || !Disk.is_ignored(it));
+
         if !matters {
             self.projects.for_each_question(|question, path| {
                 let path = clean(path);

@@ -55,7 +55,11 @@ pub(super) struct PreviewResult {
 }
 
 /// A stack to compare with its last commit, unless a later check has replaced it.
-type CompareRequest = (Weak<Snapshot>, Projects, Environment);
+struct CompareRequest {
+    snapshot: Weak<Snapshot>,
+    projects: Projects,
+    environment: Environment,
+}
 
 /// The main loop's handle to the background threads.
 #[derive(Debug)]
@@ -70,11 +74,17 @@ pub(super) struct Worker {
 /// The stack size of background threads, equal to the usual size for the main thread.
 const THREAD_STACK_BYTES: usize = 8 << 20;
 
+/// Starts the background threads, which report to the main loop through `events`.
 pub(super) fn start(events: Sender<Event>) -> Worker {
-    let (send, receive) = mpsc::channel::<CheckRequest>();
     let latest = Arc::new(AtomicU64::new(0));
-    let wanted = Arc::clone(&latest);
-    let preview_events = events.clone();
+    let work = start_checking(events.clone(), Arc::clone(&latest));
+    let comparisons = start_comparing(events.clone());
+    Worker { work, comparisons, latest, events }
+}
+
+/// Starts the thread that checks the stacks of the `wanted` round.
+fn start_checking(events: Sender<Event>, wanted: Arc<AtomicU64>) -> Sender<CheckRequest> {
+    let (send, receive) = mpsc::channel::<CheckRequest>();
     let run = move || {
         for work in receive {
             let CheckRequest { round, jobs, files, projects, environment } = work;
@@ -82,10 +92,12 @@ pub(super) fn start(events: Sender<Event>) -> Worker {
                 if wanted.load(Ordering::Relaxed) != round {
                     break;
                 }
+
                 let key = job.key.clone();
                 let check_job = || check::check(job, &projects, &environment, &files);
                 // The panic hook has already printed the error. Continue with the other stacks.
                 let snapshot = catch_unwind(AssertUnwindSafe(check_job)).ok().map(Arc::new);
+
                 let checked = Box::new(Checked { round, key, snapshot });
                 if events.send(Event::Checked(checked)).is_err() {
                     return;
@@ -93,20 +105,16 @@ pub(super) fn start(events: Sender<Event>) -> Worker {
             }
         }
     };
+
     // If the thread cannot start, background checks are lost but requests still work.
     let _ = thread::Builder::new().stack_size(THREAD_STACK_BYTES).spawn(run);
-    Worker {
-        work: send,
-        comparisons: start_comparing(preview_events.clone()),
-        latest,
-        events: preview_events,
-    }
+    send
 }
 
 fn start_comparing(events: Sender<Event>) -> Sender<CompareRequest> {
     let (send, receive) = mpsc::channel::<CompareRequest>();
     let run = move || {
-        for (snapshot, projects, environment) in receive {
+        for CompareRequest { snapshot, projects, environment } in receive {
             let Some(snapshot) = snapshot.upgrade() else { continue };
             // The panic hook has already printed the error.
             let _ = catch_unwind(AssertUnwindSafe(|| {
@@ -117,6 +125,7 @@ fn start_comparing(events: Sender<Event>) -> Sender<CompareRequest> {
             }
         }
     };
+
     // If the thread cannot start, only the findings about the change are lost.
     let _ = thread::Builder::new().stack_size(THREAD_STACK_BYTES).spawn(run);
     send
@@ -137,11 +146,15 @@ impl Worker {
         let run = move || {
             let PreviewRequest { snapshot, others, projects, environment, swarm, is_live } =
                 request;
+
             let mut running = None;
             let compute = || {
-                running = is_live.then(|| swarm.get_or_query()).flatten();
-                let preview = |it: &Snapshot| {
-                    DeployPreview::compute(it, running.as_deref(), it.past(&projects, &environment))
+                if is_live {
+                    running = swarm.get_or_query();
+                }
+                let preview = |stack: &Snapshot| {
+                    let past = stack.past(&projects, &environment);
+                    DeployPreview::compute(stack, running.as_deref(), past)
                 };
                 let more: Vec<_> =
                     others.iter().map(|it| (it.deploy.label(), preview(it))).collect();
@@ -149,12 +162,14 @@ impl Worker {
             };
             // The panic hook has already printed the error.
             let preview = catch_unwind(AssertUnwindSafe(compute)).ok();
+
             let result = Box::new(PreviewResult { snapshot, others, preview, running });
             // Sending fails if the main loop has ended. The swarm is not needed then.
             if events.send(Event::PreviewReady(result)).is_ok() && swarm.refresh_swarm(is_live) {
                 let _ = events.send(Event::SwarmChanged);
             }
         };
+
         // If the thread cannot start, no preview arrives and requests are answered at their
         // deadlines.
         let _ = thread::Builder::new().stack_size(THREAD_STACK_BYTES).spawn(run);
@@ -168,11 +183,11 @@ impl Worker {
         environment: &Environment,
     ) {
         // The thread lives as long as the loop.
-        let _ = self.comparisons.send((
-            Arc::downgrade(snapshot),
-            projects.clone(),
-            environment.clone(),
-        ));
+        let _ = self.comparisons.send(CompareRequest {
+            snapshot: Arc::downgrade(snapshot),
+            projects: projects.clone(),
+            environment: environment.clone(),
+        });
     }
 
     /// Makes `round` the current round, so that the worker skips its remaining jobs.

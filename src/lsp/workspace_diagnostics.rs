@@ -44,6 +44,7 @@ impl Server {
                 return self.respond(id, Err(failure));
             }
         };
+
         self.watching.must_look |= !self.client.registers_watchers;
         self.follow_disk();
         let result_ids = params.previous_result_ids.iter();
@@ -83,20 +84,31 @@ impl Server {
         if self.deadline.is_some_and(|it| it <= Instant::now()) {
             return self.check();
         }
-        if !self.has_workspace_request() {
-            return Ok(());
+        if self.has_workspace_request() {
+            return self.advance_workspace_request();
         }
+        Ok(())
+    }
+
+    /// Begins the oldest request, checks its next stack, or answers it.
+    fn advance_workspace_request(&mut self) -> io::Result<()> {
         let mut request = self.workspace_requests.remove(0);
         if request.jobs.is_some() && self.reported_round != Some(self.round) {
             self.collect_jobs(&mut request);
         }
-        let Some(jobs) = &mut request.jobs else {
-            self.begin(&mut request)?;
-            self.workspace_requests.insert(0, request);
-            return Ok(());
-        };
-        let Some(job) = jobs.pop() else { return self.end(request) };
-        let left = jobs.len();
+
+        match request.jobs.as_mut().map(Vec::pop) {
+            None => self.begin(&mut request)?,
+            Some(Some(job)) => self.check_next(&mut request, job)?,
+            Some(None) => return self.end(request),
+        }
+
+        self.workspace_requests.insert(0, request);
+        Ok(())
+    }
+
+    /// Checks one stack of a request, and reports the progress and the files that are done.
+    fn check_next(&mut self, request: &mut WorkspaceRequest, job: Job) -> io::Result<()> {
         let key = job.key.clone();
         let files = self.files();
         // The panic hook has already printed any error. Continue with the other stacks.
@@ -104,23 +116,22 @@ impl Server {
             server.current_snapshot(job, &files);
             Ok(Value::Null)
         });
-        let done = request.count - left;
+
+        let left = request.jobs.as_deref().unwrap_or_default();
+        let done = request.count - left.len();
         let value = json!({
             "kind": "report",
             "message": format!("{done} of {}", request.count),
             "percentage": done * 100 / request.count.max(1),
         });
         self.progress(request.progress.as_ref(), &value)?;
+
         if request.partial.is_some() {
-            let waits = |path: &PathBuf| {
-                let left = request.jobs.iter().flatten();
-                left.into_iter().any(|it| it.key.files.contains(path))
-            };
+            let waits = |path: &PathBuf| left.iter().any(|it| it.key.files.contains(path));
             let files: Vec<_> = key.files.into_iter().filter(|it| !waits(it)).collect();
-            let items = self.items(&mut request, files);
+            let items = self.items(request, files);
             self.progress(request.partial.as_ref(), &json!({ "items": items }))?;
         }
-        self.workspace_requests.insert(0, request);
         Ok(())
     }
 
@@ -132,10 +143,12 @@ impl Server {
         for job in self.client.folders.iter().flat_map(|it| self.projects.below(it, &files)) {
             jobs.entry(job.key.clone()).or_insert(job);
         }
+
         self.retain_stacks(|it| jobs.contains_key(it));
         if !self.client.wants("diagnostics") {
             jobs.clear();
         }
+
         let due = jobs.keys().filter(|it| self.is_due(it)).count();
         request.count = jobs.len();
         // Reverse the jobs, because they are popped from the end.
@@ -160,11 +173,13 @@ impl Server {
 
     fn end(&mut self, mut request: WorkspaceRequest) -> io::Result<()> {
         self.progress(request.progress.as_ref(), &json!({ "kind": "end" }))?;
+
         // A file that has left all stacks needs an empty report.
         let checked = self.checked_files();
         let mut files = std::mem::replace(&mut self.reported_files, checked.clone());
         files.extend(checked.into_iter().chain(request.result_ids.keys().cloned()));
         let mut items = self.items(&mut request, files);
+
         if request.partial.is_some() {
             // With partial results, the protocol requires the final response to be empty.
             let rest = std::mem::take(&mut items);

@@ -19,23 +19,24 @@ const MAX_FINDINGS: usize = 20;
 /// Returns a quick fix for each fixable finding in the requested range.
 pub(super) fn of(context: &ActionContext) -> Vec<Action> {
     let shown = context.snapshot.findings();
-    let here = context.snapshot.analysis.diagnostics.iter().enumerate().filter(|(_, it)| {
-        it.span.source == context.source
-            && it.span.start() <= context.range.end
-            && context.range.start <= it.span.end()
-    });
+    let findings = context.snapshot.analysis.diagnostics.iter().enumerate();
+    let here = findings.filter(|(_, it)| context.touches(it.span));
+
     let mut found: Vec<Action> = Vec::new();
     for (at, it) in here.take(MAX_FINDINGS) {
+        let Some(fix) = &it.fix else { continue };
+
         // `findings` omits fixes that would reveal a secret, so do not offer those.
         let is_shown = shown.get(at).is_some_and(|own| own.rule == it.rule && own.fix.is_some());
-        let Some(fix) = it.fix.as_ref().filter(|_| is_shown) else { continue };
-        if found.iter().any(|own| own.edits == fix.edits) {
+        if !is_shown || found.iter().any(|own| own.edits == fix.edits) {
             continue;
         }
+
         let mut analyze = |edits: &[Edit]| context.after(edits);
         if !fix::is_sound(&context.snapshot.analysis, at, &mut analyze) {
             continue;
         }
+
         found.push(Action {
             title: title(fix.title()),
             kind: "quickfix",
@@ -67,14 +68,17 @@ pub(super) fn all(context: &ActionContext) -> Option<Action> {
     for (_, it) in snapshot.sources.all().take(known) {
         texts.add(it.name.clone(), it.text.clone());
     }
+
     let mut analyze = |sources: &mut Sources| snapshot.analyze(sources);
     let fixed = fix::fix(&texts, &snapshot.files, Safety::Safe, &mut analyze);
+
     let mut edits = Vec::new();
     for &file in &snapshot.files {
         let old = &texts.get(file).text;
         let new = &fixed.sources.get(file).text;
         edits.extend(between(Span::new(file, 0, old.len()), old, new));
     }
+
     (!edits.is_empty()).then(|| Action {
         title: "Apply all safe fixes".to_owned(),
         kind: ALL,
@@ -90,6 +94,7 @@ pub(in crate::lsp) fn between(whole: Span, old: &str, new: &str) -> Vec<Edit> {
     let before = lines(old);
     let after = lines(new);
     let length = |lines: &[&str]| lines.iter().map(|it| it.len()).sum::<usize>();
+
     let mut edits = Vec::new();
     // The current byte offset in `old`.
     let mut at = 0;

@@ -6,6 +6,7 @@ use swarm_plan_core::source::Span;
 use swarm_plan_core::value::{mount, port};
 use swarm_plan_core::yaml::{Node, Value};
 
+use crate::analysis::Analysis;
 use crate::lsp::actions::{Action, ActionContext, adds_no_errors};
 use crate::lsp::complete::matches;
 use crate::lsp::target::{holds, written};
@@ -25,6 +26,7 @@ pub(super) fn of(context: &ActionContext, fixes: &[Action]) -> Vec<Action> {
     if !file.document.errors.is_empty() || !file.document.duplicates.is_empty() {
         return Vec::new();
     }
+
     let root = &file.document.root;
     let mut found = Vec::new();
     if let Some((path, node)) = item(root, offset) {
@@ -43,6 +45,7 @@ fn item(root: &Node, offset: usize) -> Option<(Vec<String>, &Node)> {
         if node.place.via.is_some() {
             return None;
         }
+
         let (step, next) = match &node.value {
             Value::Map(map) => {
                 let own = map.entries.iter().filter(|it| it.key.via.is_none());
@@ -73,6 +76,7 @@ fn other_form(context: &ActionContext, path: &[String], node: &Node) -> Option<A
     } else {
         return None;
     };
+
     let text = context.text();
     let span = node.span();
     let old = text.get(span.range())?;
@@ -80,23 +84,10 @@ fn other_form(context: &ActionContext, path: &[String], node: &Node) -> Option<A
     if old.contains('#') {
         return None;
     }
+
     let line = text[..span.start()].rfind('\n').map_or(0, |it| it + 1);
-    let before = text.get(line..span.start())?;
-    let is_block = before.chars().all(|c| c == ' ' || c == '-') && before.contains('-');
-    let replacement = match new {
-        Form::Short(text) => text,
-        Form::Long(entries) if is_block => {
-            let pad = format!("\n{}", " ".repeat(before.len()));
-            let lines: Vec<_> =
-                entries.iter().map(|(key, value)| format!("{key}: {value}")).collect();
-            lines.join(&pad)
-        }
-        Form::Long(entries) => {
-            let entries: Vec<_> =
-                entries.iter().map(|(key, value)| format!("{key}: {value}")).collect();
-            format!("{{{}}}", entries.join(", "))
-        }
-    };
+    let replacement = new.write(text.get(line..span.start())?);
+
     // The span of a block mapping includes trailing whitespace, which must be kept.
     let end = span.start() + old.trim_end().len();
     let edit = Edit { span: Span::new(span.source, span.start(), end), replacement };
@@ -115,6 +106,25 @@ fn other_form(context: &ActionContext, path: &[String], node: &Node) -> Option<A
 enum Form {
     Short(String),
     Long(Vec<(&'static str, String)>),
+}
+
+impl Form {
+    /// Writes the entry in the style of its list, which the text `before` it on its line shows.
+    fn write(self, before: &str) -> String {
+        let entries: Vec<_> = match self {
+            Self::Short(text) => return text,
+            Self::Long(entries) => {
+                entries.iter().map(|(key, value)| format!("{key}: {value}")).collect()
+            }
+        };
+
+        let is_block = before.chars().all(|c| c == ' ' || c == '-') && before.contains('-');
+        if is_block {
+            entries.join(&format!("\n{}", " ".repeat(before.len())))
+        } else {
+            format!("{{{}}}", entries.join(", "))
+        }
+    }
 }
 
 const LONG: &str = "Use the long form";
@@ -146,12 +156,14 @@ fn port_form(node: &Node) -> Option<(&'static str, Form)> {
         entries.push(("mode", "ingress".to_owned()));
         return Some((LONG, Form::Long(entries)));
     }
+
     let get = |key: &str| node.get(key).and_then(text_of);
     if !has_only(node, &["target", "published", "protocol", "mode"])
         || get("mode").is_some_and(|it| it != "ingress")
     {
         return None;
     }
+
     let target = get("target")?;
     let published = get("published").map(|it| format!("{it}:")).unwrap_or_default();
     let protocol = get("protocol").filter(|it| it != "tcp").map(|it| format!("/{it}"));
@@ -166,6 +178,7 @@ fn mount_form(node: &Node) -> Option<(&'static str, Form)> {
         if read.nocopy || read.propagation.is_some() || !read.ignored_options.is_empty() {
             return None;
         }
+
         let mut entries = vec![
             ("type", read.kind.as_str().to_owned()),
             ("source", quoted(&source.text)),
@@ -176,11 +189,13 @@ fn mount_form(node: &Node) -> Option<(&'static str, Form)> {
         }
         return Some((LONG, Form::Long(entries)));
     }
+
     let get = |key: &str| node.get(key).and_then(Node::as_text);
     let is_plain = has_only(node, &["type", "source", "target", "read_only"]);
     if !is_plain || !matches!(get("type"), Some("volume" | "bind")) {
         return None;
     }
+
     let read_only = node.get("read_only").and_then(Node::as_bool) == Some(true);
     let end = if read_only { ":ro" } else { "" };
     let text = format!("{}:{}{end}", get("source")?, get("target")?);
@@ -210,40 +225,23 @@ fn to_secret(
         entry.key.via.is_none()
             && (holds(entry.key.span, offset) || holds(written(&entry.node), offset))
     })?;
+
     let image = service.node.get("image")?.as_text()?;
     let file = image::file_variable(image, &entry.key.text)?.name?;
     if fixes.iter().flat_map(|it| &it.edits).any(|it| it.replacement.contains(&*file)) {
         return None;
     }
+
     let name = entry.key.text.to_lowercase();
     let top = Site::top(context.source, context.text(), root);
     let site = top.find(service.key.span)?;
     let variable = site.child("environment")?.child(&entry.key.text)?;
     let place = image::secret_reference(image, &file, &name);
-    let used = match site.child("secrets") {
-        Some(secrets) if secrets.node().as_list().is_some() => secrets.append(New::text(&name))?,
-        Some(_) => return None,
-        None => site.insert(&["secrets"], New::List(vec![New::text(&name)]))?,
-    };
-    let external = New::Map(vec![("external".to_owned(), New::Inline("true".to_owned()))]);
-    let declared = if root.get("secrets").and_then(|it| it.get(&name)).is_some() {
-        Some(Patch::default())
-    } else {
-        top.insert(&["secrets", &name], external)
-    };
-    let added = combine(used, declared?)?;
+    let added = add_secret(&top, &site, &name)?;
     let patch = variable.rename(&file)?.and(variable.replace(&place)?)?.and(added)?;
-    let before = &context.snapshot.analysis;
+
     let after = context.after(&patch.edits);
-    let others = |it: &crate::analysis::Analysis| {
-        let mut services = it.specs.services.clone();
-        services.remove(&service.key.text);
-        services
-    };
-    let is_clean = others(before) == others(&after)
-        && before.specs.secrets == after.specs.secrets
-        && adds_no_errors(before, &after);
-    is_clean.then(|| Action {
+    changes_only_service(&context.snapshot.analysis, &after, &service.key.text).then(|| Action {
         title: format!("Use the secret `{name}` (create it with `docker secret create`)"),
         kind: KIND,
         resolves: None,
@@ -251,6 +249,35 @@ fn to_secret(
         edits: patch.edits,
         external: None,
     })
+}
+
+/// Gives a secret to a service, and declares it as external unless the file declares it.
+fn add_secret(top: &Site, service: &Site, name: &str) -> Option<Patch> {
+    let used = match service.child("secrets") {
+        Some(secrets) if secrets.node().as_list().is_some() => secrets.append(New::text(name))?,
+        Some(_) => return None,
+        None => service.insert(&["secrets"], New::List(vec![New::text(name)]))?,
+    };
+
+    let declared = if top.node().get("secrets").and_then(|it| it.get(name)).is_some() {
+        Patch::default()
+    } else {
+        let external = New::Map(vec![("external".to_owned(), New::Inline("true".to_owned()))]);
+        top.insert(&["secrets", name], external)?
+    };
+    combine(used, declared)
+}
+
+/// Whether an edit adds no errors, and leaves the other services and the secrets as they were.
+fn changes_only_service(before: &Analysis, after: &Analysis, service: &str) -> bool {
+    let others = |analysis: &Analysis| {
+        let mut services = analysis.specs.services.clone();
+        services.remove(service);
+        services
+    };
+    others(before) == others(after)
+        && before.specs.secrets == after.specs.secrets
+        && adds_no_errors(before, after)
 }
 
 /// Combines two patches. If both insert at the same position, the text of `one` comes first.

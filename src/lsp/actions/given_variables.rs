@@ -25,18 +25,15 @@ pub(in crate::lsp) struct ExternalEdit {
 pub(super) fn of(context: &ActionContext, projects: &Projects) -> Vec<Action> {
     let findings = context.snapshot.findings();
     let names = VariableNames::of(&context.snapshot.analysis.stack);
-    let is_here = |span: Span| {
-        span.source == context.source
-            && span.start() <= context.range.end
-            && context.range.start <= span.end()
-    };
-    let is_about = |it: &&Diagnostic| {
-        names.name(it).is_some()
-            && (is_here(it.span) || it.related.iter().any(|it| is_here(it.span)))
+    let is_about = |finding: &&Diagnostic| {
+        names.name(finding).is_some()
+            && (context.touches(finding.span)
+                || finding.related.iter().any(|it| context.touches(it.span)))
     };
     let Some(here) = findings.iter().find(is_about) else { return Vec::new() };
     let all = names.all(findings);
     let one = names.all([here]);
+
     let mut found = Vec::new();
     if all.len() > 1 {
         let title = format!("Declare all {} variables as given by the deploy", all.len());

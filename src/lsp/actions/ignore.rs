@@ -2,8 +2,10 @@
 
 use swarm_plan_core::source::Span;
 
+use crate::analysis::Analysis;
 use crate::lsp::actions::{Action, ActionContext, adds_no_errors};
 use crate::rules::framework::diagnostic::Edit;
+use crate::rules::id;
 
 /// The maximum number of findings to try, since each comment needs another analysis.
 const MAX_FINDINGS: usize = 20;
@@ -18,21 +20,9 @@ pub(super) fn of(context: &ActionContext) -> Vec<Action> {
         if found.iter().any(|own| own.title == title) {
             continue;
         }
-        let edit = edits(context, it.rule, it.span).into_iter().find(|edit| {
-            let edit = std::slice::from_ref(edit);
-            let after = context.after(edit);
-            let before = &context.snapshot.analysis;
-            let of = |findings: &[crate::rules::framework::diagnostic::Diagnostic]| {
-                findings.iter().filter(|own| own.rule == it.rule).count()
-            };
-            let unused = |findings: &[crate::rules::framework::diagnostic::Diagnostic]| {
-                findings.iter().filter(|own| own.rule == crate::rules::id::UNUSED_IGNORE).count()
-            };
-            after.specs == before.specs
-                && adds_no_errors(before, &after)
-                && of(&after.diagnostics) < of(&before.diagnostics)
-                && unused(&after.diagnostics) <= unused(&before.diagnostics)
-        });
+
+        let mut candidates = edits(context, it.rule, it.span).into_iter();
+        let edit = candidates.find(|edit| suppresses(context, edit, it.rule));
         found.extend(edit.map(|edit| Action {
             title,
             kind: "quickfix",
@@ -42,8 +32,23 @@ pub(super) fn of(context: &ActionContext) -> Vec<Action> {
             external: None,
         }));
     }
+
     found.extend(acceptances(context));
     found
+}
+
+/// Whether an edit suppresses a finding of `rule`, and has no other effect.
+fn suppresses(context: &ActionContext, edit: &Edit, rule: &str) -> bool {
+    let before = &context.snapshot.analysis;
+    let after = context.after(std::slice::from_ref(edit));
+    let count = |analysis: &Analysis, rule: &str| {
+        analysis.diagnostics.iter().filter(|it| it.rule == rule).count()
+    };
+
+    after.specs == before.specs
+        && adds_no_errors(before, &after)
+        && count(&after, rule) < count(before, rule)
+        && count(&after, id::UNUSED_IGNORE) <= count(before, id::UNUSED_IGNORE)
 }
 
 /// Returns an action for each harm of the change since the last commit that can be planned. Its comment accepts only
@@ -79,15 +84,18 @@ fn edits(context: &ActionContext, rule: &str, span: Span) -> Vec<Edit> {
     let start = text[..span.start().min(text.len())].rfind('\n').map_or(0, |it| it + 1);
     let rest = &text[start..];
     let line = rest.lines().next().unwrap_or_default().trim_end();
+
     let edit =
         |at: usize, text: String| Edit { span: Span::new(span.source, at, at), replacement: text };
     let mut found = Vec::new();
+
     if let Some(comment) = line.find("swarm-plan: ignore[")
         && let Some(end) = line[comment..].find(']')
     {
         found.push(edit(start + comment + end, format!(", {rule}")));
     }
     found.push(edit(start + line.len(), format!(" # swarm-plan: ignore[{rule}]")));
+
     let indent = &line[..line.len() - line.trim_start().len()];
     let line_break = if text.contains("\r\n") { "\r\n" } else { "\n" };
     found.push(edit(start, format!("{indent}# swarm-plan: ignore[{rule}]{line_break}")));

@@ -22,7 +22,7 @@ use crate::analysis::Analysis;
 use crate::lsp::actions::given_variables::ExternalEdit;
 use crate::lsp::check::SharedSnapshot;
 use crate::lsp::convert::{Lines, path_of};
-use crate::lsp::files::Overlay;
+use crate::lsp::files::{Document, Overlay};
 use crate::lsp::project::Role;
 use crate::lsp::server::Server;
 use crate::lsp::{diagnostics, edits};
@@ -54,15 +54,17 @@ pub(super) fn actions(server: &mut Server, params: &CodeActionParams) -> Vec<Val
     if !server.client.wants("codeActions") {
         return Vec::new();
     }
+
     let stacks = snapshots(server, &path);
     let listed = diagnostics::of(&path, stacks.iter().map(|it| &**it).collect(), &server.client);
+
     let mut all: Vec<Value> = Vec::new();
     for action in stacks.iter().filter_map(|it| find(server, it, &path, &listed, params)).flatten()
     {
         // Only quick fixes can differ between the stacks of a file and all be of use.
-        let is_same = |it: &Value| {
-            it["edit"] == action["edit"] && it["kind"] == action["kind"]
-                || it["kind"] != "quickfix" && it["title"] == action["title"]
+        let is_same = |known: &Value| {
+            known["edit"] == action["edit"] && known["kind"] == action["kind"]
+                || known["kind"] != "quickfix" && known["title"] == action["title"]
         };
         if !all.iter().any(is_same) {
             all.push(action);
@@ -97,60 +99,80 @@ fn find(
     let range = document.lines.bytes(&document.text, params.range);
     let files = server.files();
     let context = ActionContext { snapshot, source, range, files: &files };
+
     let only = serde_json::to_value(&params.context.only).unwrap_or_default();
     let only: Option<Vec<String>> = serde_json::from_value(only).unwrap_or_default();
-    let wants = |kind: &str| match &only {
+    let wants = |kind: &str| is_requested(kind, only.as_deref());
+
+    let mut found = Vec::new();
+    if server.is_stack(path) {
+        if wants("quickfix") {
+            found.extend(fixes::of(&context));
+            found.extend(given_variables::of(&context, &server.projects));
+            found.extend(ignore::of(&context));
+            found.retain(|it| it.external.is_some() || resolves_any(it, listed, document));
+        }
+        if wants(forms::KIND) {
+            found.extend(forms::of(&context, &found));
+        }
+        if wants(fixes::ALL) {
+            found.extend(fixes::all(&context));
+        }
+    } else if wants("quickfix") {
+        found.extend(inventory::of(&context));
+    }
+
+    let sent = serde_json::to_value(&params.context.diagnostics).unwrap_or_default();
+    let sent = sent.as_array().cloned().unwrap_or_default();
+    Some(found.into_iter().map(|it| to_json(it, server, snapshot, document, &sent)).collect())
+}
+
+/// Whether a client that asks for `only` some kinds of action, or for any, wants this kind.
+fn is_requested(kind: &str, only: Option<&[String]>) -> bool {
+    match only {
         Some(only) => {
             only.iter().any(|it| it.is_empty() || kind == it || kind.starts_with(&format!("{it}.")))
         }
         // Fixing everything is slow, so do it only if the client requests that kind.
         None => kind != fixes::ALL,
+    }
+}
+
+/// Whether an action resolves one of the diagnostics of a document.
+fn resolves_any(action: &Action, diagnostics: &[Diagnostic], document: &Document) -> bool {
+    let Some((rule, bytes)) = &action.resolves else { return false };
+    let range = document.lines.range(&document.text, bytes.clone());
+    diagnostics
+        .iter()
+        .any(|it| it.range == range && matches!(&it.code, Some(Code::String(code)) if code == rule))
+}
+
+/// Converts an action to the protocol's format, and links it to the diagnostics that the client `sent`.
+fn to_json(
+    action: Action,
+    server: &Server,
+    snapshot: &SharedSnapshot,
+    document: &Document,
+    sent: &[Value],
+) -> Value {
+    let edit = match &action.external {
+        Some(it) => external(server, it),
+        None => edits::workspace(server, by_file(server, snapshot, &action.edits)),
     };
-    let mut found = Vec::new();
-    let is_stack = server.is_stack(path);
-    if !is_stack && wants("quickfix") {
-        found.extend(inventory::of(&context));
+    let mut json = json!({ "title": action.title, "kind": action.kind, "edit": edit });
+    if action.is_preferred {
+        json["isPreferred"] = json!(true);
     }
-    if is_stack && wants("quickfix") {
-        found.extend(fixes::of(&context));
-        found.extend(given_variables::of(&context, &server.projects));
-        found.extend(ignore::of(&context));
-        let is_listed = |(rule, bytes): &(&str, Range<usize>)| {
-            let range = document.lines.range(&document.text, bytes.clone());
-            listed.iter().any(|it| {
-                it.range == range && matches!(&it.code, Some(Code::String(it)) if it == rule)
-            })
-        };
-        found.retain(|it| it.external.is_some() || it.resolves.as_ref().is_some_and(is_listed));
-    }
-    if is_stack && wants(forms::KIND) {
-        found.extend(forms::of(&context, &found));
-    }
-    if is_stack && wants(fixes::ALL) {
-        found.extend(fixes::all(&context));
-    }
-    let sent = serde_json::to_value(&params.context.diagnostics).unwrap_or_default();
-    let sent = sent.as_array().cloned().unwrap_or_default();
-    let action = |it: Action| {
-        let edit = match &it.external {
-            Some(it) => external(server, it),
-            None => edits::workspace(server, by_file(server, snapshot, &it.edits)),
-        };
-        let mut action = json!({ "title": it.title, "kind": it.kind, "edit": edit });
-        if it.is_preferred {
-            action["isPreferred"] = json!(true);
+
+    if let Some((rule, bytes)) = action.resolves {
+        let range = json!(document.lines.range(&document.text, bytes));
+        let is_resolved = |it: &&Value| it["code"] == rule && it["range"] == range;
+        let resolved: Vec<&Value> = sent.iter().filter(is_resolved).collect();
+        if !resolved.is_empty() {
+            json["diagnostics"] = json!(resolved);
         }
-        if let Some((rule, bytes)) = it.resolves {
-            let range = json!(document.lines.range(&document.text, bytes));
-            let is_resolved = |own: &&Value| own["code"] == rule && own["range"] == range;
-            let known: Vec<&Value> = sent.iter().filter(is_resolved).collect();
-            if !known.is_empty() {
-                action["diagnostics"] = json!(known);
-            }
-        }
-        action
-    };
-    Some(found.into_iter().map(action).collect())
+    }
+    json
 }
 
 /// Builds the workspace edit for a file outside the stack. A missing file is created first if the
@@ -162,6 +184,7 @@ fn external(server: &Server, it: &ExternalEdit) -> Value {
         |own: &Edit| TextEdit::new(lines.range(text, own.span.range()), own.replacement.clone());
     let edits = it.edits.iter().map(edit).collect();
     let mut change = edits::workspace(server, BTreeMap::from([(it.path.clone(), edits)]));
+
     if it.text.is_none()
         && server.client.creates_files
         && let Some(steps) = change["documentChanges"].as_array_mut()
@@ -215,6 +238,7 @@ impl ActionContext<'_> {
             }
             sources.add(old.name.clone(), text);
         }
+
         // Add the inventory next, so that it keeps its `SourceId`.
         if let Some(nodes) = &self.snapshot.job.key.nodes
             && let Some(source) = self.snapshot.source(nodes)
@@ -222,6 +246,7 @@ impl ActionContext<'_> {
             let it = self.snapshot.sources.get(source);
             sources.add(it.name.clone(), it.text.clone());
         }
+
         self.snapshot.analyze(&mut sources)
     }
 

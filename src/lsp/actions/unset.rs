@@ -33,7 +33,7 @@ impl<'s> VariableNames<'s> {
     /// for a misspelled name, which has its own fix.
     pub(super) fn name(&self, it: &Diagnostic) -> Option<&'s str> {
         let is_about = RULES.contains(&it.rule) && it.fix.is_none();
-        is_about.then(|| self.by_place.get(&it.span).copied()).flatten()
+        if is_about { self.by_place.get(&it.span).copied() } else { None }
     }
 
     /// Returns the unset variables that `findings` report, in order and without duplicates.

@@ -12,13 +12,14 @@ use crate::lsp::complete::item::Item;
 use crate::lsp::complete::names::elsewhere;
 use crate::lsp::cursor::Slot;
 use crate::lsp::trees;
-use crate::rules::framework::edit::New;
+use crate::rules::framework::edit::{New, Patch, Site};
 
 /// Completes the value in `NAME: VALUE` or `NAME=VALUE`.
 pub(super) fn of(context: &Context) -> Vec<Item> {
     if !context.is_at("services.*.environment.*") {
         return Vec::new();
     }
+
     let typed = context.typed();
     let (before, name, value) = if context.place.slot == Slot::Value {
         ("", context.place.path.last().map_or("", String::as_str), typed)
@@ -26,12 +27,14 @@ pub(super) fn of(context: &Context) -> Vec<Item> {
         let Some((name, value)) = typed.split_once('=') else { return Vec::new() };
         (&typed[..=name.len()], name, value)
     };
+
     let upper = name.to_ascii_uppercase();
     let found = if upper.ends_with("_FILE") || upper.starts_with("FILE__") {
         secrets(context, &upper)
     } else {
         hosts(context, &upper, value)
     };
+
     let whole = |item: Item| {
         let text = format!("{before}{}", item.label);
         Item { label: text.clone(), insert: text, ..item }
@@ -54,24 +57,31 @@ fn secrets(context: &Context, variable: &str) -> Vec<Item> {
         let path = if target.starts_with('/') { String::new() } else { "/run/secrets/".to_owned() };
         found.push((source.to_owned(), Item::word(&(path + target)).detail("secret")));
     }
+
     let others = trees::declared(context.trees, "secrets").into_iter();
     for name in others.filter(|it| !own.contains(it)) {
         let also = elsewhere(context, |top| {
             let service = top.child("services")?.child(context.place.path.get(1)?)?;
-            match service.child("secrets") {
-                Some(all) if all.node().as_list().is_some() => all.append(New::text(&name)),
-                Some(_) => None,
-                None => service.insert(&["secrets"], New::List(vec![New::text(&name)])),
-            }
+            list_secret(&service, &name)
         });
         let item = Item::word(&format!("/run/secrets/{name}"));
         let what = if also.is_some() { "secret; also adds it to the service" } else { "secret" };
         found.push((name, Item { also: also.unwrap_or_default(), ..item.detail(what) }));
     }
+
     let variable = variable.to_ascii_lowercase();
     let is_near = |name: &str| variable.contains(&name.to_ascii_lowercase().replace('-', "_"));
-    found.sort_by_key(|it| !is_near(&it.0));
-    found.into_iter().map(|it| it.1.of_kind(CompletionItemKind::File)).collect()
+    found.sort_by_key(|(name, _)| !is_near(name));
+    found.into_iter().map(|(_, item)| item.of_kind(CompletionItemKind::File)).collect()
+}
+
+/// Adds a secret to the list of a service.
+fn list_secret(service: &Site, name: &str) -> Option<Patch> {
+    match service.child("secrets") {
+        Some(all) if all.node().as_list().is_some() => all.append(New::text(name)),
+        Some(_) => None,
+        None => service.insert(&["secrets"], New::List(vec![New::text(name)])),
+    }
 }
 
 /// Words in a variable name that indicate a host name. Those in `ADDRESSES` indicate a host and
@@ -100,6 +110,10 @@ const SCHEMES: &[(&str, &str)] = &[
     ("AMQP", "amqp"),
 ];
 
+fn scheme_of(protocol: &str) -> Option<&'static str> {
+    SCHEMES.iter().find(|(name, _)| *name == protocol).map(|(_, scheme)| *scheme)
+}
+
 /// Offers the services that share a network with this one, if the variable's name suggests an
 /// address.
 fn hosts(context: &Context, variable: &str, value: &str) -> Vec<Item> {
@@ -109,25 +123,31 @@ fn hosts(context: &Context, variable: &str, value: &str) -> Vec<Item> {
     if !has_port && !asks(&HOSTS) {
         return Vec::new();
     }
+
     // Keep everything before the host, such as the scheme and the credentials.
     let start = value.rfind(['@', '/', ',']).map_or(0, |it| it + 1);
     let own = context.place.path.get(1);
     let reached = context.service().map(networks).unwrap_or_default();
     let services = context.trees.iter().filter_map(|it| it.document.root.get("services")?.as_map());
+
     let mut found: Vec<Item> = Vec::new();
     for service in services.flat_map(|it| &it.entries) {
         if Some(&service.key.text) == own || networks(&service.node).is_disjoint(&reached) {
             continue;
         }
+
         let image = service.node.get("image").and_then(Node::as_text).unwrap_or_default();
         let product = image::known(image).map(|it| it.product);
-        let port = product.and_then(|it| it.ports.first()).filter(|_| has_port);
-        let scheme = SCHEMES.iter().find(|own| product.is_some_and(|it| it.speaks == own.0));
-        let scheme = scheme.filter(|_| is_url && value.is_empty()).map(|it| format!("{}://", it.1));
-        let port = port.map(|it| format!(":{it}")).unwrap_or_default();
-        let before = &value[..start];
-        let name = &service.key.text;
-        let text = format!("{before}{}{name}{port}", scheme.unwrap_or_default());
+        let scheme = match product.and_then(|it| scheme_of(it.speaks)) {
+            Some(scheme) if is_url && value.is_empty() => format!("{scheme}://"),
+            _ => String::new(),
+        };
+        let port = match product.and_then(|it| it.ports.first()) {
+            Some(port) if has_port => format!(":{port}"),
+            _ => String::new(),
+        };
+        let text = format!("{}{scheme}{}{port}", &value[..start], service.key.text);
+
         if found.iter().all(|own| own.label != text) {
             let item = Item::word(&text).of_kind(CompletionItemKind::Reference);
             found.push(item.detail(format!("service, {image}").trim_end_matches(", ")));

@@ -23,10 +23,12 @@ pub(super) fn of(context: &Context) -> Vec<Item> {
     }
     let mut texts: Vec<(String, &str)> =
         context.images.iter().map(|it| (it.clone(), "used in this repository")).collect();
+
     // If a tag has been started, the name is complete and only its versions are offered.
     let named = image::tag(context.typed()).map(|_| image::repository(context.typed()));
     let today = Some(clock::today());
-    for name in if let Some(it) = named { vec![it] } else { ranked_names(context) } {
+    let offered = if let Some(name) = named { vec![name] } else { ranked_names(context) };
+    for name in offered {
         let versions = image::versions(name, today);
         let count = if named.is_some() { versions.len() } else { 1 };
         texts.extend(versions.iter().take(count).map(|it| (format!("{name}:{it}"), "image")));
@@ -34,8 +36,9 @@ pub(super) fn of(context: &Context) -> Vec<Item> {
             texts.push((name.to_owned(), "image"));
         }
     }
+
     let mut seen = FxHashSet::default();
-    texts.retain(|it| seen.insert(it.0.clone()));
+    texts.retain(|(text, _)| seen.insert(text.clone()));
     let item = |(text, what): (String, &str)| {
         Item::word(&text).of_kind(CompletionItemKind::Module).detail(what)
     };
@@ -55,6 +58,7 @@ impl Server {
     pub(super) fn images(&self, path: &Path, files: &Overlay) -> Vec<String> {
         let project = self.projects.project_at(&self.projects.folder_of(path), files);
         let paths: BTreeSet<&String> = project.stacks.iter().flat_map(|it| &it.files).collect();
+
         let mut counts: BTreeMap<String, usize> = BTreeMap::new();
         for file in paths.into_iter().take(MAX_STACK_FILES) {
             let text = files.text(&project.path(file));
@@ -68,8 +72,10 @@ impl Server {
                 }
             }
         }
+
         let mut found: Vec<_> = counts.into_iter().collect();
-        found.sort_by(|a, b| (b.1, &a.0).cmp(&(a.1, &b.0)));
-        found.into_iter().map(|it| it.0).collect()
+        // The sort is stable, so equal counts stay in the order of their names.
+        found.sort_by_key(|(_, count)| std::cmp::Reverse(*count));
+        found.into_iter().map(|(image, _)| image).collect()
     }
 }

@@ -90,21 +90,16 @@ impl Writer<'_> {
         let is_key = item.kind == CompletionItemKind::Property;
         let rest = text.get(self.place.end..).unwrap_or_default();
         let renames = is_key && rest.trim_start_matches(' ').starts_with([':', '=']);
+
         let snippet = item.is_snippet && self.client.snippets;
-        let mut new = match (renames, item.is_snippet, snippet) {
+        let new = match (renames, item.is_snippet, snippet) {
             // The key already has a colon, so replace only its name.
             (true, _, _) => item.label.clone(),
             (_, true, false) => plain(&item.insert),
             _ => item.insert,
         };
-        let begins_list = self.place.slot == Slot::Key && new.starts_with("- ");
-        if begins_list && !snippet {
-            new = plain(&new);
-        }
-        if !self.client.snippets {
-            // Neovim before 0.10 inserts a NUL byte instead of a line break.
-            new.truncate(new.find('\n').unwrap_or(new.len()));
-        }
+        let new = self.adapt(new, snippet);
+
         let end = if renames || self.place.slot != Slot::Value {
             self.place.end
         } else {
@@ -112,16 +107,19 @@ impl Writer<'_> {
         };
         let range = self.document.lines.range(text, self.place.typed.start..end);
         let is_snippet = snippet && !renames && new.contains('$');
-        let several = new.contains('\n');
+        let is_multiline = new.contains('\n');
+
         // Filter variables by the inserted text. The typed prefix includes the `$`, and Neovim 0.11
         // matches only against that.
         let is_variable = item.kind == CompletionItemKind::Variable;
         let filter = if is_variable { new.clone() } else { item.label.clone() };
+
         let also = item.also.into_iter();
         let also = also.map(|edit| {
             TextEdit::new(self.document.lines.range(text, edit.span.range()), edit.replacement)
         });
         let also: Vec<TextEdit> = also.collect();
+
         CompletionItem {
             label: item.label,
             kind: Some(item.kind),
@@ -130,12 +128,25 @@ impl Writer<'_> {
             filter_text: Some(filter),
             sort_text: Some(format!("{rank:04}")),
             insert_text_format: is_snippet.then_some(InsertTextFormat::Snippet),
-            insert_text_mode: several.then_some(InsertTextMode::AdjustIndentation),
+            insert_text_mode: is_multiline.then_some(InsertTextMode::AdjustIndentation),
             text_edit: Some(CompletionItemTextEdit::TextEdit(TextEdit::new(range, new))),
             additional_text_edits: (!also.is_empty()).then_some(also),
             data: (!item.data.is_null()).then_some(item.data),
             ..CompletionItem::default()
         }
+    }
+
+    /// Removes what the client cannot insert.
+    fn adapt(&self, mut text: String, is_snippet: bool) -> String {
+        let begins_list = self.place.slot == Slot::Key && text.starts_with("- ");
+        if begins_list && !is_snippet {
+            text = plain(&text);
+        }
+        if !self.client.snippets {
+            // Neovim before 0.10 inserts a NUL byte instead of a line break.
+            text.truncate(text.find('\n').unwrap_or(text.len()));
+        }
+        text
     }
 }
 
@@ -174,6 +185,7 @@ pub(in crate::lsp) fn resolve(server: &mut Server, item: &CompletionItem) -> Val
         let path: Option<Vec<&str>> = path.map(|it| it.iter().filter_map(Value::as_str).collect());
         path.and_then(|it| keys::lookup(&it).map(hover::key_text))
     };
+
     if let Some(text) = text {
         let kind =
             if server.client.markdown { MarkupKind::Markdown } else { MarkupKind::PlainText };

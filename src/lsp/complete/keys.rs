@@ -14,6 +14,7 @@ pub(super) fn of(context: &Context) -> Vec<Item> {
     let shapes = context.shapes();
     let mut found = Vec::new();
     let present = present(context);
+
     for shape in &shapes {
         match shape {
             Shape::Record(record) => {
@@ -35,9 +36,11 @@ pub(super) fn of(context: &Context) -> Vec<Item> {
             _ => {}
         }
     }
+
     // Sort keys that Swarm ignores last, together with the obsolete `version`.
     found.sort_by_key(|it| it.is_dead || it.label == "version");
     found.retain(|it| !present.contains(&it.label));
+
     // Do not offer `version` in a file that was started without it, unless the user types it.
     if !present.is_empty() && !context.typed().starts_with('v') {
         found.retain(|it| it.label != "version" || !context.place.path.is_empty());
@@ -64,6 +67,7 @@ fn items(context: &Context) -> Vec<Item> {
     let folder = context.folder.clone();
     let found_here = Vec::new();
     let inner = Context { place: &place, folder, found_here, ..*context };
+
     let mut found = super::values(&inner);
     found.extend(of(&inner));
     for item in &mut found {
@@ -74,6 +78,7 @@ fn items(context: &Context) -> Vec<Item> {
         }
         item.kind = CompletionItemKind::Value;
     }
+
     if found.is_empty() {
         found.push(Item::word("- ").detail("list item"));
     }
@@ -84,12 +89,14 @@ fn key(context: &Context, entry: &'static KeyDoc, required: bool) -> Item {
     let mut path = context.place.path.clone();
     path.push(entry.name.to_owned());
     let mut item = Item::word(entry.name).of_kind(CompletionItemKind::Property).key(&path);
+
     item = item.snippet(if context.place.flow {
         format!("{}: {}", entry.name, inline_snippet(entry.shape))
     } else {
         format!("{}:{}", entry.name, block_snippet(entry))
     });
     item.is_dead = entry.usage != Usage::Used;
+
     let since = (entry.since > 0).then(|| format!("since 3.{}", entry.since));
     let usage = match entry.usage {
         Usage::Used => required.then(|| "required".to_owned()),
@@ -105,6 +112,7 @@ fn block_snippet(key: &KeyDoc) -> String {
     if key.usage != Usage::Used {
         return " $0".to_owned();
     }
+
     match first(key.shape) {
         Shape::Record(record) => match record.required.first() {
             Some(it) => format!("\n  {it}: $0"),
@@ -146,6 +154,7 @@ fn first(shape: &'static Shape) -> &'static Shape {
             let is_networks = them
                 .iter()
                 .any(|it| matches!(it, Shape::Map(map) if !matches!(map.value, Shape::Plain(_))));
+
             let best = them.iter().min_by_key(|shape| {
                 if is_networks && matches!(shape, Shape::Map(_)) { 2 } else { rank(shape) }
             });

@@ -23,7 +23,7 @@ use swarm_plan_core::yaml::Node;
 use crate::lsp::complete::item::Item;
 use crate::lsp::convert::path_of;
 use crate::lsp::cursor::{self, Place, Slot};
-use crate::lsp::files::Document;
+use crate::lsp::files::{Document, Overlay};
 use crate::lsp::project::Role;
 use crate::lsp::server::Server;
 use crate::lsp::toml;
@@ -123,53 +123,61 @@ fn items(
     if !server.client.wants("completion") {
         return None;
     }
+
     let offset = document.lines.offset(&document.text, position);
-    let write = |server: &Server, place: &Place, found: Vec<Item>| {
-        let writer = item::Writer { client: &server.client, document: &document, place };
-        found.into_iter().enumerate().map(|(at, it)| writer.write(at, it)).collect()
-    };
-    match role {
-        Role::Stack | Role::Draft => {}
+    let (place, found) = match role {
+        Role::Stack | Role::Draft => in_stack(server, path, &document, offset, &files)?,
         Role::Inventory => {
             let place = cursor::place(&document.text, offset)?;
             let found = schema::inventory(&server.tree(path)?.document.root, &place);
-            return Some(write(server, &place, found));
+            (place, found)
         }
         Role::Settings => {
             let place = toml::place(&document.text, offset)?;
             let found = schema::settings(&document, &place, &server.projects.folder_of(path));
-            return Some(write(server, &place, found));
+            (place, found)
         }
         Role::Nothing => return None,
-    }
+    };
+
+    let writer = item::Writer { client: &server.client, document: &document, place: &place };
+    Some(found.into_iter().enumerate().map(|(rank, item)| writer.write(rank, item)).collect())
+}
+
+/// Returns the place at an offset in a stack file, and what can be written there.
+fn in_stack(
+    server: &mut Server,
+    path: &Path,
+    document: &Document,
+    offset: usize,
+    files: &Overlay,
+) -> Option<(Place, Vec<Item>)> {
     let place = cursor::place(&document.text, offset)?;
     if let Some((word, found)) = traefik::values(server, path, &document.text, offset) {
-        let place = Place { typed: word.start..offset, end: word.end, ..place };
-        return Some(write(server, &place, found));
+        return Some((Place { typed: word.start..offset, end: word.end, ..place }, found));
     }
+
     let (own, trees) = server.completion_trees(path, offset)?;
     // The last snapshot is recent enough, because nodes rarely change.
     let snapshot = server.last_snapshot(path);
-    let cluster = snapshot.as_ref().and_then(|it| it.cluster.as_deref());
-    let settings_variables = server.settings_variables(path, &files);
+    let settings_variables = server.settings_variables(path, files);
     let line = document.lines.line_of(offset);
-    let found_here = snapshot.as_ref().map(|it| it.rules_at(path, line)).unwrap_or_default();
     let is_image = matches(&place.path, "services.*.image");
-    let images = if is_image { server.images(path, &files) } else { Vec::new() };
-    let context = Context {
-        document: &document,
+    let images = if is_image { server.images(path, files) } else { Vec::new() };
+
+    let found = candidates(&Context {
+        document,
         place: &place,
         root: &own.root,
         trees: &trees,
-        cluster,
+        cluster: snapshot.as_ref().and_then(|it| it.cluster.as_deref()),
         environment: &server.environment,
         settings_variables: &settings_variables,
         folder: server.projects.folder_of(path),
         images: &images,
-        found_here,
-    };
-    let found = candidates(&context);
-    Some(write(server, &place, found))
+        found_here: snapshot.as_ref().map(|it| it.rules_at(path, line)).unwrap_or_default(),
+    });
+    Some((place, found))
 }
 
 fn candidates(context: &Context) -> Vec<Item> {
@@ -182,9 +190,11 @@ fn candidates(context: &Context) -> Vec<Item> {
             .map(|it| Item::word(it.id).detail(it.summary).rule(it.id))
             .collect();
     }
+
     if let Some(found) = variables::open(context) {
         return found;
     }
+
     match context.place.slot {
         Slot::Key => keys::of(context),
         Slot::Value => values(context),

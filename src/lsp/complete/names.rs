@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use gen_lsp_types::CompletionItemKind;
 use swarm_plan_core::image;
 use swarm_plan_core::source::SourceId;
-use swarm_plan_core::yaml::Node;
+use swarm_plan_core::yaml::{Anchor, Node};
 
 use crate::lsp::complete::Context;
 use crate::lsp::complete::item::Item;
@@ -27,9 +27,10 @@ const USES: &[(&str, &str)] = &[
 ];
 
 pub(super) fn of(context: &Context) -> Vec<Item> {
-    let Some((pattern, section)) = USES.iter().find(|it| context.is_at(it.0)) else {
+    let Some((pattern, section)) = USES.iter().find(|(pattern, _)| context.is_at(pattern)) else {
         return Vec::new();
     };
+
     let others = others(context, section);
     let is_mount = *pattern == "services.*.volumes.*";
     let word = |name: &str| {
@@ -37,6 +38,7 @@ pub(super) fn of(context: &Context) -> Vec<Item> {
         let text = if is_mount { format!("{name}:{path}") } else { name.to_owned() };
         Item::word(&text).of_kind(CompletionItemKind::Reference)
     };
+
     let known = others.iter().map(|it| word(it).detail(describe(context, section, it)));
     let mut found: Vec<Item> = known.collect();
     for (name, what, value) in undeclared(context, section) {
@@ -57,6 +59,7 @@ fn data_of(context: &Context) -> &'static str {
 fn undeclared(context: &Context, section: &str) -> Vec<(String, &'static str, New)> {
     let external = || New::Map(vec![("external".to_owned(), New::Inline("true".to_owned()))]);
     let plain = || New::Inline("{}".to_owned());
+
     let existing: Vec<&String> = match (section, context.cluster) {
         ("networks", Some(cluster)) => {
             let own = cluster.networks.iter().flatten().map(|it| &it.name.value);
@@ -66,6 +69,7 @@ fn undeclared(context: &Context, section: &str) -> Vec<(String, &'static str, Ne
         ("configs", Some(it)) => it.configs.iter().flatten().map(|it| &it.value).collect(),
         _ => Vec::new(),
     };
+
     let declared = trees::declared(context.trees, section);
     let new = existing.into_iter().filter(|it| !declared.contains(it));
     let mut found: Vec<_> = new
@@ -74,12 +78,14 @@ fn undeclared(context: &Context, section: &str) -> Vec<(String, &'static str, Ne
     if !declared.is_empty() || !found.is_empty() {
         return found;
     }
+
     match section {
         "networks" => found.push(("backend".to_owned(), "also declares it", plain())),
         "volumes" => found.push(("data".to_owned(), "also declares it", plain())),
         "secrets" => {
             let read = context.image().map(image::file_variables).unwrap_or_default().into_iter();
-            let words = read.map(|it| it.0.to_lowercase()).filter(|it| it.contains("password"));
+            let words =
+                read.map(|(name, _)| name.to_lowercase()).filter(|it| it.contains("password"));
             let what = "also declares it; create it with `docker secret create`";
             found.extend(words.take(2).map(|it| (it, what, external())));
         }
@@ -101,8 +107,11 @@ pub(super) fn elsewhere(
 ) -> Option<Vec<Edit>> {
     let own = context.trees.iter().find(|it| it.path == context.document.path)?;
     let is_current = own.text == context.document.text && own.document.errors.is_empty();
-    let top = Site::top(SourceId::default(), &own.text, &own.document.root);
-    let patch = is_current.then(|| edit(&top))??;
+    if !is_current {
+        return None;
+    }
+    let patch = edit(&Site::top(SourceId::default(), &own.text, &own.document.root))?;
+
     // LSP does not allow additional edits to touch the main edit.
     let typed = &context.place.typed;
     let is_apart = |it: &Edit| it.span.start() > typed.end || it.span.end() < typed.start;
@@ -111,11 +120,14 @@ pub(super) fn elsewhere(
 
 /// Offers names that are written as keys, such as a service's networks in the long syntax.
 pub(super) fn keys(context: &Context) -> Vec<Item> {
-    let section = match () {
-        () if context.is_at("services.*.networks") => "networks",
-        () if context.is_at("services.*.depends_on") => "services",
-        () => return missing(context),
+    let section = if context.is_at("services.*.networks") {
+        "networks"
+    } else if context.is_at("services.*.depends_on") {
+        "services"
+    } else {
+        return missing(context);
     };
+
     let item = |name: &String| {
         Item::word(name)
             .of_kind(CompletionItemKind::Property)
@@ -132,6 +144,7 @@ fn missing(context: &Context) -> Vec<Item> {
     let used = context.trees.iter().flat_map(symbols::of);
     let used = used.filter(|it| it.kind.section() == Some(section) && !it.is_declaration);
     let names: BTreeSet<_> = used.map(|it| it.name).filter(|it| !declared.contains(it)).collect();
+
     let item = |name: &String| {
         Item::word(name)
             .of_kind(CompletionItemKind::Property)
@@ -145,15 +158,17 @@ fn missing(context: &Context) -> Vec<Item> {
 fn others(context: &Context, section: &str) -> Vec<String> {
     let own = context.place.path.get(1);
     let mut found = trees::declared(context.trees, section);
-    let holder = context.place.path.split_last().map_or(&[][..], |it| it.1);
+    let holder = context.place.path.split_last().map_or(&[][..], |(_, parents)| parents);
     let listed = trees::at(context.root, holder).and_then(Node::as_list).unwrap_or_default();
     let typed = &context.place.typed;
+
     let is_used = |name: &String| {
         let mut others = listed
             .iter()
             .filter(|it| it.span().end() < typed.start || it.span().start() > typed.end);
         others.any(|it| it.as_text() == Some(name))
     };
+
     let is_own = |it: &String| section == "services" && Some(it) == own;
     found.retain(|it| !is_own(it) && !is_used(it));
     found
@@ -174,6 +189,14 @@ fn describe(context: &Context, section: &str, name: &str) -> String {
     }
 }
 
+/// Whether the text after an anchor looks like a mapping.
+fn names_mapping(anchor: &Anchor, text: &str) -> bool {
+    let after = text.get(anchor.span.end()..).unwrap_or_default();
+    let (line, below) = after.split_once('\n').unwrap_or((after, ""));
+    let is_list = below.trim_start().starts_with("- ");
+    line.trim_start().starts_with('{') || line.trim().is_empty() && !is_list
+}
+
 /// Offers anchors after a `*`. For a merge key, offers only anchors of mappings.
 pub(super) fn anchors(context: &Context) -> Vec<Item> {
     let is_merge = context.place.path.iter().rev().take(2).any(|it| it == "<<");
@@ -181,19 +204,15 @@ pub(super) fn anchors(context: &Context) -> Vec<Item> {
     if !is_begun {
         return Vec::new();
     }
+
     let own = context.trees.iter().find(|it| it.path == context.document.path);
     let text = &context.document.text;
-    let holds_keys = |anchor: &swarm_plan_core::yaml::Anchor| {
-        let after = text.get(anchor.span.end()..).unwrap_or_default();
-        let (line, below) = after.split_once('\n').unwrap_or((after, ""));
-        let is_list = below.trim_start().starts_with("- ");
-        line.trim_start().starts_with('{') || line.trim().is_empty() && !is_list
-    };
-    let fits = |anchor: &&swarm_plan_core::yaml::Anchor| {
-        anchor.span.end() <= context.place.typed.start && (!is_merge || holds_keys(anchor))
+    let fits = |anchor: &&Anchor| {
+        anchor.span.end() <= context.place.typed.start && (!is_merge || names_mapping(anchor, text))
     };
     let anchors = own.into_iter().flat_map(|it| &it.document.anchors).filter(fits);
-    let item = |anchor: &swarm_plan_core::yaml::Anchor| {
+
+    let item = |anchor: &Anchor| {
         Item::word(&format!("*{}", anchor.name))
             .of_kind(CompletionItemKind::Reference)
             .detail("anchor")

@@ -37,11 +37,13 @@ fn constraints(cluster: Option<&Cluster>, sign: &str) -> Vec<Item> {
         let key = format!("node.labels.{name}");
         found.extend(values.iter().map(|it| condition(&key, it)));
     }
+
     for node in cluster.iter().flat_map(|it| &it.nodes) {
         if !node.hostname.value.is_empty() {
             found.push(condition("node.hostname", &node.hostname.value));
         }
     }
+
     let platforms = |of: fn(&Node) -> &str| -> BTreeSet<String> {
         let nodes = cluster.iter().flat_map(|it| &it.nodes);
         nodes.map(|it| of(&it.value).to_owned()).filter(|it| !it.is_empty()).collect()
@@ -50,10 +52,12 @@ fn constraints(cluster: Option<&Cluster>, sign: &str) -> Vec<Item> {
     let arch = platforms(|it| it.platform.as_ref().map_or("", |it| it.arch.as_str()));
     found.extend(os.iter().map(|it| condition("node.platform.os", it)));
     found.extend(arch.iter().map(|it| condition("node.platform.arch", it)));
+
     for (name, values) in labels(cluster, |it| &it.engine_labels) {
         let key = format!("engine.labels.{name}");
         found.extend(values.iter().map(|it| condition(&key, it)));
     }
+
     if cluster.is_none_or(|it| it.nodes.is_empty()) {
         let label = Item::word(&format!("node.labels.NAME {sign} VALUE"));
         found.push(label.snippet(format!("node.labels.${{1:zone}} {sign} ${{2:a}}")));

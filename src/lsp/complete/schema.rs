@@ -26,11 +26,13 @@ pub(super) fn inventory(root: &Node, place: &Place) -> Vec<Item> {
         entry.key.span.end() < place.typed.start || entry.key.span.start() > place.typed.end
     });
     let present: Vec<String> = others.map(|it| it.key.text.clone()).collect();
+
     let mut found = Vec::new();
     if matches(&place.path, "nodes") && place.slot == Slot::Key && !place.flow {
         let node = "${1:w1}: { role: ${2|worker,manager|}, cpus: ${3:4}, memory: ${4:8GiB} }";
         found.push(Item::word("NAME").snippet(node).detail("a node of the swarm"));
     }
+
     for subschema in schema::at(schema::nodes(), &place.path) {
         if place.slot == Slot::Value {
             found.extend(schema::enum_values(subschema).into_iter().map(word));
@@ -72,12 +74,14 @@ pub(super) fn settings(document: &Document, place: &Place, folder: &Path) -> Vec
         let insert = if place.quoted { item.insert } else { format!("\"{}\"", item.insert) };
         Item { insert, ..item }
     };
+
     if FILES.iter().any(|it| matches(&place.path, it)) {
         return words::files(folder, typed, "").into_iter().map(quoted).collect();
     }
     if matches(&place.path, "plan.survive.*") {
         return Survive::WORDS.map(word).into_iter().map(quoted).collect();
     }
+
     let root = schema::settings();
     let found = schema::at(root, &place.path).into_iter();
     if place.slot != Slot::Key {
@@ -86,12 +90,21 @@ pub(super) fn settings(document: &Document, place: &Place, folder: &Path) -> Vec
         }
         return found.flat_map(schema::enum_values).map(word).map(quoted).collect();
     }
+
     if place.column == 0 {
         return headers(root, text, place);
     }
+
     let present = if place.flow { Vec::new() } else { toml::present(text, place.typed.start) };
     let is_top = place.path.is_empty() && !place.flow;
-    let key = |name: &str, value: &Value| match value.get("items") {
+    found
+        .flat_map(|it| keys(root, it, &present, |name, value| setting(name, value, is_top)))
+        .collect()
+}
+
+/// Returns the snippet for a setting. At the top of the file, a table gets a header.
+fn setting(name: &str, value: &Value, is_top: bool) -> String {
+    match value.get("items") {
         Some(items) if is_top && schema::accepts(items, "object") => {
             let required = items["required"].as_array().into_iter().flatten();
             let lines = required.filter_map(Value::as_str).enumerate().map(|(at, key)| {
@@ -102,8 +115,7 @@ pub(super) fn settings(document: &Document, place: &Place, folder: &Path) -> Vec
         }
         None if is_top && schema::accepts(value, "object") => format!("[{name}]\n$0"),
         _ => format!("{name} = {}", in_line(value)),
-    };
-    found.flat_map(|it| keys(root, it, &present, key)).collect()
+    }
 }
 
 /// Returns the snippet for the value of a setting.
@@ -130,6 +142,7 @@ fn headers(root: &Value, text: &str, place: &Place) -> Vec<Item> {
     let open = before.len() - before.trim_end_matches('[').len();
     let after = text.get(place.end..).unwrap_or_default();
     let closed = after.len() - after.trim_start_matches(']').len();
+
     let properties = root["properties"].as_object().into_iter().flatten();
     let header = |(name, value): (&String, &Value)| {
         let value = schema::alternatives(root, value).into_iter().next()?;
@@ -138,6 +151,7 @@ fn headers(root: &Value, text: &str, place: &Place) -> Vec<Item> {
             None if schema::accepts(value, "object") => 1,
             _ => return None,
         };
+
         let brackets = |sign: &str, there: usize| sign.repeat(depth - depth.min(there));
         let insert = format!("{}{name}{}", brackets("[", open), brackets("]", closed));
         let description = schema::description(root, std::slice::from_ref(name)).unwrap_or_default();
@@ -158,14 +172,16 @@ fn keys(
         let value = schema::alternatives(root, value).into_iter().next().unwrap_or(&Value::Null);
         Item::word(name).of_kind(CompletionItemKind::Property).snippet(snippet(name, value))
     };
+
     if schema.get("propertyNames").is_some() {
         let all = rules::ALL.iter().map(|it| it.rule);
         let all = all.filter(|it| !present.iter().any(|own| own == it.id));
         let level = &schema["additionalProperties"];
         return all.map(|it| key(it.id, level).detail(it.summary).rule(it.id)).collect();
     }
+
     let properties = schema.get("properties").and_then(Value::as_object).into_iter().flatten();
-    let others = properties.filter(|it| !present.contains(it.0));
+    let others = properties.filter(|(name, _)| !present.contains(name));
     let item = |(name, value): (&String, &Value)| {
         let description = value.get("description").and_then(Value::as_str);
         key(name, value).detail(description.unwrap_or_default())

@@ -42,6 +42,7 @@ pub(super) fn values(
     offset: usize,
 ) -> Option<(Range<usize>, Vec<Item>)> {
     let setting = Setting::at(text, offset)?;
+
     let item = |Choice { name, noun, values }| {
         let item = Item::word(&name)
             .of_kind(CompletionItemKind::Value)
@@ -53,6 +54,7 @@ pub(super) fn values(
             _ => item.snippet(format!("{name}(`${{1:name}}`, `${{2:value}}`)")),
         }
     };
+
     Some((setting.word.clone(), setting.choices(server, path)?.into_iter().map(item).collect()))
 }
 
@@ -68,6 +70,7 @@ fn labels(context: &Context, sign: &str) -> Vec<Item> {
     if typed.contains('=') {
         return Vec::new();
     }
+
     let service = context.place.path.get(1).map_or("NAME", String::as_str);
     let label = |pattern: &str, value: &str| {
         let name = named(&format!("traefik.{pattern}"), typed, service);
@@ -81,10 +84,12 @@ fn labels(context: &Context, sign: &str) -> Vec<Item> {
             if is_read { "label of Traefik" } else { "in a swarm, Traefik reads `deploy.labels`" };
         item.of_kind(kind).detail(what)
     };
-    let mut found: Vec<Item> = USUAL.iter().map(|it| label(it.0, it.1)).collect();
+
+    let mut found: Vec<Item> = USUAL.iter().map(|(pattern, value)| label(pattern, value)).collect();
     if !typed.is_empty() {
         let others = image::traefik_labels().map(|it| label(&it, "$0"));
-        let others = others.filter(|it| USUAL.iter().all(|own| label(own.0, "").label != it.label));
+        let others = others
+            .filter(|it| USUAL.iter().all(|(pattern, _)| label(pattern, "").label != it.label));
         found.extend(others.collect::<Vec<_>>());
     }
     found
@@ -92,13 +97,14 @@ fn labels(context: &Context, sign: &str) -> Vec<Item> {
 
 fn options(context: &Context) -> Vec<Item> {
     let typed = context.typed();
-    let is_traefik = |it: &str| {
-        image::has_role(it, Role::Traefik) || image::repository(it).ends_with("/traefik")
+    let is_traefik = |name: &str| {
+        image::has_role(name, Role::Traefik) || image::repository(name).ends_with("/traefik")
     };
     let is_begun = typed.is_empty() || typed.starts_with('-') && !typed.contains(['=', ' ']);
     if !context.image().is_some_and(is_traefik) || !is_begun {
         return Vec::new();
     }
+
     let all: Vec<String> = image::traefik_options().collect();
     let option = |pattern: &String| {
         let section = format!("{pattern}.");

@@ -24,14 +24,16 @@ pub(super) fn open(context: &Context) -> Option<Vec<Item>> {
     if context.place.slot == Slot::Key && !context.typed().contains('$') {
         return None;
     }
+
     let typed = context.typed();
     let dollar = typed.rfind('$')?;
-    let doubled = typed[..dollar].chars().rev().take_while(|it| *it == '$').count();
+    let is_escaped = typed[..dollar].chars().rev().take_while(|it| *it == '$').count() % 2 == 1;
     let name = typed[dollar + 1..].trim_start_matches('{');
     let is_name = |c: char| c.is_ascii_alphanumeric() || c == '_';
-    if doubled % 2 == 1 || !name.chars().all(is_name) {
+    if is_escaped || !name.chars().all(is_name) {
         return None;
     }
+
     let before = &typed[..dollar];
     let text = &context.document.text;
     let closed = text.get(context.place.end..).is_some_and(|it| it.starts_with('}'));
@@ -39,6 +41,7 @@ pub(super) fn open(context: &Context) -> Option<Vec<Item>> {
     for tree in context.trees {
         used(&tree.document.root, &mut names);
     }
+
     let item = |name: &String| {
         let end = if closed { "" } else { "}" };
         let source = if context.settings_variables.contains(name) {
@@ -52,6 +55,7 @@ pub(super) fn open(context: &Context) -> Option<Vec<Item>> {
         let item = Item::word(name).of_kind(CompletionItemKind::Variable).detail(source);
         item.inserting(text)
     };
+
     // The partial name at the cursor was collected as a use, so remove it.
     names.retain(|it| it != name);
     Some(names.iter().map(item).collect())
@@ -117,23 +121,29 @@ fn detail(context: &Context, path: Option<&String>) -> String {
 fn image_variables(context: &Context) -> Vec<(String, Option<String>)> {
     let Some(image) = context.image() else { return Vec::new() };
     let known = image::file_variables(image);
-    let others = image::variables(image).filter(|it| known.iter().all(|own| own.0 != *it));
+    let others = image::variables(image).filter(|it| known.iter().all(|(name, _)| name != it));
     let others = others.map(|it| (it.to_owned(), None));
+
     let service = context.place.path.get(..2).and_then(|it| trees::at(context.root, it));
     let secrets = service.and_then(|it| it.get("secrets")).and_then(Node::as_list);
     let secrets: Vec<&str> = secrets.into_iter().flatten().filter_map(Node::as_text).collect();
     let path = |variable: &str, file: &str| {
-        let wanted = variable.to_ascii_lowercase();
-        let near = |it: &&&str| wanted.contains(&it.to_ascii_lowercase().replace('-', "_"));
-        let suffix = |secret: &&&str| {
-            let last = wanted.rsplit('_').next().unwrap_or_default();
-            secret.to_ascii_lowercase().contains(last)
-        };
-        let secret = secrets.iter().find(near).or_else(|| secrets.iter().find(suffix));
-        image::secret_reference(image, file, secret.unwrap_or(&""))
+        image::secret_reference(image, file, secret_like(variable, &secrets).unwrap_or_default())
     };
+
     let files = known.iter().map(|(name, file)| ((*file).to_owned(), Some(path(name, file))));
-    files.chain(known.iter().map(|it| (it.0.to_owned(), None))).chain(others).collect()
+    let plain = known.iter().map(|&(name, _)| (name.to_owned(), None));
+    files.chain(plain).chain(others).collect()
+}
+
+/// Picks the secret whose name is part of a variable's, or else one that has its last word.
+fn secret_like<'s>(variable: &str, secrets: &[&'s str]) -> Option<&'s str> {
+    let variable = variable.to_ascii_lowercase();
+    let last_word = variable.rsplit('_').next().unwrap_or_default();
+
+    let named =
+        secrets.iter().find(|it| variable.contains(&it.to_ascii_lowercase().replace('-', "_")));
+    named.or_else(|| secrets.iter().find(|it| it.to_ascii_lowercase().contains(last_word))).copied()
 }
 
 impl Server {

@@ -81,21 +81,25 @@ pub(super) fn of(context: &Context) -> Vec<Item> {
     if FILES.iter().any(|it| context.is_at(it)) {
         return files(&context.folder, context.typed(), "./");
     }
+
     let written = context.typed();
     let is_path = ["./", "../"].iter().any(|it| written.starts_with(it)) && !written.contains(':');
     if is_path && MOUNTED.iter().any(|it| context.is_at(it)) {
         return files(&context.folder, written, "./");
     }
-    if let Some((_, words)) = WORDS.iter().find(|it| context.is_at(it.0)) {
+
+    if let Some((_, words)) = WORDS.iter().find(|(pattern, _)| context.is_at(pattern)) {
         let unquoted =
             |it: &&str| if context.place.quoted { it.trim_matches('"') } else { it }.to_owned();
         return words.iter().map(|it| word(&unquoted(it))).collect();
     }
+
     let mut found = Vec::new();
     if context.is_at("services.*.ports.*") && !context.place.quoted {
         let port = Item::word("\"8080:80\"").snippet("\"${1:8080}:${2:80}\"");
         found.push(port.detail("published port, target port"));
     }
+
     for shape in context.shapes() {
         match shape {
             Shape::Enum(words) => found.extend(words.iter().map(|it| word(it))),
@@ -119,10 +123,13 @@ fn word(text: &str) -> Item {
 /// Offers the entries of the directory in `typed`, directories first. `start` is prepended if
 /// `typed` has no directory.
 pub(super) fn files(folder: &Path, typed: &str, start: &str) -> Vec<Item> {
-    let below = folder;
-    let (folder, prefix) = typed.rsplit_once('/').map_or(("", ""), |it| (it.0, "/"));
-    let base = below.join(if folder.is_empty() && prefix == "/" { "/" } else { folder });
-    let Ok(entries) = std::fs::read_dir(base) else { return Vec::new() };
+    let (directory, start) = match typed.rfind('/') {
+        Some(0) => ("/", "/"),
+        Some(slash) => (&typed[..slash], &typed[..=slash]),
+        None => ("", start),
+    };
+    let Ok(entries) = std::fs::read_dir(folder.join(directory)) else { return Vec::new() };
+
     let mut found = Vec::new();
     for entry in entries.flatten().take(MAX_FILES) {
         let Ok(name) = entry.file_name().into_string() else { continue };
@@ -130,12 +137,13 @@ pub(super) fn files(folder: &Path, typed: &str, start: &str) -> Vec<Item> {
         if name == ".git" || name.chars().any(char::is_control) {
             continue;
         }
-        let start =
-            if typed.contains('/') { format!("{folder}{prefix}") } else { start.to_owned() };
+
         let end = if is_folder { "/" } else { "" };
         let kind = if is_folder { CompletionItemKind::Folder } else { CompletionItemKind::File };
-        found.push((!is_folder, Item::word(&format!("{start}{name}{end}")).of_kind(kind)));
+        found.push(Item::word(&format!("{start}{name}{end}")).of_kind(kind));
     }
-    found.sort_by(|a, b| (a.0, &a.1.label).cmp(&(b.0, &b.1.label)));
-    found.into_iter().map(|it| it.1).collect()
+
+    let is_file = |item: &Item| item.kind == CompletionItemKind::File;
+    found.sort_by(|a, b| (is_file(a), &a.label).cmp(&(is_file(b), &b.label)));
+    found
 }

@@ -31,6 +31,7 @@ pub(super) fn hover(server: &mut Server, params: &HoverParams) -> Option<Hover> 
     if !server.client.wants("hover") {
         return None;
     }
+
     let document = server.documents.get(&path)?.clone();
     let offset = document.lines.offset(&document.text, position.position);
     let (text, span) = match server.role(&path) {
@@ -39,6 +40,7 @@ pub(super) fn hover(server: &mut Server, params: &HoverParams) -> Option<Hover> 
         Role::Settings => schema::settings(&document.text, offset),
         Role::Nothing => None,
     }?;
+
     let kind = if server.client.markdown { MarkupKind::Markdown } else { MarkupKind::PlainText };
     Some(Hover {
         contents: Contents::MarkupContent(MarkupContent { kind, value: text }),
@@ -50,6 +52,7 @@ fn text_at(server: &mut Server, path: &Path, text: &str, offset: usize) -> Optio
     if let Some(found) = rule(text, offset) {
         return Some(found);
     }
+
     let tree = server.tree(path)?;
     if let Some(anchor) = anchor(&tree, offset) {
         return Some(anchor);
@@ -61,6 +64,7 @@ fn text_at(server: &mut Server, path: &Path, text: &str, offset: usize) -> Optio
     if let Some((found, span)) = traefik::hover(server, path, text, offset) {
         return Some((masked(server, path, found), span));
     }
+
     let trees = server.trees(path);
     let mut parts = Vec::new();
     let mut span = target.span();
@@ -71,11 +75,13 @@ fn text_at(server: &mut Server, path: &Path, text: &str, offset: usize) -> Optio
             parts.extend(value::placement(server, path, &symbol.name));
         }
     }
+
     if !target.on_key {
         parts.extend(
             value::meaning(server, path, &target).into_iter().map(|it| masked(server, path, it)),
         );
     }
+
     if parts.is_empty() || target.on_key {
         // List items use the documentation of their list.
         let mut keys = target.path.clone();
@@ -101,6 +107,7 @@ pub(super) fn key_text(key: &KeyDoc) -> String {
     }
     text.push_str("\n\n");
     text.push_str(key.doc);
+
     let note = match key.usage {
         Usage::Used | Usage::Ignored => None,
         Usage::Unsupported => Some("Docker prints a warning and deploys the rest.".to_owned()),
@@ -122,8 +129,12 @@ fn rule(text: &str, offset: usize) -> Option<(String, Span)> {
     let start = before.rfind(|c| !is_part(c)).map_or(0, |it| it + 1).max(line);
     let rest = text.get(offset..)?;
     let end = offset + rest.find(|c| !is_part(c)).unwrap_or(rest.len());
+
     let comment = text.get(line..start)?;
-    comment.contains("swarm-plan:").then_some(())?;
+    if !comment.contains("swarm-plan:") {
+        return None;
+    }
+
     let entry = rules::find(text.get(start..end)?)?;
     Some((
         entry.documentation(),
@@ -153,6 +164,7 @@ fn anchor(tree: &Tree, offset: usize) -> Option<(String, Span)> {
 fn describe(trees: &[Tree], kind: Kind, name: &str) -> Option<String> {
     let section = kind.section()?;
     let found = trees.iter().find_map(|it| it.document.root.get(section)?.get(name))?;
+
     let mut words = Vec::new();
     let text = |key: &str| found.get(key).and_then(Node::as_text);
     let is_external = found.get("external").is_some_and(|it| it.as_bool() != Some(false));
@@ -163,6 +175,7 @@ fn describe(trees: &[Tree], kind: Kind, name: &str) -> Option<String> {
     words.extend(shown.iter().filter_map(|it| Some(format!("{it} `{}`", text(it)?))));
     let mode = found.get("deploy").and_then(|it| it.get("mode")).and_then(Node::as_text);
     words.extend(mode.map(|it| format!("mode `{it}`")));
+
     let details = if words.is_empty() { String::new() } else { format!(": {}", words.join(", ")) };
     Some(format!("**{}** `{name}`{details}", kind.word()))
 }

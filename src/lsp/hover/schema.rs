@@ -25,17 +25,21 @@ pub(super) fn settings(text: &str, offset: usize) -> Option<(String, Span)> {
     let place = toml::place(text, offset)?;
     let span = Span::new(SourceId::default(), place.typed.start, place.end);
     let word = text.get(place.typed.start..place.end)?.trim();
+
     let mut path = place.path;
     if place.slot == Slot::Key {
         path.push(word.trim_matches('"').to_owned());
     }
+
     let is_rules = path.len() > 1 && path[path.len() - 2] == "rules";
-    if let Some(entry) = path.last().filter(|_| is_rules).and_then(|it| rules::find(it)) {
+    if is_rules && let Some(entry) = path.last().and_then(|it| rules::find(it)) {
         return Some((entry.documentation(), span));
     }
-    let keys: Vec<String> =
-        path.iter().rev().skip_while(|it| it.parse::<usize>().is_ok()).cloned().collect();
-    let path: Vec<String> = keys.into_iter().rev().collect();
+
+    // List items use the description of their list.
+    while path.last().is_some_and(|it| it.parse::<usize>().is_ok()) {
+        path.pop();
+    }
     let description = schema::description(schema::settings(), &path)?;
     Some((format!("**{}**: {description}", path.last()?), span))
 }

@@ -23,6 +23,7 @@ pub(super) fn meaning(server: &mut Server, path: &Path, target: &Target) -> Vec<
     let Some(text) = target.node.as_text().map(str::to_owned).or_else(|| number(target)) else {
         return Vec::new();
     };
+
     let found = if is_at(target, "services.*.deploy.placement.constraints.*") {
         let snapshot = server.last_snapshot(path);
         let cluster = snapshot.as_ref().and_then(|it| it.cluster.as_deref());
@@ -62,6 +63,7 @@ pub(in crate::lsp) fn nodes_that_meet(text: &str, cluster: &Cluster) -> Option<S
         .filter(|it| constraint.matches(&it.facts()))
         .map(|it| it.name.value.as_str())
         .collect();
+
     let count = meeting.len();
     let all = cluster.nodes.len();
     Some(match count {
@@ -93,6 +95,7 @@ fn ports(text: &str) -> Option<String> {
     let found = port::read(text).ok()?;
     let first = found.ports.first()?;
     let protocol = first.protocol.as_str();
+
     let mut description = match (found.ports.len(), first.published) {
         (1, 0) => format!("A free port ({protocol}) on every node, which Swarm chooses,"),
         (1, published) => format!("Port {published} ({protocol}) on every node"),
@@ -103,6 +106,7 @@ fn ports(text: &str) -> Option<String> {
         _ => " lead to the ports of the tasks (mode `ingress`).".to_owned(),
     };
     description.push_str(&target);
+
     if let Some(address) = &found.ignored_address {
         let address = &address.text;
         // Writing to a string cannot fail.
@@ -125,12 +129,15 @@ fn image_text(text: &str) -> Option<String> {
             description.push(format!("Listens on port {}.", ports.join(", ")));
         }
     }
+
     if let Some(end) = image::ended_by(text, Some(clock::today())) {
         description.push(format!("No updates since {end}."));
     }
+
     let files = image::file_variables(text);
     if !files.is_empty() {
-        let names: Vec<_> = files.iter().map(|it| format!("`{}`", it.1)).collect();
+        let names: Vec<_> =
+            files.iter().map(|(_, file_variable)| format!("`{file_variable}`")).collect();
         let names: Vec<&str> = names.iter().map(String::as_str).collect();
         description.push(format!("Can read values from files: {}.", listed(&names)));
     }
@@ -147,6 +154,7 @@ fn spelled(nanoseconds: i64) -> String {
         (1_000, "microsecond"),
         (1, "nanosecond"),
     ];
+
     let mut rest = nanoseconds.unsigned_abs();
     let mut words = Vec::new();
     for (size, name) in units {
@@ -156,6 +164,7 @@ fn spelled(nanoseconds: i64) -> String {
             words.push(plural::count(count, name));
         }
     }
+
     let sign = if nanoseconds < 0 { "minus " } else { "" };
     if words.is_empty() { "0 seconds".to_owned() } else { format!("{sign}{}", words.join(" ")) }
 }

@@ -1,7 +1,6 @@
 //! Hover information for a variable: its value and where it comes from.
 
 use std::collections::BTreeSet;
-use std::fmt::Write;
 use std::ops::Range;
 use std::path::{Path, PathBuf};
 
@@ -10,7 +9,9 @@ use swarm_plan_core::source::{Place, Span, Written};
 use swarm_plan_core::value::interpolation::{self, VariableUse};
 
 use crate::deployers::shell_file;
+use crate::lsp::files::Overlay;
 use crate::lsp::hover::Target;
+use crate::lsp::project::Job;
 use crate::lsp::server::Server;
 use crate::lsp::target::target;
 use crate::lsp::trees::Tree;
@@ -64,6 +65,7 @@ fn describe(server: &mut Server, path: &Path, used: &VariableUse) -> String {
     let files = server.files();
     let jobs = server.projects.stacks_of(path, &files);
     let name = &used.written;
+
     let mut stacks: Vec<_> =
         server.snapshot(path).or_else(|| server.last_snapshot(path)).into_iter().collect();
     stacks.extend(server.other_snapshots(path));
@@ -71,51 +73,49 @@ fn describe(server: &mut Server, path: &Path, used: &VariableUse) -> String {
         secret::in_variable(name, value).is_empty()
             && stacks.iter().all(|it| it.mask().text(value) == value)
     };
-    let mut description = format!("**variable** `{name}`");
-    // The environment of the process wins over files, and a later file over an earlier one.
-    let own = server
-        .environment
-        .get(name)
-        .map(|it| (it.clone(), "the environment of the editor".to_owned()));
-    let from_files = || {
-        let env_files = jobs.iter().flat_map(|it| it.deploy.all_env_files().rev());
-        env_files.into_iter().find_map(|file| {
-            let text = files.text(file)?;
-            let parsed = shell_file::as_meant(&text);
-            let values = parsed.values(|_, earlier| earlier.cloned());
-            let value = values.into_iter().rfind(|it| it.0.name == *name)?.1;
-            let file = file.file_name()?.to_string_lossy().into_owned();
-            Some((value, format!("`{file}`")))
-        })
+
+    // The environment of the process wins over files.
+    let value = match server.environment.get(name) {
+        Some(value) => Some((value.clone(), "the environment of the editor".to_owned())),
+        None => value_in_files(name, &jobs, &files),
     };
-    match own.or_else(from_files) {
-        Some((value, source)) => {
-            let shown = if is_public(&value) {
-                let short: String = value.chars().take(MAX_VALUE_CHARS).collect();
-                format!("`{}`", short.replace('`', "'").escape_debug())
-            } else {
-                "a hidden value".to_owned()
-            };
-            // Writing to a string cannot fail.
-            let _ = write!(description, " is {shown}, from {source}");
+    let state = match value {
+        Some((value, source)) if is_public(&value) => {
+            let short: String = value.chars().take(MAX_VALUE_CHARS).collect();
+            format!("is `{}`, from {source}", short.replace('`', "'").escape_debug())
         }
+        Some((_, source)) => format!("is a hidden value, from {source}"),
         None if jobs.iter().any(|it| it.deploy.given.holds(name)) => {
-            description.push_str(" gets its value during the deploy");
+            "gets its value during the deploy".to_owned()
         }
-        None => description.push_str(" is not set"),
-    }
-    if let Some(operator) = used.operator {
-        use interpolation::Operator::{DefaultIfEmpty, DefaultIfUnset};
-        let is_default = matches!(operator, DefaultIfEmpty | DefaultIfUnset);
-        if !is_default {
-            description.push_str("\n\nDocker refuses the file if it is not set.");
-        } else if is_public(&used.argument) {
-            let shown = used.argument.replace('`', "'");
-            // Writing to a string cannot fail.
-            let _ = write!(description, "\n\nThe default is `{shown}`.");
-        } else {
-            description.push_str("\n\nIt has a default.");
+        None => "is not set".to_owned(),
+    };
+
+    format!("**variable** `{name}` {state}{}", if_unset(used, is_public))
+}
+
+/// Returns the value that env files give a variable, and the name of the file. A later file wins.
+fn value_in_files(name: &str, jobs: &[Job], files: &Overlay) -> Option<(String, String)> {
+    let mut env_files = jobs.iter().flat_map(|it| it.deploy.all_env_files().rev());
+    env_files.find_map(|file| {
+        let text = files.text(file)?;
+        let parsed = shell_file::as_meant(&text);
+        let values = parsed.values(|_, earlier| earlier.cloned());
+        let (_, value) = values.into_iter().rfind(|(assignment, _)| assignment.name == name)?;
+        Some((value, format!("`{}`", file.file_name()?.to_string_lossy())))
+    })
+}
+
+/// Returns a paragraph on what the operator of a variable does if it is not set, or nothing.
+fn if_unset(used: &VariableUse, is_public: impl Fn(&str) -> bool) -> String {
+    use interpolation::Operator::{DefaultIfEmpty, DefaultIfUnset};
+
+    match used.operator {
+        None => String::new(),
+        Some(DefaultIfEmpty | DefaultIfUnset) if is_public(&used.argument) => {
+            format!("\n\nThe default is `{}`.", used.argument.replace('`', "'"))
         }
+        Some(DefaultIfEmpty | DefaultIfUnset) => "\n\nIt has a default.".to_owned(),
+        Some(_) => "\n\nDocker refuses the file if it is not set.".to_owned(),
     }
-    description
 }

@@ -12,23 +12,68 @@ use crate::lsp::symbols::{Kind, SECRETS, entries, items};
 use crate::lsp::trees::Tree;
 use crate::rules::framework::edit::{New, Patch, Site, quoted};
 
+/// The name that an object has in the swarm.
+enum RealName {
+    Known(String),
+    /// Nothing depends on it, so it may change.
+    Unused,
+    /// It differs between stacks, or the name of the stack is a guess.
+    Unknown,
+}
+
+/// An item in a service's list of secrets or configs that has no `target`.
+struct Use<'t> {
+    tree: &'t Tree,
+    service: &'t Node,
+    item: &'t Node,
+}
+
+impl<'t> Use<'t> {
+    fn all(trees: &'t [Tree], section: &str, name: &str) -> Vec<Self> {
+        let mut uses = Vec::new();
+        for tree in trees {
+            for service in entries(tree.document.root.get("services")) {
+                for item in items(service.node.get(section)) {
+                    let source = item.get("source").unwrap_or(item);
+                    if source.as_text() == Some(name) && item.get("target").is_none() {
+                        uses.push(Self { tree, service: &service.node, item });
+                    }
+                }
+            }
+        }
+        uses
+    }
+
+    /// Whether a variable tells the service the path.
+    fn is_told(&self, path: &str) -> bool {
+        let environment = self.service.get("environment");
+        let values = items(environment).chain(entries(environment).map(|it| &it.node));
+        values.filter_map(Node::as_text).any(|it| it.ends_with(path))
+    }
+}
+
 impl Rename<'_> {
     /// Adds `name:` to an external object, a volume, or an object whose full name something uses, such as a label of
     /// Traefik or another stack. Fails with advice if that is not possible.
     pub(super) fn keep_real_name(&mut self, server: &Server) -> Result<(), String> {
         let kind = self.symbol.kind;
         let old = self.symbol.name.clone();
-        let Some(section) = kind.section().filter(|_| kind != Kind::Service) else { return Ok(()) };
+        let section = match kind.section() {
+            Some(section) if kind != Kind::Service => section,
+            _ => return Ok(()),
+        };
         let advice = || {
             format!(
                 "the {} `{old}` would become another one; first give it the `name:` that it has in the swarm",
                 kind.word()
             )
         };
+
         let files = server.files();
         let mut texts = self.texts(server);
         let all = server.projects.all(&self.symbol.path, &files);
         texts.extend(all.iter().flat_map(|it| &it.key.files).filter_map(|it| files.text(it)));
+
         for tree in self.trees.clone() {
             let Some(entry) =
                 entries(tree.document.root.get(section)).find(|it| it.key.text == old)
@@ -39,82 +84,91 @@ impl Rename<'_> {
             if entry.node.get("name").or_else(|| external?.get("name")).is_some() {
                 continue;
             }
-            let deploys =
-                self.jobs.iter().map(|it| &it.deploy).filter(|it| it.files.contains(&tree.path));
-            let mut names: BTreeSet<_> =
-                deploys.clone().map(|it| format!("{}_{old}", it.stack_name())).collect();
-            let is_used = names.iter().any(|name| texts.iter().any(|it| mentions(it, name) > 0));
-            let is_guess =
-                !is_used && deploys.clone().any(|it| it.name.is_none() || it.unknown.name);
-            let name = match external {
-                Some(_) => old.clone(),
-                None if kind != Kind::Volume && !is_used => continue,
-                None => names
-                    .pop_first()
-                    .filter(|_| names.is_empty() && !is_guess)
-                    .ok_or_else(advice)?,
+
+            let real_name = if external.is_some() {
+                RealName::Known(old.clone())
+            } else {
+                self.real_name(&tree, &texts)
+            };
+            let name = match real_name {
+                RealName::Known(name) => name,
+                RealName::Unused => continue,
+                RealName::Unknown => return Err(advice()),
             };
             self.apply(&tree, with_name(&tree, entry, &name).ok_or_else(advice)?);
         }
         Ok(())
     }
 
+    /// Returns the name that the stacks of `tree` give the object, which `texts` may mention.
+    fn real_name(&self, tree: &Tree, texts: &[Arc<String>]) -> RealName {
+        let mut deploys =
+            self.jobs.iter().map(|it| &it.deploy).filter(|it| it.files.contains(&tree.path));
+        let mut names: BTreeSet<_> =
+            deploys.clone().map(|it| format!("{}_{}", it.stack_name(), self.symbol.name)).collect();
+
+        let is_used = names.iter().any(|name| texts.iter().any(|it| mentions(it, name) > 0));
+        if self.symbol.kind != Kind::Volume && !is_used {
+            return RealName::Unused;
+        }
+
+        let is_guess = !is_used && deploys.any(|it| it.name.is_none() || it.unknown.name);
+        match names.pop_first() {
+            Some(name) if names.is_empty() && !is_guess => RealName::Known(name),
+            _ => RealName::Unknown,
+        }
+    }
+
     /// Adds `target:` to the uses of a secret or config that have none, unless each service learns the new path from
     /// a variable and nothing else has the old one. Fails with advice if that is not possible.
     pub(super) fn keep_paths(&mut self, server: &Server) -> Result<(), String> {
         let kind = self.symbol.kind;
-        let old = self.symbol.name.clone();
-        let Some(section) = kind.section().filter(|_| matches!(kind, Kind::Secret | Kind::Config))
-        else {
-            return Ok(());
+        let section = match kind.section() {
+            Some(section) if matches!(kind, Kind::Secret | Kind::Config) => section,
+            _ => return Ok(()),
         };
+
         let trees = self.trees.clone();
-        let path = format!("{SECRETS}{old}");
-        let is_use = |it: &&Node| {
-            it.get("source").unwrap_or(it).as_text() == Some(&*old) && it.get("target").is_none()
-        };
-        let mut uses = Vec::new();
-        let mut are_all_told = kind == Kind::Secret;
-        for tree in &trees {
-            for service in entries(tree.document.root.get("services")) {
-                for item in items(service.node.get(section)).filter(is_use) {
-                    let environment = service.node.get("environment");
-                    let mut values =
-                        items(environment).chain(entries(environment).map(|it| &it.node));
-                    are_all_told &=
-                        values.any(|it| it.as_text().is_some_and(|it| it.ends_with(&path)));
-                    uses.push((tree, item));
-                }
-            }
-        }
+        let path = format!("{SECRETS}{}", self.symbol.name);
+        let uses = Use::all(&trees, section, &self.symbol.name);
+        let are_all_told = kind == Kind::Secret && uses.iter().all(|it| it.is_told(&path));
+
         let mut without_paths = self.edits.clone();
         without_paths.retain(|(file, start, _), _| {
             !trees.iter().any(|it| it.path == *file && it.text[..*start].ends_with(SECRETS))
         });
+        let renamed_paths = self.edits.len() - without_paths.len();
         let mentioned: usize = self.texts(server).iter().map(|it| mentions(it, &path)).sum();
-        if are_all_told && mentioned == self.edits.len() - without_paths.len() {
+        if are_all_told && mentioned == renamed_paths {
             return Ok(());
         }
+
         self.edits = without_paths;
-        for (tree, item) in uses {
-            let edit = if item.as_text().is_some() {
-                let name = item.place.part(0, old.len());
-                self.edits.remove(&(tree.path.clone(), name.start(), name.end()));
-                Some(Patch::raw(
-                    item.span(),
-                    format!("{{source: {}, target: {}}}", self.new, quoted(&old)),
-                ))
-            } else {
-                site(tree, item.span()).and_then(|it| it.insert(&["target"], New::text(&old)))
-            };
-            let advice = || {
-                format!(
-                    "the file of the {} `{old}` would move; first give each use a `target:`",
-                    kind.word()
-                )
-            };
-            self.apply(tree, edit.ok_or_else(advice)?);
-        }
+        uses.iter().try_for_each(|it| self.add_target(it.tree, it.item))
+    }
+
+    /// Gives a use the old name as its `target`. Fails with advice if that is not possible.
+    fn add_target(&mut self, tree: &Tree, item: &Node) -> Result<(), String> {
+        let old = &self.symbol.name;
+        let edit = if item.as_text().is_some() {
+            // The long form replaces the edit of the name.
+            let name = item.place.part(0, old.len());
+            self.edits.remove(&(tree.path.clone(), name.start(), name.end()));
+            Some(Patch::raw(
+                item.span(),
+                format!("{{source: {}, target: {}}}", self.new, quoted(old)),
+            ))
+        } else {
+            site(tree, item.span()).and_then(|it| it.insert(&["target"], New::text(old)))
+        };
+
+        let Some(edit) = edit else {
+            return Err(format!(
+                "the file of the {} `{old}` would move; first give each use a `target:`",
+                self.symbol.kind.word()
+            ));
+        };
+        self.apply(tree, edit);
         Ok(())
     }
 
@@ -146,12 +200,15 @@ impl Rename<'_> {
 /// Returns the patch that adds `name:` to a declaration.
 fn with_name(tree: &Tree, entry: &Entry, name: &str) -> Option<Patch> {
     let node = &entry.node;
-    if let Some(alias) = node.place.via.filter(|_| entry.key.via.is_none()) {
+    if entry.key.via.is_none()
+        && let Some(alias) = node.place.via
+    {
         return Some(Patch::raw(
             alias,
             format!("{{<<: {}, name: {}}}", tree.text.get(alias.range())?, quoted(name)),
         ));
     }
+
     site(tree, entry.key.span)?.insert(&["name"], New::text(name)).or_else(|| {
         let space = if node.span().range().is_empty() { " " } else { "" };
         matches!(node.value, Value::Null)

@@ -40,27 +40,77 @@ impl<'a> Rename<'a> {
         let mut open = vec![symbol.path.clone()];
         let mut jobs = BTreeMap::new();
         let mut trees = Vec::<Tree>::new();
+
         while let Some(path) = open.pop() {
             for job in server.projects.stacks_of(&path, &files) {
                 for file in &job.key.files {
                     if trees.iter().all(|it| it.path != *file)
                         && let Some(tree) = server.tree(file)
                     {
-                        open.extend(
-                            symbols::all(std::slice::from_ref(&tree), &symbol)
-                                .pop()
-                                .map(|it| it.path),
-                        );
+                        let occurrence = symbols::all(std::slice::from_ref(&tree), &symbol).pop();
+                        open.extend(occurrence.map(|it| it.path));
                         trees.push(tree);
                     }
                 }
                 jobs.insert(job.key.clone(), job);
             }
         }
+
         if trees.iter().all(|it| it.path != symbol.path) {
             trees.extend(server.tree(&symbol.path));
         }
         Self { symbol, new, jobs: jobs.into_values().collect(), trees, edits: BTreeMap::new() }
+    }
+
+    /// Returns the places of the name. Fails if it is not declared, or if the new name is.
+    fn places(&self) -> Result<Vec<(PathBuf, Range<usize>)>, String> {
+        let Self { symbol, new, trees, .. } = self;
+        let kind = symbol.kind.word();
+
+        let all = symbols::all(trees, symbol);
+        if !all.iter().any(|it| it.is_declaration) {
+            return Err(format!("the {kind} `{}` is not declared", symbol.name));
+        }
+
+        let wanted = Symbol { name: (*new).to_owned(), ..symbol.clone() };
+        if wanted.name != symbol.name
+            && symbols::all(trees, &wanted).iter().any(|it| it.is_declaration)
+        {
+            return Err(format!("the {kind} `{new}` already exists"));
+        }
+        Ok(all.into_iter().map(|it| (it.path, it.range)).collect())
+    }
+
+    /// Computes and verifies the edits. Returns warnings, or fails with the reason.
+    fn plan_edits(&mut self, server: &Server) -> Result<Vec<String>, String> {
+        let is_changed = self.new != self.symbol.name;
+        let mut warnings = Vec::new();
+
+        let mut places = self.places()?;
+        if is_changed && self.symbol.kind == Kind::Service {
+            warnings.extend(add_hosts(server, &self.symbol, &self.trees, &mut places));
+        }
+        for (path, range) in places {
+            self.edits.insert((path, range.start, range.end), self.new.to_owned());
+        }
+
+        if is_changed {
+            self.keep_real_name(server)?;
+            self.keep_paths(server)?;
+            warnings.extend(self.verify(server)?);
+        }
+        Ok(warnings)
+    }
+
+    fn into_workspace_edit(self, server: &Server) -> Value {
+        let mut by_file: BTreeMap<_, Vec<TextEdit>> = BTreeMap::new();
+        let mut locator = Locator::new(server);
+        for ((path, start, end), text) in self.edits {
+            if let Some(place) = locator.locate(&path, &(start..end)) {
+                by_file.entry(path).or_default().push(TextEdit::new(place.range, text));
+            }
+        }
+        edits::workspace(server, by_file)
     }
 }
 
@@ -78,14 +128,30 @@ pub(super) fn prepare(server: &mut Server, params: &PrepareRenameParams) -> Valu
 /// invalid or already in use, or if a stack would break.
 pub(super) fn rename(server: &mut Server, params: &RenameParams) -> Result<Value, RequestError> {
     let fail = |text: String| RequestError::new(ErrorCode::RequestFailed, text);
+
     // Files that are not open are edited too.
     server.watching.must_look = true;
     server.follow_disk();
+
     let cursor = Cursor::at(server, &params.text_document_position_params);
     let symbol = cursor
         .and_then(|it| it.renamed(server))
         .ok_or_else(|| fail("there is no name to rename here".to_owned()))?;
-    let new = params.new_name.as_str();
+    check_new_name(&symbol, &params.new_name).map_err(fail)?;
+
+    let mut rename = Rename::new(server, symbol, &params.new_name);
+    let warnings = rename.plan_edits(server).map_err(fail)?;
+    if !warnings.is_empty() {
+        // If the connection is broken, writing the response reports it.
+        let params = json!({ "type": MessageType::Warning, "message": warnings.join(". ") });
+        server.notify("window/showMessage", params).ok();
+    }
+
+    Ok(rename.into_workspace_edit(server))
+}
+
+/// Fails with the reason if a symbol cannot get this name.
+fn check_new_name(symbol: &Symbol, new: &str) -> Result<(), String> {
     let fits = match symbol.kind {
         Kind::Anchor => {
             let bad = |c: char| c.is_whitespace() || "[]{},:*&#".contains(c);
@@ -94,51 +160,16 @@ pub(super) fn rename(server: &mut Server, params: &RenameParams) -> Result<Value
         _ => Names::Object.fits(new) && crate::rules::framework::edit::quoted(new) == new,
     };
     if !fits {
-        return Err(fail(format!(
+        return Err(format!(
             "`{new}` is not a valid name for a {}; use letters, digits, `.`, `_` and `-`",
             symbol.kind.word()
-        )));
+        ));
     }
+
     if symbol.kind == Kind::Network && [new, symbol.name.as_str()].contains(&"default") {
-        return Err(fail("`default` is the network of all services that name none".to_owned()));
+        return Err("`default` is the network of all services that name none".to_owned());
     }
-    let mut rename = Rename::new(server, symbol.clone(), new);
-    let all = symbols::all(&rename.trees, &symbol);
-    if !all.iter().any(|it| it.is_declaration) {
-        let kind = symbol.kind.word();
-        return Err(fail(format!("the {kind} `{}` is not declared", symbol.name)));
-    }
-    let wanted = Symbol { name: new.to_owned(), ..symbol.clone() };
-    if new != symbol.name && symbols::all(&rename.trees, &wanted).iter().any(|it| it.is_declaration)
-    {
-        return Err(fail(format!("the {} `{new}` already exists", symbol.kind.word())));
-    }
-    let mut places: Vec<_> = all.into_iter().map(|it| (it.path, it.range)).collect();
-    let mut warnings = Vec::new();
-    if symbol.kind == Kind::Service && new != symbol.name {
-        warnings.extend(add_hosts(server, &symbol, &rename.trees, &mut places));
-    }
-    rename.edits =
-        places.into_iter().map(|(path, it)| ((path, it.start, it.end), new.to_owned())).collect();
-    if new != symbol.name {
-        rename.keep_real_name(server).map_err(fail)?;
-        rename.keep_paths(server).map_err(fail)?;
-        warnings.extend(rename.verify(server).map_err(fail)?);
-    }
-    if !warnings.is_empty() {
-        // If the connection is broken, writing the response reports it.
-        let params = json!({ "type": MessageType::Warning, "message": warnings.join(". ") });
-        server.notify("window/showMessage", params).ok();
-    }
-    let mut by_file = BTreeMap::new();
-    let mut locator = Locator::new(server);
-    for ((path, start, end), text) in rename.edits {
-        if let Some(place) = locator.locate(&path, &(start..end)) {
-            let edits: &mut Vec<TextEdit> = by_file.entry(path).or_default();
-            edits.push(TextEdit::new(place.range, text));
-        }
-    }
-    Ok(edits::workspace(server, by_file))
+    Ok(())
 }
 
 /// Adds the name of a service in those hosts of its stack files that certainly mean it. Returns a warning
@@ -151,13 +182,12 @@ fn add_hosts(
 ) -> Option<String> {
     let stacks = Stacks::of(server, &service.path);
     let own = stacks.own_hosts();
+
     let mut left = Vec::new();
     let mut locator = Locator::new(server);
     for host in stacks.callers(&stacks.services_named(&service.name), own.clone()) {
         let is_in_stack_file = trees.iter().any(|it| it.path == host.path);
-        if let Some(range) =
-            stacks.certain_name(&host, &service.name, &own).filter(|_| is_in_stack_file)
-        {
+        if is_in_stack_file && let Some(range) = stacks.certain_name(&host, &service.name, &own) {
             names.push((host.path, range));
         } else if host.uses_name
             && let Some(place) = locator.locate(&host.path, &host.range)
@@ -166,6 +196,7 @@ fn add_hosts(
             left.push(format!("{file}:{}", place.range.start.line + 1));
         }
     }
+
     (!left.is_empty()).then(|| {
         format!("Check the hosts that still have the name `{}`: {}", service.name, few(&left))
     })

@@ -58,7 +58,8 @@ impl Rename<'_> {
     fn applied(&self, mut files: Overlay) -> Overlay {
         for tree in &self.trees {
             let mut text = tree.text.to_string();
-            for ((_, start, end), new) in self.edits.iter().rev().filter(|it| it.0.0 == tree.path) {
+            let edits = self.edits.iter().filter(|((path, ..), _)| *path == tree.path);
+            for ((_, start, end), new) in edits.rev() {
                 text.replace_range(*start..*end, new);
             }
             files.set(tree.path.clone(), text);
@@ -72,6 +73,7 @@ impl Rename<'_> {
         flatten("", &serde_json::to_value(&analysis.specs).unwrap_or_default(), &mut all);
         let mut names = [self.symbol.name.as_str(), self.new];
         names.sort_by_key(|it| it.len());
+
         let line = |(keys, value): (String, String)| {
             let has = |key: &str| keys.to_lowercase().contains(key);
             let may_differ = match self.symbol.kind {
@@ -84,6 +86,7 @@ impl Rename<'_> {
             let blank = |it: &str| it.replace(names[1], "\0").replace(names[0], "\0");
             format!("{}={}", blank(&keys), if may_differ { blank(&value) } else { value })
         };
+
         let mut lines: Vec<_> = all.into_iter().map(line).collect();
         lines.sort_unstable();
         lines
