@@ -20,48 +20,70 @@ impl Method {
         stack_name: &str,
     ) {
         let behavior = self.tool().behavior();
-        let keep_labels = |new: &mut Map, old: &Map| {
-            for (name, value) in old.iter().filter(|it| (behavior.adds_label)(it.0, stack_name)) {
-                new.entry(name.clone()).or_insert_with(|| value.clone());
-            }
-        };
+        let is_added = |label: &str| (behavior.adds_label)(label, stack_name);
+        let unknown_env_file =
+            if self.generated_env_file.is_none() { behavior.generated_env_file } else { None };
+
         if behavior.object_name.is_some() && !self.keeps_names {
             keep_encrypted_names(specs, running);
         }
-        let generated = behavior.generated_env_file.filter(|_| self.generated_env_file.is_none());
+
         for (key, service) in &mut specs.services {
             let Some(old) = running.services.get(&service.name) else { continue };
             let old = &old.spec;
-            keep_labels(&mut service.labels, &old.labels);
+            keep_service_labels(service, old, &is_added);
+
             // A tool attaches its networks together with its labels.
-            if old.labels.keys().any(|it| (behavior.adds_label)(it, stack_name)) {
+            if old.labels.keys().any(|it| is_added(it)) {
                 keep_networks(service, old, |it| (behavior.adds_network)(it, stack_name));
             }
-            let container = &mut service.task_template.container_spec;
-            let old = &old.task_template.container_spec;
-            keep_labels(&mut container.labels, &old.labels);
-            for mount in &mut container.mounts {
-                let same = old.mounts.iter().find(|it| it.target == mount.target);
-                let old_options = same.and_then(|it| it.volume_options.as_ref());
-                if let (Some(new), Some(old)) = (&mut mount.volume_options, old_options) {
-                    keep_labels(&mut new.labels, &old.labels);
-                }
-            }
+
             let mut env_files = stack.service(key).into_iter().flat_map(|it| &it.env_file);
-            if env_files.any(|it| Some(it.value.trim_start_matches("./")) == generated) {
-                keep_variables(container, old);
+            if env_files.any(|it| Some(it.value.trim_start_matches("./")) == unknown_env_file) {
+                keep_variables(
+                    &mut service.task_template.container_spec,
+                    &old.task_template.container_spec,
+                );
             }
         }
+
         for secret in &mut specs.secrets {
             if let Some(old) = running.secrets.get(&secret.name) {
-                keep_labels(&mut secret.labels, &old.labels);
+                keep_labels(&mut secret.labels, &old.labels, &is_added);
             }
         }
         for config in &mut specs.configs {
             if let Some(old) = running.configs.get(&config.name) {
-                keep_labels(&mut config.labels, &old.labels);
+                keep_labels(&mut config.labels, &old.labels, &is_added);
             }
         }
+    }
+}
+
+/// Keeps the added labels of a service, its containers and its volumes.
+fn keep_service_labels(
+    service: &mut ServiceSpec,
+    old: &ServiceSpec,
+    is_added: &dyn Fn(&str) -> bool,
+) {
+    keep_labels(&mut service.labels, &old.labels, is_added);
+
+    let container = &mut service.task_template.container_spec;
+    let old = &old.task_template.container_spec;
+    keep_labels(&mut container.labels, &old.labels, is_added);
+
+    for mount in &mut container.mounts {
+        let same = old.mounts.iter().find(|it| it.target == mount.target);
+        let old_options = same.and_then(|it| it.volume_options.as_ref());
+        if let (Some(new), Some(old)) = (&mut mount.volume_options, old_options) {
+            keep_labels(&mut new.labels, &old.labels, is_added);
+        }
+    }
+}
+
+fn keep_labels(new: &mut Map, old: &Map, is_added: &dyn Fn(&str) -> bool) {
+    for (name, value) in old.iter().filter(|(name, _)| is_added(name)) {
+        new.entry(name.clone()).or_insert_with(|| value.clone());
     }
 }
 
@@ -93,6 +115,7 @@ fn keep_encrypted_names(specs: &mut Specs, running: &Running) {
         if !running.is_whole || memchr::memmem::find(&content, b"ENC[AES256_GCM,").is_none() {
             continue;
         }
+
         let Some(prefix) = secret.name.get(..secret.name.len().saturating_sub(HASH_DIGITS)) else {
             continue;
         };
@@ -103,6 +126,7 @@ fn keep_encrypted_names(specs: &mut Specs, running: &Running) {
         else {
             continue;
         };
+
         for service in specs.services.values_mut() {
             for reference in &mut service.task_template.container_spec.secrets {
                 if reference.name == secret.name {

@@ -34,8 +34,10 @@ pub(super) fn load(loader: &ToolLoader, sources: &mut Sources, input: &Input) ->
         Some((inline, *playbook))
     });
     let Some((inline, playbook)) = found else { return load_unchanged(loader, sources, input) };
+
     let files: Vec<_> = input.files.iter().copied().filter(|it| *it != playbook).collect();
     let mut documents = parse_files(sources, &files, input);
+
     let text = &sources.get(playbook).text;
     let Document { root: whole, mut comments, .. } = yaml::parse(playbook, text);
     let mut given = input.environment.given().clone();
@@ -47,6 +49,7 @@ pub(super) fn load(loader: &ToolLoader, sources: &mut Sources, input: &Input) ->
         let document = Document { root, comments, ..Document::default() };
         documents.insert(mapping.position.min(documents.len()), (playbook, document));
     }
+
     let environment = input.environment.with(given);
     let input = Input { environment: &environment, ..*input };
     let mut stack = stack::load_documents(sources, &input, documents, None);

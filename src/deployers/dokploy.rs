@@ -23,6 +23,7 @@ pub(super) fn load(_: &ToolLoader, sources: &mut Sources, input: &Input) -> Stac
             }
         });
     }
+
     let mut stack = stack::load_documents(sources, input, documents, None);
     declare_network(&mut stack);
     stack.tool.adds_networks = true;
@@ -38,6 +39,7 @@ fn declare_network(stack: &mut Stack) {
     let Some(name) = used.find(|it| it.name.value == NETWORK).map(|it| it.name.clone()) else {
         return;
     };
+
     let network = Network {
         place: name.place,
         name: Some(name.clone()),

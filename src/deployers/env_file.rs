@@ -48,26 +48,34 @@ pub(crate) struct GivenUp {
 pub(crate) fn parse(text: &str) -> EnvFile {
     let newline = if text.trim_end().contains('\n') || !text.contains('\r') { '\n' } else { '\r' };
     let parser = Parser { newline };
+
     let mut file = EnvFile::default();
     let mut rest = text;
     let mut line = 1;
     let mut counted = 0;
+
     loop {
         rest = rest.trim_start_matches(|it: char| it.is_whitespace() || it == '\u{feff}');
         if rest.is_empty() {
             return file;
         }
+
         let start = text.len() - rest.len();
         line += text[counted..start].matches(newline).count();
         counted = start;
+
         let (first, after) = parser.split_line(rest);
-        rest = match (!first.starts_with('#')).then(|| parser.assignment(rest, start, line)) {
-            None => after,
-            Some(Ok((assignment, after))) => {
+        if first.starts_with('#') {
+            rest = after;
+            continue;
+        }
+
+        rest = match parser.assignment(rest, start, line) {
+            Ok((assignment, after)) => {
                 file.assignments.push(assignment);
                 after
             }
-            Some(Err(reason)) => {
+            Err(reason) => {
                 // In `A="b"/c`, the quoted part is not the value.
                 file.assignments.pop_if(|it| it.line == line);
                 file.given_up.push(GivenUp { range: start..start + first.len(), line, reason });
@@ -96,6 +104,7 @@ impl EnvFile {
         let mut earlier = BTreeMap::new();
         let mut found = Vec::new();
         let mut budget = MAX_INSERTED;
+
         for assignment in &self.assignments {
             let Some(text) = &assignment.text else { continue };
             let known = |name: &str| lookup(name, earlier.get(name));
@@ -124,10 +133,12 @@ fn expand(
             }
             Part::Variable(it) => it,
         };
-        let value = (*budget > 0).then(|| known(variable.name));
-        let is_absent = value == Some(None) && is_unset(variable);
-        let value = value.flatten();
+
+        let has_budget = *budget > 0;
+        let value = if has_budget { known(variable.name) } else { None };
+        let is_absent = has_budget && value.is_none() && is_unset(variable);
         *budget = budget.saturating_sub(value.as_ref().map_or(0, String::len));
+
         let argument = expand(&variable.argument, known, is_unset, budget);
         match value.filter(|it| result.len() + it.len() <= MAX_VALUE) {
             Some(value) if variable.uses_argument(Some(&value)) => result.push_str(&argument),
@@ -165,10 +176,12 @@ impl Parser {
         let (written, after) = rest.split_at(end.unwrap_or(rest.len()));
         let name = written.trim_end();
         let value = after.strip_prefix(['=', ':']);
+
         check_name(name)?;
         if !name.chars().all(|it| it.is_alphanumeric() || "_.-[]".contains(it)) {
             return Err("this line does not start with the name of a variable");
         }
+
         let start = start + text.len() - rest.len();
         let mut assignment = Assignment {
             name: name.to_owned(),
@@ -178,6 +191,7 @@ impl Parser {
 
             ends_with_cr: false,
         };
+
         let Some(value) = value else { return Ok((assignment, after)) };
         let (text, rest) = self.value(value)?;
         template::parse(&text).ok_or("this value has an invalid `${…}`")?;

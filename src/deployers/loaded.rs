@@ -43,7 +43,9 @@ impl Loaded {
     /// Combines two commands for one stack. The one that takes values from more files shows more of the deploy.
     /// Among equals, a value is known only if they agree.
     pub(super) fn merge(&mut self, other: &Self) {
-        let count = |it: &Self| it.values.values().map(|it| &it.0).collect::<BTreeSet<_>>().len();
+        let count = |loaded: &Self| {
+            loaded.values.values().map(|(path, _)| path).collect::<BTreeSet<_>>().len()
+        };
         match count(self).cmp(&count(other)) {
             std::cmp::Ordering::Less => self.values.clone_from(&other.values),
             std::cmp::Ordering::Equal => {

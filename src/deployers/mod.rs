@@ -196,6 +196,7 @@ impl Method {
     pub(crate) fn merge(&mut self, mut other: Self) {
         let removals = self.removal.take().zip(other.removal.take());
         let swarm = SwarmSelection::common(self.swarm.iter().chain(&other.swarm));
+
         // A tool that is set up for a stack deploys it routinely. A script next to it is for bootstrapping.
         let rank = |tool| match tool {
             None => 0,
@@ -210,6 +211,7 @@ impl Method {
         if rank(other.tool) < rank(self.tool) {
             return;
         }
+
         let either = |a: Option<bool>, b: Option<bool>| match (a, b) {
             (Some(true), _) | (_, Some(true)) => Some(true),
             _ => a.and(b),
@@ -219,11 +221,13 @@ impl Method {
         if own.with_registry_auth != Some(true) && others.with_registry_auth == Some(true) {
             self.logins = std::mem::take(&mut other.logins);
         }
+
         self.flags = Flags {
             prune: either(own.prune, others.prune),
             with_registry_auth: either(own.with_registry_auth, others.with_registry_auth),
             resolve_image: own.resolve_image.or(others.resolve_image),
         };
+
         self.waits_for_tasks |= other.waits_for_tasks;
         self.created_networks.append(&mut other.created_networks);
         if self.loaded != other.loaded {
@@ -248,6 +252,7 @@ impl Method {
         if !self.variables.is_empty() {
             environment = environment.with_defaults(&self.variables);
         }
+
         let is_plain = self.lost_variables.is_empty()
             && misread.is_empty()
             && !self.interpolates_twice
@@ -256,6 +261,7 @@ impl Method {
         if self.tool() == Tool::Docker && self.removal.is_none() && is_plain {
             return environment;
         }
+
         if self.tool().behavior().has_own_variables {
             environment = environment.with(Given { others: true, ..environment.given().clone() });
         }
@@ -284,6 +290,7 @@ impl Loader for ToolLoader {
         let working_dir = self.method.working_dir.as_ref().map(|it| self.root.join(it));
         let input =
             &Input { working_dir: working_dir.as_deref().unwrap_or(input.working_dir), ..*input };
+
         let generated = match (&self.method.generated_env_file, behavior.generated_env_file) {
             (Some((path, content)), _) => Some((self.root.join(path), content.as_str())),
             (None, Some(name)) => Some((input.working_dir.join(name), "")),
@@ -291,12 +298,16 @@ impl Loader for ToolLoader {
         };
         let disk = GeneratedEnvFile { disk: input.disk, generated };
         let mut stack = (behavior.load)(self, sources, &Input { disk: &disk, ..*input });
-        if let Some(naming) = behavior.object_name.filter(|_| !self.method.keeps_names) {
+
+        if !self.method.keeps_names
+            && let Some(naming) = behavior.object_name
+        {
             names::rename(&mut stack, &self.stack_name, naming, Path::new(""), input.disk);
         }
         for file in &self.misread {
             file.record(sources, input.environment, &mut stack.tool);
         }
+
         let hasty = self.method.removal.as_ref().filter(|it| !it.waits);
         stack.tool.removed_just_before = hasty.map(|it| (it.path.clone(), it.line));
         stack.tool.lost_variables.clone_from(&self.method.lost_variables);

@@ -47,7 +47,7 @@ impl SourceCode {
     pub(crate) fn among(root: &Path, files: &[String]) -> Self {
         let is_source = |file: &&String| {
             let name = file.rsplit('/').next().unwrap_or_default();
-            name.rsplit_once('.').is_some_and(|it| EXTENSIONS.contains(&it.1))
+            name.rsplit_once('.').is_some_and(|(_, extension)| EXTENSIONS.contains(&extension))
                 || name.contains("entrypoint")
         };
         let mut sources = files.iter().filter(is_source);

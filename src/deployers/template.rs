@@ -27,10 +27,12 @@ pub(super) fn load(loader: &ToolLoader, sources: &mut Sources, input: &Input) ->
     let (Some(values_file), Some(&file)) = (&loader.method.values_file, input.files.first()) else {
         return load_unchanged(loader, sources, input);
     };
+
     let values = input.disk.read(&loader.root.join(values_file)).ok();
     let values = values.and_then(|it| source::decode(it).ok()).unwrap_or_default();
     let rendered = render(&sources.get(file).text, &values);
     sources.replace(file, rendered.text);
+
     let mut stack = load_unchanged(loader, sources, input);
     stack.tool.is_rewritten = true;
     stack
@@ -50,6 +52,7 @@ pub(crate) fn render(template: &str, values: &str) -> Rendered {
     let mut rendered = Rendered { text: String::new(), is_complete: true };
     let mut blocks: Vec<Block> = Vec::new();
     let is_active = |blocks: &[Block]| blocks.last().is_none_or(|it| it.is_active);
+
     let mut rest = template;
     while let Some((before, after)) = rest.split_once("{{")
         && let Some((action, after)) = split_action(after)
@@ -57,6 +60,7 @@ pub(crate) fn render(template: &str, values: &str) -> Rendered {
         rendered.push(before, is_active(&blocks));
         rendered.push(action, false);
         rest = after;
+
         let action = action.trim_matches('-').trim();
         let (keyword, argument) = action.split_once(' ').unwrap_or((action, ""));
         match keyword {
@@ -79,6 +83,7 @@ pub(crate) fn render(template: &str, values: &str) -> Rendered {
             _ => rendered.print(action, &values, rest),
         }
     }
+
     rendered.push(rest, is_active(&blocks));
     rendered
 }
@@ -113,10 +118,13 @@ impl Rendered {
     /// Appends the value of an action. `rest` is the template after the action.
     fn print(&mut self, action: &str, values: &Node, rest: &str) {
         let value = evaluate(action, values).as_ref().and_then(tree::scalar_text);
-        if let Some(value) = value.filter(|_| self.text.len() < MAX_SIZE) {
+        if self.text.len() < MAX_SIZE
+            && let Some(value) = value
+        {
             self.text.push_str(&value);
             return;
         }
+
         self.is_complete = false;
         // An action on a line of its own prints whole entries, or nothing.
         let starts_line =
@@ -150,15 +158,21 @@ fn evaluate(expression: &str, values: &Node) -> Option<Node> {
     let node = |value| Some(Node { value, ..Node::default() });
     for quote in ['"', '`'] {
         if let Some(text) = expression.strip_prefix(quote).and_then(|it| it.strip_suffix(quote)) {
-            return node(Value::Text(text.to_owned())).filter(|_| !text.contains([quote, '\\']));
+            return if text.contains([quote, '\\']) {
+                None
+            } else {
+                node(Value::Text(text.to_owned()))
+            };
         }
     }
+
     let path = expression.trim_start_matches('$').strip_prefix(".Values.")?;
     if values.as_map().is_none()
         || path.contains(|it: char| !it.is_alphanumeric() && !"_.".contains(it))
     {
         return None;
     }
+
     let collection = |is_empty: bool| vec![Node::default(); usize::from(!is_empty)];
     node(match path.split('.').try_fold(values, Node::get).map(|it| &it.value) {
         None => Value::Null,

@@ -91,6 +91,7 @@ fn translate(text: &str, environment: &Environment) -> String {
     for it in file.assignments.iter().filter(|it| it.text.is_none()) {
         lines[it.line - 1].clone_from(&it.name);
     }
+
     let is_closed = !environment.unknown().variables && !environment.given().others;
     // As in a stack file, a default is the likeliest value of a variable that may be set.
     let is_unset = |it: &Variable| {

@@ -7,6 +7,7 @@ pub(super) fn as_compose_splits(line: &str) -> (String, bool) {
     let mut kept = String::new();
     let mut quote = None;
     let mut rest = line;
+
     while let Some(character) = rest.chars().next() {
         let mut length = character.len_utf8();
         match (character, quote) {
@@ -25,6 +26,7 @@ pub(super) fn as_compose_splits(line: &str) -> (String, bool) {
                 kept.push('\\');
             }
             ('&' | '|' | ';' | '<' | '>', None) => {
+                // In `2>`, the number belongs to the redirection.
                 let word = kept.rsplit(char::is_whitespace).next().unwrap_or_default();
                 if character == '>' && word.starts_with(|it: char| it.is_ascii_digit()) {
                     kept.truncate(kept.len() - word.len());
@@ -33,6 +35,7 @@ pub(super) fn as_compose_splits(line: &str) -> (String, bool) {
             }
             _ => {}
         }
+
         kept.push_str(&rest[..length]);
         rest = &rest[length..];
     }

@@ -24,6 +24,7 @@ pub(super) struct Merger<'a> {
 impl Merger<'_> {
     /// Merges the value of `key` in a later file into the earlier value.
     pub(super) fn merge(&self, key: &str, base: &mut Node, mut later: Node) {
+        // The two values can have different forms, so they first get the same one.
         for node in [&mut *base, &mut later] {
             if LISTS.contains(&key) && node.as_text().is_some() {
                 node.value = Value::List(vec![node.clone()]);
@@ -37,11 +38,13 @@ impl Merger<'_> {
             hosts_to_list(base);
             hosts_to_list(&mut later);
         }
+
         // The options of one logging driver mean nothing to another.
         let drivers = base.get("driver").zip(later.get("driver"));
-        if key == "logging" && drivers.is_some_and(|it| it.0 != it.1) {
+        if key == "logging" && drivers.is_some_and(|(old, new)| old != new) {
             base.value = Value::Null;
         }
+
         match (&mut base.value, later.value) {
             (Value::Map(base), Value::Map(later)) => self.merge_entries(base, later),
             (Value::List(base), Value::List(later)) if !REPLACED.contains(&key) => {
@@ -114,32 +117,30 @@ fn identity(key: &str, item: &Node) -> Option<String> {
             "volumes" => field("target").map(|it| it.trim_end_matches('/').to_owned()),
             "secrets" | "configs" => field("target").or_else(|| field("source")),
             "env_file" => field("path"),
-            "ports" => {
+            "ports" if field("protocol").is_none_or(|it| it == "tcp") => {
                 let address = field("host_ip").map(|it| it + ":").unwrap_or_default();
                 Some(format!("{address}{}:{}", field("published")?, field("target")?))
-                    .filter(|_| field("protocol").is_none_or(|it| it == "tcp"))
             }
             _ => None,
         };
     };
+
     let part = match key {
-        "volumes" => {
-            let parts = fields(&text);
-            let has_drive = parts.len() > 2
-                && parts[0].len() == 1
-                && parts[0] != "."
-                && parts[2].starts_with('/');
-            parts
-                .into_iter()
-                .take(2 + usize::from(has_drive))
-                .next_back()
-                .map(|it| it.trim_end_matches('/'))
-        }
+        "volumes" => mount_target(&text),
         "ports" => Some(text.trim_end_matches("/tcp")),
         _ if MAPPINGS.contains(&key) => text.split('=').next(),
         _ => Some(text.as_str()),
     };
     part.map(str::to_owned)
+}
+
+/// Returns the target of a mount in the short form, whose source can start with a drive letter.
+fn mount_target(text: &str) -> Option<&str> {
+    let parts = fields(text);
+    let has_drive =
+        parts.len() > 2 && parts[0].len() == 1 && parts[0] != "." && parts[2].starts_with('/');
+    let target = parts.into_iter().take(2 + usize::from(has_drive)).next_back()?;
+    Some(target.trim_end_matches('/'))
 }
 
 /// Turns a list of names or of `NAME=value` into a mapping.

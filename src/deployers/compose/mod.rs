@@ -50,26 +50,34 @@ pub(super) fn load(loader: &ToolLoader, sources: &mut Sources, input: &Input) ->
     let pipeline = loader.method.pipeline.clone().unwrap_or_else(Pipeline::unknown);
     let mut project = read_project(&pipeline, &loader.root, sources, input);
     let mut documents = std::mem::take(&mut project.documents);
+
     let given_name = pipeline.project_name.as_ref().or(input.environment.get(template::PROJECT));
     let is_unknown = |name: &str| name.is_empty() || name.contains('$');
     let mut is_name_unknown =
         given_name.is_some_and(|it| is_unknown(it)) || project.name.is_empty();
     let environment = with_variables(input.environment, &project, is_name_unknown);
+
     let mut is_rewritten = !project.renamed.is_empty();
     for (_, document) in &mut documents {
         is_rewritten |= variables::simplify(&mut document.root, &environment);
     }
+
+    // Docker's loader interpolates each file, and leaves the merge to the rules of Compose.
     let raw = RefCell::default();
     let mut printer = Printer::new(&pipeline, input, &raw);
     let mut combine = |files: &[File], sources: &Sources| {
         let roots: Vec<_> = files.iter().map(File::tree).collect();
         let paths = Paths { base: input.working_dir, variables: None };
         let mut root = project.merge(&roots, &paths, sources);
-        let written = root.get("name").and_then(tree::scalar_text).filter(|_| given_name.is_none());
-        is_name_unknown |= written.is_some_and(|it| is_unknown(&it));
+        if given_name.is_none()
+            && let Some(name) = root.get("name").and_then(tree::scalar_text)
+        {
+            is_name_unknown |= is_unknown(&name);
+        }
         printer.print(&mut root);
         root
     };
+
     let disk = ComposeEnvFiles { disk: input.disk, environment: input.environment, raw: &raw };
     let docker_input = Input { disk: &disk, environment: &environment, ..*input };
     let mut stack = stack::load_documents(sources, &docker_input, documents, Some(&mut combine));
@@ -77,6 +85,7 @@ pub(super) fn load(loader: &ToolLoader, sources: &mut Sources, input: &Input) ->
     stack.tool.is_merged = true;
     report_given_up(&project.given_up, &mut stack);
     printer.report(&mut stack);
+
     // Compose prints the short form of a bind mount with a mapping of options.
     for mount in stack.services.iter_mut().flat_map(|it| &mut it.value.volumes) {
         if mount.short && text(mount.kind.as_ref()) == "bind" {
@@ -98,6 +107,7 @@ fn read_project(pipeline: &Pipeline, root: &Path, sources: &mut Sources, input: 
         let path = start.join(project::relative(path, input.working_dir));
         clean(&path).to_string_lossy().into_owned()
     };
+
     let directory = pipeline.project_directory.as_ref().map(|it| root.join(it));
     let request = project::Request {
         files: input.files,
@@ -156,6 +166,7 @@ fn name_objects(stack: &mut Stack, project: &str) {
         let name = Spanned::new("default".to_owned(), place);
         stack.networks.push(Named { name, value: Network { place, ..Network::default() } });
     }
+
     let set_name = |key: &Text, name: &mut Option<Text>, is_external: bool| {
         if !is_external && text(name.as_ref()).is_empty() {
             *name = Some(Spanned::new(format!("{project}_{}", key.value), key.place));
@@ -170,6 +181,7 @@ fn name_objects(stack: &mut Stack, project: &str) {
     for Named { name, value } in stack.secrets.iter_mut().chain(&mut stack.configs) {
         set_name(name, &mut value.name, is_true(&value.external));
     }
+
     for secret in stack.services.iter_mut().flat_map(|it| &mut it.value.secrets) {
         if secret.target.is_none() {
             secret.target =

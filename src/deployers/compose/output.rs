@@ -45,12 +45,15 @@ impl<'a> Printer<'a> {
         if root.get("version").is_some_and(|it| it.as_text().is_some()) {
             tree::remove(root, "version");
         }
+
         let name = tree::remove(root, "name").map(|it| it.key.span);
         let services = root.as_map().and_then(|it| it.entry("services")).map(|it| it.key.span);
         let span = name.or(services).unwrap_or(root.span());
         self.refused.push((ComposeForm::Name, span, "(root)".to_owned()));
+
         let Some(services) = tree::get_mut(root, &["services"]) else { return };
         tree::retain(services, |service| self.is_active(&service.node));
+
         let mut used = BTreeSet::new();
         for service in tree::entries_mut(services) {
             let path = format!("services.{}", service.key.text);
@@ -58,6 +61,7 @@ impl<'a> Printer<'a> {
             self.ports(&mut service.node, &path);
             self.mounts(&mut service.node, &path);
             self.env_files(&mut service.node);
+
             for section in ["secrets", "configs"] {
                 for (index, item) in
                     tree::items_mut(&mut service.node, section).iter_mut().enumerate()
@@ -65,20 +69,14 @@ impl<'a> Printer<'a> {
                     let source = item.get("source").unwrap_or(item).as_text().unwrap_or_default();
                     used.insert((section, source.to_owned()));
                     if let Some(mode) = tree::get_mut(item, &["mode"]) {
-                        self.refuse(
-                            ComposeForm::Mode,
-                            mode.span(),
-                            format!("{path}.{section}.{index}.mode"),
-                        );
-                        if let Some(Ok(bits)) = mode.as_text().map(|it| i64::from_str_radix(it, 8))
-                        {
-                            mode.value = Value::Int(bits);
-                        }
+                        self.file_mode(mode, format!("{path}.{section}.{index}.mode"));
                     }
                 }
             }
         }
+
         scalars::convert(root);
+
         // Compose leaves out unused objects, which Docker would create.
         for section in ["secrets", "configs"] {
             if let Some(objects) = tree::get_mut(root, &[section]) {
@@ -91,17 +89,30 @@ impl<'a> Printer<'a> {
         self.refused.push((form, span, path));
     }
 
+    /// Records the mode of a secret or config, which Compose prints as a string of octal digits.
+    fn file_mode(&mut self, mode: &mut Node, path: String) {
+        self.refuse(ComposeForm::Mode, mode.span(), path);
+        if let Some(Ok(bits)) = mode.as_text().map(|it| i64::from_str_radix(it, 8)) {
+            mode.value = Value::Int(bits);
+        }
+    }
+
     /// Returns whether a service has no profiles, or one that is enabled.
     fn is_active(&self, service: &Node) -> bool {
         let profiles = service.get("profiles").and_then(Node::as_list).unwrap_or_default();
-        let from_variable = self.input.environment.get("COMPOSE_PROFILES");
-        let from_variable = from_variable.filter(|_| self.pipeline.profiles.is_empty());
-        let enabled = self.pipeline.profiles.iter().map(String::as_str);
-        let mut enabled = enabled.chain(from_variable.into_iter().flat_map(|it| it.split(',')));
-        profiles.is_empty()
-            || enabled.any(|name| {
-                name == "*" || profiles.iter().any(|it| it.as_text() == Some(name.trim()))
-            })
+        let enables =
+            |name: &str| name == "*" || profiles.iter().any(|it| it.as_text() == Some(name.trim()));
+
+        if profiles.is_empty() {
+            true
+        } else if self.pipeline.profiles.is_empty() {
+            self.input
+                .environment
+                .get("COMPOSE_PROFILES")
+                .is_some_and(|it| it.split(',').any(enables))
+        } else {
+            self.pipeline.profiles.iter().any(|it| enables(it))
+        }
     }
 
     fn service(&mut self, service: &mut Node, path: &str) {
@@ -112,12 +123,14 @@ impl<'a> Printer<'a> {
         if let Some(devices) = tree::remove(service, "devices").filter(|it| !is_empty(&it.node)) {
             self.refuse(ComposeForm::Devices, devices.key.span, format!("{path}.devices.0"));
         }
+
         let depends_on = tree::remove(service, "depends_on").filter(|it| !is_empty(&it.node));
         let links = service.as_map().and_then(|it| it.entry("links"));
         let links = links.filter(|it| self.pipeline.normalizes && !is_empty(&it.node));
         if let Some(span) = depends_on.as_ref().or(links).map(|it| it.key.span) {
             self.refuse(ComposeForm::DependsOn, span, format!("{path}.depends_on"));
         }
+
         for key in ["entrypoint", "command"] {
             if let Some(line) = tree::get_mut(service, &[key])
                 && let Some((words, _)) = line.as_text().map(as_compose_splits)
@@ -126,6 +139,7 @@ impl<'a> Printer<'a> {
                 tree::set_text(line, words);
             }
         }
+
         for kind in ["limits", "reservations"] {
             if let Some(cpus) = tree::get_mut(service, &["deploy", "resources", kind, "cpus"]) {
                 let path = format!("{path}.deploy.resources.{kind}.cpus");
@@ -138,58 +152,17 @@ impl<'a> Printer<'a> {
     fn ports(&mut self, service: &mut Node, path: &str) {
         for (index, port) in tree::items_mut(service, "ports").iter_mut().enumerate() {
             let path = format!("{path}.ports.{index}");
-            let mut address = None;
-            let mut published = None;
-            let mut range = None;
-            if let Some(text) = port.as_text() {
-                let parts: Vec<&str> = text.rsplitn(3, ':').collect();
-                published = parts
-                    .get(1)
-                    .filter(|it| !it.is_empty() || port.place.is_unset())
-                    .map(|_| port.span());
-                // Compose expands two ranges to single ports.
-                if matches!(parts[..], [target, outer, ..] if outer.contains('-') && !target.contains('-'))
-                {
-                    range = published;
-                }
-                if let [target, outer, _] = parts[..] {
-                    address = Some(port.span());
-                    let text = if outer.is_empty() {
-                        target.to_owned()
-                    } else {
-                        format!("{outer}:{target}")
-                    };
-                    tree::set_text(port, text);
-                }
+            let parts = if port.as_text().is_some() { short_port(port) } else { long_port(port) };
+
+            if let Some(span) = parts.published {
+                let form = if parts.is_range && !port.place.is_unset() {
+                    ComposeForm::PublishedRange
+                } else {
+                    ComposeForm::Published
+                };
+                self.refuse(form, span, format!("{path}.published"));
             }
-            for (key, default) in [("mode", "ingress"), ("protocol", "tcp")] {
-                let place = port.place;
-                if port.get(key).is_none()
-                    && let Value::Map(map) = &mut port.value
-                {
-                    let mut node = Node::new(Value::Null, place);
-                    tree::set_text(&mut node, default.to_owned());
-                    map.entries.push(Entry { key: tree::key(key, place), node });
-                }
-            }
-            if let Some(entry) = tree::remove(port, "host_ip") {
-                address = Some(entry.key.span);
-            }
-            if let Some(number) = tree::get_mut(port, &["published"]) {
-                published = Some(number.span());
-                if let Some((first, _)) = number.as_text().and_then(|it| it.split_once('-')) {
-                    range = published;
-                    tree::set_text(number, first.to_owned());
-                }
-            }
-            if let Some(span) = range.filter(|_| !port.place.is_unset()) {
-                self.refuse(ComposeForm::PublishedRange, span, format!("{path}.published"));
-                published = None;
-            }
-            if let Some(span) = published {
-                self.refuse(ComposeForm::Published, span, format!("{path}.published"));
-            }
-            if let Some(span) = address {
+            if let Some(span) = parts.address {
                 self.refuse(ComposeForm::HostIp, span, path);
             }
         }
@@ -216,11 +189,13 @@ impl<'a> Printer<'a> {
         else {
             return;
         };
+
         items.retain_mut(|item| {
             let Some(path) = item.get("path").cloned() else { return true };
             let required = item.get("required").and_then(tree::scalar_text);
             let is_raw = item.get("format").and_then(Node::as_text) == Some("raw");
             *item = path;
+
             let absolute = self.input.working_dir.join(item.as_text().unwrap_or_default());
             if is_raw {
                 self.raw_env_files.borrow_mut().insert(clean(&absolute));
@@ -246,6 +221,59 @@ impl<'a> Printer<'a> {
     }
 }
 
+/// The parts of a port that Compose prints in a form that Docker refuses.
+#[derive(Default)]
+struct PortParts {
+    address: Option<Span>,
+    published: Option<Span>,
+    /// Whether a range is published for a single target.
+    is_range: bool,
+}
+
+/// Finds the parts of a port in the short form, and removes its address.
+fn short_port(port: &mut Node) -> PortParts {
+    let fields: Vec<&str> = port.as_text().unwrap_or_default().rsplitn(3, ':').collect();
+    let [target, published, ..] = fields[..] else { return PortParts::default() };
+    let parts = PortParts {
+        address: (fields.len() == 3).then(|| port.span()),
+        published: (!published.is_empty() || port.place.is_unset()).then(|| port.span()),
+        // Compose expands two ranges to single ports.
+        is_range: published.contains('-') && !target.contains('-'),
+    };
+
+    if parts.address.is_some() {
+        let text =
+            if published.is_empty() { target.to_owned() } else { format!("{published}:{target}") };
+        tree::set_text(port, text);
+    }
+    parts
+}
+
+/// Finds the parts of a port in the long form. Adds the defaults, and removes address and range.
+fn long_port(port: &mut Node) -> PortParts {
+    let place = port.place;
+    for (key, default) in [("mode", "ingress"), ("protocol", "tcp")] {
+        if port.get(key).is_none()
+            && let Value::Map(map) = &mut port.value
+        {
+            let mut node = Node::new(Value::Null, place);
+            tree::set_text(&mut node, default.to_owned());
+            map.entries.push(Entry { key: tree::key(key, place), node });
+        }
+    }
+
+    let address = tree::remove(port, "host_ip").map(|it| it.key.span);
+    let mut parts = PortParts { address, ..PortParts::default() };
+    if let Some(number) = tree::get_mut(port, &["published"]) {
+        parts.published = Some(number.span());
+        if let Some((first, _)) = number.as_text().and_then(|it| it.split_once('-')) {
+            parts.is_range = true;
+            tree::set_text(number, first.to_owned());
+        }
+    }
+    parts
+}
+
 /// Returns how the schema of Docker objects to a form at a path.
 fn violation(form: ComposeForm, span: Span, path: &str) -> Violation {
     let unknown = |key: &str| {
@@ -255,6 +283,7 @@ fn violation(form: ComposeForm, span: Span, path: &str) -> Violation {
     let mistyped = |expected, found, word: &str| {
         (ViolationKind::WrongType { expected: vec![expected], found }, format!("must be a {word}"))
     };
+
     let (kind, reason) = match form {
         ComposeForm::Name => unknown("name"),
         ComposeForm::HostIp => unknown("host_ip"),
@@ -267,6 +296,7 @@ fn violation(form: ComposeForm, span: Span, path: &str) -> Violation {
         ComposeForm::DependsOn => mistyped(Type::List, Type::Mapping, "list"),
         ComposeForm::Devices => mistyped(Type::Text, Type::Mapping, "string"),
     };
+
     Violation {
         span,
         place: Place::at(span),

@@ -19,6 +19,7 @@ fn visit<'n>(node: &'n mut Node, path: &mut Vec<&'n str>) {
     if node.as_list().is_none() && node.as_map().is_none() {
         return convert_scalar(node, path);
     }
+
     match &mut node.value {
         Value::List(items) => {
             path.push("[]");
@@ -51,18 +52,21 @@ fn convert_scalar(node: &mut Node, path: &[&str]) {
         }
         return;
     };
+
     if shapes.iter().any(|it| matches!(it, Shape::Duration { .. })) {
         if let Some(nanoseconds) = read_long_duration(text) {
             tree::set_text(node, duration::format(nanoseconds));
         }
         return;
     }
+
     let casts =
         [(Type::Bool, Cast::Boolean), (Type::Integer, Cast::Integer), (Type::Number, Cast::Float)];
-    let cast = casts.into_iter().find(|it| takes(it.0) && !takes(Type::Text));
+    let cast = casts.into_iter().find(|(kind, _)| takes(*kind) && !takes(Type::Text));
+
     // Docker's schema says "number" also where Compose takes only whole ones.
-    let is_allowed = |it: &Scalar| {
-        !matches!(it, Scalar::Float(it) if it.fract() != 0.0)
+    let is_allowed = |value: &Scalar| {
+        !matches!(value, Scalar::Float(it) if it.fract() != 0.0)
             || path.last() == Some(&"max_failure_ratio")
     };
     if let Some(value) = cast.and_then(|(_, cast)| cast.read(text).ok()).filter(is_allowed) {
@@ -72,9 +76,10 @@ fn convert_scalar(node: &mut Node, path: &[&str]) {
 
 /// Reads a duration with days or weeks, such as `1d12h`, in nanoseconds.
 pub(super) fn read_long_duration(text: &str) -> Option<i64> {
-    if !text.contains(LONG_UNITS.map(|it| it.0)) {
+    if !text.contains(LONG_UNITS.map(|(unit, _)| unit)) {
         return None;
     }
+
     let part = |part: &str| {
         let long =
             LONG_UNITS.iter().find_map(|(unit, hours)| Some((part.strip_suffix(*unit)?, hours)));

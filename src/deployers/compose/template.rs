@@ -46,6 +46,7 @@ fn parse_nested(mut text: &str, depth: usize) -> Option<Vec<Part<'_>>> {
     while let Some((before, after)) = text.split_once('$') {
         parts.push(Part::Text(before));
         let (name, rest) = split_name(after);
+
         if after.starts_with('{') {
             let end = closing_brace(after).or_else(|| after.rfind('}'))?;
             let (name, rest) = split_name(&after[1..end]);
@@ -54,6 +55,7 @@ fn parse_nested(mut text: &str, depth: usize) -> Option<Vec<Part<'_>>> {
             if name.is_empty() || operator.is_empty() != rest.is_empty() || depth > MAX_DEPTH {
                 return None;
             }
+
             let argument = parse_nested(&rest[operator.len()..], depth + 1)?;
             parts.push(Part::Variable(Variable { name, is_braced: true, operator, argument }));
             text = &after[end + 1..];
@@ -82,7 +84,8 @@ fn split_name(text: &str) -> (&str, &str) {
 
 /// Returns whether a shell can export a variable of this name.
 pub(in crate::deployers) fn is_name(text: &str) -> bool {
-    !text.is_empty() && split_name(text).1.is_empty()
+    let (name, rest) = split_name(text);
+    !name.is_empty() && rest.is_empty()
 }
 
 /// Returns the value of the parts, or the name of a required variable that has none.

@@ -29,6 +29,7 @@ fn simplify_text(text: &str, environment: &Environment, depth: usize) -> String 
     while let Some((before, after)) = rest.split_once('$') {
         simple.push_str(before);
         rest = after;
+
         if let Some(after) = rest.strip_prefix('$') {
             simple.push_str("$$");
             rest = after;
@@ -69,8 +70,10 @@ fn simplify_expression(inner: &str, environment: &Environment, depth: usize) -> 
         Some(value) => !value.is_empty() || !rest.starts_with(':'),
         None => environment.given().names.contains(name),
     };
+
     let argument = || simplify_text(&operator[1..], environment, depth + 1);
-    match operator.chars().next().filter(|_| depth < MAX_DEPTH) {
+    match operator.chars().next() {
+        _ if depth >= MAX_DEPTH => format!("${{{inner}}}"),
         Some('+') if has_value => argument(),
         Some('+') => String::new(),
         Some('-') if operator.contains('$') && has_value => format!("${{{name}}}"),

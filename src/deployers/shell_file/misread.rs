@@ -34,23 +34,25 @@ impl MisreadFile {
         environment: &Environment,
         read: impl Fn(&str) -> Option<(String, String)>,
     ) -> Vec<Self> {
-        let files = loaded.files.iter().filter_map(|it| {
-            let (name, text) = read(&it.path)?;
-            let has_mark = it.is_sourced() && text.starts_with('\u{feff}');
-            if it.syntax == Syntax::Shell && !has_mark && is_plain_for_shell(&text) {
+        let files = loaded.files.iter().filter_map(|loading| {
+            let (name, text) = read(&loading.path)?;
+            let has_mark = loading.is_sourced() && text.starts_with('\u{feff}');
+            if loading.syntax == Syntax::Shell && !has_mark && is_plain_for_shell(&text) {
                 return None;
             }
 
             let file =
-                Self { name, text, has_mark, syntax: it.syntax, cut_secrets: BTreeSet::new() };
+                Self { name, text, has_mark, syntax: loading.syntax, cut_secrets: BTreeSet::new() };
             let lines: Vec<_> = file.misread(&file.text, environment).collect();
             let cut = lines.iter().filter(|(line, cause)| {
                 matches!(cause, Misreading::Space | Misreading::Operator(_) | Misreading::Split)
                     && may_be_secret(line, &file.text)
             });
-            let cut_secrets = cut.map(|it| file.text[it.0.name.clone()].to_owned()).collect();
+            let cut_secrets =
+                cut.map(|(line, _)| file.text[line.name.clone()].to_owned()).collect();
             (!lines.is_empty()).then_some(Self { cut_secrets, ..file })
         });
+
         let mut seen = BTreeSet::new();
         files.filter(|it| seen.insert(it.name.clone())).collect()
     }
@@ -63,14 +65,16 @@ impl MisreadFile {
         environment: &Environment,
         tool: &mut ToolEffects,
     ) {
-        let known = sources.all().find(|it| it.1.name == self.name).map(|it| it.0);
+        let known = sources.all().find(|(_, source)| source.name == self.name).map(|(id, _)| id);
         let source = known.unwrap_or_else(|| sources.add(&self.name, &self.text));
         let text = &sources.get(source).text;
         let span = |range: Range<usize>| Span::new(source, range.start, range.end);
+
         let names = text.split('$').skip(1).map(|it| it.trim_start_matches('{'));
         let referenced: BTreeSet<&str> = names
             .filter_map(|it| it.split(|it: char| !it.is_ascii_alphanumeric() && it != '_').next())
             .collect();
+
         for (line, cause) in self.misread(text, environment) {
             let name = text[line.name.clone()].trim_end();
             let is_of_value = self.syntax == Syntax::Shell && cause != Misreading::ByteOrderMark;
@@ -83,6 +87,7 @@ impl MisreadFile {
                 edits: edits.into_iter().map(|(range, new)| (span(range), new)).collect(),
             });
         }
+
         let secrets = lines(text).flatten().filter(|it| may_be_secret(it, text)).map(|it| it.value);
         tool.hidden.extend(secrets.chain(secret::suspects(text)).map(span));
     }
@@ -97,7 +102,8 @@ impl MisreadFile {
                 Syntax::Shell if self.has_mark && !text[..line.name.start].contains('\n') => {
                     Some(Misreading::ByteOrderMark)
                 }
-                Syntax::Shell => line.misreading.filter(|_| !is_indented(&line, text)),
+                Syntax::Shell if line.misreading.is_some() && is_indented(&line, text) => None,
+                Syntax::Shell => line.misreading,
                 Syntax::Words if self.cut_secrets.contains(&text[line.name.clone()]) => {
                     Some(Misreading::Split)
                 }
@@ -136,12 +142,14 @@ fn is_indented(line: &Line, text: &str) -> bool {
 /// Explains why a variable has the value `real`, if that follows from a misreading of the `written` one.
 fn difference(written: &str, real: &str) -> Option<Misreading> {
     let bare = written.replace(['"', '\''], "");
-    let is_cut =
-        |it: &str| !real.is_empty() && it.split_once([' ', '\t']).is_some_and(|it| it.0 == real);
+    let is_cut = |text: &str| {
+        !real.is_empty() && text.split_once([' ', '\t']).is_some_and(|(first, _)| first == real)
+    };
     let has_reference = real
         .split('$')
         .skip(1)
         .any(|it| it.starts_with(|it: char| it == '{' || it.is_ascii_uppercase()));
+
     if is_cut(written) || is_cut(&bare) {
         Some(Misreading::Split)
     } else if real == written && unquoted(written) != written {
@@ -160,19 +168,25 @@ fn repair(line: &Line, text: &str) -> Vec<(Range<usize>, String)> {
     let start = line.value.end - value.len();
     let end = line.value.end;
     let equals = line.name.start + text[line.name.clone()].trim_end().len();
+
     if line.misreading == Some(Misreading::SpaceAtEquals)
         && lines(&format!("A={value}")).flatten().all(|it| it.misreading.is_none())
     {
         return vec![(equals..start, "=".to_owned())];
     }
-    let old = usize::from(unquoted(value) != value);
+
+    let is_quoted = unquoted(value) != value;
     // It is not clear what a quote at only one end was meant to enclose.
-    match line.quote(text).filter(|_| old == 1 || !value.starts_with(['"', '\''])) {
-        Some(quote) => {
-            vec![(equals..start + old, format!("={quote}")), (end - old..end, quote.to_string())]
-        }
-        None => Vec::new(),
+    if !is_quoted && value.starts_with(['"', '\'']) {
+        return Vec::new();
     }
+
+    let Some(quote) = line.quote(text) else { return Vec::new() };
+    let old_quote = usize::from(is_quoted);
+    vec![
+        (equals..start + old_quote, format!("={quote}")),
+        (end - old_quote..end, quote.to_string()),
+    ]
 }
 
 /// Whether a value has a credential. A misread password can look like a reference or a command, so its name suffices.
@@ -182,7 +196,8 @@ fn may_be_secret(line: &Line, text: &str) -> bool {
     let mut keys = value
         .split([';', '&', '?', ' ', ','])
         .filter_map(|it| it.split_once(['=', ':']))
-        .map(|it| it.0);
+        .map(|(key, _)| key);
+
     !value.is_empty()
         && (secret::is_secret_name(name)
             || keys.any(|it| secret::is_secret_name(it.trim_matches(['{', '"'])))

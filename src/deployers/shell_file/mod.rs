@@ -30,60 +30,100 @@ pub(crate) struct Line {
 /// Returns the assignments of a file, and as errors its other lines, except for comments.
 pub(crate) fn lines(text: &str) -> impl Iterator<Item = Result<Line, GivenUp>> {
     let newline = if text.trim_end().contains('\n') || !text.contains('\r') { '\n' } else { '\r' };
-    let line_end = move |at: usize| text[at..].find(newline).map_or(text.len(), |it| at + it);
-    let mut next = 0;
-    let mut counted = 0;
-    let mut number = 1;
-    let mut has_open_quote = false;
-    std::iter::from_fn(move || {
+    Lines { text, newline, end: 0, start: 0, number: 1, has_open_quote: false }
+}
+
+/// The state of [`lines`].
+struct Lines<'t> {
+    text: &'t str,
+    newline: char,
+    /// The offset at which the content of the current line starts.
+    start: usize,
+    /// The offset at which the current line ends, or the last line of its value.
+    end: usize,
+    /// The one-based number of the current line.
+    number: usize,
+    /// Whether an earlier value has left a quote open.
+    has_open_quote: bool,
+}
+
+impl Iterator for Lines<'_> {
+    type Item = Result<Line, GivenUp>;
+
+    fn next(&mut self) -> Option<Self::Item> {
+        let line = self.advance()?;
+        let exported = line.strip_prefix("export").filter(|it| it.starts_with([' ', '\t']));
+        let rest = exported.map_or(line, str::trim_start);
+        let name_start = self.end - rest.len();
+
+        Some(match rest.find('=') {
+            Some(length) => Ok(self.assignment(line, name_start..name_start + length)),
+            None => Err(GivenUp {
+                range: self.start..self.end,
+                line: self.number,
+                reason: "expected `NAME=value`",
+            }),
+        })
+    }
+}
+
+impl<'t> Lines<'t> {
+    /// Moves to the next line that is neither blank nor a comment, and returns it.
+    fn advance(&mut self) -> Option<&'t str> {
+        let text = self.text;
         loop {
-            let start =
-                next + text[next..].find(|it: char| !it.is_whitespace() && it != '\u{feff}')?;
-            number += text[counted..start].matches(newline).count();
-            (counted, next) = (start, line_end(start));
-            let line = &text[start..next];
-            if line.starts_with('#') {
-                continue;
+            let start = self.end
+                + text[self.end..].find(|it: char| !it.is_whitespace() && it != '\u{feff}')?;
+            self.number += text[self.start..start].matches(self.newline).count();
+            self.start = start;
+            self.end = self.line_end(start);
+
+            let line = &text[start..self.end];
+            if !line.starts_with('#') {
+                return Some(line);
             }
-            let exported = line.strip_prefix("export").filter(|it| it.starts_with([' ', '\t']));
-            let rest = exported.map_or(line, str::trim_start);
-            let Some(length) = rest.find('=') else {
-                return Some(Err(GivenUp {
-                    range: start..next,
-                    line: number,
-                    reason: "expected `NAME=value`",
-                }));
-            };
-            let name = next - rest.len()..next - rest.len() + length;
-            let from = name.end + 1;
-            // Searching the rest of the file again for each open quote would take quadratic time.
-            let limit = if has_open_quote { next } else { text.len() };
-            let array = array_length(&text[from..limit]);
-            let end = from + array.unwrap_or_else(|| quote::word(&text[from..limit]));
-            let word = &text[from..end];
-            let after = without_comment(&text[end..line_end(end)]);
-            let is_stray = end > next
-                && !word.starts_with(['"', '\'', '$', '(', '`'])
-                && !line.trim_end().ends_with('\\');
-            let misreading = if array.is_some() && after.is_empty() {
-                None
-            } else if is_stray || !quote::is_closed(word) {
-                has_open_quote = true;
-                Some(Misreading::Syntax)
-            } else if text[name.clone()].ends_with([' ', '\t']) {
-                Some(Misreading::SpaceAtEquals)
-            } else {
-                misreading(word, after)
-            };
-            let value = if misreading == Some(Misreading::Syntax) {
-                from..from + without_comment(&text[from..next]).len()
-            } else {
-                next = line_end(end);
-                from..end + misreading.map_or(0, |_| after.len())
-            };
-            return Some(Ok(Line { number, name, value, misreading }));
         }
-    })
+    }
+
+    /// Reads the value after `name` in the current `line`, and judges how a shell takes it.
+    fn assignment(&mut self, line: &str, name: Range<usize>) -> Line {
+        let text = self.text;
+        let from = name.end + 1;
+
+        // Searching the rest of the file again for each open quote would take quadratic time.
+        let limit = if self.has_open_quote { self.end } else { text.len() };
+        let array = array_length(&text[from..limit]);
+        let word_end = from + array.unwrap_or_else(|| quote::word(&text[from..limit]));
+        let word = &text[from..word_end];
+        let after = without_comment(&text[word_end..self.line_end(word_end)]);
+
+        let has_stray_quote = word_end > self.end
+            && !word.starts_with(['"', '\'', '$', '(', '`'])
+            && !line.trim_end().ends_with('\\');
+        let misreading = if array.is_some() && after.is_empty() {
+            None
+        } else if has_stray_quote || !quote::is_closed(word) {
+            self.has_open_quote = true;
+            Some(Misreading::Syntax)
+        } else if text[name.clone()].ends_with([' ', '\t']) {
+            Some(Misreading::SpaceAtEquals)
+        } else {
+            misreading(word, after)
+        };
+
+        // The author of a misread line meant all of it as the value.
+        let value_end = if misreading == Some(Misreading::Syntax) {
+            from + without_comment(&text[from..self.end]).len()
+        } else {
+            self.end = self.line_end(word_end);
+            if misreading.is_some() { word_end + after.len() } else { word_end }
+        };
+        Line { number: self.number, name, value: from..value_end, misreading }
+    }
+
+    fn line_end(&self, at: usize) -> usize {
+        self.text[at..].find(self.newline).map_or(self.text.len(), |it| at + it)
+    }
 }
 
 /// Returns the length in bytes of the Bash array at the start of a text. One bare word in parentheses is rather a
@@ -103,27 +143,14 @@ fn array_length(text: &str) -> Option<usize> {
 
 /// Judges the `word` that a shell assigns, given the rest of its line.
 fn misreading(word: &str, after: &str) -> Option<Misreading> {
-    let is_variable = |it: &str| {
-        it.split_once('=').is_some_and(|it| is_name(it.0) && !it.0.contains(char::is_lowercase))
-    };
     let rest = after.trim_start();
-    let is_command = |it: &str| {
-        let first = it.split_whitespace().next().unwrap_or(";");
-        matches!(
-            first,
-            ";" | "." | "source" | "export" | "readonly" | "set" | "unset" | "shift" | "echo"
-        ) || is_variable(first) && !word.contains('=')
-    };
+
     match after.chars().next() {
-        None if word.trim_start_matches('"').starts_with(['{', '['])
-            && (word.contains("{\"") || word.contains("[\"")) =>
-        {
-            Some(Misreading::QuotesRemoved)
-        }
+        None if looks_like_json(word) => Some(Misreading::QuotesRemoved),
         None => has_stray_dollar(word).then_some(Misreading::Dollar),
         Some('(' | ')') => Some(Misreading::Syntax),
         Some('<' | '>') if after.ends_with(['<', '>']) => Some(Misreading::Syntax),
-        Some(';') if is_command(&after[1..]) => None,
+        Some(';') if is_command(&after[1..], word) => None,
         Some(it @ ('&' | ';' | '|' | '<' | '>')) => Some(Misreading::Operator(it)),
         _ if ["&&", "||", ";", "\\", "2>", ">"].iter().any(|it| rest.starts_with(it)) => None,
         _ if is_variable(rest) || rest.contains("docker ") => None,
@@ -133,6 +160,27 @@ fn misreading(word: &str, after: &str) -> Option<Misreading> {
         }
         _ => Some(Misreading::Space),
     }
+}
+
+/// Whether a text starts with the assignment of a variable in upper case.
+fn is_variable(text: &str) -> bool {
+    text.split_once('=')
+        .is_some_and(|(name, _)| is_name(name) && !name.contains(char::is_lowercase))
+}
+
+/// Whether the text after `word;` is meant as a command, and not as the rest of the value.
+fn is_command(text: &str, word: &str) -> bool {
+    let first = text.split_whitespace().next().unwrap_or(";");
+    let is_builtin = matches!(
+        first,
+        ";" | "." | "source" | "export" | "readonly" | "set" | "unset" | "shift" | "echo"
+    );
+    is_builtin || is_variable(first) && !word.contains('=')
+}
+
+fn looks_like_json(word: &str) -> bool {
+    word.trim_start_matches('"').starts_with(['{', '['])
+        && (word.contains("{\"") || word.contains("[\""))
 }
 
 /// Whether a `$` looks like a part of a password or a hash, as in `pa$$word` or `$2y$10$…`.
@@ -150,7 +198,8 @@ fn has_stray_dollar(word: &str) -> bool {
 /// Returns a line up to the first `#` after a space or tab, without the spaces at its end.
 fn without_comment(line: &str) -> &str {
     let follows_space = |(at, _): &(usize, &str)| line[..*at].ends_with([' ', '\t']);
-    line[..line.match_indices('#').find(follows_space).map_or(line.len(), |it| it.0)].trim_end()
+    let end = line.match_indices('#').find(follows_space).map_or(line.len(), |(at, _)| at);
+    line[..end].trim_end()
 }
 
 /// Returns a text without the quotes around all of it.
@@ -180,6 +229,7 @@ impl Line {
             line: self.number,
             reason,
         })?;
+
         let formula = match self.misreading {
             // This is a path on Windows or a pattern.
             None if written.contains('\\') && !written.contains(['"', '\'']) => {
@@ -190,6 +240,7 @@ impl Line {
                 .quote(text)
                 .and_then(|it| Formula::of_word(&format!("{it}{}{it}", unquoted(written)))),
         };
+
         Ok(Assignment {
             name: name.to_owned(),
             range: self.name,

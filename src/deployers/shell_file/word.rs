@@ -32,7 +32,7 @@ impl Formula {
                 }
                 PieceKind::Expansion { .. } => text += &reference(piece.text)?,
                 PieceKind::Literal if piece.text.contains('$') => {
-                    text += &template::escape(piece.text)
+                    text += &template::escape(piece.text);
                 }
                 PieceKind::Bare(_) | PieceKind::Literal => text += piece.text,
             }

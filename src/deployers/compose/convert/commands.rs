@@ -30,8 +30,16 @@ impl Converter<'_, '_> {
                 tree::set_text(node, words);
             }
         }
+
+        self.emptied_commands(service);
+        self.health_check(service);
+    }
+
+    /// Handles an `entrypoint` or `command` that is empty, for which Docker takes the image's.
+    fn emptied_commands(&mut self, service: &mut Node) {
         let is_empty =
             |it: &Node| it.as_text() == Some("") || it.as_list().is_some_and(<[_]>::is_empty);
+
         if let Some(span) = service.get("entrypoint").filter(|it| is_empty(it)).map(Node::span) {
             if let Some(command) =
                 tree::remove(service, "command").filter(|it| !nodes::is_blank(&it.node))
@@ -50,7 +58,6 @@ impl Converter<'_, '_> {
         {
             self.decide("command", command.span(), "", NOT_EMPTIED);
         }
-        self.health_check(service);
     }
 
     fn health_check(&mut self, service: &mut Node) {

@@ -110,25 +110,31 @@ impl<'a, 'r> Converter<'a, 'r> {
     pub(super) fn note(
         &mut self,
         kind: Kind,
-        (key, span, item): (&str, Span, &str),
-        (message, choices): (&str, &str),
+        key: &str,
+        span: Span,
+        item: &str,
+        topic: (&str, &str),
     ) {
         let mut path = self.owner.clone();
-        path.extend((!key.is_empty()).then(|| key.to_owned()));
+        if !key.is_empty() {
+            path.push(key.to_owned());
+        }
+
+        let (message, choices) = topic;
         let [message, item, choices] = [message, item, choices].map(str::to_owned);
         self.notes.push(Note { kind, path, span, message, item, choices });
     }
 
     pub(super) fn translated(&mut self, key: &str, span: Span, message: &str) {
-        self.note(Kind::Translation, (key, span, ""), (message, ""));
+        self.note(Kind::Translation, key, span, "", (message, ""));
     }
 
     pub(super) fn decide(&mut self, key: &str, span: Span, item: &str, topic: Topic) {
-        self.note(Kind::Decision, (key, span, item), topic);
+        self.note(Kind::Decision, key, span, item, topic);
     }
 
     pub(super) fn remark(&mut self, key: &str, span: Span, topic: Topic) {
-        self.note(Kind::Remark, (key, span, ""), topic);
+        self.note(Kind::Remark, key, span, "", topic);
     }
 
     /// Returns the present value of a text with variables.
@@ -180,7 +186,7 @@ impl<'a, 'r> Converter<'a, 'r> {
         named_at: Option<Span>,
     ) -> Result<SourceId, Invalid> {
         let name = self.shown(path);
-        let source = read_source(self.sources, self.request.disk, (path, name), named_at)?;
+        let source = read_source(self.sources, self.request.disk, path, name, named_at)?;
         self.inputs.push(path.to_owned());
         Ok(source)
     }
@@ -194,12 +200,15 @@ impl<'a, 'r> Converter<'a, 'r> {
         let is_taken =
             |name: &str| name.is_empty() || known(name).is_some_and(|it| it.text != text);
         let name = nodes::free_name(&wanted, is_taken);
+
         let path = directory.join(&name);
         let written = format!("./{}", template::escape(&relative(&path, self.base())));
         if known(&name).is_none() {
             self.files.push(NewFile { shown: self.shown(&path), path, text, is_private });
         }
-        self.ignored.extend(self.has_ignored_text.then_some(name));
+        if self.has_ignored_text {
+            self.ignored.insert(name);
+        }
         written
     }
 
@@ -209,9 +218,11 @@ impl<'a, 'r> Converter<'a, 'r> {
             let text = self.ignored.iter().flat_map(|it| ["/", it, "\n"]).collect();
             self.files.push(NewFile { shown: self.shown(&path), path, text, is_private: false });
         }
+
         let path = self.request.output.clone();
         let is_private = self.has_password;
         self.files.push(NewFile { shown: self.shown(&path), path, text, is_private });
+
         let steps = self.commands_to_run();
         let Self { name, files, inputs, notes, compose_files, .. } = self;
         Conversion { name, files, inputs, notes, compose_files, steps }

@@ -55,6 +55,7 @@ impl Converter<'_, '_> {
         // The values so far, for which later lines can ask, and those that no env file can hold.
         let mut known = Variables::new();
         let mut moved = Vec::<Line>::new();
+
         for item in tree::items(service.get("env_file")) {
             let mut written = item.get("path").unwrap_or(item).clone();
             let path = self.resolve(&self.value(Some(&written)));
@@ -64,10 +65,13 @@ impl Converter<'_, '_> {
                 self.decide("env_file", item.span(), written.as_text().unwrap_or_default(), ABSENT);
                 continue;
             }
+
             let source = self.read(&path, Some(written.span()))?;
             if item.as_map().is_some() {
                 self.translated("env_file", item.span(), "an env file is named by its path alone");
             }
+
+            // A later file wins, so its variables replace those that were to move.
             if self.value(item.get("format")) == "raw" {
                 let lines = env_file::parse(self.sources.get(source).text.as_bytes());
                 let lines = lines.unwrap_or_default();
@@ -85,17 +89,24 @@ impl Converter<'_, '_> {
             }
             kept.push(written);
         }
+
         nodes::set_items(service, "env_file", kept);
-        for Line { name, text, span, .. } in moved {
+        self.move_to_environment(service, moved, &known);
+        Ok(())
+    }
+
+    /// Writes variables into the stack file, and notes whether that gives it a password.
+    fn move_to_environment(&mut self, service: &mut Node, lines: Vec<Line>, known: &Variables) {
+        for Line { name, text, span } in lines {
             let text = text.unwrap_or_default();
             let has_password = |(name, value): (&String, &String)| {
                 secret::in_variable(name, value).into_iter().any(|it| text.contains(&value[it]))
             };
             self.has_password |= text.contains('\n') || known.iter().any(has_password);
+
             nodes::add_pair(service, "environment", &name, &text, span);
             self.translated("env_file", span, &format!("`{name}` moves to `environment`"));
         }
-        Ok(())
     }
 
     /// Reads an env file, and fills in the variables that only it and the earlier files set.
@@ -107,6 +118,7 @@ impl Converter<'_, '_> {
             if sizes.map(String::len).sum::<usize>() > MAX_VALUE {
                 return Err(Invalid::at(line.span, "the variables make this value too long"));
             }
+
             let text = template::inline(&parts, known, &self.request.variables);
             self.checked_value(&text, line.span)?;
             if !self.request.variables.contains_key(&line.name) {
@@ -137,37 +149,38 @@ impl Converter<'_, '_> {
     ) -> String {
         let is_exported = self.dotenv.iter().any(|it| it == path);
         let is_ignored = self.request.disk.is_ignored(path);
+
         let mut plain =
             vec![format!("# Written by `swarm-plan convert` from {}.", self.shown(path))];
         if is_exported {
             plain.push("# Docker takes the values from the exported variables.".to_owned());
         }
+
         for line in lines {
             moved.retain(|it| it.name != line.name);
-            match &line.text {
-                Some(text) if !is_exported => {
-                    let has_variables = !template::names_in(text).is_empty();
-                    if is_ignored && self.expand(text).contains(['\n', '\r']) {
-                        self.decide("env_file", line.span, &line.name, NOT_MOVED);
-                    } else if !is_ignored && (has_variables || text.contains(['\n', '\r'])) {
-                        moved.push(line);
-                    } else {
-                        if has_variables {
-                            self.decide("env_file", line.span, &line.name, FILLED_IN);
-                        }
-                        plain.push(format!(
-                            "{}={}",
-                            line.name,
-                            without_templates(&self.expand(text))
-                        ));
-                    }
-                }
+            let text = match &line.text {
+                Some(text) if !is_exported => text,
                 _ => {
                     self.used.insert(line.name.clone());
                     plain.push(line.name);
+                    continue;
                 }
+            };
+
+            // Docker's env files can hold neither variables nor line breaks.
+            let has_variables = !template::names_in(text).is_empty();
+            if is_ignored && self.expand(text).contains(['\n', '\r']) {
+                self.decide("env_file", line.span, &line.name, NOT_MOVED);
+            } else if !is_ignored && (has_variables || text.contains(['\n', '\r'])) {
+                moved.push(line);
+            } else {
+                if has_variables {
+                    self.decide("env_file", line.span, &line.name, FILLED_IN);
+                }
+                plain.push(format!("{}={}", line.name, without_templates(&self.expand(text))));
             }
         }
+
         self.translated("env_file", item.span(), "an env file is copied in the syntax of Docker");
         let name = path.file_name().unwrap_or_default().to_string_lossy();
         let copy = self.add_file(&name, plain.join("\n") + "\n", true);
@@ -191,12 +204,14 @@ impl Converter<'_, '_> {
             lines.extend(self.read_lines(source, &mut known)?);
             self.translated("label_file", item.span(), "`label_file` is copied into `labels`");
         }
+
         for (index, line) in lines.iter().enumerate() {
             if lines[index + 1..].iter().all(|it| it.name != line.name) {
                 let text = line.text.as_deref().unwrap_or_default();
                 nodes::add_pair(service, "labels", &line.name, text, line.span);
             }
         }
+
         for key in ["labels", "environment"] {
             if let Some(pairs) = tree::get_mut(service, &[key]) {
                 self.keep_variables_in_names(pairs);
@@ -214,14 +229,12 @@ impl Converter<'_, '_> {
         if !tree::entries(pairs).iter().any(|it| was_item(&it.key)) {
             return;
         }
-        let items = tree::entries(pairs).iter().map(|it| {
-            let name = if was_item(&it.key) {
-                it.key.text.clone()
-            } else {
-                template::escape(&it.key.text)
-            };
-            let value = tree::scalar_text(&it.node).map(|it| format!("={it}"));
-            nodes::text(name + &value.unwrap_or_default(), it.key.span)
+
+        let items = tree::entries(pairs).iter().map(|entry| {
+            let key = &entry.key;
+            let name = if was_item(key) { key.text.clone() } else { template::escape(&key.text) };
+            let value = tree::scalar_text(&entry.node).map(|it| format!("={it}"));
+            nodes::text(name + &value.unwrap_or_default(), key.span)
         });
         pairs.value = swarm_plan_core::yaml::Value::List(items.collect());
     }

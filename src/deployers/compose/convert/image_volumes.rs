@@ -42,18 +42,20 @@ impl Converter<'_, '_> {
         let Some(image) = service.get("image") else { return };
         let mounts = tree::items(service.get("volumes")).iter();
         let targets: Vec<String> = mounts.map(|it| self.mount_target(it)).collect();
+
         let (base, declared) = built.map(|it| (it.base, it.volumes)).unwrap_or_default();
         let name = base.unwrap_or_else(|| self.value(Some(image)));
         let mut paths: Vec<_> =
             declared.iter().map(|it| (it.trim_end_matches('/'), Kind::Decision)).collect();
         paths.extend(self.known_data(&name, service, &targets));
-        paths.sort_by_key(|it| it.0);
-        paths.dedup_by_key(|it| it.0);
+        paths.sort_by_key(|(path, _)| *path);
+        paths.dedup_by_key(|(path, _)| *path);
+
         for (path, kind) in paths {
             if !is_mounted(path, &targets)
                 && !TRANSIENT.iter().any(|it| Path::new(path).starts_with(it))
             {
-                self.note(kind, ("image", image.span(), path), IMAGE_VOLUME);
+                self.note(kind, "image", image.span(), path, IMAGE_VOLUME);
             }
         }
     }
@@ -66,35 +68,45 @@ impl Converter<'_, '_> {
         targets: &[String],
     ) -> Option<(&'static str, Kind)> {
         let known = image::known(name)?;
-        let of_versions = || known.product.data.iter().map(|it| it.1);
+        let of_versions = || known.product.data.iter().map(|(_, path)| *path);
         let mounted = of_versions().find(|it| is_mounted(it, targets));
         let path = known.data().or(mounted).or(of_versions().next_back())?;
-        let words = |key| -> Vec<String> {
-            let values =
-                service.get(key).map(tree::entries).unwrap_or_default().iter().map(|it| &it.node);
-            let all = tree::items(service.get(key)).iter().chain(values);
-            let line = all.map(|it| self.value(Some(it))).collect::<Vec<_>>().join(" ");
-            line.split_whitespace().map(str::to_owned).collect()
-        };
-        let mut spec = ServiceSpec::default();
-        let container = &mut spec.task_template.container_spec;
-        (container.image, container.command, container.args) =
-            (name.to_owned(), words("entrypoint"), words("command"));
-        // The image of a database also has its clients.
-        let is_server = Lifetime::of_spec(&spec, []) == Lifetime::Server
-            || ["healthcheck", "ports"]
-                .iter()
-                .any(|it| service.get(it).is_some_and(|it| !nodes::is_blank(it)));
-        let settings = [words("command"), words("environment")].concat();
+
+        let settings =
+            [self.words(service, "command"), self.words(service, "environment")].concat();
         let values = settings.iter().filter_map(|it| it.rsplit('=').next()).map(Path::new);
-        let mut directories = values.filter(|it| {
-            !it.starts_with(path) && !it.starts_with("/etc") && it.extension().is_none()
+        let mut directories = values.filter(|value| {
+            !value.starts_with(path) && !value.starts_with("/etc") && value.extension().is_none()
         });
         let is_moved = directories.any(|it| targets.iter().any(|target| it.starts_with(target)));
+        if is_moved || !self.is_server(name, service) {
+            return None;
+        }
+
         let is_kept =
             known.is_keeper() || settings.windows(2).any(|it| it == ["--appendonly", "yes"]);
-        (is_server && !is_moved)
-            .then_some((path, if is_kept { Kind::Decision } else { Kind::Remark }))
+        Some((path, if is_kept { Kind::Decision } else { Kind::Remark }))
+    }
+
+    /// Whether a service runs the server of its image. That of a database also has its clients.
+    fn is_server(&self, image: &str, service: &Node) -> bool {
+        let mut spec = ServiceSpec::default();
+        let container = &mut spec.task_template.container_spec;
+        image.clone_into(&mut container.image);
+        container.command = self.words(service, "entrypoint");
+        container.args = self.words(service, "command");
+
+        let has = |key| service.get(key).is_some_and(|it| !nodes::is_blank(it));
+        Lifetime::of_spec(&spec, []) == Lifetime::Server || has("healthcheck") || has("ports")
+    }
+
+    /// Returns the present words of the string, the items or the values under a key.
+    fn words(&self, service: &Node, key: &str) -> Vec<String> {
+        let values =
+            service.get(key).map(tree::entries).unwrap_or_default().iter().map(|it| &it.node);
+        let all = tree::items(service.get(key)).iter().chain(values);
+        let line = all.map(|it| self.value(Some(it))).collect::<Vec<_>>().join(" ");
+        line.split_whitespace().map(str::to_owned).collect()
     }
 }
 

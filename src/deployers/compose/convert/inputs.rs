@@ -33,6 +33,7 @@ impl Converter<'_, '_> {
         paths[0].parent().unwrap_or(&paths[0]).clone_into(&mut self.project_directory);
         self.read_dotenv(&self.project_directory.clone())?;
         let files = paths.iter().map(|it| self.read(it, None)).collect::<Result<Vec<_>, _>>()?;
+
         let request = project::Request {
             files: &files,
             directory: &self.project_directory,
@@ -44,13 +45,18 @@ impl Converter<'_, '_> {
             disk: self.request.disk,
         };
         let mut project = project::load(self.sources, &request);
-        project.documents.iter().try_for_each(|it| check_document(it.0, &it.1))?;
+
+        for (source, document) in &project.documents {
+            check_document(*source, document)?;
+        }
         if let Some(first) = project.given_up.drain(..).next() {
             return Err(first.reason);
         }
+
         self.overrides = files[1..].to_vec();
         self.inputs.append(&mut project.inputs);
         self.name = if project.name.is_empty() { "stack".to_owned() } else { project.name.clone() };
+
         self.request.variables.append(&mut project.variables);
         let added = self.request.variables.keys().filter(|it| !exported.contains_key(*it));
         self.from_files = added.cloned().collect();
@@ -70,6 +76,7 @@ impl Converter<'_, '_> {
                 self.compose_files.push(*source);
             }
         }
+
         let paths = Paths { base: self.base(), variables: Some(&self.request.variables) };
         let mut root = project.merge(&roots, &paths, self.sources);
         for (key, why) in [
@@ -80,9 +87,17 @@ impl Converter<'_, '_> {
                 self.translated(key, entry.key.span, why);
             }
         }
+
+        self.note_merges(project);
+        Ok(root)
+    }
+
+    /// Reports the files and services that were merged in, and the variables that this renamed.
+    fn note_merges(&mut self, project: &Project) {
         for Renamed { span, old, new } in &project.renamed {
             self.decide("include", *span, &format!("{old} becomes {new}"), OWN_VARIABLES);
         }
+
         for merge in &project.merges {
             let (owner, key, span, message) = match merge {
                 Merge::File(it) => (vec![], "", Span::new(*it, 0, 0), "this file is merged in"),
@@ -101,7 +116,6 @@ impl Converter<'_, '_> {
                 self.translated(key, span, message);
             }
         }
-        Ok(root)
     }
 
     /// Returns whether the text of a Compose file may move into the stack file. Fails if it may not, and
@@ -120,6 +134,7 @@ impl Converter<'_, '_> {
             self.decide("", Span::new(source, 0, 0), "", IGNORED_OVERRIDE);
             return Ok(false);
         }
+
         let output = self.shown(&self.request.output);
         let message =
             format!("Git ignores {name}, whose text would move; add {output} to `.gitignore` too");
@@ -133,12 +148,14 @@ impl Converter<'_, '_> {
         for path in self.request.env_files.clone() {
             self.read_variables(&path, exported)?;
         }
+
         if files.is_empty() {
             self.read_dotenv(&here)?;
             let listed = self.expand("${COMPOSE_FILE}");
             let listed = std::env::split_paths(&listed).filter(|it| !it.as_os_str().is_empty());
             files = listed.map(|it| clean(&here.join(it))).collect();
         }
+
         if files.is_empty() {
             let candidates =
                 here.ancestors().flat_map(|it| DEFAULT_FILES.map(|name| it.join(name)));
@@ -188,6 +205,7 @@ fn check_document(source: SourceId, document: &Document) -> Result<(), Invalid> 
         let start = Span::new(source, 0, 0);
         return Err(Invalid::at(start, "a Compose file must be a mapping with `services`"));
     }
+
     let sections = SECTIONS.iter().filter_map(|it| document.root.get(it));
     for node in sections.flat_map(|it| tree::entries(it).iter().map(|it| &it.node).chain([it])) {
         let is_reset = || node.as_text() == Some("null");

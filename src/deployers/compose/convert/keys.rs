@@ -71,9 +71,12 @@ const OOM_SCORE: (&str, &str) = (
 fn lost(path: &[&str], key: &str) -> Option<&'static str> {
     let is_at = |pattern: &str| {
         let parts = || pattern.split('.').filter(|it| !it.is_empty());
-        parts().count() == path.len() && parts().zip(path).all(|it| it.0 == "*" || it.0 == *it.1)
+        parts().count() == path.len()
+            && parts().zip(path).all(|(part, step)| part == "*" || part == *step)
     };
-    LOST.iter().find(|it| it.1.contains(&key) && is_at(it.0)).map(|it| it.2)
+    let (_, _, choices) =
+        LOST.iter().find(|(pattern, keys, _)| keys.contains(&key) && is_at(pattern))?;
+    Some(choices)
 }
 
 impl Converter<'_, '_> {
@@ -125,17 +128,21 @@ impl Converter<'_, '_> {
         let key = self.locate(&path);
         // Docker refuses a key such as `8080` unless it is in quotes.
         entry.key.is_text = true;
+
         let record =
             shapes.iter().find_map(|it| if let Shape::Record(it) = it { Some(*it) } else { None });
-        let is_unknown = record.is_some_and(|it| {
-            it.key(&name).is_none() && !it.is_open(NEWEST) && !it.is_extension(&name, NEWEST)
+        let is_unknown = record.is_some_and(|record| {
+            record.key(&name).is_none()
+                && !record.is_open(NEWEST)
+                && !record.is_extension(&name, NEWEST)
         });
         let own = keys::shapes(&path, NEWEST);
         let is_void = entry.node.is_null() && !own.is_empty() && !takes(&own, Type::Null);
+
         match lost(parent, &name) {
             Some(choices) if choices != NO_CHOICE && !nodes::is_blank(&entry.node) => {
                 let message = format!("Swarm has no `{name}`, so it is left out");
-                self.note(Kind::Decision, (key, span, ""), (&message, choices));
+                self.note(Kind::Decision, key, span, "", (&message, choices));
                 return Ok(false);
             }
             None if is_unknown && !name.starts_with("x-") => {
@@ -154,9 +161,12 @@ impl Converter<'_, '_> {
                 return Ok(false);
             }
         }
+
         if parent.len() == 2 && name == "oom_score_adj" {
             self.decide(key, span, "", OOM_SCORE);
         }
+
+        // A setting of an object goes once all its keys have gone.
         let was_filled = !tree::entries(&entry.node).is_empty();
         self.visit(&mut entry.node, &path)?;
         let is_emptied = was_filled && nodes::is_blank(&entry.node);
@@ -166,61 +176,60 @@ impl Converter<'_, '_> {
     /// Converts a scalar whose type only Compose accepts.
     fn retype(&mut self, node: &mut Node, path: &[&str], shapes: &[&Shape]) {
         let key = self.locate(path);
-        let is_accepted = match &node.value {
-            Value::Text(text) => {
-                takes(shapes, Type::Text)
-                    || !template::names_in(text).is_empty()
-                        && Cast::for_path(&path.join(".")).is_some()
-            }
-            Value::Bool(_) => takes(shapes, Type::Bool),
-            Value::Int(_) | Value::Uint(_) | Value::Float(_) => {
-                takes(shapes, Type::Number) || takes(shapes, Type::Integer)
-            }
-            Value::Timestamp(_) => false,
-            _ => true,
-        };
         let is_duration = shapes.iter().any(|it| matches!(it, Shape::Duration { .. }));
-        let value = if let Some(length) =
-            is_duration.then(|| read_long_duration(&self.value(Some(node)))).flatten()
+
+        let value = if is_duration && let Some(length) = read_long_duration(&self.value(Some(node)))
         {
             self.fixed(key, node);
             Some(Value::Text(duration::format(length)))
-        } else if is_accepted || shapes.iter().any(|it| it.types().is_empty()) {
+        } else if is_accepted(&node.value, path, shapes)
+            || shapes.iter().any(|it| it.types().is_empty())
+        {
             None
         } else if node.as_text().is_some() {
-            let text = self.fixed(key, node);
-            let casts = [
-                (Type::Bool, Cast::Boolean),
-                (Type::Integer, Cast::Integer),
-                (Type::Number, Cast::Float),
-            ];
-            if path.last() == Some(&"mode") {
-                i64::from_str_radix(text.trim_start_matches("0o"), 8).ok().map(Value::Int)
-            } else {
-                casts
-                    .iter()
-                    .find(|it| takes(shapes, it.0))
-                    .and_then(|it| it.1.read(&text).ok())
-                    .map(Value::from)
-            }
+            from_text(&self.fixed(key, node), path, shapes)
+        } else if takes(shapes, Type::Text) {
+            let span = node.span();
+            let written =
+                || self.sources.get(span.source).text.get(span.range()).map(str::to_owned);
+            tree::scalar_text(node).or_else(written).map(Value::Text)
         } else {
-            let written = || {
-                self.sources
-                    .get(node.span().source)
-                    .text
-                    .get(node.span().range())
-                    .map(str::to_owned)
-            };
-            tree::scalar_text(node)
-                .or_else(written)
-                .filter(|_| takes(shapes, Type::Text))
-                .map(Value::Text)
+            None
         };
+
         if let Some(value) = value {
             self.translated(key, node.span(), "a value is written in the type that Docker wants");
             *node = nodes::new(value, node.span());
         }
     }
+}
+
+/// Whether Docker takes a scalar of this type at `path`.
+fn is_accepted(value: &Value, path: &[&str], shapes: &[&Shape]) -> bool {
+    match value {
+        Value::Text(text) => {
+            takes(shapes, Type::Text)
+                || !template::names_in(text).is_empty() && Cast::for_path(&path.join(".")).is_some()
+        }
+        Value::Bool(_) => takes(shapes, Type::Bool),
+        Value::Int(_) | Value::Uint(_) | Value::Float(_) => {
+            takes(shapes, Type::Number) || takes(shapes, Type::Integer)
+        }
+        Value::Timestamp(_) => false,
+        _ => true,
+    }
+}
+
+/// Reads a text as the boolean or number that Docker wants at `path`.
+fn from_text(text: &str, path: &[&str], shapes: &[&Shape]) -> Option<Value> {
+    if path.last() == Some(&"mode") {
+        return i64::from_str_radix(text.trim_start_matches("0o"), 8).ok().map(Value::Int);
+    }
+
+    let casts =
+        [(Type::Bool, Cast::Boolean), (Type::Integer, Cast::Integer), (Type::Number, Cast::Float)];
+    let (_, cast) = casts.iter().find(|(kind, _)| takes(shapes, *kind))?;
+    cast.read(text).ok().map(Value::from)
 }
 
 fn takes(shapes: &[&Shape], wanted: Type) -> bool {

@@ -110,7 +110,10 @@ pub(crate) enum Kind {
 impl Note {
     /// Returns the name of the service that the note is about.
     pub(crate) fn service(&self) -> Option<&str> {
-        self.path.get(1).filter(|_| self.path[0] == "services").map(String::as_str)
+        match &self.path[..] {
+            [section, name, ..] if section == "services" => Some(name),
+            _ => None,
+        }
     }
 }
 
@@ -126,19 +129,24 @@ pub(crate) fn convert(request: &mut Request, sources: &mut Sources) -> Result<Co
     converter.require_variables(&merged)?;
     let left_out = converter.choose_services(&mut merged)?;
     let left_out: Vec<_> = left_out.iter().map(String::as_str).collect();
+
+    // What the rules find in the first result can lead to one more attempt.
     let notes = converter.notes.len();
     let mut is_last = false;
     loop {
         let mut root = merged.clone();
         converter.translate(&mut root)?;
-        converter.verify(project.documents[0].0, &root)?;
+        let (first_file, _) = project.documents[0];
+        converter.verify(first_file, &root)?;
         let text = text::write(&converter, &project.documents, root.clone(), &left_out);
+
         let findings = converter.check(&text, &root);
         if is_last || !converter.learn(&findings) {
             converter.report(findings);
             let text = text::finish(&converter, &text);
             return Ok(converter.finish(text));
         }
+
         converter.forget_translations(notes);
         is_last = true;
     }
@@ -160,12 +168,14 @@ impl Converter<'_, '_> {
         let awaited = self.awaited(&services);
         let links = self.links(&services);
         self.rename_dotted(root, &mut services);
+
         for entry in tree::entries_mut(&mut services) {
             self.enter(&["services", &entry.key.text]);
             // A service that was renamed is still known by the place of its name.
             let place = entry.key.span;
             let built = self.dockerfile(&entry.node);
             self.image(entry)?;
+
             let service = &mut entry.node;
             self.limits(service);
             let is_awaited = awaited.contains(&place);
@@ -175,16 +185,20 @@ impl Converter<'_, '_> {
             if is_awaited || !is_repeated {
                 self.one_shot(service, is_awaited);
             }
+
             self.start_order(service);
             self.commands(service);
             self.env_files(service)?;
             self.labels(service)?;
             self.ports(service)?;
-            let aliases = links.iter().filter(|it| it.0 == place).map(|it| it.1.clone());
+
+            let aliases =
+                links.iter().filter(|(linked, _)| *linked == place).map(|(_, alias)| alias.clone());
             self.attachments(service, aliases.collect(), root)?;
             self.mounts(service, root)?;
             self.image_volumes(service, built);
         }
+
         self.networks(root);
         self.objects(root, &services)?;
         nodes::set(root, &["services"], services);

@@ -67,56 +67,71 @@ struct Mount {
     is_read_only: bool,
 }
 
+impl Mount {
+    /// Suggests a name for the config or secret that replaces the mount.
+    fn object_name(&self) -> Option<String> {
+        // The name of the file could come from a variable, so the target gives the name.
+        let last = self.target.rsplit('/').next().unwrap_or_default();
+        let words = last.split(|it: char| !it.is_ascii_alphanumeric()).filter(|it| !it.is_empty());
+
+        let mut name = words.collect::<Vec<_>>().join("_").to_lowercase();
+        name.truncate(32);
+        let name = name.trim_end_matches('_');
+        (!name.is_empty()).then(|| name.to_owned())
+    }
+}
+
 impl Converter<'_, '_> {
     pub(super) fn mounts(&mut self, service: &mut Node, root: &mut Node) -> Result<(), Invalid> {
         let mut kept = Vec::new();
         let list = service.get("volumes").and_then(Node::as_list).map(<[_]>::to_vec);
         let mut targets = Vec::new();
+
         for mut item in list.clone().unwrap_or_default() {
             let mount = self.read_mount(&item);
             let span = item.span();
-            let source = self.expand(&mount.source);
             targets.push(self.expand(&mount.target));
             if mount.kind == "bind" && self.as_config(&mount, span, service, root) {
                 continue;
             }
+
             self.mount_options(&mut item)?;
-            let is_local = match mount.kind.as_str() {
-                "bind" => {
-                    source != "/"
-                        && !ON_EVERY_NODE
-                            .iter()
-                            .any(|it| std::path::Path::new(&source).starts_with(it))
-                }
-                "volume" if !source.is_empty() => {
-                    let volume = nodes::get(root, &["volumes", &source]).ok_or_else(|| {
-                        Invalid::at(span, format!("the volume `{}` is not declared", mount.source))
-                    })?;
-                    let kind = self.value(nodes::get(volume, &["driver_opts", "type"]));
-                    matches!(&*self.value(volume.get("driver")), "" | "local")
-                        && matches!(&*kind, "" | "none" | "bind")
-                }
-                "volume" => {
-                    self.decide("volumes", span, &mount.target, ANONYMOUS);
-                    false
-                }
-                "image" => {
-                    self.decide("volumes", span, &mount.source, IMAGE_MOUNT);
-                    false
-                }
-                _ => false,
-            };
-            if is_local {
+            if mount.kind == "image" {
+                self.decide("volumes", span, &mount.source, IMAGE_MOUNT);
+            } else if mount.kind == "volume" && self.expand(&mount.source).is_empty() {
+                self.decide("volumes", span, &mount.target, ANONYMOUS);
+            } else if self.is_local(&mount, span, root)? {
                 let shown = format!("{}:{}", mount.source, mount.target);
-                self.note(Kind::Remark, ("volumes", span, &shown), STORAGE);
+                self.note(Kind::Remark, "volumes", span, &shown, STORAGE);
                 self.create_directory(&mount);
             }
             kept.push(item);
         }
+
         if list.is_some() {
             nodes::set_items(service, "volumes", kept);
         }
         self.memory_mounts(service, targets)
+    }
+
+    /// Whether the data of a mount is on one node only. Fails if its volume is not declared.
+    fn is_local(&self, mount: &Mount, span: Span, root: &Node) -> Result<bool, Invalid> {
+        let source = self.expand(&mount.source);
+        match mount.kind.as_str() {
+            "bind" => {
+                let path = std::path::Path::new(&source);
+                Ok(source != "/" && !ON_EVERY_NODE.iter().any(|it| path.starts_with(it)))
+            }
+            "volume" => {
+                let volume = nodes::get(root, &["volumes", &source]).ok_or_else(|| {
+                    Invalid::at(span, format!("the volume `{}` is not declared", mount.source))
+                })?;
+                let driver = self.value(volume.get("driver"));
+                let kind = self.value(nodes::get(volume, &["driver_opts", "type"]));
+                Ok(matches!(&*driver, "" | "local") && matches!(&*kind, "" | "none" | "bind"))
+            }
+            _ => Ok(false),
+        }
     }
 
     /// Adds a step for the source of a bind mount that is missing, unless its name suggests a file.
@@ -128,6 +143,7 @@ impl Converter<'_, '_> {
         let is_file = name.contains('.')
             && !mount.source.ends_with('/')
             && path.extension().is_none_or(|it| it != "d");
+
         if mount.kind == "bind" && is_missing && !is_file && !mount.source.contains(['$', ':']) {
             let is_absolute = mount.source.starts_with(['/', '~']);
             let shown = if is_absolute { path.display().to_string() } else { self.shown(&path) };
@@ -154,6 +170,7 @@ impl Converter<'_, '_> {
                 is_read_only,
             };
         };
+
         let (source, target, options) = match fields(text)[..] {
             [source, target] => (source, target, ""),
             [source, target, options] => (source, target, options),
@@ -168,6 +185,7 @@ impl Converter<'_, '_> {
             }
             _ => ("", text, ""),
         };
+
         let value = self.expand(source);
         let is_path =
             value.starts_with(['.', '/', '~', '\\']) || value.contains(':') || value.len() == 1;
@@ -196,9 +214,10 @@ impl Converter<'_, '_> {
             return false;
         }
         if let Some(rule) = self.kept_mounts.get(&span).copied() {
-            self.note(Kind::Remark, ("volumes", span, rule), KEPT);
+            self.note(Kind::Remark, "volumes", span, rule, KEPT);
             return false;
         }
+
         let Ok(content) = self.request.disk.read(&file) else { return false };
         let leaks = exposure::in_file(
             SourceId::default(),
@@ -208,17 +227,14 @@ impl Converter<'_, '_> {
         let has_secret = leaks.iter().any(|it| it.leak.gravity > Gravity::Placeholder);
         let (section, word) =
             if has_secret { ("secrets", "secret") } else { ("configs", "config") };
-        // The name of the file could come from a variable, so the target gives the name.
-        let last = mount.target.rsplit('/').next().unwrap_or_default();
-        let words = last.split(|it: char| !it.is_ascii_alphanumeric()).filter(|it| !it.is_empty());
-        let mut wanted = words.collect::<Vec<_>>().join("_").to_lowercase();
-        wanted.truncate(32);
-        let wanted = Some(wanted.trim_end_matches('_')).filter(|it| !it.is_empty()).unwrap_or(word);
+
+        let wanted = mount.object_name().unwrap_or_else(|| word.to_owned());
         let object = nodes::mapping([("file", nodes::text(&mount.source, span))], span);
-        let name = nodes::free_name(wanted, |name| {
+        let name = nodes::free_name(&wanted, |name| {
             nodes::get(root, &[section, name]).is_some_and(|it| *it != object)
         });
         nodes::set(root, &[section, &name], object);
+
         let names =
             [("source", nodes::text(name, span)), ("target", nodes::text(&mount.target, span))];
         let mut reference = nodes::mapping(names, span);
@@ -226,6 +242,7 @@ impl Converter<'_, '_> {
             nodes::set(&mut reference, &["mode"], nodes::new(Value::Int(0o555), span));
         }
         nodes::push(service, &[section], reference);
+
         self.replaced_mounts.insert(span);
         self.translated("volumes", span, &format!("a file that is only read becomes a {word}"));
         true
@@ -244,6 +261,7 @@ impl Converter<'_, '_> {
             tree::set_text(item, text.trim_end_matches(':').to_owned());
             self.remark("volumes", span, SELINUX);
         }
+
         for (group, supported) in
             [("bind", "propagation"), ("volume", "nocopy"), ("tmpfs", "size"), ("image", "")]
         {
@@ -263,6 +281,7 @@ impl Converter<'_, '_> {
                 tree::remove(item, group);
             }
         }
+
         if let Some(size) =
             tree::get_mut(item, &["tmpfs", "size"]).filter(|it| it.as_text().is_some())
         {
@@ -284,19 +303,12 @@ impl Converter<'_, '_> {
             let text =
                 item.as_text().ok_or_else(|| Invalid::at(item.span(), "this must be a path"))?;
             let target = fields(text)[0];
-            let mut size = None;
-            for option in text[target.len()..].trim_start_matches(':').split(',') {
-                match option.strip_prefix("size=") {
-                    Some(value) if !value.ends_with('%') => {
-                        size = Some(self.bytes("tmpfs", &nodes::text(value, item.span()))?);
-                    }
-                    _ if matches!(option, "" | "rw" | "noexec" | "nosuid" | "nodev") => {}
-                    _ => self.decide("tmpfs", item.span(), option, MOUNT_OPTION),
-                }
-            }
+            let size =
+                self.tmpfs_size(text[target.len()..].trim_start_matches(':'), item.span())?;
             self.translated("tmpfs", item.span(), "`tmpfs` becomes a mount");
             wanted.push((nodes::text(target, item.span()), size));
         }
+
         if let Some(entry) =
             tree::remove(service, "shm_size").filter(|it| !self.value(Some(&it.node)).is_empty())
         {
@@ -306,6 +318,7 @@ impl Converter<'_, '_> {
                 Some(self.bytes("shm_size", &entry.node)?),
             ));
         }
+
         for (target, size) in wanted {
             let path = self.value(Some(&target));
             let span = target.span();
@@ -322,6 +335,21 @@ impl Converter<'_, '_> {
             }
         }
         Ok(())
+    }
+
+    /// Returns the size in the options of a tmpfs, and reports those that are lost.
+    fn tmpfs_size(&mut self, options: &str, span: Span) -> Result<Option<Node>, Invalid> {
+        let mut size = None;
+        for option in options.split(',') {
+            match option.strip_prefix("size=") {
+                Some(value) if !value.ends_with('%') => {
+                    size = Some(self.bytes("tmpfs", &nodes::text(value, span))?);
+                }
+                _ if matches!(option, "" | "rw" | "noexec" | "nosuid" | "nodev") => {}
+                _ => self.decide("tmpfs", span, option, MOUNT_OPTION),
+            }
+        }
+        Ok(size)
     }
 
     /// Returns a size such as `64m` as a number of bytes.

@@ -124,6 +124,7 @@ impl Converter<'_, '_> {
                 return Err(Invalid::at(span, format!("the network `{name}` is not declared")));
             }
         }
+
         self.extra_hosts(service);
         if let Some(links) = tree::remove(service, "links") {
             self.translated(
@@ -137,9 +138,17 @@ impl Converter<'_, '_> {
             aliases.push(name.node);
         }
         aliases.retain(|it| it.as_text() != Some(self.owner()) && !self.value(Some(it)).is_empty());
-        if self.network_mode(service, root)? || aliases.is_empty() {
-            return Ok(());
+
+        let has_no_names = self.network_mode(service, root)?;
+        if !has_no_names && !aliases.is_empty() {
+            self.add_aliases(service, &aliases);
         }
+        Ok(())
+    }
+
+    /// Gives a service at least one more name in each of its networks.
+    fn add_aliases(&mut self, service: &mut Node, aliases: &[Node]) {
+        // Only the long syntax has aliases.
         if service.get("networks").is_none_or(|it| tree::entries(it).is_empty()) {
             let listed =
                 tree::items(service.get("networks")).iter().filter(|it| it.as_text().is_some());
@@ -155,15 +164,15 @@ impl Converter<'_, '_> {
                 );
             }
         }
+
         for network in tree::get_mut(service, &["networks"]).into_iter().flat_map(tree::entries_mut)
         {
-            for alias in &aliases {
+            for alias in aliases {
                 if !tree::items(network.node.get("aliases")).contains(alias) {
                     nodes::push(&mut network.node, &["aliases"], alias.clone());
                 }
             }
         }
-        Ok(())
     }
 
     /// Returns whether the mode leaves the service without names.
@@ -177,36 +186,9 @@ impl Converter<'_, '_> {
                 "a service cannot have both `network_mode` and `networks`",
             ));
         }
-        let yes = || nodes::new(Value::Bool(true), span);
-        let (wanted, network) = match mode.as_str() {
-            "host" => {
-                self.translated(
-                    "network_mode",
-                    span,
-                    "`network_mode` becomes the external network `host`",
-                );
-                (
-                    "host".to_owned(),
-                    nodes::mapping(
-                        [("name", nodes::text("host", span)), ("external", yes())],
-                        span,
-                    ),
-                )
-            }
-            "none" => {
-                self.decide("network_mode", span, "", NO_NETWORK);
-                (format!("{}-only", self.owner()), nodes::mapping([("internal", yes())], span))
-            }
-            "" => return Ok(false),
-            "bridge" | "default" => {
-                self.remark("network_mode", span, NEIGHBORS);
-                return Ok(false);
-            }
-            _ => {
-                self.decide("network_mode", span, "", SHARED_MODE);
-                return Ok(false);
-            }
-        };
+
+        let Some((wanted, network)) = self.network_for_mode(&mode, span) else { return Ok(false) };
+
         let is_taken = |name: &str| {
             nodes::get(root, &["networks", name]).is_some_and(|it| mode != "host" || *it != network)
         };
@@ -214,6 +196,35 @@ impl Converter<'_, '_> {
         nodes::set(root, &["networks", &name], network);
         nodes::push(service, &["networks"], nodes::text(name, span));
         Ok(true)
+    }
+
+    /// Reports what becomes of a mode. Returns the name and the declaration of its network, if any.
+    fn network_for_mode(&mut self, mode: &str, span: Span) -> Option<(String, Node)> {
+        let yes = || nodes::new(Value::Bool(true), span);
+        match mode {
+            "host" => {
+                let message = "`network_mode` becomes the external network `host`";
+                self.translated("network_mode", span, message);
+                let keys = [("name", nodes::text("host", span)), ("external", yes())];
+                Some(("host".to_owned(), nodes::mapping(keys, span)))
+            }
+            "none" => {
+                self.decide("network_mode", span, "", NO_NETWORK);
+                Some((
+                    format!("{}-only", self.owner()),
+                    nodes::mapping([("internal", yes())], span),
+                ))
+            }
+            "" => None,
+            "bridge" | "default" => {
+                self.remark("network_mode", span, NEIGHBORS);
+                None
+            }
+            _ => {
+                self.decide("network_mode", span, "", SHARED_MODE);
+                None
+            }
+        }
     }
 
     fn extra_hosts(&mut self, service: &mut Node) {
@@ -226,6 +237,7 @@ impl Converter<'_, '_> {
                 "each address of a host gets its own item",
             );
         }
+
         tree::for_each_scalar(hosts, &mut |host| {
             if self.value(Some(host)).ends_with("host-gateway") {
                 self.decide("extra_hosts", host.span(), "", HOST_GATEWAY);
@@ -251,30 +263,37 @@ impl Converter<'_, '_> {
                     self.steps.insert(Step::Network(name.to_owned()));
                 }
             }
-            if let Some(driver) = tree::get_mut(network, &["driver"])
-                && self.value(Some(driver)) == "bridge"
-            {
-                self.fixed("driver", driver);
-                tree::set_text(driver, "overlay".to_owned());
-                self.translated("driver", driver.span(), "the driver `bridge` becomes `overlay`");
-            }
-            if let Some(options) = tree::get_mut(network, &["driver_opts"]) {
-                tree::retain(options, |option| {
-                    let is_of_bridge = option.key.text.starts_with("com.docker.network.bridge.");
-                    if is_of_bridge {
-                        self.translated(
-                            "driver_opts",
-                            option.key.span,
-                            "an option of bridges is removed",
-                        );
-                    }
-                    !is_of_bridge
-                });
-                if nodes::is_blank(options) {
-                    tree::remove(network, "driver_opts");
-                }
-            }
+
+            self.replace_bridge(network);
             self.address_families(network);
+        }
+    }
+
+    /// Turns a bridge into an overlay network, without the options that only bridges have.
+    fn replace_bridge(&mut self, network: &mut Node) {
+        if let Some(driver) = tree::get_mut(network, &["driver"])
+            && self.value(Some(driver)) == "bridge"
+        {
+            self.fixed("driver", driver);
+            tree::set_text(driver, "overlay".to_owned());
+            self.translated("driver", driver.span(), "the driver `bridge` becomes `overlay`");
+        }
+
+        if let Some(options) = tree::get_mut(network, &["driver_opts"]) {
+            tree::retain(options, |option| {
+                let is_of_bridge = option.key.text.starts_with("com.docker.network.bridge.");
+                if is_of_bridge {
+                    self.translated(
+                        "driver_opts",
+                        option.key.span,
+                        "an option of bridges is removed",
+                    );
+                }
+                !is_of_bridge
+            });
+            if nodes::is_blank(options) {
+                tree::remove(network, "driver_opts");
+            }
         }
     }
 
@@ -291,6 +310,7 @@ impl Converter<'_, '_> {
                 self.decide(key, nodes::extent(&entry), "", ADDRESS_FAMILY);
             }
         }
+
         let Some(ipam) = tree::get_mut(network, &["ipam"]) else { return };
         let pools = tree::items(ipam.get("config")).iter().cloned();
         let (dropped, kept): (Vec<_>, Vec<_>) =

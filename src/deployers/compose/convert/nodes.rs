@@ -31,7 +31,9 @@ fn slot<'n>(node: &'n mut Node, path: &[&str], span: Span) -> &'n mut Node {
         }
         let known = tree::entries(node).iter().position(|it| it.key.text == *key);
         let index = known.unwrap_or(tree::entries(node).len());
-        if let (None, Value::Map(map)) = (known, &mut node.value) {
+        if known.is_none()
+            && let Value::Map(map) = &mut node.value
+        {
             let key = tree::key(key, Place::at(span));
             map.entries.push(Entry { key, node: new(Value::Null, span) });
         }
@@ -81,7 +83,7 @@ pub(super) fn names(node: Option<&Node>) -> Vec<(&str, Span)> {
 
 /// Adds a variable or a label under `key`, in the form that is used there, unless it is already set.
 pub(super) fn add_pair(service: &mut Node, key: &str, name: &str, value: &str, span: Span) {
-    if names(service.get(key)).iter().any(|it| it.0 == name) {
+    if names(service.get(key)).iter().any(|(known, _)| *known == name) {
         return;
     }
     if service.get(key).and_then(Node::as_list).is_some() {

@@ -47,15 +47,12 @@ impl Converter<'_, '_> {
             let Some(objects) = tree::get_mut(root, &[section]) else { continue };
             tree::retain(objects, |object| {
                 let name = object.key.text.as_str();
-                let may_name = |it: &str| {
-                    it == name || it.contains('$') && it.contains(name) || self.expand(it) == name
-                };
-                let uses =
-                    |it: &Entry| references(&it.node, section).iter().any(|it| may_name(it.0));
+                let uses = |service: &Entry| self.may_use(&service.node, section, name);
                 let is_needed = name == "default" || tree::entries(services).iter().any(uses);
                 let file = object.node.get("file").map(|it| self.resolve(&self.value(Some(it))));
                 let is_kept = is_needed
                     || !left_out.iter().any(uses) && file.is_none_or(|it| self.exists(&it));
+
                 if !is_kept {
                     self.enter(&[section, name]);
                     self.translated(
@@ -66,27 +63,27 @@ impl Converter<'_, '_> {
                 }
                 is_kept
             });
+
             if nodes::is_blank(objects) {
                 tree::remove(root, section);
             }
         }
     }
 
+    /// Whether a service names an object, or can do so with other values of its variables.
+    fn may_use(&self, service: &Node, section: &str, name: &str) -> bool {
+        references(service, section).into_iter().any(|(written, _)| {
+            written == name
+                || written.contains('$') && written.contains(name)
+                || self.expand(written) == name
+        })
+    }
+
+    /// Translates the top-level `configs` and `secrets`. Fails if a service uses an undeclared one.
     pub(super) fn objects(&mut self, root: &mut Node, services: &Node) -> Result<(), Invalid> {
         for (section, word) in [("configs", "config"), ("secrets", "secret")] {
-            let mut users = Vec::new();
-            for service in tree::entries(services) {
-                for (written, span) in references(&service.node, section) {
-                    let name = self.expand(written);
-                    if nodes::get(root, &[section, &name]).is_none() {
-                        return Err(Invalid::at(
-                            span,
-                            format!("the {word} `{written}` is not declared"),
-                        ));
-                    }
-                    users.push((name, service.key.text.as_str()));
-                }
-            }
+            let users = self.users(root, services, section, word)?;
+
             for object in tree::get_mut(root, &[section]).into_iter().flat_map(tree::entries_mut) {
                 let name = object.key.text.clone();
                 self.enter(&[section, &name]);
@@ -94,8 +91,9 @@ impl Converter<'_, '_> {
                     self.inputs.push(self.resolve(&self.value(Some(file))));
                     self.remark("file", file.span(), IMMUTABLE);
                 }
+
                 let Some((span, topic)) = self.content(word, object) else { continue };
-                let mut own = users.iter().filter(|it| it.0 == name).peekable();
+                let mut own = users.iter().filter(|(used, _)| *used == name).peekable();
                 if own.peek().is_none() {
                     self.decide("", span, "", topic);
                 }
@@ -108,12 +106,35 @@ impl Converter<'_, '_> {
         Ok(())
     }
 
+    /// Returns the name of each object that a service uses, with that of the service.
+    fn users<'s>(
+        &self,
+        root: &Node,
+        services: &'s Node,
+        section: &str,
+        word: &str,
+    ) -> Result<Vec<(String, &'s str)>, Invalid> {
+        let mut users = Vec::new();
+        for service in tree::entries(services) {
+            for (written, span) in references(&service.node, section) {
+                let name = self.expand(written);
+                if nodes::get(root, &[section, &name]).is_none() {
+                    let message = format!("the {word} `{written}` is not declared");
+                    return Err(Invalid::at(span, message));
+                }
+                users.push((name, service.key.text.as_str()));
+            }
+        }
+        Ok(users)
+    }
+
     /// Replaces `content` and `environment`. Returns the decision that this needs.
     fn content(&mut self, word: &str, object: &mut Entry) -> Option<(Span, Topic)> {
         let entry = tree::remove(&mut object.node, "content")
             .or_else(|| tree::remove(&mut object.node, "environment"))?;
         let span = entry.key.span;
         let text = tree::scalar_text(&entry.node).unwrap_or_default();
+
         let names = template::names_in(&text);
         let is_set =
             |it: &&str| *it != template::PROJECT && self.request.variables.contains_key(*it);
@@ -123,12 +144,15 @@ impl Converter<'_, '_> {
             self.translated("content", span, "`content` moves to a file");
             return (!names.is_empty()).then_some((span, WITH_DEFAULTS));
         }
+
+        // The content comes from variables, so the object becomes external, and a step creates it.
         if object.node.get("name").is_none() {
             let name = nodes::text(format!("{}_{}", self.name, object.key.text), span);
             nodes::set(&mut object.node, &["name"], name);
         }
         tree::retain(&mut object.node, |it| it.key.text == "name");
         nodes::set(&mut object.node, &["external"], nodes::new(Value::Bool(true), span));
+
         let kind = if word == "secret" { Object::Secret } else { Object::Config };
         let create = Command::create(SwarmSelection::DEFAULT, kind)
             .argument(&self.value(object.node.get("name")));
@@ -138,6 +162,7 @@ impl Converter<'_, '_> {
             self.steps.insert(Step::Plain(create.argument(&file).into()));
             return Some((span, WITH_VARIABLES));
         }
+
         let variable = self.expand(&text);
         if template::is_name(&variable) {
             self.steps

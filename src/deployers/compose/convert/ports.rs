@@ -42,6 +42,7 @@ impl Converter<'_, '_> {
     pub(super) fn ports(&mut self, service: &mut Node) -> Result<(), Invalid> {
         let Some(list) = service.get("ports").and_then(Node::as_list) else { return Ok(()) };
         let is_on_host = self.value(service.get("network_mode")) == "host";
+
         let mut kept = Vec::new();
         let mut seen = BTreeSet::new();
         for item in list {
@@ -55,30 +56,19 @@ impl Converter<'_, '_> {
                 self.decide("ports", span, &shown, PRIVATE);
                 continue;
             }
+
             let key = (port.published.clone(), port.target.clone(), port.protocol.clone());
             if !seen.insert(key) {
                 self.translated("ports", span, "one port serves IPv4 and IPv6");
                 continue;
             }
+
             let mut item = item.clone();
-            let address = match item.as_text().map(fields) {
-                Some(parts) => parts.first().filter(|_| parts.len() > 2).map(|it| (*it).to_owned()),
-                None => {
-                    tree::remove(&mut item, "host_ip").and_then(|it| tree::scalar_text(&it.node))
-                }
-            };
-            if address.is_some_and(|it| !template::names_in(&it).is_empty()) {
+            if take_address(&mut item).is_some_and(|it| !template::names_in(&it).is_empty()) {
                 self.decide("ports", span, &shown, ADDRESS_VARIABLE);
             }
-            if let Some((first, _)) =
-                port.published.split_once('-').filter(|_| !port.target.contains('-'))
-            {
-                self.decide("ports", span, &shown, RANGE);
-                self.lengthen(&mut item, &port);
-                nodes::set(&mut item, &["published"], nodes::text(first, span));
-            } else if port.published.is_empty() {
-                tree::remove(&mut item, "published");
-            }
+            self.published_port(&mut item, &port, &shown);
+
             if is_on_host {
                 // The routing mesh cannot reach the network of the host, where Compose needs no ports.
                 self.translated(
@@ -94,11 +84,26 @@ impl Converter<'_, '_> {
             }
             kept.push(item);
         }
+
         if let Some(port) = kept.iter().find(|it| self.value(it.get("mode")) != "host") {
             self.remark("ports", port.span(), MESH);
         }
         nodes::set_items(service, "ports", kept);
         Ok(())
+    }
+
+    /// Reduces a range for one target to its first port, and removes an empty `published`.
+    fn published_port(&mut self, item: &mut Node, port: &Port, shown: &str) {
+        let span = item.span();
+        if !port.target.contains('-')
+            && let Some((first, _)) = port.published.split_once('-')
+        {
+            self.decide("ports", span, shown, RANGE);
+            self.lengthen(item, port);
+            nodes::set(item, &["published"], nodes::text(first, span));
+        } else if port.published.is_empty() {
+            tree::remove(item, "published");
+        }
     }
 
     fn read_port(&self, item: &Node) -> Port {
@@ -120,6 +125,7 @@ impl Converter<'_, '_> {
         if item.as_map().is_some() {
             return;
         }
+
         self.fixed("ports", item);
         item.value = Value::Null;
         for (key, value) in
@@ -130,6 +136,14 @@ impl Converter<'_, '_> {
                 nodes::set(item, &[key], node);
             }
         }
+    }
+}
+
+/// Returns the address of a port as it is written, and removes it from the long form.
+fn take_address(item: &mut Node) -> Option<String> {
+    match item.as_text().map(fields) {
+        Some(parts) => (parts.len() > 2).then(|| parts[0].to_owned()),
+        None => tree::scalar_text(&tree::remove(item, "host_ip")?.node),
     }
 }
 

@@ -42,39 +42,38 @@ const ORDER: Topic = (
     "make sure that the service retries or exits on a failure, or wait in its entrypoint",
 );
 
+/// A service that is named in `depends_on`.
+struct Dependency {
+    name: String,
+    span: Span,
+}
+
+/// Starts services until all others wait. Returns the place of a dependency that is never met.
+fn find_cycle(mut waiting: BTreeMap<&str, Vec<Dependency>>) -> Option<Span> {
+    loop {
+        let is_unmet = |dependency: &Dependency| waiting.contains_key(dependency.name.as_str());
+        let ready = waiting.iter().filter(|(_, needed)| !needed.iter().any(is_unmet));
+        let ready: Vec<&str> = ready.map(|(name, _)| *name).collect();
+        if ready.is_empty() {
+            return waiting.values().flatten().find(|it| is_unmet(it)).map(|it| it.span);
+        }
+
+        for name in ready {
+            waiting.remove(name);
+        }
+    }
+}
+
 impl Converter<'_, '_> {
     /// Removes the services that Compose would not start, and what only they use. Returns their names.
     pub(super) fn choose_services(&mut self, root: &mut Node) -> Result<Vec<String>, Invalid> {
-        let from_variable = self.expand("${COMPOSE_PROFILES}");
-        let mut active = self.request.profiles.to_vec();
-        if active.is_empty() {
-            active = from_variable.split(',').map(|it| it.trim().to_owned()).collect();
-        }
         let start = root.span().part(0, 0);
         let mut services =
             tree::get_mut(root, &["services"]).map(std::mem::take).unwrap_or_default();
-        let mut left_out = Vec::new();
-        let mut offered = BTreeSet::from(["*".to_owned()]);
-        tree::retain(&mut services, |service| {
-            self.enter(&["services", &service.key.text]);
-            let Some(entry) = tree::remove(&mut service.node, "profiles") else { return true };
-            let own: Vec<_> =
-                tree::items(Some(&entry.node)).iter().map(|it| self.value(Some(it))).collect();
-            let is_active = own.is_empty() || active.iter().any(|it| it == "*" || own.contains(it));
-            if is_active {
-                self.translated("profiles", entry.key.span, "the profile is active");
-            } else {
-                self.note(Kind::Remark, ("profiles", service.key.span, &own.join(", ")), PROFILE);
-                left_out.push(service.clone());
-            }
-            offered.extend(own);
-            is_active
-        });
-        if let Some(unknown) = self.request.profiles.iter().find(|it| !offered.contains(*it)) {
-            let message = format!("no service has the profile `{unknown}`");
-            return Err(Invalid { span: None, message });
-        }
+
+        let mut left_out = self.remove_inactive(&mut services)?;
         self.check_dependencies(&services)?;
+
         tree::retain(&mut services, |service| {
             let Some(entry) = tree::remove(&mut service.node, "provider") else { return true };
             self.enter(&["services", &service.key.text]);
@@ -90,9 +89,47 @@ impl Converter<'_, '_> {
                 format!("the project has no service to deploy{advice}"),
             ));
         }
+
         self.remove_orphans(root, &services, &left_out);
         nodes::set(root, &["services"], services);
         Ok(left_out.into_iter().map(|it| it.key.text).collect())
+    }
+
+    /// Removes and returns the services of inactive profiles. Fails if a requested profile is unknown.
+    fn remove_inactive(&mut self, services: &mut Node) -> Result<Vec<Entry>, Invalid> {
+        let mut active = self.request.profiles.to_vec();
+        if active.is_empty() {
+            active = self
+                .expand("${COMPOSE_PROFILES}")
+                .split(',')
+                .map(|it| it.trim().to_owned())
+                .collect();
+        }
+
+        let mut left_out = Vec::new();
+        let mut offered = BTreeSet::from(["*".to_owned()]);
+        tree::retain(services, |service| {
+            self.enter(&["services", &service.key.text]);
+            let Some(entry) = tree::remove(&mut service.node, "profiles") else { return true };
+            let own: Vec<_> =
+                tree::items(Some(&entry.node)).iter().map(|it| self.value(Some(it))).collect();
+
+            let is_active = own.is_empty() || active.iter().any(|it| it == "*" || own.contains(it));
+            if is_active {
+                self.translated("profiles", entry.key.span, "the profile is active");
+            } else {
+                self.note(Kind::Remark, "profiles", service.key.span, &own.join(", "), PROFILE);
+                left_out.push(service.clone());
+            }
+            offered.extend(own);
+            is_active
+        });
+
+        if let Some(unknown) = self.request.profiles.iter().find(|it| !offered.contains(*it)) {
+            let message = format!("no service has the profile `{unknown}`");
+            return Err(Invalid { span: None, message });
+        }
+        Ok(left_out)
     }
 
     /// Fails if a service needs one that is missing, or if services need each other.
@@ -105,7 +142,7 @@ impl Converter<'_, '_> {
                 let name = self.expand(written);
                 let required = dependencies.and_then(|it| nodes::get(it, &[written, "required"]));
                 if services.get(&name).is_some() {
-                    needed.push((name, span));
+                    needed.push(Dependency { name, span });
                 } else if self.value(required) != "false" {
                     let message =
                         format!("`{written}` is not a service, or its profile is not active");
@@ -114,18 +151,10 @@ impl Converter<'_, '_> {
             }
             waiting.insert(service.key.text.as_str(), needed);
         }
-        loop {
-            let blocked = |it: &&(String, Span)| waiting.contains_key(it.0.as_str());
-            let ready = waiting.iter().filter(|it| !it.1.iter().any(|it| blocked(&it)));
-            let ready: Vec<&str> = ready.map(|it| *it.0).collect();
-            if ready.is_empty() {
-                let first = waiting.values().flatten().find(blocked);
-                return first
-                    .map_or(Ok(()), |it| Err(Invalid::at(it.1, "`depends_on` has a cycle")));
-            }
-            for name in ready {
-                waiting.remove(name);
-            }
+
+        match find_cycle(waiting) {
+            Some(span) => Err(Invalid::at(span, "`depends_on` has a cycle")),
+            None => Ok(()),
         }
     }
 
@@ -151,10 +180,12 @@ impl Converter<'_, '_> {
             let name = format!("{}-{}", self.name, entry.key.text).to_lowercase();
             nodes::set(service, &["image"], nodes::text(name, build.key.span));
         }
+
         if let Some(build) = &build {
             self.decide("build", nodes::extent(build), "", BUILD);
             self.steps.insert(Step::Build);
         }
+
         if let Some(policy) = tree::remove(service, "pull_policy") {
             if build.is_none() && matches!(&*self.value(Some(&policy.node)), "never" | "build") {
                 self.decide("pull_policy", nodes::extent(&policy), "", BUILD);
@@ -174,14 +205,18 @@ impl Converter<'_, '_> {
                 nodes::set(service, path, entry.node);
             }
         }
+
         let period = tree::remove(service, "cpu_period");
         let Some(quota) = tree::remove(service, "cpu_quota") else { return };
         let mut number = |entry: &Entry| {
             self.fixed(&entry.key.text, &entry.node).parse().ok().filter(|it: &f64| *it > 0.0)
         };
         let period = period.as_ref().and_then(&mut number).unwrap_or(CPU_PERIOD);
+
         let path = ["deploy", "resources", "limits", "cpus"];
-        if let Some(share) = number(&quota).filter(|_| nodes::get(service, &path).is_none()) {
+        if let Some(share) = number(&quota)
+            && nodes::get(service, &path).is_none()
+        {
             // Docker refuses more digits than a whole number of nanoseconds has.
             let cpus = (share / period * 1e6).round() / 1e6;
             nodes::set(service, &path, nodes::text(cpus.to_string(), quota.key.span));
@@ -203,6 +238,7 @@ impl Converter<'_, '_> {
         if is_job || !is_open {
             return;
         }
+
         let condition = match restart.split(':').next() {
             // It no longer waits for what it needs, so its first attempt may fail.
             Some("no") if !nodes::names(service.get("depends_on")).is_empty() => "on-failure",
@@ -214,6 +250,7 @@ impl Converter<'_, '_> {
             Some("") if self.jobs.contains(self.owner()) => "on-failure",
             _ => return,
         };
+
         let mut span = service.span().part(0, 0);
         if let Some(entry) = tree::remove(service, "restart") {
             self.fixed("restart", &entry.node);
@@ -232,6 +269,7 @@ impl Converter<'_, '_> {
         };
         let words: Vec<String> = ["entrypoint", "command"].iter().flat_map(words).collect();
         let words: Vec<&str> = words.iter().map(String::as_str).collect();
+
         // Swarm refuses a job with an `update_config`.
         let is_open = ["mode", "update_config"]
             .iter()
@@ -245,7 +283,8 @@ impl Converter<'_, '_> {
 
     pub(super) fn start_order(&mut self, service: &mut Node) {
         let Some(entry) = tree::remove(service, "depends_on") else { return };
-        let names: Vec<_> = nodes::names(Some(&entry.node)).into_iter().map(|it| it.0).collect();
+        let names: Vec<_> =
+            nodes::names(Some(&entry.node)).into_iter().map(|(name, _)| name).collect();
         if names.is_empty() {
             self.translated("depends_on", entry.key.span, "an empty `depends_on` is removed");
         } else {
@@ -257,7 +296,7 @@ impl Converter<'_, '_> {
             } else {
                 Kind::Remark
             };
-            self.note(kind, ("depends_on", nodes::extent(&entry), &names.join(", ")), ORDER);
+            self.note(kind, "depends_on", nodes::extent(&entry), &names.join(", "), ORDER);
         }
     }
 }

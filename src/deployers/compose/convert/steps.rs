@@ -24,18 +24,21 @@ impl Converter<'_, '_> {
     /// Returns all commands in order. The project stops as late as possible.
     pub(super) fn commands_to_run(&self) -> Vec<String> {
         let request = &self.request;
-        let path = |it: &PathBuf| {
-            let path = self.shown(it);
+        let path = |file: &PathBuf| {
+            let path = self.shown(file);
             if path.starts_with('-') { format!("./{path}") } else { path }
         };
         let with_paths = |command: Command, option: &'static str, paths: &[PathBuf]| {
             paths.iter().fold(command, |command, it| command.option(option, &path(it)))
         };
         let with_env_files = |command| with_paths(command, "--env-file", &request.env_files);
+
         let compose =
             with_env_files(with_paths(Command::local("docker compose"), "-f", &request.files));
         let compose =
             request.profiles.iter().fold(compose, |it, name| it.option("--profile", name));
+
+        // Docker reads no `.env`, so `convert` exports its variables for the command after `--`.
         let with_variables = if self.from_files.iter().any(|it| self.used.contains(it)) {
             let convert =
                 Command::local("swarm-plan convert").words(request.files.iter().map(path));
@@ -43,29 +46,7 @@ impl Converter<'_, '_> {
         } else {
             String::new()
         };
-        let command = |step: &Step| match step {
-            Step::Build => format!("{compose} build"),
-            Step::Directory(path) => Command::local("mkdir -p").argument(path).into(),
-            Step::Network(name) => format!(
-                "{} | {} || {}",
-                Command::docker(
-                    SwarmSelection::DEFAULT,
-                    "network ls --filter scope=swarm --format '{{.Name}}'"
-                ),
-                Command::local("grep -qxF").argument(name),
-                Command::docker(
-                    SwarmSelection::DEFAULT,
-                    "network create --driver overlay --attachable"
-                )
-                .argument(name)
-            ),
-            Step::Plain(command) => command.clone(),
-            Step::Piped { variable, into } => {
-                let print =
-                    Command::local("sh").option("-c", &format!("printf %s \"${variable}\""));
-                format!("{with_variables}{print} | {into}")
-            }
-        };
+
         let for_stack = |command: Command| {
             let command = command.option("-c", &self.shown(&request.output)).argument(&self.name);
             format!("{with_variables}{command}")
@@ -75,6 +56,35 @@ impl Converter<'_, '_> {
             format!("{compose} down"),
             for_stack(Command::docker(SwarmSelection::DEFAULT, "stack deploy")),
         ];
-        self.steps.iter().map(command).chain(last).collect()
+        let steps = self.steps.iter().map(|it| it.command(&compose, &with_variables));
+        steps.chain(last).collect()
+    }
+}
+
+impl Step {
+    /// Returns the shell command. `with_variables` precedes one that needs those of the project.
+    fn command(&self, compose: &Command, with_variables: &str) -> String {
+        match self {
+            Self::Build => format!("{compose} build"),
+            Self::Directory(path) => Command::local("mkdir -p").argument(path).into(),
+            Self::Network(name) => {
+                let list = Command::docker(
+                    SwarmSelection::DEFAULT,
+                    "network ls --filter scope=swarm --format '{{.Name}}'",
+                );
+                let search = Command::local("grep -qxF").argument(name);
+                let create = Command::docker(
+                    SwarmSelection::DEFAULT,
+                    "network create --driver overlay --attachable",
+                );
+                format!("{list} | {search} || {}", create.argument(name))
+            }
+            Self::Plain(command) => command.clone(),
+            Self::Piped { variable, into } => {
+                let print =
+                    Command::local("sh").option("-c", &format!("printf %s \"${variable}\""));
+                format!("{with_variables}{print} | {into}")
+            }
+        }
     }
 }

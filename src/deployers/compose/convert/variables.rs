@@ -41,7 +41,8 @@ impl Converter<'_, '_> {
 
     /// Translates the variables of the whole tree.
     pub(super) fn variables(&mut self, root: &mut Node) {
-        self.used.extend(project::passed_names(root).into_iter().map(|it| it.0));
+        self.used.extend(project::passed_names(root).into_iter().map(|(name, _)| name));
+
         for section in tree::entries_mut(root) {
             if section.key.text.starts_with("x-") {
                 // What a service takes from here is reported for that service.
@@ -50,6 +51,7 @@ impl Converter<'_, '_> {
                 self.notes.truncate(count);
                 continue;
             }
+
             for object in tree::entries_mut(&mut section.node) {
                 self.enter(&[&section.key.text, &object.key.text]);
                 for entry in tree::entries_mut(&mut object.node) {
@@ -68,6 +70,7 @@ impl Converter<'_, '_> {
         else {
             return;
         };
+
         let mut writer = Writer { variables: &self.request.variables, lost: Vec::new() };
         let mut new = writer.parts(&parts);
         let mut lost = writer.lost;
@@ -77,6 +80,7 @@ impl Converter<'_, '_> {
         } else if new != text {
             self.translated(key, node.span(), "a `$` is rewritten for Docker's variables");
         }
+
         if is_templated && new.contains("{{") {
             new = without_templates(&new);
             self.translated(
@@ -85,6 +89,7 @@ impl Converter<'_, '_> {
                 "`{{` is escaped, because Swarm reads it as a template",
             );
         }
+
         self.used.extend(template::names_in(&new).into_iter().map(str::to_owned));
         if new != text {
             tree::set_text(node, new);
@@ -133,6 +138,7 @@ impl<'t> Writer<'_, 't> {
         if *name == PROJECT && !variable.uses_argument(value) {
             return format!("${{{name}:-{}}}", value.map_or("", String::as_str));
         }
+
         let inner = template::names(argument);
         if operator.is_empty() || operator.ends_with('?') {
             // Docker takes any `-` in the message for the start of a default.
@@ -142,25 +148,26 @@ impl<'t> Writer<'_, 't> {
             });
             return format!("${{{name}{operator}{}}}", words.collect::<String>());
         }
+
         // Docker takes a default as it is, up to the first `}`. A value of `.env` must not get into it.
         let is_written = inner.iter().all(|it| *it == PROJECT || !self.variables.contains_key(*it));
-        let default = template::evaluate(argument, self.variables).ok().filter(|it| {
-            is_written && !it.contains('}') && (*operator == ":-" || !it.contains(":-"))
-        });
-        match default.filter(|_| operator.ends_with('-')) {
-            Some(default) => {
+        let fits = |default: &str| {
+            !default.contains('}') && (*operator == ":-" || !default.contains(":-"))
+        };
+        match template::evaluate(argument, self.variables) {
+            Ok(default) if operator.ends_with('-') && is_written && fits(&default) => {
                 self.lost.extend(inner.into_iter().filter(|it| *it != PROJECT));
                 format!("${{{name}{operator}{default}}}")
             }
-            None if variable.uses_argument(value) => {
+            _ if variable.uses_argument(value) => {
                 self.lost.push(name);
                 self.joined(argument, true)
             }
-            None if operator.ends_with('+') => {
+            _ if operator.ends_with('+') => {
                 self.lost.push(name);
                 String::new()
             }
-            None => {
+            _ => {
                 self.lost.extend(if inner.is_empty() { vec![*name] } else { inner });
                 format!("${{{name}{}}}", operator.replace('-', "?"))
             }

@@ -93,6 +93,7 @@ impl Converter<'_, '_> {
             interpolate: true,
             disk: &Planned { disk: self.request.disk, files: &self.files },
         };
+
         let document = Document { root: root.clone(), ..Document::default() };
         let stack = stack::load_documents(self.sources, &input, vec![(first, document)], None);
         config_verdict(&stack.problems).map_or(Ok(()), |verdict| {
@@ -110,28 +111,9 @@ impl Converter<'_, '_> {
             environment: &Environment::from(self.request.variables.clone()),
             disk: &Planned { disk: self.request.disk, files: &self.files },
         });
+
         let written = yaml::parse(SourceId::default(), text).root;
-        let located = |finding: DraftFinding| {
-            let mut path: Vec<String> =
-                finding.service.iter().flat_map(|it| ["services".to_owned(), it.clone()]).collect();
-            let service = path.get(1).and_then(|name| {
-                let old = root.get("services")?.as_map()?.entry(name)?;
-                Some((written.get("services")?.get(name)?, old))
-            });
-            // Services can share the text of an anchor, so the search starts at the right one.
-            let span = finding.range.as_ref().and_then(|range| {
-                let inside = service.and_then(|it| find(it.0, &it.1.node, range.start, &mut path));
-                inside.or_else(|| {
-                    let mut anywhere = Vec::new();
-                    let span = find(&written, root, range.start, &mut anywhere)?;
-                    path = anywhere;
-                    Some(span)
-                })
-            });
-            let span = span.or(service.map(|it| it.1.key.span));
-            Located { finding, path, span: span.unwrap_or(root.span().part(0, 0)) }
-        };
-        findings.into_iter().map(located).collect()
+        findings.into_iter().map(|it| locate(it, &written, root)).collect()
     }
 
     /// Records the findings that another translation avoids. Returns whether there is a new one.
@@ -156,10 +138,37 @@ impl Converter<'_, '_> {
                 let message = format!("`check` reports `{}`: {}", finding.rule, finding.summary);
                 let help = finding.help.as_deref().unwrap_or("run `swarm-plan check` for details");
                 let key = path.get(2).copied().unwrap_or_default();
-                self.note(Kind::Decision, (key, span, ""), (&message, help));
+                self.note(Kind::Decision, key, span, "", (&message, help));
             }
         }
     }
+}
+
+/// Finds the place in `root` of a finding in `written`, which has the same value.
+fn locate(finding: DraftFinding, written: &Node, root: &Node) -> Located {
+    let mut path: Vec<String> =
+        finding.service.iter().flat_map(|it| ["services".to_owned(), it.clone()]).collect();
+    let service = finding.service.as_ref().and_then(|name| {
+        let original = root.get("services")?.as_map()?.entry(name)?;
+        Some((written.get("services")?.get(name)?, original))
+    });
+
+    if let Some(at) = finding.range.as_ref().map(|it| it.start) {
+        // Services can share the text of an anchor, so the search starts at the right one.
+        if let Some((written, original)) = service
+            && let Some(span) = find(written, &original.node, at, &mut path)
+        {
+            return Located { finding, path, span };
+        }
+
+        let mut anywhere = Vec::new();
+        if let Some(span) = find(written, root, at, &mut anywhere) {
+            return Located { finding, path: anywhere, span };
+        }
+    }
+
+    let span = service.map_or(root.span().part(0, 0), |(_, original)| original.key.span);
+    Located { finding, path, span }
 }
 
 /// Returns the place in `original` of what is at the offset `at` of `written`, which has the same value.
@@ -176,8 +185,9 @@ fn find(written: &Node, original: &Node, at: usize, path: &mut Vec<String>) -> O
         }
         path.pop();
     }
+
     let items = written.as_list().unwrap_or_default().iter();
     let mut items = items.zip(original.as_list().unwrap_or_default());
-    let item = items.find_map(|it| find(it.0, it.1, at, path));
+    let item = items.find_map(|(written, original)| find(written, original, at, path));
     item.or_else(|| written.span().range().contains(&at).then(|| original.span()))
 }

@@ -31,18 +31,22 @@ pub(in crate::deployers::compose) fn load(sources: &mut Sources, request: &Reque
         open: Vec::new(),
         included: 0,
     };
+
     let mut outer = Variables::clone(request.environment);
     for source in request.files {
         reader.parse(*source);
     }
+
     let name = reader.name(&outer);
     if !name.is_empty() {
         outer.insert(PROJECT.to_owned(), name.clone());
     }
+
     let outer = Rc::new(outer);
     reader.scopes = vec![Rc::clone(&outer); request.files.len()];
     let files = (0..request.files.len()).map(|it| (it, None)).collect();
     let parts = reader.parts(files, request.directory, &mut BTreeSet::new());
+
     let mut project = Project { name, parts, ..reader.project };
     if reader.scopes.iter().any(|it| !Rc::ptr_eq(it, &outer)) {
         variables::join(&mut project, &outer, &reader.scopes);
@@ -54,14 +58,16 @@ pub(in crate::deployers::compose) fn load(sources: &mut Sources, request: &Reque
 pub(in crate::deployers::compose) fn read_source(
     sources: &mut Sources,
     disk: &dyn Files,
-    (path, name): (&Path, String),
+    path: &Path,
+    name: String,
     named_at: Option<Span>,
 ) -> Result<SourceId, Invalid> {
     let unread =
         |why: String| Invalid { span: named_at, message: format!("cannot read {name}: {why}") };
     let bytes = disk.read(path).map_err(|it| unread(go_error(&it)))?;
     let text = source::decode(bytes).map_err(|at| unread(format!("byte {at} is not UTF-8")))?;
-    let known = sources.all().find(|it| it.1.name == name).map(|it| it.0);
+
+    let known = sources.all().find(|(_, source)| source.name == name).map(|(id, _)| id);
     Ok(known.unwrap_or_else(|| sources.add(name, text)))
 }
 
@@ -89,12 +95,14 @@ impl Reader<'_> {
     }
 
     fn root(&self, document: usize) -> &Node {
-        &self.project.documents[document].1.root
+        let (_, document) = &self.project.documents[document];
+        &document.root
     }
 
     /// Returns the name of the project, without the characters that Compose does not allow.
     fn name(&self, variables: &Variables) -> String {
-        let written = self.project.documents.iter().rev().find_map(|it| it.1.root.get("name"));
+        let written =
+            self.project.documents.iter().rev().find_map(|(_, document)| document.root.get("name"));
         let directory = self.request.named_after.file_name();
         let candidates = [
             self.request.name.map(str::to_owned),
@@ -102,6 +110,7 @@ impl Reader<'_> {
             written.map(|it| value(it, variables)),
             directory.map(|it| it.to_string_lossy().into_owned()),
         ];
+
         let allowed = |text: String| {
             let mut name = text.to_lowercase();
             name.retain(|it| it.is_ascii_alphanumeric() || matches!(it, '_' | '-'));
@@ -128,8 +137,9 @@ impl Reader<'_> {
         let source = if self.request.root.is_some_and(|it| !path.starts_with(it)) {
             Err(Invalid::at(span, format!("{name} is outside the repository")))
         } else {
-            read_source(self.sources, self.request.disk, (path, name), Some(span))
+            read_source(self.sources, self.request.disk, path, name, Some(span))
         };
+
         match source {
             Ok(source) => {
                 self.project.inputs.push(path.to_owned());
@@ -149,7 +159,8 @@ impl Reader<'_> {
     fn document(&mut self, path: &Path, written: &Node, scope: &Rc<Variables>) -> Option<usize> {
         let name = (self.request.shown)(path);
         let mut all = self.project.documents.iter().zip(&self.scopes);
-        let known = all.position(|it| self.sources.get(it.0.0).name == name && it.1 == scope);
+        let known = all
+            .position(|((source, _), own)| self.sources.get(*source).name == name && own == scope);
         if known.is_some() || !self.has_room(self.scopes.len(), written) {
             return known;
         }
@@ -177,7 +188,7 @@ impl Reader<'_> {
     ) -> Vec<Part> {
         let mut parts = Vec::new();
         for (document, named_at) in documents {
-            let source = self.project.documents[document].0;
+            let (source, _) = self.project.documents[document];
             if let Some(at) = self.open.iter().position(|it| *it == source) {
                 let cycle = self.open[at..].iter().chain([&source]);
                 let cycle: Vec<_> = cycle.map(|it| self.sources.get(*it).name.as_str()).collect();
@@ -185,6 +196,7 @@ impl Reader<'_> {
                 self.refuse(named_at, message);
                 continue;
             }
+
             if !parts.is_empty() {
                 self.project.merges.push(Merge::File(source));
             }
@@ -193,23 +205,37 @@ impl Reader<'_> {
             let items = tree::items(self.root(document).get("include")).to_vec();
             let includes = items.iter().map(|it| self.include(it, &file, services)).collect();
             self.open.pop();
-            let mut extending = Vec::new();
-            let own = self.root(document).get("services").map(tree::entries).unwrap_or_default();
-            for Entry { key, node } in own {
-                let extends = node.as_map().and_then(|it| it.entry("extends"));
-                extending.extend(extends.map(|it| (key.text.clone(), it.clone())));
-            }
-            let names: Vec<_> = own.iter().map(|it| it.key.text.clone()).collect();
-            let mut bases = BTreeMap::new();
-            for (service, extends) in extending {
-                let span = extends.key.span;
-                self.project.merges.push(Merge::Extends { service: service.clone(), span });
-                bases.insert(service, self.bases(extends, file.clone(), services));
-            }
-            services.extend(names);
+
+            let bases = self.all_bases(&file, services);
+            services.extend(self.services(document).iter().map(|it| it.key.text.clone()));
             parts.push(Part { file, includes, bases });
         }
         parts
+    }
+
+    fn services(&self, document: usize) -> &[Entry] {
+        self.root(document).get("services").map(tree::entries).unwrap_or_default()
+    }
+
+    /// Follows the `extends` of each service of a file.
+    fn all_bases(
+        &mut self,
+        file: &Located,
+        included: &BTreeSet<String>,
+    ) -> BTreeMap<String, Vec<Base>> {
+        let mut extending = Vec::new();
+        for Entry { key, node } in self.services(file.document) {
+            let extends = node.as_map().and_then(|it| it.entry("extends"));
+            extending.extend(extends.map(|it| (key.text.clone(), it.clone())));
+        }
+
+        let mut bases = BTreeMap::new();
+        for (service, extends) in extending {
+            let span = extends.key.span;
+            self.project.merges.push(Merge::Extends { service: service.clone(), span });
+            bases.insert(service, self.bases(extends, file.clone(), included));
+        }
+        bases
     }
 
     /// Follows one item of the `include` of `file`.
@@ -226,20 +252,18 @@ impl Reader<'_> {
             self.refuse(Some(item.span()), "`include` needs a path".to_owned());
             return Vec::new();
         };
+
         let directory =
             item.get("project_directory").map_or_else(|| parent(&resolve(first)), resolve);
         let mut env_files: Vec<_> =
             tree::items(item.get("env_file")).iter().map(|it| (resolve(it), it)).collect();
-        let disk = self.request.disk;
-        let default = directory.join(".env");
-        if env_files.is_empty() && self.request.root.is_none_or(|it| default.starts_with(it)) {
-            if disk.size(&default).is_ok() {
-                env_files.push((default, first));
-            } else {
-                self.project.lacks_variables |= disk.is_ignored(&default);
-            }
+        if env_files.is_empty()
+            && let Some(default) = self.default_env_file(&directory)
+        {
+            env_files.push((default, first));
         }
         let scope = self.scope(&outer, &env_files);
+
         self.project.merges.push(Merge::Include(item.span()));
         let mut documents = Vec::new();
         for path in paths {
@@ -249,10 +273,25 @@ impl Reader<'_> {
                 documents.extend(document.map(|it| (it, Some(path.span()))));
             }
         }
+
         let mut own = BTreeSet::new();
         let parts = self.parts(documents, &directory, &mut own);
         services.append(&mut own);
         parts
+    }
+
+    /// Returns the `.env` of an included project. Notes if it is absent, but may exist elsewhere.
+    fn default_env_file(&mut self, directory: &Path) -> Option<PathBuf> {
+        let path = directory.join(".env");
+        if self.request.root.is_some_and(|it| !path.starts_with(it)) {
+            return None;
+        }
+
+        if self.request.disk.size(&path).is_err() {
+            self.project.lacks_variables |= self.request.disk.is_ignored(&path);
+            return None;
+        }
+        Some(path)
     }
 
     /// Returns the variables of an included project. Those in `outer` win over its env files.
@@ -281,6 +320,7 @@ impl Reader<'_> {
     ) -> Vec<Base> {
         let mut bases = Vec::new();
         let scope = Rc::clone(&self.scopes[file.document]);
+
         while bases.len() < MAX_EXTENDS {
             let other = extends.node.get("file");
             if let Some(written) = other {
@@ -288,6 +328,7 @@ impl Reader<'_> {
                 let Some(document) = self.document(&path, written, &scope) else { return bases };
                 file = Located { document, directory: parent(&path) };
             }
+
             let written = extends.node.get("service").unwrap_or(&extends.node);
             let name = value(written, &scope);
             let services = self.root(file.document).get("services");
@@ -295,27 +336,35 @@ impl Reader<'_> {
                 if other.is_none() && included.contains(&name) {
                     bases.push(Base { name, file: None });
                 } else {
-                    let (source, document) = &self.project.documents[file.document];
-                    let is_certain = document.errors.is_empty()
-                        && document.guessed.is_empty()
-                        && written.as_text() == Some(name.as_str());
-                    let file = &self.sources.get(*source).name;
-                    let message = format!("{file} has no service `{name}` to extend");
-                    if is_certain {
-                        self.refuse(Some(written.span()), message);
-                    } else {
-                        self.give_up(Invalid::at(written.span(), message));
-                    }
+                    self.report_missing_base(&name, written, &file);
                 }
                 return bases;
             };
+
             let next = service.as_map().and_then(|it| it.entry("extends")).cloned();
             bases.push(Base { name, file: Some(file.clone()) });
             let Some(next) = next else { return bases };
             extends = next;
         }
+
         self.refuse(Some(extends.key.span), "`extends` has a cycle".to_owned());
         bases
+    }
+
+    /// Records that `file` lacks the service to extend. A variable or broken YAML leaves a doubt.
+    fn report_missing_base(&mut self, name: &str, written: &Node, file: &Located) {
+        let (source, document) = &self.project.documents[file.document];
+        let is_certain = document.errors.is_empty()
+            && document.guessed.is_empty()
+            && written.as_text() == Some(name);
+
+        let file = &self.sources.get(*source).name;
+        let message = format!("{file} has no service `{name}` to extend");
+        if is_certain {
+            self.refuse(Some(written.span()), message);
+        } else {
+            self.give_up(Invalid::at(written.span(), message));
+        }
     }
 }
 

@@ -45,11 +45,12 @@ impl Trees<'_> {
         for part in parts {
             for parts in &part.includes {
                 let mut included = self.merge(parts);
-                tree::retain(&mut included, |it| {
-                    !matches!(&*it.key.text, "name" | "version") && !it.key.text.starts_with("x-")
+                tree::retain(&mut included, |Entry { key, .. }| {
+                    !matches!(&*key.text, "name" | "version") && !key.text.starts_with("x-")
                 });
                 self.rules.merge("", &mut merged, included);
             }
+
             let mut root = self.roots[part.file.document].clone();
             tree::remove(&mut root, "include");
             self.paths.rebase_objects(&mut root, &part.file.directory);
@@ -59,6 +60,7 @@ impl Trees<'_> {
                 let own = std::mem::take(&mut services.entries).into_iter();
                 services.entries = own.flat_map(|it| self.with_bases(it, part, &merged)).collect();
             }
+
             if root.as_map().is_some() {
                 self.rules.merge("", &mut merged, root);
             }
@@ -78,6 +80,7 @@ impl Trees<'_> {
             let directory = file.as_ref().map_or(self.paths.base, |it| &it.directory);
             Some(alone(root.get("services")?.get(name)?.clone(), directory))
         };
+
         let bases = part.bases.get(&key.text).into_iter().flatten().rev().filter_map(declared);
         let entry = |(index, node)| {
             // The span leads to the tag of the service, which must apply only once.
@@ -102,6 +105,7 @@ impl Paths<'_> {
                 }
             }
         }
+
         // The Engine needs an absolute path for a local volume that binds a directory.
         for volume in tree::get_mut(root, &["volumes"]).into_iter().flat_map(tree::entries_mut) {
             let option = self.value(volume.node.get("driver_opts").and_then(|it| it.get("o")));
@@ -122,6 +126,7 @@ impl Paths<'_> {
         if directory == self.base {
             return;
         }
+
         for key in ["env_file", "label_file"] {
             if let Some(single) = tree::get_mut(service, &[key]) {
                 self.rebase(single, directory);
@@ -133,9 +138,10 @@ impl Paths<'_> {
                 }
             }
         }
+
         for mount in tree::items_mut(service, "volumes") {
             let is_bind = self.value(mount.get("type")) == "bind";
-            if let Some(source) = tree::get_mut(mount, &["source"]).filter(|_| is_bind) {
+            if is_bind && let Some(source) = tree::get_mut(mount, &["source"]) {
                 self.rebase(source, directory);
             } else if mount.as_text().is_some_and(|it| fields(it).len() > 1)
                 && self.value(Some(mount)).starts_with('.')
@@ -148,7 +154,9 @@ impl Paths<'_> {
     /// Makes a path that starts at `directory` start at the base.
     fn rebase(&self, node: &mut Node, directory: &Path) {
         let way = relative(directory, self.base);
-        if let Some(path) = self.relative_path(node).filter(|_| !way.is_empty()) {
+        if !way.is_empty()
+            && let Some(path) = self.relative_path(node)
+        {
             let start = if way.starts_with("..") { "" } else { "./" };
             let path = format!("{start}{}/{}", self.escape(&way), path.trim_start_matches("./"));
             tree::set_text(node, path);
@@ -159,7 +167,7 @@ impl Paths<'_> {
     fn relative_path<'n>(&self, node: &'n Node) -> Option<&'n str> {
         let value = self.value(Some(node));
         let is_relative = !value.is_empty() && !is_absolute(&value);
-        node.as_text().filter(|_| is_relative && !value.starts_with(['~', '$']))
+        if is_relative && !value.starts_with(['~', '$']) { node.as_text() } else { None }
     }
 
     fn escape(&self, text: &str) -> String {
@@ -169,7 +177,7 @@ impl Paths<'_> {
 
 /// Returns the way from the directory `from` to `path`, with `/` between its parts. Both are absolute.
 pub(in crate::deployers::compose) fn relative(path: &Path, from: &Path) -> String {
-    let shared = path.components().zip(from.components()).take_while(|it| it.0 == it.1).count();
+    let shared = path.components().zip(from.components()).take_while(|(a, b)| a == b).count();
     let up = from.components().skip(shared).map(|_| "..".into());
     let down = path.components().skip(shared).map(|it| it.as_os_str().to_string_lossy());
     up.chain(down).collect::<Vec<_>>().join("/")

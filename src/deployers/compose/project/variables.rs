@@ -35,10 +35,13 @@ pub(in crate::deployers::compose) fn assign(
     for Assignment { name, range, text, .. } in assignments(sources, source)? {
         let Some(text) = text else { continue };
         let parts = template::parse(&text).unwrap_or_default();
-        let is_lacking = |it: &template::Part| {
-            matches!(it, template::Part::Variable(it)
-                if !it.operator.ends_with('-') && !variables.contains_key(it.name))
+        let is_lacking = |part: &template::Part| match part {
+            template::Part::Variable(it) => {
+                !it.operator.ends_with('-') && !variables.contains_key(it.name)
+            }
+            template::Part::Text(_) => false,
         };
+
         let value = if is_open && parts.iter().any(is_lacking) {
             template::inline(&parts, &Variables::new(), variables)
         } else {
@@ -72,24 +75,23 @@ pub(in crate::deployers::compose) fn checked_value(
 /// Makes one set of the variables that the documents use. `scopes` has those of each document, and `outer`
 /// those of the command. A variable whose name has another value elsewhere gets a number, as in `TAG_2`.
 pub(super) fn join(project: &mut Project, outer: &Variables, scopes: &[Rc<Variables>]) {
-    let used: Vec<_> = project.documents.iter_mut().map(|it| uses(&mut it.1.root)).collect();
+    let used: Vec<_> =
+        project.documents.iter_mut().map(|(_, document)| uses(&mut document.root)).collect();
+
     // A name that is unset in one file must stay unset.
     let mut values: BTreeMap<String, Option<&String>> =
-        outer.iter().map(|it| (it.0.clone(), Some(it.1))).collect();
+        outer.iter().map(|(name, value)| (name.clone(), Some(value))).collect();
     for (used, scope) in used.iter().zip(scopes) {
         let unset = used.keys().filter(|it| !scope.contains_key(*it));
         values.extend(unset.map(|it| (it.clone(), None)));
     }
+
     for ((used, scope), (_, document)) in used.iter().zip(scopes).zip(&mut project.documents) {
         let mut names = Variables::new();
-        for (old, span) in used.iter().filter(|it| !outer.contains_key(it.0)) {
+        for (old, span) in used.iter().filter(|(name, _)| !outer.contains_key(*name)) {
             let Some(value) = scope.get(old) else { continue };
-            let mut new = old.clone();
-            let mut number = 1;
-            while *values.entry(new.clone()).or_insert(Some(value)) != Some(value) {
-                number += 1;
-                new = format!("{old}_{number}");
-            }
+            let new = claim_name(old, value, &mut values);
+
             project.variables.insert(new.clone(), value.clone());
             if new != *old {
                 names.insert(old.clone(), new.clone());
@@ -100,6 +102,21 @@ pub(super) fn join(project: &mut Project, outer: &Variables, scopes: &[Rc<Variab
             rename(&mut document.root, &names, &project.variables);
         }
     }
+}
+
+/// Returns the first of `NAME`, `NAME_2` and so on that has this value or is free, and takes it.
+fn claim_name<'v>(
+    name: &str,
+    value: &'v String,
+    values: &mut BTreeMap<String, Option<&'v String>>,
+) -> String {
+    let mut claimed = name.to_owned();
+    let mut number = 1;
+    while *values.entry(claimed.clone()).or_insert(Some(value)) != Some(value) {
+        number += 1;
+        claimed = format!("{name}_{number}");
+    }
+    claimed
 }
 
 /// Returns the variables that a file uses, each with its first place.

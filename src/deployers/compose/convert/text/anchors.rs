@@ -29,6 +29,7 @@ pub(super) fn translate_extensions(old: &Node, new: &mut Node) {
             }
         }
     }
+
     for section in tree::entries_mut(new).iter_mut().filter(|it| it.key.text.starts_with("x-")) {
         outcomes.apply(&mut section.node);
     }
@@ -39,7 +40,11 @@ impl<'n> Outcomes<'n> {
         if old.place.via.is_some() {
             self.values.entry(old.span()).or_default().push(Some(new));
         }
-        for entry in tree::entries(old).iter().filter(|_| new.as_map().is_some()) {
+        if new.as_map().is_none() {
+            return;
+        }
+
+        for entry in tree::entries(old) {
             let now = new.get(&entry.key.text);
             self.keys.entry(entry.key.span).or_default().push(now);
             if entry.key.via.is_some() {
@@ -56,6 +61,7 @@ impl<'n> Outcomes<'n> {
             *node = (*value).clone();
             return;
         }
+
         let derived = self.derived(node);
         tree::retain(node, |entry| {
             match agreed(self.keys.get(&entry.key.span)) {
@@ -65,6 +71,7 @@ impl<'n> Outcomes<'n> {
             }
             true
         });
+
         if let Value::Map(map) = &mut node.value {
             map.entries.extend(derived);
         }

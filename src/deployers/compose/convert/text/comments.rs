@@ -23,16 +23,18 @@ pub(super) fn add_decisions(text: &str, converter: &Converter) -> String {
     for note in converter.notes.iter().filter(|it| it.kind == Kind::Decision) {
         let Some(start) = line_for(text, &root, &note.path) else { continue };
         let here = comments.entry(start).or_default();
+
         // A line of an env file may hold a password.
         let is_quoted = converter.compose_files.contains(&note.span.source);
         let quoted =
             if is_quoted { original(note, &text[start..], converter.sources) } else { Vec::new() };
-        match here.iter_mut().find(|it| it.0 == note.message) {
+        match here.iter_mut().find(|(message, _)| *message == note.message) {
             Some((_, lines)) if lines.ends_with(&quoted) => {}
             Some((_, lines)) => lines.extend(quoted),
             None => here.push((&note.message, quoted)),
         }
     }
+
     let lines = |messages: Vec<(&str, Vec<String>)>| {
         let lines = messages.into_iter().flat_map(|(message, quoted)| {
             let quoted = quoted.into_iter().map(|it| format!("  {it}"));
@@ -67,6 +69,7 @@ pub(super) fn line_for(text: &str, root: &Node, path: &[String]) -> Option<usize
         };
         let entry = own().find(|it| it.key.text == name);
         let Some(at) = entry.or_else(|| own().next()).map(|it| it.key.span.start()) else { break };
+
         let start = text[..at].rfind('\n').map_or(0, |it| it + 1);
         if !text[start..at].trim_start_matches(' ').is_empty() {
             break;
@@ -84,14 +87,16 @@ fn original(note: &Note, below: &str, sources: &Sources) -> Vec<String> {
     let first = source.line_of(note.span.start());
     let last = source.line_of(note.span.end().saturating_sub(1)).max(first);
     let line = |number: usize| &source.text[source.line_range(number)];
+
     let indent = |it: &str| it.len() - it.trim_start_matches(' ').len();
     let is_inside = |(index, it): &(usize, &str)| {
         *index == 0 || indent(it) > indent(below) || it.trim_start().starts_with(['-', '#'])
     };
     let mut entry = below.lines().enumerate().take_while(is_inside);
-    if first == last && entry.any(|it| it.1.trim() == line(first).trim()) {
+    if first == last && entry.any(|(_, text)| text.trim() == line(first).trim()) {
         return Vec::new();
     }
+
     let lines =
         (first..=last).map(line).filter(|it| !it.trim_start().starts_with('#')).take(MAX_QUOTED);
     lines.map(|it| it[indent(it).min(indent(line(first)))..].to_owned()).collect()

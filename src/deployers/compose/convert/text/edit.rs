@@ -22,6 +22,13 @@ fn has_text_keys(node: &Node) -> bool {
 /// The lines of a child of a block collection, without the comments and blank lines after it.
 type Lines = Range<usize>;
 
+/// A key that is written in a block mapping.
+struct Child<'n> {
+    /// `None` for a merge key.
+    entry: Option<&'n Entry>,
+    lines: Lines,
+}
+
 pub(super) struct Editor<'a> {
     /// It has only `\n` as line breaks, and ends with one.
     text: &'a str,
@@ -53,7 +60,8 @@ impl<'a> Editor<'a> {
     /// Returns the new text, and the aliases that lose their anchor in it. Fails unless the root is a block.
     pub(super) fn run(mut self, root: &Node) -> Option<(String, Vec<usize>)> {
         self.mapping(&self.document.root, root, &(0..self.text.len()), &[])?;
-        self.edits.sort_by_key(|it| it.0.start);
+        self.edits.sort_by_key(|(range, _)| range.start);
+
         let mut text = String::new();
         let mut done = 0;
         for (range, replacement) in &self.edits {
@@ -63,27 +71,21 @@ impl<'a> Editor<'a> {
         Some((text + &self.text[done..], self.orphans))
     }
 
+    /// Edits a block mapping key by key. Returns `None` if its layout does not allow that.
     fn mapping(&mut self, old: &Node, new: &Node, region: &Lines, path: &[&str]) -> Option<()> {
         let own: Vec<&Entry> =
             tree::entries(old).iter().filter(|it| it.key.via.is_none()).collect();
         let first = own.first().map_or(old.span(), |it| it.key.span).start();
         let column = first - self.line_start(first);
-        let mut starts: Vec<_> = own.iter().map(|it| (it.key.span.start(), Some(*it))).collect();
-        starts.extend(
-            self.lines_with(region, column, "<<").into_iter().map(|it| (it + column, None)),
-        );
-        starts.sort_by_key(|it| it.0);
-        starts.dedup_by_key(|it| it.0);
-        if !starts.iter().all(|it| self.text[self.line_start(it.0)..it.0] == " ".repeat(column)) {
-            return None;
-        }
-        let children = self.split(starts.iter().map(|it| it.0 - column).collect(), region);
-        let end = children.last()?.end;
-        let is_merge_kept = tree::entries(old)
-            .iter()
-            .all(|it| it.key.via.is_none() || it.key.is_text && new.get(&it.key.text).is_some())
-            && !starts.iter().zip(&children).any(|it| it.0.1.is_none() && self.has_inlined(it.1));
-        for ((_, entry), lines) in starts.iter().zip(&children) {
+        let children = self.children(&own, column, region)?;
+        let end = children.last()?.lines.end;
+
+        // A merge key can stay if all the keys that it brings in are still wanted.
+        let mut merged = tree::entries(old).iter().filter(|it| it.key.via.is_some());
+        let is_merge_kept = merged.all(|it| it.key.is_text && new.get(&it.key.text).is_some())
+            && !children.iter().any(|it| it.entry.is_none() && self.has_inlined(&it.lines));
+
+        for Child { entry, lines } in &children {
             match entry {
                 _ if self.is_over => return Some(()),
                 Some(entry) => self.entry(entry, new.get(&entry.key.text), lines, path),
@@ -91,9 +93,9 @@ impl<'a> Editor<'a> {
                 None => self.replace(lines, "", None),
             }
         }
-        for entry in
-            tree::entries(new).iter().filter(|it| own.iter().all(|own| own.key.text != it.key.text))
-        {
+
+        let is_unwritten = |entry: &&Entry| own.iter().all(|it| it.key.text != entry.key.text);
+        for entry in tree::entries(new).iter().filter(is_unwritten) {
             let is_merged = is_merge_kept
                 && old.get(&entry.key.text).is_some_and(|it| is_same(it, &entry.node));
             if !is_merged && !self.is_over {
@@ -105,75 +107,128 @@ impl<'a> Editor<'a> {
         Some(())
     }
 
+    /// Divides a mapping among its `own` entries and its merge keys. Returns `None` unless each
+    /// starts a line at `column`.
+    fn children<'n>(
+        &self,
+        own: &[&'n Entry],
+        column: usize,
+        region: &Lines,
+    ) -> Option<Vec<Child<'n>>> {
+        let mut keys: Vec<_> = own.iter().map(|it| (it.key.span.start(), Some(*it))).collect();
+        keys.extend(
+            self.lines_with(region, column, "<<").into_iter().map(|it| (it + column, None)),
+        );
+        keys.sort_by_key(|(start, _)| *start);
+        keys.dedup_by_key(|(start, _)| *start);
+
+        let indent = " ".repeat(column);
+        if keys.iter().any(|&(start, _)| self.text[self.line_start(start)..start] != indent) {
+            return None;
+        }
+
+        let lines = self.split(keys.iter().map(|(start, _)| start - column).collect(), region);
+        Some(
+            keys.into_iter().zip(lines).map(|((_, entry), lines)| Child { entry, lines }).collect(),
+        )
+    }
+
+    /// Gives an entry its `new` value, or removes it.
     fn entry(&mut self, old: &Entry, new: Option<&Node>, lines: &Lines, parent: &[&str]) {
-        let key = old.key.text.as_str();
         match new {
             Some(new) if old.key.is_text && is_same(&old.node, new) && !self.has_inlined(lines) => {
                 return;
             }
             Some(new) => {
-                let body = self.next_line(lines.start)..lines.end;
-                let is_block = old.key.is_text
-                    && old.node.place.via.is_none()
-                    && body.contains(&old.node.span().start())
-                    && !self.text[old.node.span().start()..].starts_with(['[', '{']);
-                let edited = match (&old.node.value, &new.value) {
-                    (Value::Map(_), Value::Map(map)) if is_block && !map.is_empty() => {
-                        self.mapping(&old.node, new, &body, &[parent, &[key]].concat())
-                    }
-                    (Value::List(old), Value::List(new)) if is_block && !new.is_empty() => {
-                        self.list(old, new, &body)
-                    }
-                    _ if old.key.is_text => self.scalar(&old.node, new),
-                    _ => None,
-                };
-                if edited.is_none() {
-                    let head = old.key.span.end()..old.node.span().start().min(body.start);
-                    let anchor =
-                        self.document.anchors.iter().find(|it| head.contains(&it.span.start()));
-                    let name = anchor.map(|it| format!(" &{}", it.name)).unwrap_or_default();
-                    let text =
-                        self.emitter.entry(key, &name, new, old.key.span.start() - lines.start);
-                    self.replace(lines, &text, anchor);
+                if self.edit_value(old, new, lines, parent).is_none() {
+                    self.rewrite_entry(old, new, lines);
                 }
             }
-            None => {
-                self.replace(lines, "", None);
-                let is_left_out = parent == ["services"] && self.left_out.contains(&key);
-                let opens = lines.start == 0 || self.text[..lines.start].ends_with("\n\n");
-                if let Some((range, comments)) = self.edits.last_mut() {
-                    if is_left_out {
-                        comments.clear();
-                    }
-                    if comments.is_empty()
-                        && opens
-                        && parent.len() < 2
-                        && self.text[range.end..].starts_with('\n')
-                    {
-                        range.start = range.start.saturating_sub(1);
-                        range.end += usize::from(lines.start == 0);
-                    }
-                }
-            }
+            None => self.remove_entry(&old.key.text, lines, parent),
         }
+
         self.is_over |=
             self.inlined.is_empty() && self.anchors_in(lines).any(|it| !it.uses.is_empty());
     }
 
+    /// Edits the value of an entry in place. Returns `None` if that is not possible.
+    fn edit_value(
+        &mut self,
+        old: &Entry,
+        new: &Node,
+        lines: &Lines,
+        parent: &[&str],
+    ) -> Option<()> {
+        if !old.key.is_text {
+            return None;
+        }
+
+        let body = self.next_line(lines.start)..lines.end;
+        let start = old.node.span().start();
+        let is_block = old.node.place.via.is_none()
+            && body.contains(&start)
+            && !self.text[start..].starts_with(['[', '{']);
+
+        match (&old.node.value, &new.value) {
+            (Value::Map(_), Value::Map(map)) if is_block && !map.is_empty() => {
+                self.mapping(&old.node, new, &body, &[parent, &[old.key.text.as_str()]].concat())
+            }
+            (Value::List(old), Value::List(new)) if is_block && !new.is_empty() => {
+                self.list(old, new, &body)
+            }
+            _ => self.scalar(&old.node, new),
+        }
+    }
+
+    /// Writes an entry anew, with the anchor that it had.
+    fn rewrite_entry(&mut self, old: &Entry, new: &Node, lines: &Lines) {
+        let head = old.key.span.end()..old.node.span().start().min(self.next_line(lines.start));
+        let anchor = self.document.anchors.iter().find(|it| head.contains(&it.span.start()));
+        let name = anchor.map(|it| format!(" &{}", it.name)).unwrap_or_default();
+
+        let text =
+            self.emitter.entry(&old.key.text, &name, new, old.key.span.start() - lines.start);
+        self.replace(lines, &text, anchor);
+    }
+
+    /// Removes an entry. Its comments stay, unless it is a service that is left out.
+    fn remove_entry(&mut self, key: &str, lines: &Lines, parent: &[&str]) {
+        self.replace(lines, "", None);
+        let Some((range, comments)) = self.edits.last_mut() else { return };
+        if parent == ["services"] && self.left_out.contains(&key) {
+            comments.clear();
+        }
+
+        // A section or an object between blank lines takes one of them along.
+        let has_gap_above = lines.start == 0 || self.text[..lines.start].ends_with("\n\n");
+        let has_gap_below = self.text[range.end..].starts_with('\n');
+        if comments.is_empty() && parent.len() < 2 && has_gap_above && has_gap_below {
+            range.start = range.start.saturating_sub(1);
+            range.end += usize::from(lines.start == 0);
+        }
+    }
+
+    /// Edits a block list item by item. Returns `None` if its layout does not allow that.
     fn list(&mut self, old: &[Node], mut new: &[Node], region: &Lines) -> Option<()> {
         let first =
             self.text[region.clone()].lines().find(|it| it.trim_start().starts_with('-'))?;
         let column = first.len() - first.trim_start().len();
         let children = self.split(self.lines_with(region, column, "-"), region);
-        let end = children.last().filter(|_| children.len() == old.len())?.end;
+        if children.len() != old.len() {
+            return None;
+        }
+        let end = children.last()?.end;
+
         let emitter = self.emitter;
         let written =
             |items: &[Node]| items.iter().map(|it| emitter.item(it, column)).collect::<String>();
         for (index, (item, lines)) in old.iter().zip(&children).enumerate() {
             if let Some(at) = new.iter().position(|it| it == item && !self.has_inlined(lines)) {
+                // The item stays, after the new ones that come before it.
                 self.edits.push((lines.start..lines.start, written(&new[..at])));
                 new = &new[at + 1..];
             } else if let Some(next) = new.first().filter(|it| !old[index + 1..].contains(it)) {
+                // The next wanted item is none of the later ones, so it takes this place.
                 if self.scalar(item, next).is_none() {
                     self.replace(lines, &written(&new[..1]), None);
                 }
@@ -182,6 +237,7 @@ impl<'a> Editor<'a> {
                 self.replace(lines, "", None);
             }
         }
+
         self.edits.push((end..end, written(new)));
         Some(())
     }
@@ -208,6 +264,7 @@ impl<'a> Editor<'a> {
             .filter(|it| !lines.contains(it))
             .collect();
         self.orphans.extend(uses);
+
         let head = &self.text[lines.clone()];
         let indent = &head[..head.len() - head.trim_start_matches(' ').len()];
         let comments = self.document.comments.iter().filter(|it| lines.contains(&it.span.start()));
@@ -231,7 +288,9 @@ impl<'a> Editor<'a> {
         let mut at = region.start;
         let mut starts = Vec::new();
         for line in self.text[region.clone()].split_inclusive('\n') {
-            starts.extend(line.starts_with(&prefix).then_some(at));
+            if line.starts_with(&prefix) {
+                starts.push(at);
+            }
             at += line.len();
         }
         starts

@@ -40,12 +40,14 @@ impl Emitter<'_> {
             Some(self.line(node, false))
                 .filter(|it| it.len() <= 2 || is_flow && it.len() <= MAX_FLOW)
         };
+
         let lines: String = match &node.value {
             Value::Null => String::new(),
             Value::List(_) | Value::Map(_) => {
                 if let Some(line) = line() {
                     return format!(" {line}\n");
                 }
+
                 let items =
                     node.as_list().unwrap_or_default().iter().map(|it| self.item(it, indent));
                 let entries = tree::entries(node).iter();
@@ -101,6 +103,7 @@ fn string(text: &str, in_flow: bool) -> String {
     if !is_ambiguous && reads_as(text, &Value::Text(text.to_owned()), in_flow) {
         return text.to_owned();
     }
+
     let escape = |character: char| match character {
         '"' | '\\' => format!("\\{character}"),
         '\n' => "\\n".to_owned(),
@@ -119,13 +122,16 @@ fn string(text: &str, in_flow: bool) -> String {
 
 /// Returns a text of several lines as a literal block, if that keeps it as it is.
 fn block(text: &str, indent: usize) -> Option<String> {
+    if !text.contains('\n') {
+        return None;
+    }
+
     let line = |it: &str| {
         if it.is_empty() { "\n".to_owned() } else { format!("{}{it}\n", " ".repeat(indent)) }
     };
     let header = if text.ends_with('\n') { " |\n" } else { " |-\n" };
-    let block = text
-        .contains('\n')
-        .then(|| header.to_owned() + &text.lines().map(line).collect::<String>())?;
+    let block = header.to_owned() + &text.lines().map(line).collect::<String>();
+
     let document = yaml::parse(SourceId::default(), &format!("a:{block}"));
     let is_same = document.errors.is_empty() && document.root.get("a")?.as_text() == Some(text);
     is_same.then_some(block)

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use swarm_plan_core::source::{SourceId, Sources, Span};
-use swarm_plan_core::yaml::{self, Comment, Document, Node};
+use swarm_plan_core::yaml::{self, Comment, Document, Entry, Node};
 
 use crate::deployers::compose::convert::text::comments::{insert, line_for};
 use crate::deployers::tree;
@@ -28,12 +28,14 @@ pub(super) fn add_comments(
     documents: &[&(SourceId, Document)],
     sources: &Sources,
 ) -> String {
-    if documents.iter().all(|it| it.1.comments.is_empty()) {
+    if documents.iter().all(|(_, document)| document.comments.is_empty()) {
         return text.to_owned();
     }
+
     let mut paths = BTreeMap::new();
     index(root, &[], &mut paths);
     let written = yaml::parse(SourceId::default(), text).root;
+
     let mut lines: BTreeMap<usize, Vec<String>> = BTreeMap::new();
     for (source, document) in documents {
         let mut keys = Vec::new();
@@ -79,28 +81,36 @@ impl Finder<'_> {
     /// Adds the keys that are written in `node`, in their order. `parent` is its path in the stack.
     fn collect(&self, node: &Node, parent: Option<&[String]>, keys: &mut Vec<Key>) {
         for entry in tree::entries(node).iter().filter(|it| it.key.via.is_none()) {
-            let name = &entry.key.text;
             let start = entry.key.span.start();
             let at = keys.len();
             let is_section = parent.is_some_and(<[_]>::is_empty);
-            let is_absent = parent.is_some_and(|it| it == ["services"])
-                && self.root.get("services").and_then(|it| it.get(name)).is_none();
-            let by_name = parent.filter(|_| !is_absent);
-            let by_name = by_name.map(|it| [it, std::slice::from_ref(name)].concat());
-            let by_place = [entry.key.span, entry.node.span()].into_iter();
-            let by_place = by_place.filter(|_| !is_section).find_map(|it| self.paths.get(&it));
-            let path = by_place.cloned().or(by_name);
+            let by_place = if is_section { None } else { self.path_by_place(entry) };
+            let path = by_place.or_else(|| self.path_by_name(parent?, &entry.key.text));
+
             let has_keys = entry.node.place.via.is_none() && entry.node.as_map().is_some();
             let end = if has_keys { start } else { entry.node.span().end() };
             keys.push(Key { start, end, path: path.clone() });
             if has_keys {
                 self.collect(&entry.node, path.as_deref(), keys);
             }
+
             // A comment above a section is about the part of it that this file has.
             if is_section && let Some(first) = keys[at + 1..].iter().find_map(|it| it.path.clone())
             {
                 keys[at].path = Some(first);
             }
         }
+    }
+
+    /// Returns where the key or the value of an entry has ended up in the stack.
+    fn path_by_place(&self, entry: &Entry) -> Option<KeyPath> {
+        [entry.key.span, entry.node.span()].iter().find_map(|it| self.paths.get(it)).cloned()
+    }
+
+    /// Returns the path of a key below `parent`, unless it is a service that the stack lacks.
+    fn path_by_name(&self, parent: &[String], name: &String) -> Option<KeyPath> {
+        let is_absent = parent == ["services"]
+            && self.root.get("services").and_then(|it| it.get(name)).is_none();
+        (!is_absent).then(|| [parent, std::slice::from_ref(name)].concat())
     }
 }

@@ -27,16 +27,20 @@ pub(super) fn write(
     let sources = &*converter.sources;
     let (source, first) = &documents[0];
     anchors::translate_extensions(&first.root, &mut root);
+
     let original = without_tags(&sources.get(*source).text, &first.root);
     let mut text = original.trim_start_matches('\u{feff}').replace("\r\n", "\n");
     if !text.ends_with('\n') {
         text.push('\n');
     }
+
     let emitter = Emitter { sources };
     let edited = edited(text.clone(), &root, &emitter, left_out);
     let text = edited.unwrap_or_else(|| rewritten(&text, &root, &emitter));
+
     let others = converter.compose_files[1..].iter();
-    let others: Vec<_> = others.filter_map(|id| documents.iter().find(|it| it.0 == *id)).collect();
+    let others: Vec<_> =
+        others.filter_map(|id| documents.iter().find(|(source, _)| source == id)).collect();
     merged::add_comments(&text, &root, &others, sources)
 }
 
@@ -61,10 +65,12 @@ fn edited(mut text: String, root: &Node, emitter: &Emitter, left_out: &[&str]) -
         if edit::is_same(&document.root, root) {
             return Some(text);
         }
+
         let editor = |inlined| Editor::new(&text, &document, emitter, left_out, inlined);
         let (mut next, orphans) = editor(Vec::new()).run(root)?;
         if !orphans.is_empty() {
-            next = editor(orphans).run(&document.root)?.0;
+            // These aliases would lose their anchor, so this round only writes out their values.
+            (next, _) = editor(orphans).run(&document.root)?;
         }
         if next == text {
             return None;
@@ -93,9 +99,12 @@ fn without_tags(text: &str, root: &Node) -> String {
                 let start = text.len() - rest.len();
                 ranges.push((start - usize::from(text[..start].ends_with(' ')), start + tag.len()));
             }
-            open.extend(Some(&entry.node).filter(|it| it.place.via.is_none()));
+            if entry.node.place.via.is_none() {
+                open.push(&entry.node);
+            }
         }
     }
+
     ranges.sort_unstable();
     ranges.dedup();
     for (start, end) in ranges.into_iter().rev() {
