@@ -55,7 +55,7 @@ pub(crate) struct JudgedStack<'a, 'b> {
 impl Deploys {
     /// Returns the deploys that the user has chosen.
     pub(crate) fn chosen(&self) -> impl Iterator<Item = &StackDeploy> {
-        self.all.iter().filter(|it| it.1).map(|it| &it.0)
+        self.all.iter().filter_map(|(deploy, is_chosen)| is_chosen.then_some(deploy))
     }
 
     /// Prepares and judges the chosen deploys on the nodes of `cluster`, and passes each that Docker accepts
@@ -66,31 +66,29 @@ impl Deploys {
     ///
     /// If a file of a chosen stack cannot be read.
     pub(crate) fn judge(
-        self,
+        mut self,
         cluster: Cluster,
         are_assumed: bool,
         mut accept: impl FnMut(JudgedStack),
     ) -> Result<(Arc<Swarm>, Vec<Rejected>), Error> {
-        let workspace = self.workspace.clone();
         let cluster = Arc::new(cluster);
-        let known = Some(&*cluster).filter(|_| !are_assumed);
+        let known = (!are_assumed).then_some(&*cluster);
+
+        // The first pass finds what each stack brings to the swarm.
         let mut entries = Vec::new();
         let mut chosen = Vec::new();
         let mut rejected = Vec::new();
-        for (deploy, is_chosen) in self.all {
+        for (deploy, is_chosen) in std::mem::take(&mut self.all) {
             if !is_chosen {
-                let member = deploy.member(&cluster, are_assumed, &workspace);
+                let member = deploy.member(&cluster, are_assumed, &self.workspace);
                 entries.extend(member.map(|it| deploy.entry(it, self.strongest)));
                 continue;
             }
-            let inputs = deploy.read_for(&cluster, &workspace)?;
-            let (mut sources, stack) = workspace.memory.load(&inputs);
+
+            let inputs = deploy.read_for(&cluster, &self.workspace)?;
+            let (mut sources, stack) = self.workspace.memory.load(&inputs);
             let stack = Mutex::new(Some(stack));
-            let context = Context {
-                loaded: Some(&stack),
-                is_inventory_half_read: self.is_inventory_half_read,
-                ..context(&inputs, known)
-            };
+            let context = Context { loaded: Some(&stack), ..self.context(&inputs, known) };
             let prepared = analysis::prepare(&mut sources, context);
             if let Some(verdict) = prepared.verdict.clone() {
                 let errors = errors(&prepared, &sources);
@@ -98,34 +96,53 @@ impl Deploys {
                 rejected.push(Rejected { inputs, refused, errors });
                 continue;
             }
+
             let member = member_of(&prepared, &sources, are_assumed);
             let entry = inputs.deploy.entry(member, self.strongest);
             chosen.push((entries.len(), Arc::clone(&entry.member), inputs));
             entries.push(entry);
         }
+
+        // The second pass judges each chosen stack in the complete swarm.
         let swarm = Swarm::new(entries, Arc::clone(&cluster));
         for (index, member, inputs) in chosen {
-            let (mut sources, stack) = workspace.memory.load(&inputs);
-            let stack = Mutex::new(Some(stack));
-            let in_swarm = StackInSwarm::new(&swarm, index);
-            let context = Context {
-                loaded: Some(&stack),
-                in_swarm: Some(&in_swarm),
-                is_swarm_current: true,
-                is_inventory_half_read: self.is_inventory_half_read,
-                ..context(&inputs, known)
-            };
-            let prepared = &analysis::prepare(&mut sources, context);
-            let inputs = &inputs;
-            let sources = &sources;
-            let scope = Scope { rules: Rules::Plan, simulation: None };
-            let judgment = &analysis::judge(prepared, sources, scope);
-            let concerns = &concerns(judgment);
-            let sign =
-                outcome::sign(judgment.diff.as_ref(), None, concerns.iter().map(|it| it.sign));
-            accept(JudgedStack { inputs, sources, prepared, concerns, member, index, sign });
+            self.judge_in_swarm(&inputs, member, &swarm, index, known, &mut accept);
         }
         Ok((swarm, rejected))
+    }
+
+    /// Judges the stack with this `index` in a swarm, and passes it to `accept`.
+    fn judge_in_swarm(
+        &self,
+        inputs: &Inputs,
+        member: Arc<Member>,
+        swarm: &Arc<Swarm>,
+        index: usize,
+        cluster: Option<&Cluster>,
+        accept: impl FnOnce(JudgedStack),
+    ) {
+        let (mut sources, stack) = self.workspace.memory.load(inputs);
+        let stack = Mutex::new(Some(stack));
+        let in_swarm = StackInSwarm::new(swarm, index);
+        let context = Context {
+            loaded: Some(&stack),
+            in_swarm: Some(&in_swarm),
+            is_swarm_current: true,
+            ..self.context(inputs, cluster)
+        };
+        let prepared = &analysis::prepare(&mut sources, context);
+
+        let scope = Scope { rules: Rules::Plan, simulation: None };
+        let judgment = &analysis::judge(prepared, &sources, scope);
+        let concerns = &concerns(judgment);
+        let sign = outcome::sign(judgment.diff.as_ref(), None, concerns.iter().map(|it| it.sign));
+        accept(JudgedStack { inputs, sources: &sources, prepared, concerns, member, index, sign });
+    }
+
+    /// Returns the context of a chosen deploy. `cluster` is `None` if the nodes are only assumed.
+    fn context<'a>(&self, inputs: &'a Inputs, cluster: Option<&'a Cluster>) -> Context<'a> {
+        let context = cluster.map_or_else(|| inputs.context(), |it| inputs.context_on(it));
+        Context { is_inventory_half_read: self.is_inventory_half_read, ..context }
     }
 }
 
@@ -154,8 +171,4 @@ fn errors(prepared: &Prepared, sources: &Sources) -> Vec<Finding> {
         finding.fails_deploy() && !is_of_nodes
     });
     findings
-}
-
-fn context<'a>(inputs: &'a Inputs, cluster: Option<&'a Cluster>) -> Context<'a> {
-    cluster.map_or_else(|| inputs.context(), |it| inputs.context_on(it))
 }

@@ -68,6 +68,7 @@ pub(crate) fn judge_after<T>(
     let context =
         Context { loaded: Some(&stack), ..context_after(inputs, old, in_swarm.as_ref(), scope) };
     let prepared = Refused::unless(analysis::prepare(&mut sources, context), &sources)?;
+
     let mut outcome =
         judge_change(&prepared, &sources, scope, &|diff| observe(inputs, old, &prepared, diff));
     let Some(reverts) = revert::find(inputs, old, &outcome) else {
@@ -145,15 +146,14 @@ fn complete(
     marks_from: Option<Severity>,
 ) {
     repair::add_harms(inputs, old, &mut outcome.report.findings);
-    if let Some(least) = marks_from {
-        review::mark_new(outcome, old, sources, inputs, least);
-        if let Some((diff, change)) = outcome.diff.as_ref().zip(outcome.report.change.as_ref()) {
-            let findings = &mut outcome.report.findings;
-            join_routes(findings, diff.name, &change.routes, |it| it.is_new);
-            findings
-                .iter_mut()
-                .filter(|it| it.is_new)
-                .for_each(|it| it.cut_off(diff, &prepared.stack));
+    let Some(least) = marks_from else { return };
+    review::mark_new(outcome, old, sources, inputs, least);
+
+    if let (Some(diff), Some(change)) = (&outcome.diff, &outcome.report.change) {
+        let findings = &mut outcome.report.findings;
+        join_routes(findings, diff.name, &change.routes, |it| it.is_new);
+        for finding in findings.iter_mut().filter(|it| it.is_new) {
+            finding.cut_off(diff, &prepared.stack);
         }
     }
 }
@@ -166,10 +166,14 @@ pub(crate) fn judge_refused<T>(
     rules: Rules,
     work: impl FnOnce(&Prepared, Vec<Finding>) -> T,
 ) -> Option<T> {
-    old.stack.as_ref().filter(|it| it.is_refused)?;
+    if !old.stack.as_ref()?.is_refused {
+        return None;
+    }
+
     let mut sources = inputs.sources.clone();
     let context = Context { depth: Depth::Surroundings, ..inputs.context_on(old.on(inputs)) };
     let prepared = analysis::prepare(&mut sources, context);
+
     let scope = Scope { rules, simulation: None };
     let outcome =
         judge_change(&prepared, &sources, scope, &|diff| observe(inputs, old, &prepared, diff));
@@ -192,6 +196,7 @@ fn observe(inputs: &Inputs, old: &OldState, prepared: &Prepared, diff: &Diff) ->
         ChangeFacts { routes, ..ChangeFacts::default() }
     };
     let mut facts = old.effect.as_ref().map_or_else(of_deploy, |it| it.facts.clone());
+
     // The editor shows what an edit of the open files does, and cannot wait for a search of the others.
     if let Some(files) = old.stack.as_ref().and_then(OldStack::files)
         && !inputs.in_editor
@@ -201,6 +206,7 @@ fn observe(inputs: &Inputs, old: &OldState, prepared: &Prepared, diff: &Diff) ->
     if let Some(old) = old.stack.as_ref().and_then(|it| it.inputs.as_ref()) {
         facts.overridden = inputs.overridden_edits(stack, old);
     }
+
     ChangeFacts {
         is_asked: true,
         is_inventory_half_read: prepared.context.is_inventory_half_read,
@@ -228,13 +234,16 @@ pub(crate) fn judge_unchanged<T>(
     let (mut sources, stack) = inputs.to_prepare(parsed);
     let context = Context { contents: Contents::Read, loaded: Some(&stack), ..inputs.context() };
     let prepared = analysis::prepare(&mut sources, context);
+
     if prepared.verdict.is_some() || context.running().is_some() {
         return None;
     }
+
     let scope = Scope { rules: Rules::Verdict, simulation };
     let mut outcome = analysis::judge(&prepared, &sources, scope);
     let running = running(old_name, &prepared.specs);
     outcome.diff = Some(diff::unchanged(&inputs.name, &prepared.specs, &running));
+
     // Whether such a problem fails the deploy depends on the tasks that already run.
     let needs_plan = |it: &Finding| {
         let is_of_capacity = rules::traits(it.rule).depends_on_capacity;
@@ -243,6 +252,7 @@ pub(crate) fn judge_unchanged<T>(
     if outcome.concerns().iter().any(|it| needs_plan(it.finding)) {
         return None;
     }
+
     outcome.report.change = Some(ChangeFacts { is_asked: true, ..ChangeFacts::default() }.into());
     work(&prepared, &outcome, &sources)
 }
@@ -261,22 +271,17 @@ pub(crate) fn not_checked(
     let mut part = stack.clone();
     part.services.retain(|it| changed.contains(it.name.value.as_str()));
     let mut gaps = inputs.not_checked(&part, sources, is_placed);
+
     // A lookup also decides whether an unchanged service restarts.
     gaps.add(Kind::ImageLookups, lookups::failures(stack, sources));
     if may_hide_objects(&old.running.name) {
         let created = diff.changes().filter(|it| it.outcome == diff::Outcome::Create);
         gaps.add(Kind::HiddenObjects, created.map(|it| &it.name));
     }
-    let flags = inputs.deploy.flags();
     if inputs.deploy.method.tool().has_switches() {
-        let left = diff.left.iter().filter(|it| it.object == diff::Object::Service);
-        gaps.add(Kind::PruneSwitch, left.filter(|_| flags.prune.is_none()).map(|it| &it.name));
-        let kept = diff
-            .changes()
-            .filter(|it| it.object == diff::Object::Service && it.outcome < diff::Outcome::Create);
-        let may_pull = flags.resolve_image.is_none() && old.stack.is_none();
-        gaps.add(Kind::PullSwitch, kept.filter(|_| may_pull).map(|it| &it.name));
+        add_unknown_switches(&mut gaps, inputs, old, diff);
     }
+
     // Both sides have the same name, whatever it is.
     if old.stack.is_some() {
         gaps.remove(Kind::StackName);
@@ -286,6 +291,7 @@ pub(crate) fn not_checked(
             gaps.remove(kind);
         }
     }
+
     if let Some(files) = old.stack.as_ref().and_then(OldStack::files) {
         gaps.add(Kind::UnreadParts, inputs.large_mounts(stack, files, &|it| changed.contains(it)));
     }
@@ -296,4 +302,19 @@ pub(crate) fn not_checked(
         gaps.add(Kind::RunningState, [&inputs.name]);
     }
     gaps
+}
+
+/// Adds the services whose fate depends on a switch of the deploy tool that is not known.
+fn add_unknown_switches(gaps: &mut NotChecked, inputs: &Inputs, old: &OldState, diff: &Diff) {
+    let flags = inputs.deploy.flags();
+    if flags.prune.is_none() {
+        let left = diff.left.iter().filter(|it| it.object == Object::Service);
+        gaps.add(Kind::PruneSwitch, left.map(|it| &it.name));
+    }
+
+    if flags.resolve_image.is_none() && old.stack.is_none() {
+        let services = diff.changes().filter(|it| it.object == Object::Service);
+        let kept = services.filter(|it| it.outcome < diff::Outcome::Create);
+        gaps.add(Kind::PullSwitch, kept.map(|it| &it.name));
+    }
 }

@@ -69,6 +69,7 @@ fn services(old: &StackDeploy, files: &Texts, kept: &BTreeSet<String>) -> Vec<Ru
     let Ok(inputs) = old.without_nodes().read_from(&Workspace::of(files.clone())) else {
         return Vec::new();
     };
+
     let context = Context { depth: Depth::Specs, ..inputs.context() };
     let mut specs = prepare(&mut inputs.sources.clone(), context).specs;
     specs.services.retain(|key, spec| {

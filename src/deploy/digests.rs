@@ -20,8 +20,10 @@ pub(crate) fn reasons(prepared: &Prepared, running: &Running) -> BTreeMap<String
     let reasons = stack.services.iter().filter_map(|service| {
         let new = specs.services.get(&service.name.value)?;
         let old = &running.services.get(&new.name)?.spec;
-        let is_same = old.labels.get(IMAGE_LABEL) == new.labels.get(IMAGE_LABEL);
-        let found = stack.images.facts(service).filter(|_| is_same)?;
+        if old.labels.get(IMAGE_LABEL) != new.labels.get(IMAGE_LABEL) {
+            return None;
+        }
+        let found = stack.images.facts(service)?;
         Some((new.name.clone(), reason(old, new, found, facts.of(new).drops_digest)?))
     });
     reasons.collect()
@@ -40,6 +42,7 @@ fn reason(
     if old.name() != new.name() || tag(&old) != tag(&new) {
         return Some(CHANGED_BY_HAND);
     }
+
     Some(match (old.digest, new.digest) {
         (None, Some(_)) => "the service runs without a digest, and the deploy adds it",
         (Some(old), Some(new)) if old.text != new.text => "the tag now points to another image",

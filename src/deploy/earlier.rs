@@ -55,6 +55,15 @@ enum Likeness {
 }
 
 impl Likeness {
+    const STRONGEST_FIRST: [Self; 6] = [
+        Self::LabelAndFiles,
+        Self::Inputs,
+        Self::NameAndFiles,
+        Self::KnownName,
+        Self::Files,
+        Self::Name,
+    ];
+
     /// The parts that must be equal.
     fn key(self, stack: &Identity) -> (&str, &[String]) {
         match self {
@@ -157,7 +166,8 @@ impl EarlierProject {
         let files = self.old_paths(new);
         let shared = |it: &Deployment| it.files.iter().filter(|it| files.contains(it)).count();
         let counts = self.project.stacks.iter().map(shared).enumerate();
-        Some(counts.filter(|it| it.1 > 0).max_by_key(|it| it.1)?.0)
+        let (index, count) = counts.max_by_key(|(_, count)| *count)?;
+        (count > 0).then_some(index)
     }
 
     /// A deploy like `new` of the files that it had in the revision, if all existed. Fails if their settings cannot
@@ -227,39 +237,20 @@ impl EarlierProject {
 
     /// Returns the index of the earlier stack for each of today's, and marks these stacks as matched.
     /// Better evidence is used first, so that a new stack cannot take the past of another one.
-    #[expect(clippy::disallowed_methods, reason = "paths are relative to where the user is")]
     pub(super) fn pair(&mut self, deploys: &[StackDeploy]) -> Vec<Option<usize>> {
-        let identity = |deploy: &StackDeploy| {
-            let files = self.old_paths(deploy);
-            let env_files = deploy.all_env_files().filter_map(|it| std::path::absolute(it).ok());
-            let env_files = env_files.map(|it| self.project.relative(&it)).collect();
-            let name = deploy.stack_name();
-            let label = deploy.label();
-            Identity { name, is_guess: deploy.name.is_none(), files, label, env_files }
-        };
-        let today: Vec<Identity> = deploys.iter().map(identity).collect();
-        let identity = |(index, stack): (usize, &Deployment)| Identity {
-            label: self.project.label(index),
-            env_files: stack.env_files.clone(),
-            name: name_of(&self.project.root, stack).unwrap_or_default(),
-            is_guess: stack.name.is_none(),
-            files: stack.files.clone(),
-        };
-        let earlier: Vec<Identity> = self.project.stacks.iter().enumerate().map(identity).collect();
+        let today: Vec<_> = deploys.iter().map(|it| self.identity_today(it)).collect();
+        let earlier: Vec<_> =
+            (0..self.project.stacks.len()).map(|it| self.identity_at(it)).collect();
+
         let mut matches = vec![None; today.len()];
-        for evidence in [
-            Likeness::LabelAndFiles,
-            Likeness::Inputs,
-            Likeness::NameAndFiles,
-            Likeness::KnownName,
-            Likeness::Files,
-            Likeness::Name,
-        ] {
+        for evidence in Likeness::STRONGEST_FIRST {
             let mut candidates: FxHashMap<_, Vec<usize>> = FxHashMap::default();
             for &index in &self.unmatched {
                 candidates.entry(evidence.key(&earlier[index])).or_default().push(index);
             }
-            for (new, found) in today.iter().zip(&mut matches).filter(|it| it.1.is_none()) {
+
+            for (new, found) in today.iter().zip(&mut matches).filter(|(_, found)| found.is_none())
+            {
                 let Some(indices) = candidates.get_mut(&evidence.key(new)) else { continue };
                 let position = indices.iter().position(|it| evidence.applies(&earlier[*it], new));
                 *found = position.map(|it| indices.remove(it));
@@ -267,6 +258,31 @@ impl EarlierProject {
             self.unmatched = candidates.into_values().flatten().collect();
         }
         matches
+    }
+
+    /// The identity of one of today's deploys, with the paths that its stack files had in the revision.
+    #[expect(clippy::disallowed_methods, reason = "paths are relative to where the user is")]
+    fn identity_today(&self, deploy: &StackDeploy) -> Identity {
+        let env_files = deploy.all_env_files().filter_map(|it| std::path::absolute(it).ok());
+        Identity {
+            name: deploy.stack_name(),
+            is_guess: deploy.name.is_none(),
+            files: self.old_paths(deploy),
+            label: deploy.label(),
+            env_files: env_files.map(|it| self.project.relative(&it)).collect(),
+        }
+    }
+
+    /// The identity of the revision's stack at an index.
+    fn identity_at(&self, index: usize) -> Identity {
+        let stack = &self.project.stacks[index];
+        Identity {
+            name: name_of(&self.project.root, stack).unwrap_or_default(),
+            is_guess: stack.name.is_none(),
+            files: stack.files.clone(),
+            label: self.project.label(index),
+            env_files: stack.env_files.clone(),
+        }
     }
 
     /// The indexes of the unmatched stacks that have a file below an absolute directory.
@@ -335,6 +351,7 @@ impl StackDeploy {
         if self.settings.is_none() && new.settings.is_some() {
             self.method.tool = new.method.tool;
         }
+
         if is_listed(new) && !is_listed(&self) {
             if self.from == Some(Origin::Look) {
                 self.sourced.clone_from(&new.sourced);
@@ -383,8 +400,12 @@ impl StackDeploy {
             shared: false,
             ..it.unknown.clone()
         };
-        (&self.files, &self.sourced, &self.env_files) == (&new.files, &new.sourced, &new.env_files)
-            && (&self.given, &self.method) == (&new.given, &new.method)
+
+        self.files == new.files
+            && self.sourced == new.sourced
+            && self.env_files == new.env_files
+            && self.given == new.given
+            && self.method == new.method
             && self.rendering == new.rendering
             && unknown(self) == unknown(new)
     }

@@ -41,14 +41,17 @@ pub(crate) fn exposed_ports(judged: &JudgedStack) -> Vec<ExposedPort> {
     if stack.services.iter().all(|it| it.ports.is_empty()) {
         return Vec::new();
     }
+
     let report = analysis::judge(judged.prepared, judged.sources, Scope::default()).report;
     let is_objection =
         |it: &&Finding| it.severity >= Severity::Warning && it.harm() == Harm::Exposure;
+
     let mut found = Vec::new();
     for finding in report.findings.iter().filter(is_objection) {
         let Some(service) = finding.service.as_ref().and_then(|it| stack.service(it)) else {
             continue;
         };
+
         for port in ports_of(finding, service, stack) {
             let published = match Field::of(&port.published) {
                 Field::Known(it) => u16::try_from(it.value).ok().filter(|it| *it > 0),
@@ -81,6 +84,7 @@ fn ports_of<'a>(finding: &Finding, service: &'a Named<Service>, stack: &Stack) -
     if !pointed_at.is_empty() || finding.rule != rules::id::INSECURE_ADMIN_INTERFACE {
         return pointed_at;
     }
+
     let open = rules::admin_ports(service, stack);
     let is_open = |port: &&Port| port.target.as_ref().is_some_and(|it| open.contains(&it.value));
     service.ports.iter().filter(is_open).collect()

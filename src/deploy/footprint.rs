@@ -39,16 +39,20 @@ impl Created {
             let all = all.iter().filter(|it| is_true(&it.external) == external);
             all.map(|it| real(&it.name, it.value.name.as_ref())).collect()
         };
+
         // Docker creates only the networks that services use.
         let attached = stack.services.iter().flat_map(|it| &it.networks);
         let mut used: BTreeSet<&str> = attached.map(|it| it.name.as_str()).collect();
-        used.extend(stack.services.iter().any(|it| it.networks.is_empty()).then_some("default"));
+        if stack.services.iter().any(|it| it.networks.is_empty()) {
+            used.insert("default");
+        }
         let networks = used.into_iter().filter_map(|key| {
             let declared =
                 stack.networks.iter().find(|it| it.name.value == key).map(|it| &it.value);
             let is_wanted = declared.is_some_and(|it| is_true(&it.external)) == external;
             is_wanted.then(|| real(key, declared.and_then(|it| it.name.as_ref())))
         });
+
         Self {
             networks: networks.collect(),
             secrets: objects(&stack.secrets),
@@ -67,6 +71,7 @@ impl Created {
                 networks.entry(name.clone()).or_insert_with(|| "swarm".to_owned());
             }
         }
+
         let lists =
             [(&mut existing.secrets, &self.secrets), (&mut existing.configs, &self.configs)];
         for (list, created) in lists {
@@ -166,24 +171,32 @@ impl Footprint {
         workspace: &Workspace,
     ) -> (Self, Option<Loaded>) {
         // Stacks can share their first file.
-        let Some(last) = deploy.files.last().filter(|_| deploy.is_repeatable()) else {
+        let Some(last) = deploy.files.last() else { return Default::default() };
+        if !deploy.is_repeatable() {
             return Default::default();
-        };
+        }
+
+        // If the inventory cannot be read here, the neighbors still get the stack without it.
         let is_whole = purpose != Purpose::None && deploy.can_load_ahead();
-        let whole = is_whole.then(|| Loaded::read(deploy.clone(), workspace).ok()).flatten();
+        let whole = if is_whole { Loaded::read(deploy.clone(), workspace).ok() } else { None };
         let purpose = if whole.is_some() { purpose } else { Purpose::None };
         let Some(loaded) = whole.or_else(|| Loaded::read(deploy.without_nodes(), workspace).ok())
         else {
             return Default::default();
         };
+
         let Loaded { inputs, stack, .. } = &loaded;
         // An editor has absolute paths, which are too long for a message.
-        let file = last.file_name().filter(|_| inputs.in_editor).unwrap_or(last.as_os_str());
+        let file = match last.file_name() {
+            Some(name) if inputs.in_editor => name,
+            _ => last.as_os_str(),
+        };
         let [created, needed] = [false, true].map(|it| Created::of(stack, &inputs.name, it));
-        let routing = traefik::read(stack, &inputs.deploy.method.builds, &*inputs.disk.0);
+        let routing = traefik::read(stack, &inputs.deploy.method.builds, inputs.tree());
         let is_small = inputs.size() < MAX_KEPT_BYTES;
         let stack = Arc::new(of_stack(stack, &inputs.name, &file.to_string_lossy()));
         let footprint = Self { stack, routing, created, needed, member: None };
+
         match purpose {
             Purpose::Simulation => {
                 let member = member(&loaded.inputs, loaded.sources, loaded.stack);

@@ -7,7 +7,7 @@ use std::sync::{Arc, Mutex};
 
 use swarm_plan_core::cluster::{self, Cluster};
 use swarm_plan_core::hidden::{self, Hidden};
-use swarm_plan_core::source::{SourceId, Sources};
+use swarm_plan_core::source::{Files, SourceId, Sources};
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::environment::{Environment, Given};
 use swarm_plan_core::swarm::convert::Existing;
@@ -83,6 +83,12 @@ impl Inputs {
         Self { environment: self.environment.with(given), ..self.clone() }
     }
 
+    /// The file system that the deploy was read from.
+    pub(super) fn tree(&self) -> &(dyn Files + Send + Sync) {
+        let SharedFiles(files) = &self.disk;
+        &**files
+    }
+
     /// The size of the stack files in bytes.
     pub(super) fn size(&self) -> usize {
         self.files.iter().map(|it| self.sources.get(*it).text.len()).sum()
@@ -94,7 +100,7 @@ impl Inputs {
             files: &self.files,
             working_dir: &self.working_dir,
             environment: &self.environment,
-            disk: &*self.disk.0,
+            disk: self.tree(),
             levels: &self.deploy.levels,
             stack_name: &self.name,
             existing: &self.existing,

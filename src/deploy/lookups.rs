@@ -45,10 +45,11 @@ pub(crate) fn enable(
         deploy.images = option.or(deploy.images);
         deploy.lookups = Lookups {
             reads_registries: deploy.images == Some(true),
-            manager: manager.clone().filter(|_| deploy.images != Some(false)),
+            manager: if deploy.images == Some(false) { None } else { manager.clone() },
             quiet,
         };
     }
+
     if deploys.len() > 1 {
         read_together(deploys, files, quiet);
     }
@@ -61,6 +62,7 @@ fn read_together(deploys: &[StackDeploy], files: &Texts, quiet: bool) {
         let mut paths = deploy.files.iter().chain(deploy.all_env_files());
         !paths.any(|it| is_stdin(it) || disk::is_handed_over(it))
     };
+
     let workspace = Workspace::of(Arc::clone(files));
     let mut names = BTreeSet::new();
     for deploy in deploys.iter().filter(|it| it.lookups.reads_registries).filter(is_repeatable) {
@@ -88,6 +90,7 @@ impl Inputs {
                 expiry: login.expiry.clone(),
             }
         });
+
         // Without a script, the command line of `--live` stands for that of the deploy.
         let is_flag_absent = lookups.manager.is_some() && self.deploy.script().is_none();
         let mut known = DeployImages {
@@ -97,6 +100,7 @@ impl Inputs {
             logins: logins.collect(),
             ..DeployImages::default()
         };
+
         if lookups.reads_registries || lookups.manager.is_some() {
             let mut inputs = self.clone();
             let stack = &inputs.load();
@@ -110,6 +114,7 @@ impl Inputs {
                 quiet: lookups.quiet,
             });
         }
+
         self.environment = self.environment.with_images(known);
         self
     }

@@ -39,6 +39,13 @@ fn key_of(deploy: &StackDeploy) -> StackKey {
     (deploy.files.clone(), deploy.name.clone(), deploy.id.clone())
 }
 
+/// A whole stack, with the deploy and the sources that it was loaded from.
+struct WholeStack {
+    deploy: StackDeploy,
+    sources: Sources,
+    stack: Stack,
+}
+
 type Shared<K, T> = Mutex<FxHashMap<K, Arc<T>>>;
 
 /// The inventories and stacks that a workspace has parsed. Each is used only while its inputs are the same.
@@ -47,8 +54,8 @@ pub(crate) struct Memory {
     inventories: Mutex<Inventories>,
     /// A stack can be kept twice: with and without the objects that earlier deploys create.
     stacks: Shared<(StackKey, Arc<Created>), KeptStack>,
-    /// The loaded stacks, each with its deploy and its sources. `None` unless the files cannot change.
-    loaded: Option<Shared<StackKey, (StackDeploy, Sources, Stack)>>,
+    /// `None` unless the files cannot change.
+    loaded: Option<Shared<StackKey, WholeStack>>,
 }
 
 impl std::fmt::Debug for Memory {
@@ -88,31 +95,40 @@ impl Memory {
         let deploy = &inputs.deploy;
         let is_kept =
             inputs.size() < MAX_KEPT_BYTES && deploy.lookups.are_off() && deploy.exported.is_none();
-        let Some(all) = self.loaded.as_ref().filter(|_| is_kept) else { return load() };
+        let all = match &self.loaded {
+            Some(all) if is_kept => all,
+            _ => return load(),
+        };
+
         let all = || all.lock().unwrap_or_else(PoisonError::into_inner);
         let key = key_of(deploy);
         let known = all().get(&key).cloned();
-        let known = known
-            .filter(|it| it.0.loads_like(deploy) && it.2.release == inputs.environment.release());
-        let known = known.unwrap_or_else(|| {
-            let (sources, stack) = load();
-            let loaded = Arc::new((deploy.clone(), sources, stack));
-            all().insert(key, Arc::clone(&loaded));
-            loaded
-        });
-        (known.1.clone(), known.2.clone())
+        if let Some(known) = known
+            && known.deploy.loads_like(deploy)
+            && known.stack.release == inputs.environment.release()
+        {
+            return (known.sources.clone(), known.stack.clone());
+        }
+
+        let (sources, stack) = load();
+        let loaded = Arc::new(WholeStack { deploy: deploy.clone(), sources, stack });
+        all().insert(key, Arc::clone(&loaded));
+        (loaded.sources.clone(), loaded.stack.clone())
     }
 
     /// Returns the result of `parse` for the text of an inventory.
     pub(super) fn nodes(
         &self,
-        (name, source): (&str, SourceId),
+        name: &str,
+        source: SourceId,
         text: &str,
         parse: impl FnOnce() -> ParsedNodes,
     ) -> Arc<ParsedNodes> {
         let mut all = self.inventories.lock().unwrap_or_else(PoisonError::into_inner);
         let key = (name.to_owned(), source);
-        if let Some((_, known)) = all.get(&key).filter(|it| it.0 == text) {
+        if let Some((known_text, known)) = all.get(&key)
+            && known_text == text
+        {
             return Arc::clone(known);
         }
         let parsed = Arc::new(parse());
@@ -133,9 +149,12 @@ impl Workspace {
         if let Some(known) = known.filter(is_current) {
             return Arc::clone(&known.footprint);
         }
+
         let files = Arc::new(Recorded::new(Arc::clone(&self.files), Record::default()));
         let recording = Self { inventories: files.clone(), ..self.with_files(files.clone()) };
-        let footprint = Arc::new(Footprint::load(deploy, purpose, &recording).0);
+        let (footprint, _) = Footprint::load(deploy, purpose, &recording);
+        let footprint = Arc::new(footprint);
+
         let kept = KeptStack {
             deploy: deploy.clone(),
             record: files.take_record(),
@@ -157,6 +176,8 @@ impl StackDeploy {
             && has_same_settings
             && self.levels.object_names() == other.levels.object_names()
             && self.live.is_some() == other.live.is_some()
-            && (&self.nodes, &self.from, self.strict) == (&other.nodes, &other.from, other.strict)
+            && self.nodes == other.nodes
+            && self.from == other.from
+            && self.strict == other.strict
     }
 }

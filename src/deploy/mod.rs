@@ -186,6 +186,7 @@ impl StackDeploy {
             from: Some(stack.from.clone()),
             ..Self::default()
         };
+
         if let Some(configuration) = configuration {
             deploy.configure(configuration);
         }
@@ -193,6 +194,7 @@ impl StackDeploy {
             deploy.rendering.placeholders.extend(project.declarations.later_placeholders(file));
             deploy.is_declared = is_listed && project.declarations.are_complete_at(file);
         }
+
         if let Some(entry) = facts.entry {
             let method = &mut deploy.method;
             let listed = entry.deploy;
@@ -287,7 +289,10 @@ impl StackDeploy {
 
     /// The script or list that deploys the stack, as a path from the repository's root.
     pub(crate) fn script(&self) -> Option<&str> {
-        self.from.as_ref().and_then(deployed_by).filter(|_| self.evidence == Evidence::Deployed)
+        if self.evidence != Evidence::Deployed {
+            return None;
+        }
+        self.from.as_ref().and_then(deployed_by)
     }
 
     /// Whether the search took its files for a stack, although no command names them.

@@ -25,10 +25,12 @@ pub(crate) fn link(
     if deploys.len() + others.len() < 2 {
         return BTreeMap::new();
     }
+
     let Related { footprints, mut loaded, swarms } = relate(deploys, others, false, workspace);
     for (at, it) in &mut loaded {
         it.update_neighbors(&deploys[*at]);
     }
+
     let all: Vec<&StackDeploy> = deploys.iter().chain(others).collect();
     let strongest = all.iter().map(|it| it.evidence).max().unwrap_or_default();
     let mut places = Vec::new();
@@ -41,6 +43,7 @@ pub(crate) fn link(
         let joined = together::join_swarm(&members, &known, strongest, workspace);
         places.extend(swarm.iter().copied().zip(joined));
     }
+
     for (at, in_swarm) in places {
         if let Some(deploy) = deploys.get_mut(at) {
             deploy.in_swarm = in_swarm;
@@ -73,6 +76,7 @@ struct Related {
     swarms: Vec<Vec<usize>>,
 }
 
+/// Loads the stacks that may share a swarm, and tells the `deploys` their neighbors and the objects that these create.
 fn relate(
     deploys: &mut [StackDeploy],
     others: &[StackDeploy],
@@ -81,25 +85,8 @@ fn relate(
 ) -> Related {
     let all: Vec<&StackDeploy> = deploys.iter().chain(others).collect();
     let is_live = deploys.iter().any(|it| it.live.is_some());
-    let homes: Vec<Home> = all.iter().map(|it| home(it, is_live)).collect();
-    let mentions: Vec<_> = homes.iter().map(|it| mentions_networks(it, workspace)).collect();
-    let has_external = mentions.iter().any(|it| it.1);
-    let members =
-        homes.into_iter().zip(&all).zip(mentions).map(|((home, deploy), (networks, _))| Member {
-            home,
-            routes: deploy.site().routes.to_vec(),
-            may_share_network: networks && has_external,
-            evidence: deploy.evidence,
-            is_declared: deploy.is_declared,
-            is_for_development: deploy.node_signs.is_for_development,
-            place: match &deploy.from {
-                Some(Origin::Deployed { path, line } | Origin::Settings { path, line }) => {
-                    Some((path.clone(), *line))
-                }
-                _ => None,
-            },
-        });
-    let members: Arc<[Member]> = members.collect();
+    let members = members(&all, is_live, workspace);
+
     let inventories: BTreeSet<_> = deploys.iter().filter_map(|it| it.nodes.as_ref()).collect();
     let load = |deploy: &StackDeploy, at: usize| {
         let purpose = match &deploy.nodes {
@@ -114,6 +101,7 @@ fn relate(
         let (footprint, loaded) = Footprint::load(deploy, purpose, workspace);
         (Arc::new(footprint), loaded)
     };
+
     let mut footprints = BTreeMap::new();
     let mut loaded = BTreeMap::new();
     let related = related_stacks(Arc::clone(&members), deploys.len(), needs_swarms, |indices| {
@@ -124,17 +112,16 @@ fn relate(
         }
         footprints.values().map(|it: &Arc<Footprint>| Arc::clone(&it.stack)).collect()
     });
+
     let objects = Objects::new(&members, &footprints);
     // Docker may refuse a service only for lack of an object that an earlier deploy creates.
-    let refused = footprints
-        .iter()
-        .filter(|(_, it)| it.member.as_ref().is_some_and(|it| it.has_refused_services))
-        .map(|(at, _)| (*at, objects.created(*at)))
-        .filter(|(_, created)| *created != Created::default());
-    let reloaded = in_parallel(refused.collect(), |(at, created)| {
+    let refused = objects.created_for_refused();
+    let reloaded = in_parallel(refused, |(at, created)| {
         let deploy = StackDeploy { created_earlier: Arc::new(created), ..all[at].clone() };
-        (at, load(&deploy, at).0)
+        let (footprint, _) = load(&deploy, at);
+        (at, footprint)
     });
+
     for (at, (deploy, neighbors)) in deploys.iter_mut().zip(related.neighbors).enumerate() {
         deploy.created_earlier = Arc::new(objects.created(at));
         neighbors.set_routing(footprints.iter().map(|(at, it)| (*at, it.routing.clone())));
@@ -142,6 +129,33 @@ fn relate(
     }
     footprints.extend(reloaded);
     Related { footprints, loaded, swarms: related.swarms }
+}
+
+/// Describes the deploys for the search for their swarms, without loading them.
+fn members(deploys: &[&StackDeploy], is_live: bool, workspace: &Workspace) -> Arc<[Member]> {
+    let homes: Vec<Home> = deploys.iter().map(|it| home(it, is_live)).collect();
+    let mentions: Vec<_> = homes.iter().map(|it| mentions(it, workspace)).collect();
+    let has_external = mentions.iter().any(|it| it.external);
+
+    let mut members = Vec::new();
+    for ((home, deploy), mentions) in homes.into_iter().zip(deploys).zip(mentions) {
+        let place = match &deploy.from {
+            Some(Origin::Deployed { path, line } | Origin::Settings { path, line }) => {
+                Some((path.clone(), *line))
+            }
+            _ => None,
+        };
+        members.push(Member {
+            home,
+            routes: deploy.site().routes.to_vec(),
+            may_share_network: mentions.networks && has_external,
+            evidence: deploy.evidence,
+            is_declared: deploy.is_declared,
+            is_for_development: deploy.node_signs.is_for_development,
+            place,
+        });
+    }
+    members.into()
 }
 
 /// The networks, secrets and configs that deploys create and need.
@@ -165,6 +179,18 @@ impl<'a> Objects<'a> {
         Self { members, footprints, creators }
     }
 
+    /// Returns each deploy with a refused service for which another may create objects, with these objects.
+    fn created_for_refused(&self) -> Vec<(usize, Created)> {
+        self.footprints
+            .iter()
+            .filter(|(_, footprint)| {
+                footprint.member.as_ref().is_some_and(|it| it.has_refused_services)
+            })
+            .map(|(at, _)| (*at, self.created(*at)))
+            .filter(|(_, created)| *created != Created::default())
+            .collect()
+    }
+
     /// Returns the objects that a deploy needs and that another may create before it.
     fn created(&self, own: usize) -> Created {
         let Some(footprint) = self.footprints.get(&own) else { return Created::default() };
@@ -173,6 +199,7 @@ impl<'a> Objects<'a> {
             let other = &self.members[*at];
             *at != own && member.tie(other).is_some() && !member.is_before(other)
         };
+
         let lists = footprint.needed.lists();
         let [networks, secrets, configs] = [0, 1, 2].map(|kind| {
             let is_created = |it: &&String| {
@@ -208,12 +235,16 @@ fn home(deploy: &StackDeploy, is_live: bool) -> Home {
     }
 }
 
-/// Returns whether the files of a stack have the words `networks` and `external`. A stack without them
-/// need not be loaded to find its networks.
-fn mentions_networks(home: &Home, workspace: &Workspace) -> (bool, bool) {
+/// Which of these words the files of a stack have. A stack without them need not be loaded to find its networks.
+struct Mentions {
+    networks: bool,
+    external: bool,
+}
+
+fn mentions(home: &Home, workspace: &Workspace) -> Mentions {
     let files = home.files.iter().filter(|it| !it.ends_with("-") && !is_handed_over(it));
     let texts: Vec<_> = files.filter_map(|it| workspace.files.read(it).ok()).collect();
     let has =
         |word: &str| texts.iter().any(|it| memchr::memmem::find(it, word.as_bytes()).is_some());
-    (has("networks"), has("external"))
+    Mentions { networks: has("networks"), external: has("external") }
 }

@@ -1,5 +1,7 @@
 //! Finds the checks that would matter for a deploy, but need an input that is unknown.
 
+use std::path::PathBuf;
+
 use rustc_hash::FxHashSet;
 use swarm_plan_core::source::{Named, Sources};
 use swarm_plan_core::stack::model::{FileObject, is_true, text};
@@ -12,7 +14,6 @@ use crate::models::calls;
 use crate::models::traefik;
 use crate::repository::discovery::SkippedInventory;
 use crate::rules::shared::engines;
-use std::path::PathBuf;
 
 /// The networks that every node has.
 const PREDEFINED_NETWORKS: [&str; 3] = ["host", "bridge", "none"];
@@ -28,6 +29,23 @@ impl Inputs {
     ) -> NotChecked {
         let mut gaps = NotChecked::default();
         self.add_external_objects(stack, &mut gaps);
+        self.add_unknown_nodes(stack, knows_nodes, &mut gaps);
+        self.add_unread_images(stack, sources, &mut gaps);
+        self.add_unread_files(stack, sources, &mut gaps);
+        self.add_unread_routing(stack, &mut gaps);
+        self.add_unknown_variables(stack, &mut gaps);
+        gaps.add(Kind::NewerEngine, engines::beyond_tables(stack).map(|it| it.to_string()));
+
+        if stack.unknown.name {
+            let knows_services = self.cluster.as_ref().is_some_and(|it| it.services.is_some());
+            let is_minor = !knows_services && !depends_on_name(stack, sources);
+            gaps.add(Kind::StackName, [Gap { is_minor, ..Gap::from(&self.name) }]);
+        }
+        gaps
+    }
+
+    /// Adds the services that cannot be placed without nodes, and an inventory that was skipped.
+    fn add_unknown_nodes(&self, stack: &Stack, knows_nodes: bool, gaps: &mut NotChecked) {
         if !knows_nodes {
             let services = stack.services.iter().filter(|it| has_placement_needs(it));
             gaps.add(
@@ -35,6 +53,7 @@ impl Inputs {
                 services.map(|it| format!("{}_{}", self.name, it.name.value)),
             );
         }
+
         if let (Some(SkippedInventory::Foreign(path)), None) =
             (&self.deploy.skipped_nodes, &self.cluster)
         {
@@ -42,6 +61,10 @@ impl Inputs {
             let path = path.display().to_string();
             gaps.add(Kind::UnreadParts, [GivenUp { path, line: None, reason }]);
         }
+    }
+
+    /// Adds the images that were not looked up, or whose lookup failed.
+    fn add_unread_images(&self, stack: &Stack, sources: &Sources, gaps: &mut NotChecked) {
         if self.deploy.images.is_none() {
             let unread = stack.services.iter().filter(|it| stack.images.facts(it).is_none());
             let images = unread.filter_map(|it| it.image.as_ref());
@@ -51,9 +74,14 @@ impl Inputs {
             gaps.add(Kind::Images, written.map(|it| it.trim().trim_matches(['"', '\''])));
         }
         gaps.add(Kind::ImageLookups, lookups::failures(stack, sources));
+    }
+
+    /// Adds the files that are missing here, or that Docker gets in another form.
+    fn add_unread_files(&self, stack: &Stack, sources: &Sources, gaps: &mut NotChecked) {
         if stack.unknown.partial.is_some() {
             gaps.add(Kind::PartialStack, self.files.first().map(|id| &sources.get(*id).name));
         }
+
         if stack.unknown.is_template {
             let files = self.files.iter().map(|id| sources.get(*id));
             let templates =
@@ -64,12 +92,18 @@ impl Inputs {
                 templates.map(|it| GivenUp { path: it.name.clone(), line: None, reason }),
             );
         }
+
         if let Some(program) = &self.deploy.rendering.rewritten_by {
             let path = format!("what {program} changes");
             let reason = "it is never run; check its result with -c";
             gaps.add(Kind::UnreadParts, [GivenUp { path, line: None, reason }]);
         }
+
         gaps.add(Kind::Files, stack.files_elsewhere.iter().map(|it| self.shown_path(it.into())));
+    }
+
+    /// Adds the routes and calls that could not be followed.
+    fn add_unread_routing(&self, stack: &Stack, gaps: &mut NotChecked) {
         let proxies = stack.services.iter().filter_map(|it| traefik::proxy_of(it, stack));
         let unread = proxies.flat_map(|it| &it.unread).map(|path| GivenUp {
             path: self.shown_path(format!("Traefik's {path}").into()),
@@ -77,6 +111,7 @@ impl Inputs {
             reason: "cannot be read from the repository",
         });
         gaps.add(Kind::UnreadParts, unread);
+
         let labeled = stack.services.iter().filter(|it| !it.labels.is_empty());
         let routed = labeled.filter(|it| traefik::table(stack).routes_containers_of(&it.name));
         gaps.add(
@@ -87,20 +122,20 @@ impl Inputs {
                 reason: "their node, network and port, and conflicts with other stacks",
             }),
         );
+
         let configs = calls::config::given_up(stack).into_iter();
         gaps.add(
             Kind::ConfigCalls,
             configs.map(|(path, line)| format!("{}:{line}", self.shown_path(path.into()))),
         );
+    }
+
+    /// Adds the variables whose values are unknown, and the lines of env files that may set some.
+    fn add_unknown_variables(&self, stack: &Stack, gaps: &mut NotChecked) {
         if !stack.variables.is_empty() {
             gaps.add(Kind::UnreadParts, self.given_up.iter().cloned());
         }
-        gaps.add(Kind::NewerEngine, engines::beyond_tables(stack).map(|it| it.to_string()));
-        if stack.unknown.name {
-            let knows_services = self.cluster.as_ref().is_some_and(|it| it.services.is_some());
-            let is_minor = !knows_services && !depends_on_name(stack, sources);
-            gaps.add(Kind::StackName, [Gap { is_minor, ..Gap::from(&self.name) }]);
-        }
+
         // Listing a variable under `given` says that its value is not meant to be checked.
         let listed = self.deploy.settings.iter().flat_map(|it| &it.settings.given);
         let names = stack.unknown_uses().map(|it| &it.name);
@@ -108,7 +143,6 @@ impl Inputs {
             Kind::Variables,
             names.filter(|name| !listed.clone().any(|it| it.value == **name)),
         );
-        gaps
     }
 
     /// Returns a path as the user sees it. It may come from a variable, so secrets in it are masked.
@@ -122,6 +156,7 @@ impl Inputs {
             let name = if name.is_empty() { key } else { name };
             !self.deploy.created_earlier.contains(name)
         };
+
         if self.existing.networks.is_none() {
             let external = stack.networks.iter().filter(|network| {
                 let key = network.name.value.as_str();
@@ -131,6 +166,7 @@ impl Inputs {
             });
             gaps.add(Kind::ExternalNetworks, external.map(|it| &it.name.value));
         }
+
         let is_external = |object: &&Named<FileObject>| {
             is_true(&object.external)
                 && is_open(&object.name.value, text(object.value.name.as_ref()))
@@ -161,6 +197,7 @@ fn depends_on_name(stack: &Stack, sources: &Sources) -> bool {
             .take_while(|it| it.is_ascii_alphanumeric() || b"-_".contains(it));
         keys.contains(&rest[..word.count()])
     };
+
     let mut texts = stack.files.iter().map(|it| &sources.get(it.source).text);
     keys.iter().any(|it| it.len() > SHORT_KEY)
         || texts.any(|text| {

@@ -67,7 +67,7 @@ pub(crate) struct OldStack {
 impl OldStack {
     /// The files among which the stack was read; `None` if it did not exist.
     pub(super) fn files(&self) -> Option<&dyn Files> {
-        Some(&*self.inputs.as_ref()?.disk.0)
+        Some(self.inputs.as_ref()?.tree())
     }
 
     /// Passes the difference between files that Docker refuses and a `new` version to `work`, as if both were valid.
@@ -156,12 +156,14 @@ impl OldState {
         let context =
             Context { contents, depth, loaded: Some(&stack), ..inputs.context_on(&empty) };
         let mut prepared = analysis::prepare(&mut sources, context);
+
         let hidden = secrets(inputs, &sources, &prepared.stack, depth);
         let routing = prepared.stack.surroundings.routing.clone();
         remove_impossible(&mut prepared.specs, &prepared.stack);
         let specs = std::mem::take(&mut prepared.specs);
         let facts = std::mem::take(&mut prepared.facts);
         let refused = Refused::unless(prepared, &sources).err();
+
         let is_refused = refused.is_some();
         let inputs = Some(inputs.clone());
         let findings = OnceLock::new();
@@ -175,27 +177,20 @@ impl OldState {
     pub(crate) fn revision(loaded: Loaded, name: &str, depth: Depth) -> Self {
         let Loaded { mut inputs, sources, stack } = loaded;
         let mut unversioned = inputs.object_files(&stack);
-        unversioned.retain(|path| inputs.disk.0.is_ignored(path));
+        unversioned.retain(|path| inputs.tree().is_ignored(path));
+
         let loaded = (!inputs.in_editor).then_some((sources, stack));
         if inputs.in_editor {
             inputs = inputs.with_unknown_variables();
         }
-        Self::prepared(&inputs, loaded, name, &unversioned, depth).0
+        let (state, _) = Self::prepared(&inputs, loaded, name, &unversioned, depth);
+        state
     }
 
     fn of_files(name: &str, stack: OldStack) -> Self {
-        Self {
-            running: if stack.is_refused {
-                running(name, &Specs::default())
-            } else {
-                running(name, &stack.specs)
-            },
-            stack: Some(stack),
-            effect: None,
-            others: None,
-            swarm: OnceLock::new(),
-            earlier: OnceLock::new(),
-        }
+        let deployed = if stack.is_refused { &Specs::default() } else { &stack.specs };
+        let running = running(name, deployed);
+        Self { stack: Some(stack), ..Self::swarm(running) }
     }
 
     /// Returns this revision with the `specs` that its history has shown to run.
@@ -248,6 +243,7 @@ impl OldState {
             if let Some(earlier) = self.earlier(inputs) {
                 cluster = earlier.part(self.specs(), cluster);
             }
+
             let mut running = self.running.clone();
             if let Some(old) = self.stack.as_ref().and_then(|it| it.inputs.as_ref()) {
                 old.rename_earlier_versions(&mut running, inputs);

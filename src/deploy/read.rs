@@ -110,7 +110,9 @@ impl StackDeploy {
         Created { networks: self.method.created_networks.clone(), ..Created::default() }
             .add_to(&mut existing);
         if cluster.and_then(|it| it.running.as_ref()).is_some_and(|it| may_hide_objects(&it.name)) {
-            (existing.networks, existing.secrets, existing.configs) = (None, None, None);
+            existing.networks = None;
+            existing.secrets = None;
+            existing.configs = None;
         }
         existing
     }
@@ -124,26 +126,20 @@ impl StackDeploy {
         let working_dir = workspace.directory(&self)?;
         let name = self.name.clone().unwrap_or_else(|| disk::stack_name(&working_dir));
         let (environment, given_up) = variables::of_deploy(&self, &name, workspace)?;
+
         let mut sources = Sources::default();
-        let mut files = Vec::new();
-        for path in &self.files {
-            let text = match &self.exported {
-                Some(text) => Some(text.to_string()),
-                None => workspace.text(path, &*workspace.files)?,
-            };
-            let Some(text) = text else { continue };
-            let name =
-                if is_stdin(path) { "<stdin>".to_owned() } else { path.display().to_string() };
-            files.push(sources.add(name, text));
-        }
+        let files = self.read_stack_files(workspace, &mut sources)?;
+
         let environment = variables::with_templates(environment, &sources);
         let environment = variables::with_rendering(environment, &self.rendering, &sources);
+
         let nodes = self.read_nodes(workspace, &mut sources)?;
         let (cluster, inventory) =
             nodes.map(|it| (Arc::clone(&it.cluster), it.problems.clone())).unzip();
         let existing = self.existing_in(cluster.as_deref());
         let release = self.levels.docker(cluster.as_deref());
         stream::add_stack(&name, &environment, &sources);
+
         let inputs = Inputs {
             sources,
             files,
@@ -161,6 +157,26 @@ impl StackDeploy {
         Ok(inputs.with_images())
     }
 
+    /// Adds the stack files to the sources, and returns them in their order.
+    fn read_stack_files(
+        &self,
+        workspace: &Workspace,
+        sources: &mut Sources,
+    ) -> Result<Vec<SourceId>, Error> {
+        let mut files = Vec::new();
+        for path in &self.files {
+            let text = match &self.exported {
+                Some(text) => Some(text.to_string()),
+                None => workspace.text(path, &*workspace.files)?,
+            };
+            let Some(text) = text else { continue };
+            let name =
+                if is_stdin(path) { "<stdin>".to_owned() } else { path.display().to_string() };
+            files.push(sources.add(name, text));
+        }
+        Ok(files)
+    }
+
     /// Reads the running swarm or the inventory, and adds its text to the sources.
     fn read_nodes(
         &mut self,
@@ -171,6 +187,7 @@ impl StackDeploy {
             self.read_shared_paths(workspace);
             return Ok(Some(swarm.nodes(sources)));
         }
+
         let Some(path) = &self.nodes else { return Ok(None) };
         let Some(text) = workspace.text(path, &*workspace.inventories)? else { return Ok(None) };
         let source = sources.add(path.display().to_string(), text);
@@ -190,7 +207,7 @@ impl StackDeploy {
         workspace: &Workspace,
     ) -> Arc<ParsedNodes> {
         let name = self.nodes.as_ref().map(|it| it.to_string_lossy()).unwrap_or_default();
-        let nodes = workspace.memory.nodes((&name, source), text, || {
+        let nodes = workspace.memory.nodes(&name, source, text, || {
             let mut shared_paths = SharedPaths::default();
             let (cluster, problems) = read_with_shared_paths(source, text, &mut shared_paths);
             ParsedNodes { cluster: Arc::new(cluster), problems, shared_paths }
@@ -242,6 +259,7 @@ fn read_from(path: &Path, files: &dyn Files) -> Result<String, Error> {
         // A revision only knows absolute paths.
         disk::absolute(path).and_then(|it| files.read(&it))
     };
+
     let bytes = bytes.map_err(|source| match source.kind() {
         io::ErrorKind::Unsupported => {
             let text = format!("{source} (use `-` to read standard input)");

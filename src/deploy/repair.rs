@@ -13,6 +13,7 @@ use crate::rules::framework::finding::{Finding, Origin};
 pub(super) fn add_harms(inputs: &Inputs, old: &OldState, findings: &mut Vec<Finding>) {
     let Some(stack) = old.stack.as_ref().filter(|it| it.is_refused) else { return };
     let assumed = stack.as_if_accepted(&old.running.name);
+
     let mut sources = inputs.sources.clone();
     let context = Context {
         earlier: assumed.facts(),
@@ -23,17 +24,18 @@ pub(super) fn add_harms(inputs: &Inputs, old: &OldState, findings: &mut Vec<Find
     let scope = Scope { rules: Rules::AssumedChange, simulation: None };
     let mut harms =
         judge_change(&prepared, &sources, scope, &|_| ChangeFacts::default()).report.findings;
+
     // A part of a service that the mistake has hidden only seems to be new.
     let was_written = |finding: &Finding| {
         let text =
             sources.get(finding.span.source).text.get(finding.span.range()).unwrap_or_default();
         finding.service.is_some() && stack.sources.all().any(|(_, it)| it.text.contains(text))
     };
-    harms.retain(|it| {
-        it.origin == Origin::Change
-            && it.severity >= Severity::Warning
-            && !was_written(it)
-            && !findings.iter().any(|known| known.is_at_place_of(it))
+    harms.retain(|harm| {
+        harm.origin == Origin::Change
+            && harm.severity >= Severity::Warning
+            && !was_written(harm)
+            && !findings.iter().any(|known| known.is_at_place_of(harm))
     });
     findings.append(&mut harms);
 }

@@ -44,16 +44,18 @@ impl Exports {
                 old.spec = diff::revealed(&old.spec, spec);
             }
         }
+
         let old = analyze_export(before, inputs);
         let mut new = analyze_export(running(diff.name, diff.specs), inputs);
         Tally::of(&old.report.findings).mark_new(&mut new.report.findings);
+
         let mut exports = Self::default();
-        for it in
-            new.report.findings.into_iter().filter(|it| it.highest_level() >= Severity::Warning)
-        {
-            *exports.grows.entry((it.rule, it.service.clone())).or_default() |= it.is_new;
-            if !it.is_new {
-                exports.kept.extend(it.subjects.iter().map(|subject| (it.rule, subject.clone())));
+        let findings = new.report.findings.into_iter();
+        for finding in findings.filter(|it| it.highest_level() >= Severity::Warning) {
+            *exports.grows.entry((finding.rule, finding.service.clone())).or_default() |=
+                finding.is_new;
+            if !finding.is_new {
+                exports.kept.extend(finding.subjects.iter().map(|it| (finding.rule, it.clone())));
             }
         }
         exports
@@ -71,6 +73,8 @@ pub(super) fn mark_new(
     let Judgment { diff: Some(diff), report, .. } = outcome else { return };
     let findings = &mut report.findings;
     let matters = |it: &Finding| it.highest_level() >= least;
+
+    // A running swarm has no files whose findings could be subtracted.
     let Some(stack) = &old.stack else {
         let mut is_caused = caused_by(diff, sources, inputs);
         for finding in findings.iter_mut().filter(|it| matters(it)) {
@@ -78,6 +82,7 @@ pub(super) fn mark_new(
         }
         return;
     };
+
     let reported = old.effect.iter().flat_map(|it| &it.findings);
     let reported: FxHashSet<_> = reported.map(|it| (it.rule, it.span)).collect();
     // Some findings need the tasks that already run, so no report has them.
@@ -87,10 +92,13 @@ pub(super) fn mark_new(
     };
     if findings.iter().any(|it| matters(it) && is_open(it)) {
         let are_new = stack.findings().matches(findings.iter().map(|it| (0, it))).are_new;
-        for (finding, is_new) in findings.iter_mut().zip(are_new).filter(|it| is_open(it.0)) {
-            finding.set_new(is_new);
+        for (finding, is_new) in findings.iter_mut().zip(are_new) {
+            if is_open(finding) {
+                finding.set_new(is_new);
+            }
         }
     }
+
     if let Some(effect) = &old.effect {
         add_new(effect, findings, &report.silenced);
     }
@@ -104,6 +112,7 @@ fn add_new(effect: &Effect, findings: &mut Vec<Finding>, silenced: &[Silenced]) 
         {
             continue;
         }
+
         let is_same = |it: &&mut Finding| it.is_at_place_of(new) && it.subjects == new.subjects;
         match findings.iter_mut().filter(is_same).min_by_key(|it| it.is_new) {
             Some(same) if same.highest_level() >= new.severity => {
@@ -123,16 +132,18 @@ pub(crate) fn has_only_old_failures(outcome: &Judgment) -> bool {
         it.severity >= Severity::Warning
             && (stops != Stops::Nothing || rules::traits(it.rule).depends_on_capacity)
     };
-    let causes: Vec<_> = outcome
-        .report
-        .findings
-        .iter()
-        .filter(|it| can_fail(it, it.stops) || it.fails_deploy())
-        .collect();
+    let findings = outcome.report.findings.iter();
+    let causes: Vec<_> =
+        findings.filter(|it| can_fail(it, it.stops) || it.fails_deploy()).collect();
+    let has_new_failure =
+        causes.iter().any(|it| it.is_new && (it.fails_deploy() || it.stops == Stops::Deploy));
+    if has_new_failure {
+        return false;
+    }
+
+    let has_old_failure = causes.iter().any(|it| !it.is_new && it.fails_deploy());
     let mut accepted = outcome.report.silenced.iter().map(|it| &it.diagnostic);
-    causes.iter().all(|it| !it.is_new || !it.fails_deploy() && it.stops != Stops::Deploy)
-        && (causes.iter().any(|it| !it.is_new && it.fails_deploy())
-            || accepted.any(|it| can_fail(it, rules::traits(it.rule).stops)))
+    has_old_failure || accepted.any(|it| can_fail(it, rules::traits(it.rule).stops))
 }
 
 /// Returns a test for the findings that a deploy to a running swarm introduces.
@@ -145,23 +156,21 @@ fn caused_by<'a>(
     sources: &'a Sources,
     inputs: &'a Inputs,
 ) -> impl FnMut(&Finding) -> bool {
-    // A finding can be at the key of a value, but a line in flow style has several entries.
-    let is_same_entry = |one: Span, other: Span| {
-        let between = one.end().min(other.end())..one.start().max(other.start());
-        let text = sources.get(one.source).text.get(between).unwrap_or_default();
-        one.source == other.source && !text.contains([',', '\n'])
-    };
     let created = diff.changes().filter(|it| it.outcome == diff::Outcome::Create);
     let created: FxHashSet<&str> = created.filter_map(|it| it.key.as_deref()).collect();
     let fields = diff.changes().flat_map(|it| it.fields.iter().map(move |field| (it, field)));
     let edited = fields.filter(|(change, field)| is_edited(change, field, diff));
-    let edited: Vec<&Field> = edited.map(|it| it.1).collect();
-    let is_edit = !(edited.is_empty() && created.is_empty());
+    let edited: Vec<&Field> = edited.map(|(_, field)| field).collect();
+
     let mut exports = None;
     move |finding| {
-        if !is_edit || finding.service.as_deref().is_some_and(|it| created.contains(it)) {
-            return is_edit;
+        if edited.is_empty() && created.is_empty() {
+            return false;
         }
+        if finding.service.as_deref().is_some_and(|it| created.contains(it)) {
+            return true;
+        }
+
         // A snapshot has hashes instead of secrets, so only the new export shows any.
         if !has_check(finding, |it| matches!(it, Check::Exposure(_))) {
             let Exports { kept, grows } = exports.get_or_insert_with(|| Exports::of(diff, inputs));
@@ -170,11 +179,20 @@ fn caused_by<'a>(
                 return *grows && !finding.subjects.iter().any(is_kept);
             }
         }
+
         // Findings about a whole service point at its image.
         let fields = edited.iter().filter(|it| !is_of_image(it) || is_about_image(finding));
         let mut spans = fields.filter_map(|it| it.span);
-        spans.any(|it| is_same_entry(it, finding.span))
+        spans.any(|it| is_same_entry(it, finding.span, sources))
     }
+}
+
+/// Whether two spans are in one YAML entry. A finding can be at the key of a value, but a line in flow style has
+/// several entries.
+fn is_same_entry(one: Span, other: Span, sources: &Sources) -> bool {
+    let between = one.end().min(other.end())..one.start().max(other.start());
+    let text = sources.get(one.source).text.get(between).unwrap_or_default();
+    one.source == other.source && !text.contains([',', '\n'])
 }
 
 fn is_of_image(field: &Field) -> bool {

@@ -73,7 +73,7 @@ impl LiveSwarm {
     /// Like [`Self::cluster`], with the problems of its description.
     pub(super) fn nodes(&self, sources: &mut Sources) -> Arc<ParsedNodes> {
         let source = sources.add(&self.name, self.text.as_str());
-        self.parsed.nodes(("", source), "", || self.parse(source))
+        self.parsed.nodes("", source, "", || self.parse(source))
     }
 
     fn parse(&self, source: SourceId) -> ParsedNodes {
@@ -84,11 +84,13 @@ impl LiveSwarm {
                 service.value = found.value.clone();
             }
         }
+
         for node in &mut cluster.nodes {
             if let Some(has_vote) = self.votes.get(&node.id.value) {
                 node.value.set_vote(*has_vote);
             }
         }
+
         if self.running.is_some() {
             cluster.running.clone_from(&self.running);
         }

@@ -23,7 +23,7 @@ impl StackDeploy {
 
     /// Returns the entry of the stack in a swarm. `strongest` is the strongest evidence of the repository.
     pub(crate) fn entry(&self, member: impl Into<Arc<Member>>, strongest: Evidence) -> Entry {
-        let run = self.routes.first().filter(|_| self.script().is_some()).map(|it| it.run.clone());
+        let run = self.script().and(self.routes.first()).map(|it| it.run.clone());
         Entry { member: member.into(), is_weak: self.evidence < strongest, run }
     }
 
@@ -34,8 +34,11 @@ impl StackDeploy {
         are_assumed: bool,
         workspace: &Workspace,
     ) -> Option<Member> {
-        let inputs =
-            self.is_repeatable().then(|| self.clone().read_for(cluster, workspace))?.ok()?;
+        if !self.is_repeatable() {
+            return None;
+        }
+
+        let inputs = self.clone().read_for(cluster, workspace).ok()?;
         let (mut sources, stack) = workspace.memory.load(&inputs);
         let stack = Mutex::new(Some(stack));
         let prepared = prepare(
@@ -65,11 +68,13 @@ pub(super) fn join_swarm(
     workspace: &Workspace,
 ) -> Vec<Option<StackInSwarm>> {
     let mut places = vec![None; deploys.len()];
-    let Some((first, _)) = deploys.iter().find(|it| it.1) else { return places };
+    let Some((first, _)) = deploys.iter().find(|(_, is_chosen)| *is_chosen) else { return places };
     let is_stream = first.nodes.as_ref().is_some_and(|it| is_stdin(it) || is_handed_over(it));
     if deploys.len() < 2 || is_stream || first.is_stray {
         return places;
     }
+
+    // A deploy without files reads only the nodes.
     let nodes = StackDeploy {
         nodes: first.nodes.clone(),
         live: first.live.clone(),
@@ -81,18 +86,20 @@ pub(super) fn join_swarm(
         Inventory::Assumed(_) => return places,
         inventory => matches!(inventory, Inventory::Live(_)),
     };
-    let joined: Vec<usize> = (0..deploys.len()).filter(|at| deploys[*at].1 || !is_live).collect();
+    let shared_paths =
+        if first.live.is_some() { &first.shared_paths } else { &inputs.deploy.shared_paths };
+
+    let joining = deploys.iter().enumerate().filter(|(_, (_, is_chosen))| *is_chosen || !is_live);
+    let joined: Vec<usize> = joining.map(|(at, _)| at).collect();
     let entries = in_parallel(joined.clone(), |at| {
+        let (deploy, _) = deploys[at];
         if let Some(member) = known(at) {
-            return deploys[at].0.entry(member, strongest);
+            return deploy.entry(member, strongest);
         }
-        let mut deploy = deploys[at].0.clone();
-        deploy.shared_paths.clone_from(&inputs.deploy.shared_paths);
-        if first.live.is_some() {
-            deploy.shared_paths.clone_from(&first.shared_paths);
-        }
+        let deploy = StackDeploy { shared_paths: shared_paths.clone(), ..deploy.clone() };
         deploy.entry(deploy.member(&cluster, false, workspace).unwrap_or_default(), strongest)
     });
+
     let swarm = Swarm::new(entries, cluster);
     for (index, at) in joined.into_iter().enumerate() {
         places[at] = Some(StackInSwarm::new(&swarm, index));
@@ -108,7 +115,8 @@ pub(crate) fn assumed_nodes<'a>(
     let deploys: Vec<_> = deploys.into_iter().filter(|it| it.is_repeatable()).collect();
     let load = |it: &StackDeploy| {
         let inputs = it.without_nodes().read_from(workspace).ok()?;
-        Some((workspace.memory.load(&inputs).1, it.node_signs))
+        let (_, stack) = workspace.memory.load(&inputs);
+        Some((stack, it.node_signs))
     };
     let stacks: Vec<_> = in_parallel(deploys, load).into_iter().flatten().collect();
     assume(stacks.iter().map(|(stack, signs)| (stack, *signs)))

@@ -39,7 +39,7 @@ impl Inputs {
             .mounted(stack, Some(old), restarts)
             .into_iter()
             .filter(|it| old.committed(it).len() <= MAX_FILES);
-        let mounted = mounted.filter_map(|it| changes_below(&it, old, &*self.disk.0).next());
+        let mounted = mounted.filter_map(|it| changes_below(&it, old, self.tree()).next());
         mounted.map(|it| self.shown_path(it)).chain(self.hidden_changes(stack, old)).collect()
     }
 
@@ -56,17 +56,15 @@ impl Inputs {
             diff.changes().filter(|it| it.object == Object::Service && it.outcome > Outcome::Scale);
         let replaced: BTreeSet<_> = replaced.filter_map(|it| it.key.as_ref()).collect();
 
-        let new = &*self.disk.0;
+        let new = self.tree();
         let mut unknown = IndexSet::new();
         let mut edits = BTreeMap::new();
         for service in stack.services.iter().filter(|it| !replaced.contains(&it.name.value)) {
             for mount in &service.volumes {
                 let Some(source) = self.source_of(mount, Some(old)) else { continue };
-                for path in edits
-                    .entry(source.clone())
-                    .or_insert_with(|| edits_below(&source, old, new))
-                    .iter()
-                {
+                let edited =
+                    edits.entry(source.clone()).or_insert_with(|| edits_below(&source, old, new));
+                for path in &*edited {
                     let file = MountedFile {
                         service,
                         target: target_of(path, &source, mount),
@@ -120,26 +118,11 @@ impl Inputs {
     fn altered_sources(&self, stack: &Stack, old: &dyn Files) -> Vec<PathBuf> {
         let deploy = &self.deploy;
         let Some(reach) = &deploy.reach else { return Vec::new() };
-        let passed =
-            stack.services.iter().flat_map(|it| &it.environment).filter(|it| it.value.is_none());
-        let used = stack.variables.iter().map(|it| &it.name).chain(passed.map(|it| &it.name.value));
-        let is_open = |it: &&String| {
-            !self.environment.contains_key(*it) || stack.unknown_variables.contains(*it)
-        };
-        let mut variables: BTreeSet<String> = used.filter(is_open).cloned().collect();
+
+        let mut variables = self.open_variables(stack);
         let mut placeholders = stack.unknown.marks.clone();
         let steps = stack.unknown.steps.clone();
-        let name = |it: &String| path::name(it).to_owned();
-        let mut products: BTreeSet<_> = stack.files_elsewhere.iter().map(name).collect();
-        if let Some(Partial::MissingFile(file)) = &stack.unknown.partial {
-            products.insert(name(file));
-        }
-        if !steps.is_empty() {
-            products.extend(deploy.saved_as.iter().cloned());
-        }
-        if !variables.is_empty() {
-            products.extend(deploy.method.absent_env_files.iter().map(name));
-        }
+        let products = self.unseen_products(stack, !variables.is_empty());
         let service_files = &self.object_files(stack) | &self.service_env_files(stack);
         if variables.is_empty()
             && service_files.is_empty()
@@ -149,34 +132,30 @@ impl Inputs {
         {
             return Vec::new();
         }
-        let absolute = |path: &PathBuf| Some(clean(&disk::absolute(path).ok()?));
-        let inside = |path: &PathBuf| {
-            Some(
-                absolute(path)?
-                    .strip_prefix(&deploy.root)
-                    .ok()?
-                    .to_string_lossy()
-                    .replace('\\', "/"),
-            )
-        };
 
         // The comparison shows a variable that is new in the stack.
-        let texts = deploy.files.iter().map(|it| decode(old.read(&absolute(it)?).ok()?).ok());
-        if let Some(text) = texts.collect::<Option<String>>().filter(|_| !stack.tool.is_merged) {
+        if let Some(text) = self.stack_text_in(old)
+            && !stack.tool.is_merged
+        {
             variables.retain(|it| text.contains(it));
             placeholders.retain(|it| text.contains(it));
         }
-        let is_deployed = deploy.evidence == Evidence::Deployed;
-        let place = match &deploy.from {
-            Some(Origin::Deployed { path, line }) if is_deployed => Some((path.clone(), *line)),
-            _ => None,
-        };
-        let runs = deploy.routes.iter().filter(|_| is_deployed).map(|it| it.run.clone()).collect();
+
+        let mut place = None;
+        let mut routes = [].as_slice();
+        if deploy.evidence == Evidence::Deployed {
+            routes = &deploy.routes;
+            if let Some(Origin::Deployed { path, line }) = &deploy.from {
+                place = Some((path.clone(), *line));
+            }
+        }
+
+        let inside = |path: &PathBuf| path_from(&deploy.root, path);
         let loaded = deploy.method.loaded.files.iter().map(|it| it.path.clone());
         let env_files = loaded.chain(deploy.all_env_files().filter_map(inside)).collect();
         reach.of_deploy(&Unknowns {
             place,
-            runs,
+            runs: routes.iter().map(|it| it.run.clone()).collect(),
             stack_files: deploy.files.iter().filter_map(inside).collect(),
             env_files,
             service_files: service_files.iter().filter_map(inside).collect(),
@@ -186,6 +165,43 @@ impl Inputs {
             products,
             lacks_source: false,
         })
+    }
+
+    /// Returns the variables that the stack uses or passes on, and whose values are not known.
+    fn open_variables(&self, stack: &Stack) -> BTreeSet<String> {
+        let passed =
+            stack.services.iter().flat_map(|it| &it.environment).filter(|it| it.value.is_none());
+        let used = stack.variables.iter().map(|it| &it.name).chain(passed.map(|it| &it.name.value));
+        let is_open = |name: &&String| {
+            !self.environment.contains_key(*name) || stack.unknown_variables.contains(*name)
+        };
+        used.filter(is_open).cloned().collect()
+    }
+
+    /// Returns the names of the files that the deploy uses, and that one of its steps may produce.
+    fn unseen_products(&self, stack: &Stack, has_open_variables: bool) -> BTreeSet<String> {
+        let name = |file: &String| path::name(file).to_owned();
+        let mut products: BTreeSet<_> = stack.files_elsewhere.iter().map(name).collect();
+
+        if let Some(Partial::MissingFile(file)) = &stack.unknown.partial {
+            products.insert(name(file));
+        }
+        if !stack.unknown.steps.is_empty() {
+            products.extend(self.deploy.saved_as.iter().cloned());
+        }
+        if has_open_variables {
+            products.extend(self.deploy.method.absent_env_files.iter().map(name));
+        }
+        products
+    }
+
+    /// Returns the joined text of the stack files in another `tree`, or `None` if one cannot be read there.
+    fn stack_text_in(&self, tree: &dyn Files) -> Option<String> {
+        let read = |file: &PathBuf| {
+            let path = clean(&disk::absolute(file).ok()?);
+            decode(tree.read(&path).ok()?).ok()
+        };
+        self.deploy.files.iter().map(read).collect()
     }
 
     /// Returns the sources of the bind mounts, except those of the services that `restarts` accepts.
@@ -217,6 +233,12 @@ impl Inputs {
         let mut ends = starts.map(|at| root.join(parts[at..].iter().collect::<PathBuf>()));
         ends.find(|it| !old.committed(it).is_empty())
     }
+}
+
+/// Returns the path of a file from `root`, with forward slashes, or `None` if it is outside.
+fn path_from(root: &Path, file: &Path) -> Option<String> {
+    let absolute = clean(&disk::absolute(file).ok()?);
+    Some(absolute.strip_prefix(root).ok()?.to_string_lossy().replace('\\', "/"))
 }
 
 /// Returns the changed files at or below the source of a mount, unless it has too many to compare.

@@ -38,6 +38,7 @@ pub(super) fn of_deploy(
 ) -> Result<(Environment, Vec<GivenUp>), Error> {
     let mut given_up = Vec::new();
     let mut environment = merged(&deploy.sourced, deploy, workspace, &mut given_up)?;
+
     let misread = misread_files(deploy, &environment, &*workspace.files);
     if misread.iter().any(|it| !it.cut_secrets.is_empty()) {
         // No report may show the start of a password, so it counts as unknown.
@@ -45,19 +46,21 @@ pub(super) fn of_deploy(
             misread.iter().any(|it| it.cut_secrets.contains(name))
                 && !workspace.variables.contains_key(name)
         };
-        environment = environment
-            .iter()
-            .filter(|it| !is_cut(it.0))
-            .map(|(name, value)| (name.clone(), value.clone()))
-            .collect();
+        let whole = environment.iter().filter(|(name, _)| !is_cut(name));
+        environment = whole.map(|(name, value)| (name.clone(), value.clone())).collect();
     }
+
     // No deploy command was found, so nothing says that the `.env` next to the stack is read.
     if deploy.from == Some(Origin::Look) && !deploy.sourced.is_empty() {
         environment =
             environment.assuming_more_than(&merged(&[], deploy, workspace, &mut Vec::new())?);
     }
-    let strict = deploy.strict.then(|| Unknown { is_strict: true, ..Unknown::default() });
-    let mut unknown = strict.unwrap_or_else(|| deploy.unknown.clone());
+
+    let mut unknown = if deploy.strict {
+        Unknown { is_strict: true, ..Unknown::default() }
+    } else {
+        deploy.unknown.clone()
+    };
     unknown.is_named = deploy.name.is_some() && !deploy.unknown.name;
     environment = environment.with_unknown(unknown);
     let environment = environment.with(deploy.given.clone());
@@ -87,9 +90,12 @@ pub(super) fn with_rendering(
 /// Adds the placeholders of those stack files whose names say that they are templates. Docker never reads such a file
 /// as it is, even if the user names it.
 pub(super) fn with_templates(environment: Environment, files: &Sources) -> Environment {
-    let templates =
-        files.all().filter(|it| is_template(&it.1.name) && !environment.unknown().variables);
-    let marks: Vec<String> = templates.flat_map(|it| template_marks(&it.1.text)).collect();
+    if environment.unknown().variables {
+        return environment;
+    }
+
+    let templates = files.all().filter(|(_, file)| is_template(&file.name));
+    let marks: Vec<String> = templates.flat_map(|(_, file)| template_marks(&file.text)).collect();
     if marks.is_empty() {
         return environment;
     }
@@ -127,7 +133,7 @@ pub(crate) struct ChangedVariable {
 impl Inputs {
     /// Adds the env files that have a misread line to the sources, so that fixes can edit them.
     pub(crate) fn add_misread_files(&mut self) -> Vec<SourceId> {
-        let files = misread_files(&self.deploy, &self.environment, &*self.disk.0);
+        let files = misread_files(&self.deploy, &self.environment, self.tree());
         files.into_iter().map(|it| self.sources.add(it.name, it.text)).collect()
     }
 
@@ -140,27 +146,27 @@ impl Inputs {
         let changed =
             stack.variables.iter().filter(|it| self.environment.get(&it.name) != old.get(&it.name));
         let changed: Vec<_> = changed.collect();
+        if changed.is_empty() {
+            return Vec::new();
+        }
+
         let mut lines = BTreeMap::new();
-        for path in
-            self.deploy.sourced.iter().chain(&self.deploy.env_files).filter(|_| !changed.is_empty())
-        {
-            let text = script_text(path, &*self.disk.0).unwrap_or_default();
-            for it in shell_file::as_meant(&text).assignments {
-                lines.insert(it.name, (path, it.line));
+        for path in self.deploy.all_env_files() {
+            let text = script_text(path, self.tree()).unwrap_or_default();
+            for assignment in shell_file::as_meant(&text).assignments {
+                lines.insert(assignment.name, (path, assignment.line));
             }
         }
-        let located =
-            changed.into_iter().filter(|it| !self.deploy.method.variables.contains_key(&it.name));
+
+        let mut located = Vec::new();
+        for used in changed {
+            let is_set_by_script = self.deploy.method.variables.contains_key(&used.name);
+            if !is_set_by_script && let Some(&(path, line)) = lines.get(&used.name) {
+                let file = self.shown_path(path.clone());
+                located.push(ChangedVariable { used_at: used.span, file, line });
+            }
+        }
         located
-            .filter_map(|it| {
-                let (path, line) = lines.get(&it.name)?;
-                Some(ChangedVariable {
-                    used_at: it.span,
-                    file: self.shown_path((*path).clone()),
-                    line: *line,
-                })
-            })
-            .collect()
     }
 }
 
@@ -173,55 +179,47 @@ pub(crate) fn of_process() -> Environment {
     PROCESS.get_or_init(read).clone()
 }
 
+/// Reads all sources of variables, from the weakest to the strongest.
 fn merged(
     sourced: &[PathBuf],
     deploy: &StackDeploy,
     workspace: &Workspace,
     given_up: &mut Vec<GivenUp>,
 ) -> Result<Environment, Error> {
-    // A running swarm was deployed with the files that Git ignores, which may be here.
-    let of_compose = deploy.method.pipeline.iter().flat_map(|it| &it.absent_env_files);
-    let ignored: Vec<PathBuf> = of_compose
-        .chain(&deploy.method.absent_env_files)
-        .filter(|_| deploy.live.is_some())
-        .map(|it| deploy.root.join(it))
-        .filter(|it| workspace.files.is_ignored(it) && text(it, &*workspace.files).is_ok())
-        .collect();
+    let ignored = ignored_env_files(deploy, &*workspace.files);
     if sourced.is_empty() && deploy.env_files.is_empty() && ignored.is_empty() {
         return Ok(workspace.variables.clone());
     }
+
     let mut reader = Reader { deploy, workspace, variables: BTreeMap::new() };
     for path in &ignored {
         reader.read(path, Some(given_up))?;
     }
     reader.variables.values().for_each(|it| stream::add_ignored_value(it));
+
     for path in sourced {
-        // Following the deploy has given the values of the other files.
-        let mut loadings = loadings(deploy, path).peekable();
-        if loadings.peek().is_none() || loadings.any(|it| it.syntax == Syntax::Compose) {
-            reader.read(path, Some(given_up))?;
-        } else if workspace.editor.is_none() {
-            // Those values count only if the file is text.
-            script_text(path, &*workspace.files)?;
-        }
+        reader.read_sourced(path, given_up)?;
     }
     reader.add_loaded(given_up);
     reader.variables.extend(deploy.method.variables.clone());
     for path in &deploy.env_files {
-        let is_loaded = deploy.sourced.contains(path) && loadings(deploy, path).next().is_some();
-        if is_loaded {
-            // The script decides how its file is read. Naming the file only fills in what is left unknown.
-            let mut known = reader.variables.clone();
-            reader.read(path, Some(&mut Vec::new()))?;
-            reader.variables.retain(|name, _| deploy.given.names.contains(name));
-            reader.variables.append(&mut known);
-        } else {
-            reader.read(path, workspace.editor.is_some().then_some(given_up))?;
-        }
+        reader.read_named(path, given_up)?;
     }
+
     let mut variables = reader.variables;
     variables.extend(workspace.variables.iter().map(|(name, value)| (name.clone(), value.clone())));
     Ok(variables.into())
+}
+
+/// Returns the env files that Git ignores, if the deploy is compared with a running swarm. That was deployed with them.
+fn ignored_env_files(deploy: &StackDeploy, files: &dyn Files) -> Vec<PathBuf> {
+    if deploy.live.is_none() {
+        return Vec::new();
+    }
+
+    let of_compose = deploy.method.pipeline.iter().flat_map(|it| &it.absent_env_files);
+    let absent = of_compose.chain(&deploy.method.absent_env_files).map(|it| deploy.root.join(it));
+    absent.filter(|it| files.is_ignored(it) && text(it, files).is_ok()).collect()
 }
 
 /// Returns the ways in which the scripts of a deploy load a file.
@@ -238,6 +236,35 @@ struct Reader<'a> {
 }
 
 impl Reader<'_> {
+    /// Adds the variables of a file that the deploy sources, unless following its script has given them.
+    fn read_sourced(&mut self, path: &Path, given_up: &mut Vec<GivenUp>) -> Result<(), Error> {
+        let mut loadings = loadings(self.deploy, path).peekable();
+        if loadings.peek().is_none() || loadings.any(|it| it.syntax == Syntax::Compose) {
+            self.read(path, Some(given_up))?;
+        } else if self.workspace.editor.is_none() {
+            // The values of the script count only if the file is text.
+            script_text(path, &*self.workspace.files)?;
+        }
+        Ok(())
+    }
+
+    /// Adds the variables of a file that the user names.
+    fn read_named(&mut self, path: &Path, given_up: &mut Vec<GivenUp>) -> Result<(), Error> {
+        let deploy = self.deploy;
+        let is_loaded =
+            deploy.sourced.iter().any(|it| it == path) && loadings(deploy, path).next().is_some();
+        if !is_loaded {
+            return self.read(path, self.workspace.editor.is_some().then_some(given_up));
+        }
+
+        // The script decides how its file is read. Naming the file only fills in what is left unknown.
+        let mut known = self.variables.clone();
+        self.read(path, Some(&mut Vec::new()))?;
+        self.variables.retain(|name, _| deploy.given.names.contains(name));
+        self.variables.append(&mut known);
+        Ok(())
+    }
+
     /// Adds the variables of a file. Any other line is an error, unless there is a list to record it in.
     fn read(&mut self, path: &Path, given_up: Option<&mut Vec<GivenUp>>) -> Result<(), Error> {
         let Self { deploy, workspace, .. } = *self;
@@ -245,6 +272,7 @@ impl Reader<'_> {
             Err(_) if workspace.editor.is_some() => return Ok(()),
             other => other?,
         };
+
         let is_of_compose = deploy.method.pipeline.is_some();
         let file = if is_of_compose { env_file::parse(&text) } else { shell_file::as_meant(&text) };
         if let Some(given_up) = given_up {
@@ -265,89 +293,130 @@ impl Reader<'_> {
         } else if let Some(it) = file.given_up.first() {
             return Err(Error::Invalid(format!("{}:{}: {}", shown(path), it.line, it.reason)));
         }
-        let values = file.values(|name, earlier| {
-            let own = workspace
-                .variables
-                .get(name)
-                .or(earlier)
-                .or_else(|| deploy.method.variables.get(name));
-            let loaded = || deploy.method.loaded.values.get(name)?.1.value();
-            own.or_else(|| self.variables.get(name)).cloned().or_else(loaded)
-        });
+
+        let values = file.values(|name, earlier| self.value_of(name, earlier));
         self.variables.extend(values.into_iter().map(|(it, value)| (it.name.clone(), value)));
         Ok(())
     }
 
-    /// Adds the values that scripts load. Those that refer to other variables can get them from this process.
+    /// Returns the value of a variable that an env file refers to. `earlier` is the one from that file itself.
+    fn value_of(&self, name: &str, earlier: Option<&String>) -> Option<String> {
+        let method = &self.deploy.method;
+        let known = self
+            .workspace
+            .variables
+            .get(name)
+            .or(earlier)
+            .or_else(|| method.variables.get(name))
+            .or_else(|| self.variables.get(name));
+        if let Some(value) = known {
+            return Some(value.clone());
+        }
+
+        let (_, formula) = method.loaded.values.get(name)?;
+        formula.value()
+    }
+
+    /// Adds the values that scripts load, as a shell gets them.
     fn add_loaded(&mut self, given_up: &mut Vec<GivenUp>) {
-        let Self { deploy, workspace, .. } = *self;
-        let loaded = &deploy.method.loaded;
-        let mut known = BTreeMap::new();
-        let mut open = Vec::new();
-        for (name, (_, formula)) in &loaded.values {
-            match formula.value() {
-                Some(value) => drop(known.insert(name.clone(), value)),
-                None => open.push((name, formula)),
+        self.add_loaded_values();
+
+        let deploy = self.deploy;
+        for file in &deploy.method.loaded.files {
+            let path = deploy.root.join(&file.path);
+            let mut report = |line, reason| {
+                given_up.push(GivenUp {
+                    path: shown(&relative(path.clone())),
+                    line: Some(line),
+                    reason,
+                });
+            };
+
+            if let Some(line) = file.unread_line {
+                report(line, "this command may set any variable");
+            }
+            if let Some(lost) = lost_to_encoding(file, &path, &*self.workspace.files) {
+                if lost.is_empty() {
+                    report(
+                        1,
+                        "a shell takes its byte order mark for a command; save it as plain UTF-8",
+                    );
+                }
+                self.variables
+                    .retain(|name, _| !(lost.contains(name) && comes_from(file, name, deploy)));
+            }
+            if let Some(line) = self.append_carriage_returns(file, &path) {
+                report(line, "the shell keeps the CR at the end of the value");
             }
         }
+    }
+
+    /// Evaluates the loaded values. Those that refer to other variables can get them from this process.
+    fn add_loaded_values(&mut self) {
+        let Self { deploy, workspace, .. } = *self;
+        let mut known = BTreeMap::new();
+        let mut open = Vec::new();
+        for (name, (_, formula)) in &deploy.method.loaded.values {
+            if let Some(value) = formula.value() {
+                known.insert(name.clone(), value);
+            } else {
+                open.push((name, formula));
+            }
+        }
+
+        // Each round can use the values that the one before has found.
         for _ in 0..MAX_CHAIN {
             open.retain(|(name, formula)| {
                 let outer = |name: &str| {
                     workspace.variables.get(name).or_else(|| self.variables.get(name)).cloned()
                 };
-                let value = formula.with(&outer).and_then(|it| it.value());
-                value.map(|it| self.variables.insert((*name).clone(), it)).is_none()
+                let Some(value) = formula.with(&outer).and_then(|it| it.value()) else {
+                    return true;
+                };
+                self.variables.insert((*name).clone(), value);
+                false
             });
         }
+
         // If all variables of the deploy are known, the others are empty.
-        for (name, formula) in
-            open.into_iter().filter(|it| !deploy.unknown.variables && !deploy.given.holds(it.0))
-        {
-            let value =
-                formula.with(&|it| Some(workspace.variables.get(it).cloned().unwrap_or_default()));
-            known.extend(value.and_then(|it| it.value()).map(|it| (name.clone(), it)));
-        }
-        self.variables.append(&mut known);
-        for file in &loaded.files {
-            let path = deploy.root.join(&file.path);
-            let at = |line, reason| GivenUp {
-                path: shown(&relative(path.clone())),
-                line: Some(line),
-                reason,
-            };
-            given_up.extend(file.unread_line.map(|it| at(it, "this command may set any variable")));
-            if let Some(lost) = lost_to_encoding(file, &path, &*workspace.files) {
-                let reason =
-                    "a shell takes its byte order mark for a command; save it as plain UTF-8";
-                given_up.extend(lost.is_empty().then(|| at(1, reason)));
-                let is_own =
-                    |it: &String| loaded.values.get(it).is_some_and(|it| it.0 == file.path);
-                self.variables.retain(|name, _| !(lost.contains(name) && is_own(name)));
-            }
-            let text = file.keeps_cr.then(|| script_text(&path, &*workspace.files).ok()).flatten();
-            let Some(text) = text.filter(|it| {
-                it.contains('\r') && disk::is_stored_with_cr(&deploy.root, &file.path)
-            }) else {
-                continue;
-            };
-            let mut lines = shell_file::as_meant(&text).assignments;
-            lines.retain(|it| {
-                it.ends_with_cr && loaded.values.get(&it.name).is_some_and(|it| it.0 == file.path)
-            });
-            given_up.extend(
-                lines
-                    .first()
-                    .map(|it| at(it.line, "the shell keeps the CR at the end of the value")),
-            );
-            for line in lines {
-                if let Some(value) =
-                    self.variables.get_mut(&line.name).filter(|it| !it.ends_with('\r'))
-                {
-                    value.push('\r');
+        if !deploy.unknown.variables {
+            let or_empty =
+                |name: &str| Some(workspace.variables.get(name).cloned().unwrap_or_default());
+            for (name, formula) in open.into_iter().filter(|(name, _)| !deploy.given.holds(name)) {
+                if let Some(value) = formula.with(&or_empty).and_then(|it| it.value()) {
+                    known.insert(name.clone(), value);
                 }
             }
         }
+        self.variables.append(&mut known);
     }
+
+    /// Appends a CR to each value in which the shell keeps one. Returns the line of the first.
+    fn append_carriage_returns(&mut self, file: &LoadedFile, path: &Path) -> Option<usize> {
+        if !file.keeps_cr {
+            return None;
+        }
+        let text = script_text(path, &*self.workspace.files).ok()?;
+        if !text.contains('\r') || !disk::is_stored_with_cr(&self.deploy.root, &file.path) {
+            return None;
+        }
+
+        let mut assignments = shell_file::as_meant(&text).assignments;
+        assignments.retain(|it| it.ends_with_cr && comes_from(file, &it.name, self.deploy));
+        for assignment in &assignments {
+            if let Some(value) = self.variables.get_mut(&assignment.name)
+                && !value.ends_with('\r')
+            {
+                value.push('\r');
+            }
+        }
+        assignments.first().map(|it| it.line)
+    }
+}
+
+/// Whether a deploy gets the value of a `variable` from this file.
+fn comes_from(file: &LoadedFile, variable: &str, deploy: &StackDeploy) -> bool {
+    deploy.method.loaded.values.get(variable).is_some_and(|(path, _)| *path == file.path)
 }
 
 /// If a sourced file starts with a byte order mark, returns the variables of its first line. A shell takes that line

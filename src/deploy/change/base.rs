@@ -9,7 +9,7 @@ use swarm_plan_core::stack::unknown::Doubt;
 use crate::deploy::change::{Relation, Request, destination};
 use crate::deploy::earlier::EarlierProject;
 use crate::deploy::report::{Baseline, Stacks};
-use crate::deploy::{Error, Memory, StackDeploy, Workspace, full_path, relative};
+use crate::deploy::{Error, Memory, StackDeploy, Texts, Workspace, full_path, relative};
 use crate::repository::discovery::{Evidence, Inventories, Project, Reason};
 
 /// One base of a change.
@@ -18,8 +18,16 @@ pub(super) struct Base {
     pub stacks: Stacks,
     /// The past of each of today's chosen stacks.
     pub pasts: Vec<Past>,
-    /// The indexes of the stacks that are gone, each with whether a deploy may still have its name.
-    pub removed: Vec<(usize, bool)>,
+    /// The stacks that are gone today.
+    pub removed: Vec<Removed>,
+}
+
+/// A stack that only the base has.
+pub(super) struct Removed {
+    /// Its index among the chosen stacks of the base.
+    pub index: usize,
+    /// Whether one of today's deploys may still have its name.
+    pub may_keep_name: bool,
 }
 
 /// Where the earlier findings of a stack are. Holds an index into the chosen stacks of the base.
@@ -54,23 +62,11 @@ impl Base {
         mut project: Option<&mut Project>,
     ) -> Result<Self, Error> {
         let mut olds = earlier.deploys()?;
-        let mut pasts = Vec::new();
-        for (own, new) in earlier.pair(&today.chosen).into_iter().zip(&mut today.chosen) {
-            let loose = (own.is_none() && request.directory.is_none()).then(|| earlier.loose(new));
-            let own = own.or(loose.transpose()?.flatten().map(|it| {
-                olds.push(it);
-                olds.len() - 1
-            }));
-            if let Some(old) = own.map(|it| &mut olds[it]) {
-                new.name = new.name.take().or_else(|| old.name.clone());
-                old.choose_like(new);
-            }
-            let of_file = || earlier.sharing_a_file(new).map_or(Past::None, Past::OfFile);
-            pasts.push(own.map_or_else(of_file, Past::Own));
-        }
+        let mut pasts = find_pasts(&mut earlier, &mut olds, &mut today.chosen, request)?;
+        // A stack that exists today must not count as missing, even if it is not chosen.
         earlier.pair(&today.others);
+
         let mut missing = Vec::new();
-        let mut removed = Vec::new();
         for index in request.directory.iter().flat_map(|it| earlier.unmatched_below(it)) {
             if let Some(mut kept) = project.as_mut().and_then(|it| kept(&olds[index], today, it)) {
                 (request.apply_options)(&mut kept);
@@ -80,42 +76,34 @@ impl Base {
                 missing.push(index);
             }
         }
-        if let Some(project) = project {
-            let fate = |at: &usize| Some((*at, may_keep_name(&olds[*at], today, &pasts, project)?));
-            removed.extend(missing.iter().filter_map(fate));
-        }
 
-        let wanted: BTreeSet<_> = pasts.iter().filter_map(|it| it.index()).chain(missing).collect();
-        let mut chosen = Vec::new();
-        let mut others = Vec::new();
-        let mut indexes = BTreeMap::new();
-        for (at, old) in olds.into_iter().enumerate() {
-            let mut old = shown(old);
-            old.nodes = request.nodes.clone().or(old.nodes);
-            if wanted.contains(&at) {
-                (request.apply_options)(&mut old);
-                indexes.insert(at, chosen.len());
-                chosen.push(old);
-            } else {
-                others.push(old);
+        let mut removed = Vec::new();
+        if let Some(project) = project {
+            for &index in &missing {
+                if let Some(may_keep_name) = may_keep_name(&olds[index], today, &pasts, project) {
+                    removed.push(Removed { index, may_keep_name });
+                }
             }
         }
-        let of_pasts = pasts.iter_mut().filter_map(|it| match it {
-            Past::Own(index) | Past::OfFile(index) => Some(index),
-            Past::None => None,
-        });
-        of_pasts.chain(removed.iter_mut().map(|it| &mut it.0)).for_each(|it| *it = indexes[it]);
 
-        let memory = Arc::new(Memory::of_whole_stacks());
-        let workspace = Workspace { memory, ..Workspace::of(earlier.texts()) };
-        // A commit can add the file that its base has named in vain.
-        let is_absent = |it: &PathBuf| workspace.files.size(&full_path(it)).is_err();
-        for deploy in chosen.iter_mut().chain(&mut others).filter(|it| it.can_load_ahead()) {
-            deploy.nodes.take_if(|it| is_absent(it));
+        let chosen: BTreeSet<_> = pasts.iter().filter_map(|it| it.index()).chain(missing).collect();
+        let stacks = stacks_of_commit(olds, &chosen, earlier.texts(), request);
+        let mut base = Self { stacks, pasts, removed };
+        base.renumber(&chosen);
+        Ok(base)
+    }
+
+    /// Turns the indexes among all stacks of the commit into indexes among the `chosen` ones.
+    fn renumber(&mut self, chosen: &BTreeSet<usize>) {
+        let new_indexes: BTreeMap<usize, usize> = chosen.iter().copied().zip(0..).collect();
+        for past in &mut self.pasts {
+            if let Past::Own(index) | Past::OfFile(index) = past {
+                *index = new_indexes[index];
+            }
         }
-        let baselines = Baseline::all(request.baseline.as_deref(), &chosen, &*workspace.files);
-        let baselines = baselines.unwrap_or_default();
-        Ok(Self { stacks: Stacks { chosen, others, baselines, workspace }, pasts, removed })
+        for removed in &mut self.removed {
+            removed.index = new_indexes[&removed.index];
+        }
     }
 
     /// Returns the earlier version of today's stack with this index.
@@ -134,10 +122,9 @@ impl Base {
         let Some(old) = self.version(index) else { return Relation::Touched };
         let is_same = old.has_same_inputs(new)
             || self.before(index, new).is_some_and(|it| it.has_same_inputs(new));
-        if !is_same
-            || old.script().is_some() && new.script().is_none()
-            || destination::between(old, new).is_some()
-        {
+        let loses_script = old.script().is_some() && new.script().is_none();
+
+        if !is_same || loses_script || destination::between(old, new).is_some() {
             Relation::Touched
         } else if old.script() != new.script()
             || !old.configuration_files().eq(new.configuration_files())
@@ -152,9 +139,72 @@ impl Base {
 
     /// Takes over today's loaded stacks for those that read the same.
     pub(super) fn reuse(&self, today: &Stacks, is_same: impl Fn(usize) -> bool) {
-        let same = today.chosen.iter().enumerate().filter(|it| is_same(it.0));
-        self.stacks.workspace.memory.copy_from(&today.workspace.memory, same.map(|it| it.1));
+        let same = (0..today.chosen.len()).filter(|at| is_same(*at)).map(|at| &today.chosen[at]);
+        self.stacks.workspace.memory.copy_from(&today.workspace.memory, same);
     }
+}
+
+/// Returns the past of each of today's `chosen` stacks, with indexes into `olds`. If the user names a stack that the
+/// search of the commit did not find, its earlier version is added to `olds`.
+fn find_pasts(
+    earlier: &mut EarlierProject,
+    olds: &mut Vec<StackDeploy>,
+    chosen: &mut [StackDeploy],
+    request: &Request,
+) -> Result<Vec<Past>, Error> {
+    let are_named = request.directory.is_none();
+    let mut pasts = Vec::new();
+    for (mut own, new) in earlier.pair(chosen).into_iter().zip(chosen) {
+        if own.is_none()
+            && are_named
+            && let Some(loose) = earlier.loose(new)?
+        {
+            own = Some(olds.len());
+            olds.push(loose);
+        }
+
+        if let Some(index) = own {
+            let old = &mut olds[index];
+            new.name = new.name.take().or_else(|| old.name.clone());
+            old.choose_like(new);
+            pasts.push(Past::Own(index));
+        } else {
+            pasts.push(earlier.sharing_a_file(new).map_or(Past::None, Past::OfFile));
+        }
+    }
+    Ok(pasts)
+}
+
+/// Prepares the `deploys` of a commit for a report on those with the `wanted` indexes.
+fn stacks_of_commit(
+    deploys: Vec<StackDeploy>,
+    wanted: &BTreeSet<usize>,
+    files: Texts,
+    request: &Request,
+) -> Stacks {
+    let mut chosen = Vec::new();
+    let mut others = Vec::new();
+    for (index, deploy) in deploys.into_iter().enumerate() {
+        let mut deploy = shown(deploy);
+        deploy.nodes = request.nodes.clone().or(deploy.nodes);
+        if wanted.contains(&index) {
+            (request.apply_options)(&mut deploy);
+            chosen.push(deploy);
+        } else {
+            others.push(deploy);
+        }
+    }
+
+    // A commit can add the file that its base has named in vain.
+    for deploy in chosen.iter_mut().chain(&mut others).filter(|it| it.can_load_ahead()) {
+        deploy.nodes.take_if(|path| files.size(&full_path(path)).is_err());
+    }
+
+    let baselines =
+        Baseline::all(request.baseline.as_deref(), &chosen, &*files).unwrap_or_default();
+    let memory = Arc::new(Memory::of_whole_stacks());
+    let workspace = Workspace { memory, ..Workspace::of(files) };
+    Stacks { chosen, others, baselines, workspace }
 }
 
 /// Returns a deploy with its paths as the user sees them.
@@ -176,6 +226,7 @@ fn kept(old: &StackDeploy, today: &Stacks, project: &mut Project) -> Option<Stac
     {
         return None;
     }
+
     let mut kept = StackDeploy { evidence: Evidence::Resembles, routes: Vec::new(), ..old.clone() };
     kept.sourced.retain(exists);
     kept.env_files.retain(exists);
@@ -183,6 +234,7 @@ fn kept(old: &StackDeploy, today: &Stacks, project: &mut Project) -> Option<Stac
     if kept.files.len() > 1 {
         kept.unknown.doubt = Some(Doubt::GuessedMerge);
     }
+
     kept.configured_in(project, &mut Inventories::default(), files).ok().map(shown)
 }
 
@@ -195,13 +247,16 @@ fn may_keep_name(
     project: &Project,
 ) -> Option<bool> {
     let is_guess = |it: &StackDeploy| it.name.is_none() || it.unknown.name;
-    let (old, name) = (shown(old.clone()), old.stack_name());
+    let name = old.stack_name();
+    let old = shown(old.clone());
+
     let mut may_keep = is_guess(&old) || !project.given_up.is_empty();
     for (at, new) in today.chosen.iter().chain(&today.others).enumerate() {
         let has_name = new.stack_name() == name;
         if has_name && !is_guess(new) && !is_guess(&old) && !new.site().is_apart_from(old.site()) {
             return None;
         }
+
         let is_new = pasts.get(at).is_some_and(|it| !matches!(it, Past::Own(_)));
         may_keep |= has_name || is_guess(new) && (is_new || new.script().is_some());
     }

@@ -9,8 +9,7 @@ use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::Stack;
 
 use crate::analysis::outcome::{DeploySign, sign, starts_tasks};
-use crate::analysis::swarm::StackInSwarm;
-use crate::analysis::{Depth, PlanRequest, Rules, Scope};
+use crate::analysis::{Depth, Judgment, PlanRequest, Rules, Scope};
 use crate::deploy::change::base::Base;
 use crate::deploy::change::{Change, Effect, Relation};
 use crate::deploy::compare::{judge_after, judge_refused};
@@ -38,6 +37,42 @@ pub(crate) struct Consequences {
 }
 
 impl Consequences {
+    /// Picks the consequences from the `outcome` of a deploy. Findings about the state count only if it `has_nodes`.
+    fn of(outcome: &Judgment, has_nodes: bool) -> Self {
+        let report = &outcome.report;
+        let of_change = report.findings.iter().filter(|it| it.is_consequence());
+        let concerns = outcome.concerns().into_iter().map(|it| it.finding);
+        let of_nodes = concerns.filter(|it| has_nodes && it.origin == Origin::State);
+
+        let changes = outcome.diff.iter().flat_map(Diff::changes);
+        let idle = changes.filter(|it| it.object == Object::Service && !starts_tasks(it));
+
+        Self {
+            findings: of_change.chain(of_nodes).cloned().collect(),
+            accepted: report.silenced.iter().map(|it| it.diagnostic.clone()).collect(),
+            unnamed_harms: report.unnamed_harms.clone(),
+            fails: sign(outcome.diff.as_ref(), outcome.plan.as_ref(), []) == DeploySign::Fails,
+            idle: idle.filter_map(|it| it.key.clone()).collect(),
+        }
+    }
+
+    /// Moves the findings and the unnamed harms to the report of their `stack`, so that it has each fault once.
+    fn move_findings_to(&mut self, stack: &mut StackReport, relation: Relation) {
+        let mut findings = std::mem::take(&mut self.findings);
+        let is_old = |own: &Finding| {
+            relation == Relation::Named
+                || stack.findings.iter().any(|it| !it.is_new && it.is_at_place_of(own))
+        };
+        findings.retain(|it| it.origin == Origin::Change || !is_old(it));
+        findings.retain(|it| !stack.findings.iter().any(|own| it.is_other_end_of(own)));
+
+        let specific = || findings.iter().map(|it| &it.diagnostic).chain(&self.accepted);
+        stack.findings.retain(|own| !specific().any(|it| own.is_covered_by(it)));
+
+        stack.add(findings);
+        stack.unnamed_harms.append(&mut self.unnamed_harms);
+    }
+
     /// Drops what does not also follow from the `other` parent of a merge, which already has that change.
     fn keep_shared_with(&mut self, other: &Self) {
         self.findings.retain(|own| other.findings.iter().any(|it| it.is_at_place_of(own)));
@@ -58,24 +93,14 @@ pub(crate) fn consequences(
     if inputs.context().running().is_some() {
         return Consequences::default();
     }
+
     let request = PlanRequest { is_brief: true, ..PlanRequest::default() };
-    let simulation = Some(request).filter(|_| is_simulated);
+    let simulation = is_simulated.then_some(request);
     let scope = Scope { rules: Rules::AssumedChange, simulation };
     let judged = judge_after(inputs, parsed, old, scope, None, |_, outcome, _| {
-        let found = outcome.report.findings.iter();
-        let of_change = found.filter(|it| it.is_consequence());
-        let of_nodes = outcome.concerns().into_iter().map(|it| it.finding);
-        let of_nodes = of_nodes.filter(|it| it.origin == Origin::State && inputs.cluster.is_some());
-        let services =
-            outcome.diff.iter().flat_map(Diff::changes).filter(|it| it.object == Object::Service);
-        Consequences {
-            findings: of_change.chain(of_nodes).cloned().collect(),
-            accepted: outcome.report.silenced.iter().map(|it| it.diagnostic.clone()).collect(),
-            unnamed_harms: outcome.report.unnamed_harms.clone(),
-            fails: sign(outcome.diff.as_ref(), outcome.plan.as_ref(), []) == DeploySign::Fails,
-            idle: services.filter(|it| !starts_tasks(it)).filter_map(|it| it.key.clone()).collect(),
-        }
+        Consequences::of(outcome, inputs.cluster.is_some())
     });
+
     judged.unwrap_or_else(|_| Consequences {
         findings: judge_refused(inputs, old, Rules::AssumedChange, |_, findings| findings)
             .unwrap_or_default(),
@@ -93,42 +118,43 @@ impl Change {
         report: &mut Report,
         facts: &BTreeMap<usize, ChangeFacts>,
     ) -> BTreeMap<usize, Consequences> {
-        let stacks = report.stacks.iter_mut();
-        let touched: Vec<_> = stacks
-            .filter(|it| {
-                self.relations[it.index] >= Relation::Touched
-                    || facts.get(&it.index).is_some_and(ChangeFacts::has_harm)
-            })
-            .collect();
-        let all = in_parallel(touched, |stack: &mut StackReport| {
-            let new = &today.chosen[stack.index];
-            let index = stack.index;
-            let mut history = self.history(index);
-            let mut all = self.bases.iter().map(|base| {
-                let facts = facts.get(&index).cloned().unwrap_or_default();
-                let effect = Effect { facts, history: history.take(), ..Effect::default() };
-                base.consequences(index, new, effect, &today.workspace)
-            });
-            let mut common = all.next()??;
-            for other in all.flatten() {
-                common.keep_shared_with(&other);
-            }
+        let is_affected = |index: usize| {
+            self.relations[index] >= Relation::Touched
+                || facts.get(&index).is_some_and(ChangeFacts::has_harm)
+        };
+        let affected: Vec<_> =
+            report.stacks.iter_mut().filter(|it| is_affected(it.index)).collect();
 
-            let mut findings = std::mem::take(&mut common.findings);
-            let is_old = |own: &Finding| {
-                self.relations[index] == Relation::Named
-                    || stack.findings.iter().any(|it| !it.is_new && it.is_at_place_of(own))
-            };
-            findings.retain(|it| it.origin == Origin::Change || !is_old(it));
-            findings.retain(|it| !stack.findings.iter().any(|own| it.is_other_end_of(own)));
-            let specific = || findings.iter().map(|it| &it.diagnostic).chain(&common.accepted);
-            stack.findings.retain(|own| !specific().any(|it| own.is_covered_by(it)));
-            stack.add(findings);
-            stack.unnamed_harms.append(&mut common.unnamed_harms);
-            Some((index, common))
+        let all = in_parallel(affected, |stack: &mut StackReport| {
+            let index = stack.index;
+            let mut consequences = self.common_consequences(index, today, facts.get(&index))?;
+            consequences.move_findings_to(stack, self.relations[index]);
+            Some((index, consequences))
         });
+
         report.settle(&today.baselines);
         all.into_iter().flatten().collect()
+    }
+
+    /// Returns what follows from every base for the stack with this index, or `None` if the first cannot be compared.
+    fn common_consequences(
+        &self,
+        index: usize,
+        today: &Stacks,
+        facts: Option<&ChangeFacts>,
+    ) -> Option<Consequences> {
+        let after = |base: &Base, history| {
+            let facts = facts.cloned().unwrap_or_default();
+            let effect = Effect { facts, history, ..Effect::default() };
+            base.consequences(index, &today.chosen[index], effect, &today.workspace)
+        };
+
+        let (first, others) = self.bases.split_first()?;
+        let mut common = after(first, self.history(index))?;
+        for other in others.iter().filter_map(|base| after(base, None)) {
+            common.keep_shared_with(&other);
+        }
+        Some(common)
     }
 }
 
@@ -140,13 +166,12 @@ impl Base {
                 && relations[index] >= Relation::Touched
             {
                 in_swarm.set_earlier(|nodes| {
-                    let known = self.version(index).and_then(|it| it.in_swarm.as_ref());
-                    let read =
-                        || self.before(index, new)?.member(nodes, false, &self.stacks.workspace);
-                    known.map_or_else(
-                        || read().unwrap_or_default().into(),
-                        StackInSwarm::shared_member,
-                    )
+                    if let Some(known) = self.version(index).and_then(|it| it.in_swarm.as_ref()) {
+                        return known.shared_member();
+                    }
+                    let old = self.before(index, new);
+                    let member = old.and_then(|it| it.member(nodes, false, &self.stacks.workspace));
+                    member.unwrap_or_default().into()
                 });
             }
         }
@@ -169,6 +194,7 @@ impl Base {
             None => OldState::absent("HEAD"),
         };
         old.effect = Some(effect);
+
         let Loaded { inputs, sources, stack } = Loaded::read(new.clone(), today).ok()?;
         let is_simulated = !old.skip_simulation(&inputs);
         Some(consequences(&inputs, Some((sources, stack)), &old, is_simulated))

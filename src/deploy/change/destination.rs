@@ -1,21 +1,15 @@
 //! Finds a deploy that goes to another swarm than before.
 
 use crate::deploy::{StackDeploy, relative};
+use crate::repository::discovery::Route;
 use crate::rules::framework::change::NewDestination;
 
 /// Returns the destination that replaces one of the `old` deploy. A further way to deploy the stack is no move.
 pub(super) fn between(old: &StackDeploy, new: &StackDeploy) -> Option<NewDestination> {
     let script = old.script().and(new.script())?;
-    let [from, to] = [(old, new), (new, old)].map(|(own, other)| {
-        let mut targets = own.routes.iter().map(|it| &it.target);
-        targets.find(|own| {
-            other
-                .routes
-                .iter()
-                .all(|it| it.target.name() != own.name() || it.target.differs_from(own))
-        })
-    });
-    let (from, to) = from.zip(to)?;
+    let from = &exclusive_route(old, new)?.target;
+    let to = &exclusive_route(new, old)?.target;
+
     let has_variable = [from, to].iter().filter_map(|it| it.name()).any(|it| it.contains("${"));
     let changes_default = old.script() == new.script()
         && (from.name().is_none() && to.selects_swarm()
@@ -27,5 +21,13 @@ pub(super) fn between(old: &StackDeploy, new: &StackDeploy) -> Option<NewDestina
         new: to.name().cloned(),
         is_certain: from.differs_from(to) && !has_variable,
         script: relative(new.root.join(script)).display().to_string(),
+    })
+}
+
+/// Returns the first route of the deploy `own` whose target the `other` lacks.
+fn exclusive_route<'a>(own: &'a StackDeploy, other: &StackDeploy) -> Option<&'a Route> {
+    own.routes.iter().find(|Route { target, .. }| {
+        let mut others = other.routes.iter().map(|route| &route.target);
+        others.all(|it| it.name() != target.name() || it.differs_from(target))
     })
 }

@@ -3,24 +3,20 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use rustc_hash::FxHashSet;
-
 use crate::analysis::not_checked::NotChecked;
-use crate::analysis::settings::Levels;
-use crate::analysis::tally::{Entry, Tally, is_of_leaks};
-use crate::deploy::Error;
+use crate::analysis::tally::{Entry, is_of_leaks};
 use crate::deploy::change::base::{Base, Past};
-use crate::deploy::change::{Change, Relation, destination, lost};
+use crate::deploy::change::lost::Version;
+use crate::deploy::change::{Change, Relation, destination, excuses, lost};
 use crate::deploy::departed::Departed;
-use crate::deploy::report::{Options, Report, StackReport, Stacks};
+use crate::deploy::report::{Report, StackReport, Stacks};
 use crate::deploy::revert::History;
-use crate::models::subject::Subject;
+use crate::deploy::{Error, StackDeploy};
 use crate::repository::disk::ReadAhead;
 use crate::rules;
 use crate::rules::framework::change::{ChangeFacts, LostInput};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;
-use crate::rules::framework::rule::Group;
 
 /// What a change does besides adding findings. The keys are the indexes of today's chosen stacks.
 #[derive(Default)]
@@ -59,10 +55,42 @@ impl Change {
         report: &mut Report,
         least: Severity,
     ) -> Difference {
+        self.mark_candidates(report, least);
+
         let relations = &self.relations;
+        let mut difference = Difference::default();
+        for (number, base) in self.bases.iter_mut().enumerate() {
+            let (earlier, whole) = base.report(today, report, relations);
+            let mut gone = base.subtract(&earlier, &whole, report, relations);
+            // The other parents of a merge only decide which findings are old.
+            if number > 0 {
+                continue;
+            }
+
+            excuses::confirm_refusals(base, today, &earlier, report);
+            base.drop_unread(&earlier, report, &mut gone);
+            difference.repaired = repaired(&gone, report);
+
+            base.share_earlier_stacks(today, relations);
+            base.add_departed(&earlier, report, today);
+            for (index, routes) in base.routes(&earlier, today, report, relations) {
+                difference.facts.entry(index).or_default().routes = routes;
+            }
+            base.describe(earlier, today, report, &self.paths.searched, &mut difference);
+        }
+
+        self.add_untracked_files(report, &mut difference);
+        self.drop_broken_commands(&mut difference);
+        self.unmark_accepted(report);
+        report.settle(&today.baselines);
+        difference
+    }
+
+    /// Marks each finding as new that the change may have caused. The bases then take back those that they have.
+    fn mark_candidates(&self, report: &mut Report, least: Severity) {
         for stack in &mut report.stacks {
             for finding in &mut stack.findings {
-                finding.is_new = match relations[stack.index] {
+                finding.is_new = match self.relations[stack.index] {
                     Relation::Apart => false,
                     // The search for secrets gets only the stack's own files.
                     Relation::Bystander if self.is_local && is_of_leaks(finding.rule) => false,
@@ -71,45 +99,42 @@ impl Change {
                 };
             }
         }
-        let mut difference = Difference::default();
-        for (number, base) in self.bases.iter_mut().enumerate() {
-            let (earlier, whole) = base.report(today, report, relations);
-            let mut gone = base.subtract((&earlier, &whole), report, relations);
-            if number == 0 {
-                super::excuses::confirm_refusals(base, today, &earlier, report);
-                base.drop_unread(&earlier, report, &mut gone);
-                difference.repaired = repaired(&gone, report);
-                base.share_earlier_stacks(today, relations);
-                base.add_departed(&earlier, report, today);
-                for (index, routes) in base.routes(&earlier, today, report, relations) {
-                    difference.facts.entry(index).or_default().routes = routes;
-                }
-                base.describe(earlier, (today, report), &self.paths.searched, &mut difference);
-            }
+    }
+
+    /// Adds the files that the touched stacks need, and that the commit leaves out.
+    fn add_untracked_files(&self, report: &Report, difference: &mut Difference) {
+        if !self.paths.is_commit || !self.has_base() {
+            return;
         }
-        for stack in &mut report.stacks {
-            if relations[stack.index] >= Relation::Touched
-                && self.paths.is_commit
-                && self.has_base()
-            {
-                let untracked =
-                    lost::untracked_files(stack, &self.paths.searched.checkout, &self.paths.root);
+
+        let checkout = &self.paths.searched.checkout;
+        for stack in &report.stacks {
+            if self.relations[stack.index] >= Relation::Touched {
+                let untracked = lost::untracked_files(stack, checkout, &self.paths.root);
                 difference.facts.entry(stack.index).or_default().lost.extend(untracked);
             }
-            for it in stack.findings.iter_mut().filter(|_| relations[stack.index] < Relation::Named)
-            {
-                it.set_new(it.is_new && (!it.is_accepted || it.is_other_secret));
-            }
         }
-        // The finding about the command says why its deploy is lost.
-        let is_told = |lost: &LostInput| {
-            self.broken
-                .iter()
-                .any(|it| matches!(lost, LostInput::Command(script) if *script == it.script))
+    }
+
+    /// Drops the lost deploys whose command is broken. The finding about the command says why they are lost.
+    fn drop_broken_commands(&self, difference: &mut Difference) {
+        let is_broken = |lost: &LostInput| match lost {
+            LostInput::Command(script) => self.broken.iter().any(|it| it.script == *script),
+            _ => false,
         };
-        difference.facts.values_mut().for_each(|it| it.lost.retain(|it| !is_told(it)));
-        report.settle(&today.baselines);
-        difference
+        for facts in difference.facts.values_mut() {
+            facts.lost.retain(|it| !is_broken(it));
+        }
+    }
+
+    /// Treats accepted findings as old, unless it was another secret that was accepted.
+    fn unmark_accepted(&self, report: &mut Report) {
+        let compared =
+            report.stacks.iter_mut().filter(|it| self.relations[it.index] < Relation::Named);
+        for finding in compared.flat_map(|stack| &mut stack.findings) {
+            let is_open = !finding.is_accepted || finding.is_other_secret;
+            finding.set_new(finding.is_new && is_open);
+        }
     }
 }
 
@@ -124,122 +149,7 @@ fn repaired(gone: &[Entry], report: &Report) -> usize {
     gone.iter().filter(is_repaired).map(|it| (it.rule, it.identity)).collect::<BTreeSet<_>>().len()
 }
 
-/// Turns off all rules but the `wanted` ones.
-fn run_only(levels: &mut Levels, mut wanted: BTreeSet<&'static str>) {
-    // Whether a comment is used depends on all other rules.
-    if wanted.iter().filter_map(|it| rules::find(it)).any(|it| it.rule.group == Group::Suppressions)
-    {
-        return;
-    }
-    wanted.retain(|id| match rules::find(id) {
-        Some(entry) => !levels.is_off(entry.rule),
-        None => levels.active_policies().iter().any(|it| it.declaration.id == *id),
-    });
-    levels.choose(Some(&wanted), &BTreeSet::new());
-}
-
 impl Base {
-    /// Returns as much of the base's report as decides which findings of today's are new, and the indexes of the
-    /// stacks for which all rules ran.
-    fn report(
-        &mut self,
-        today: &Stacks,
-        report: &Report,
-        relations: &[Relation],
-    ) -> (Report, BTreeSet<usize>) {
-        let mut whole: BTreeSet<usize> = (0..self.stacks.chosen.len()).collect();
-        for past in &self.pasts {
-            if let Past::Own(index) = past {
-                whole.remove(index);
-            }
-        }
-        let mut wanted: BTreeMap<usize, BTreeSet<&'static str>> = BTreeMap::new();
-        // The base can have a conflict on its other side.
-        let mut conflicts: BTreeMap<&str, BTreeSet<&'static str>> = BTreeMap::new();
-        for stack in report.stacks.iter().filter(|it| relations[it.index] < Relation::Named) {
-            let Some(index) = self.pasts[stack.index].index() else { continue };
-            let old = &mut self.stacks.chosen[index];
-            let new = &today.chosen[stack.index];
-            (old.lookups, old.images) = (new.lookups.clone(), new.images);
-            whole.extend((relations[stack.index] > Relation::Bystander).then_some(index));
-            for finding in stack.findings.iter().filter(|it| it.is_new) {
-                wanted.entry(index).or_default().insert(finding.rule);
-                if let Some(Subject::Shared { stacks, .. }) = finding.conflict() {
-                    for name in stacks {
-                        conflicts.entry(name).or_default().insert(finding.rule);
-                    }
-                }
-            }
-        }
-        let levels: Vec<_> = self.stacks.chosen.iter().map(|it| it.levels.clone()).collect();
-        for (at, old) in self.stacks.chosen.iter_mut().enumerate() {
-            if let Some(rules) = conflicts.get(old.stack_name().as_str()) {
-                wanted.entry(at).or_default().extend(rules);
-            }
-            // A baseline would take the findings of the other rules for moved.
-            let is_partial = !whole.contains(&at) && self.stacks.baselines.is_empty();
-            if let Some(rules) = wanted.get(&at).filter(|_| is_partial) {
-                run_only(&mut old.levels, rules.clone());
-            }
-        }
-        let options = Options { is_compared: true, ..Options::default() };
-        let earlier =
-            self.stacks.report(|it| whole.contains(&it) || wanted.contains_key(&it), options);
-        self.stacks.chosen.iter_mut().zip(levels).for_each(|(old, own)| old.levels = own);
-        (earlier, whole)
-    }
-
-    /// Marks the findings of `report` as old that the `earlier` report has. Returns those that are gone.
-    fn subtract(
-        &self,
-        (earlier, whole): (&Report, &BTreeSet<usize>),
-        report: &mut Report,
-        relations: &[Relation],
-    ) -> Vec<Entry<'static>> {
-        let mut listed = Tally::default();
-        let mut accepted = Tally::default();
-        let mut used = BTreeSet::new();
-        let mut secrets = FxHashSet::default();
-        let mut add = |home: u64, index: usize, is_own: bool| {
-            for finding in earlier.stack(index).into_iter().flat_map(|it| &it.findings) {
-                let can_leave = is_own && (whole.contains(&index) || finding.conflict().is_some());
-                if finding.is_accepted && is_of_leaks(finding.rule) {
-                    secrets.extend(finding.identities.iter().map(|it| (home, it.subject)));
-                }
-                if finding.is_accepted { &mut accepted } else { &mut listed }
-                    .add(home, finding, can_leave);
-            }
-        };
-        for (home, past) in self.pasts.iter().enumerate() {
-            let Some(index) = past.index() else { continue };
-            used.insert(index);
-            if report.stack(home).is_some() {
-                add(home as u64, index, matches!(past, Past::Own(_)));
-            }
-        }
-        whole.difference(&used).for_each(|it| add(u64::MAX, *it, true));
-
-        let findings = || {
-            let stacks = report.stacks.iter();
-            stacks.flat_map(|stack| stack.findings.iter().map(|it| (stack.index as u64, it)))
-        };
-        let listed = listed.matches(findings());
-        let accepted = accepted.matches(findings());
-        let mut verdicts = listed.are_new.into_iter().zip(accepted.are_new);
-        for stack in &mut report.stacks {
-            let home = stack.index as u64;
-            for (finding, (is_new, is_other)) in stack.findings.iter_mut().zip(&mut verdicts) {
-                finding.is_new &= is_new || relations[stack.index] == Relation::Named;
-                // A baseline has nothing of a secret, so only the base knows which one it has accepted.
-                finding.is_other_secret = finding.is_new
-                    && is_other
-                    && is_of_leaks(finding.rule)
-                    && finding.identities.iter().any(|it| secrets.contains(&(home, it.subject)));
-            }
-        }
-        listed.gone
-    }
-
     /// Returns today's stacks that have a report in both states, each after its earlier one.
     fn pairs<'a>(
         &self,
@@ -260,47 +170,67 @@ impl Base {
 
     /// Tells each of today's deploys which services have left the other stacks of its swarm.
     fn add_departed(&self, earlier: &Report, report: &Report, today: &mut Stacks) {
-        let own = self.pairs(earlier, report).filter(|it| self.version(it.1.index).is_some());
-        let shrunk = own.filter_map(|(old, new)| {
-            let (before, after) = old.services.as_ref().zip(new.services.as_ref())?;
-            (!before.is_subset(after))
-                .then(|| (&self.stacks.chosen[old.index], Some(after.clone())))
-        });
-        let removed =
-            self.removed.iter().map(|it| (&self.stacks.chosen[it.0], Some(BTreeSet::new())));
-        let files = &self.stacks.workspace.files;
+        let old_files = &self.stacks.workspace.files;
         let new_files = &today.workspace.files;
-        let paired: BTreeSet<usize> = self.pairs(earlier, report).map(|it| it.0.index).collect();
-        let unjudged = self.pasts.iter().filter_map(|it| match it {
-            Past::Own(index) if !paired.contains(index) => Some(&self.stacks.chosen[*index]),
-            _ => None,
-        });
-        let others = unjudged
-            .chain(&self.stacks.others)
-            .filter(|it| Departed::has_edit(it, files, new_files));
-        for (old, kept) in shrunk.chain(removed).chain(others.map(|it| (it, None))) {
+
+        // Each stack comes with the services that it keeps, if they are known.
+        let shrunk =
+            self.shrunk_stacks(earlier, report).map(|(old, kept)| (old, Some(kept.clone())));
+        let removed =
+            self.removed.iter().map(|it| (&self.stacks.chosen[it.index], Some(BTreeSet::new())));
+        let edited = self
+            .unjudged_stacks(earlier, report)
+            .filter(|old| Departed::has_edit(old, old_files, new_files))
+            .map(|old| (old, None));
+
+        for (old, kept) in shrunk.chain(removed).chain(edited) {
             let name = old.stack_name();
-            let departed = Arc::new(Departed::new(
-                old.clone(),
-                Arc::clone(files),
-                Arc::clone(new_files),
-                kept,
-            ));
-            for other in today
-                .chosen
-                .iter_mut()
-                .filter(|it| it.stack_name() != name && !it.site().is_apart_from(old.site()))
-            {
-                other.departed.push(Arc::clone(&departed));
+            let departed =
+                Departed::new(old.clone(), Arc::clone(old_files), Arc::clone(new_files), kept);
+            let departed = Arc::new(departed);
+            for other in &mut today.chosen {
+                if other.stack_name() != name && !other.site().is_apart_from(old.site()) {
+                    other.departed.push(Arc::clone(&departed));
+                }
             }
         }
+    }
+
+    /// Returns the earlier stacks that have lost a service, each with today's services.
+    fn shrunk_stacks<'a>(
+        &'a self,
+        earlier: &'a Report,
+        report: &'a Report,
+    ) -> impl Iterator<Item = (&'a StackDeploy, &'a BTreeSet<String>)> {
+        self.pairs(earlier, report).filter_map(|(old, new)| {
+            let deploy = self.version(new.index)?;
+            let before = old.services.as_ref()?;
+            let after = new.services.as_ref()?;
+            (!before.is_subset(after)).then_some((deploy, after))
+        })
+    }
+
+    /// Returns the earlier stacks that are not chosen, or that lack a report in one of the two states.
+    fn unjudged_stacks(
+        &self,
+        earlier: &Report,
+        report: &Report,
+    ) -> impl Iterator<Item = &StackDeploy> {
+        let judged: BTreeSet<usize> =
+            self.pairs(earlier, report).map(|(old, _)| old.index).collect();
+        let chosen = self.pasts.iter().filter_map(move |past| match past {
+            Past::Own(index) if !judged.contains(index) => Some(&self.stacks.chosen[*index]),
+            _ => None,
+        });
+        chosen.chain(&self.stacks.others)
     }
 
     /// Adds what the `earlier` report says about the gaps of today's stacks.
     fn describe(
         &self,
         earlier: Report,
-        (today, report): (&Stacks, &Report),
+        today: &Stacks,
+        report: &Report,
         searched: &ReadAhead,
         out: &mut Difference,
     ) {
@@ -310,8 +240,8 @@ impl Base {
                 let facts = out.facts.entry(new.index).or_default();
                 let now = &today.chosen[new.index];
                 facts.lost = lost::inputs(
-                    (deploy, old),
-                    (now, new),
+                    Version { deploy, report: old },
+                    Version { deploy: now, report: new },
                     searched,
                     &*self.stacks.workspace.files,
                 );
@@ -319,6 +249,7 @@ impl Base {
                 facts.adds_removal = deploy.method.removal.is_none();
             }
         }
+
         let label = |(index, error): (usize, _)| (self.stacks.chosen[index].label(), error);
         out.unreadable = earlier.unreadable.into_iter().map(label).collect();
     }

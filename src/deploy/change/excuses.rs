@@ -16,32 +16,7 @@ use crate::rules::framework::rule::Stops;
 /// Ties a stack to those whose port the change gives it. Unrelated stacks with a common port are otherwise taken to be
 /// in different swarms.
 pub(super) fn keep_swarms(base: &mut Base, today: &mut Stacks, relations: &[Relation]) {
-    let all: Vec<_> = today.chosen.iter().chain(&today.others).collect();
-    if all.len() < 2 || all.iter().all(|it| it.script().is_some() && it.script() == all[0].script())
-    {
-        return;
-    }
-    let ports = |deploy: &StackDeploy, workspace: &Workspace| {
-        ingress_ports(&Footprint::load(deploy, Purpose::None, workspace).0.stack)
-    };
-    let before = |at: usize| base.version(at).map(|it| ports(it, &base.stacks.workspace));
-    let touched = (0..relations.len()).filter(|at| relations[*at] == Relation::Touched);
-    let gains = in_parallel(touched.collect(), |at| {
-        let new = Some(ports(all[at], &today.workspace)).filter(|it| !it.is_empty())?;
-        let old = before(at)?;
-        (!new.is_subset(&old)).then_some((at, old, new))
-    });
-    let mut published = None;
-    let mut tied = Vec::new();
-    for (at, old, new) in gains.into_iter().flatten() {
-        let published = published
-            .get_or_insert_with(|| in_parallel(all.clone(), |it| ports(it, &today.workspace)));
-        let owners = (0..all.len()).filter(|it| {
-            *it != at && published[*it].is_disjoint(&old) && !published[*it].is_disjoint(&new)
-        });
-        tied.extend(owners.flat_map(|owner| [at, owner]));
-    }
-    for at in tied {
+    for at in stacks_with_disputed_ports(base, today, relations) {
         if let Some(Past::Own(old)) = base.pasts.get(at) {
             base.stacks.chosen[*old].has_disputed_port = true;
         }
@@ -51,6 +26,45 @@ pub(super) fn keep_swarms(base: &mut Base, today: &mut Stacks, relations: &[Rela
     }
 }
 
+/// Returns the stacks that gain a port, and those that publish it and had no port in common with them. The indexes
+/// count today's chosen stacks, and then the others.
+fn stacks_with_disputed_ports(base: &Base, today: &Stacks, relations: &[Relation]) -> Vec<usize> {
+    let all: Vec<_> = today.chosen.iter().chain(&today.others).collect();
+    let have_one_script =
+        all.iter().all(|it| it.script().is_some() && it.script() == all[0].script());
+    if all.len() < 2 || have_one_script {
+        return Vec::new();
+    }
+
+    let ports = |deploy: &StackDeploy, workspace: &Workspace| {
+        let (footprint, ..) = Footprint::load(deploy, Purpose::None, workspace);
+        ingress_ports(&footprint.stack)
+    };
+    let touched = (0..relations.len()).filter(|at| relations[*at] == Relation::Touched);
+    let gains = in_parallel(touched.collect(), |at| {
+        let new = ports(all[at], &today.workspace);
+        if new.is_empty() {
+            return None;
+        }
+        let old = ports(base.version(at)?, &base.stacks.workspace);
+        (!new.is_subset(&old)).then_some((at, old, new))
+    });
+    if gains.iter().all(Option::is_none) {
+        return Vec::new();
+    }
+
+    let published = in_parallel(all, |deploy| ports(deploy, &today.workspace));
+    let mut disputed = Vec::new();
+    for (at, old, new) in gains.into_iter().flatten() {
+        for (owner, owned) in published.iter().enumerate() {
+            if owner != at && owned.is_disjoint(&old) && !owned.is_disjoint(&new) {
+                disputed.extend([at, owner]);
+            }
+        }
+    }
+    disputed
+}
+
 /// Makes the refusals errors that a change adds to a file that Docker accepted as it stood. The steps of its deploy had
 /// nothing to repair, so they are unlikely to repair these.
 pub(super) fn confirm_refusals(base: &Base, today: &Stacks, earlier: &Report, report: &mut Report) {
@@ -58,6 +72,7 @@ pub(super) fn confirm_refusals(base: &Base, today: &Stacks, earlier: &Report, re
     let is_refusal = |it: &Finding| {
         it.stops == Stops::Deploy && it.is_certain || it.assumptions.iter().any(is_of_step)
     };
+
     for stack in &mut report.stacks {
         let Past::Own(old) = base.pasts[stack.index] else { continue };
         let deploy = &today.chosen[stack.index];
@@ -67,14 +82,16 @@ pub(super) fn confirm_refusals(base: &Base, today: &Stacks, earlier: &Report, re
         }
 
         let has_same_steps = base.stacks.chosen[old].unknown.steps == deploy.unknown.steps;
-        if !has_same_steps || earlier.stack(old).is_none_or(|it| it.findings.iter().any(is_refusal))
-        {
+        let was_accepted = earlier.stack(old).is_some_and(|it| !it.findings.iter().any(is_refusal));
+        if !has_same_steps || !was_accepted {
             continue;
         }
+
         for finding in &mut stack.findings {
             if finding.is_new && matches!(&finding.assumptions[..], [only] if is_of_step(only)) {
                 finding.assumptions.clear();
-                (finding.severity, finding.is_certain) = (Severity::Error, true);
+                finding.severity = Severity::Error;
+                finding.is_certain = true;
                 finding.note(
                     "That is unlikely: before this change, Docker accepted the file as it stood.",
                 );

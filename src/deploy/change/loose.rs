@@ -44,29 +44,29 @@ impl Change {
         today: &Stacks,
         project: &mut Project,
     ) -> Vec<LooseFinding> {
-        let mut drafts = Vec::new();
-        for command in self.broken.iter().filter(|it| !it.is_generated) {
-            let BrokenCommand { script, line, file, new_name, stack, is_certain, .. } = command;
-            let mut diagnostic = rules::missing_stack_file(script, file, new_name.as_deref());
-            if *is_certain {
-                diagnostic.at_least(Severity::Error);
-            }
-            drafts.push(Draft {
-                diagnostic,
-                stack: stack.clone(),
-                file: script.into(),
-                line: *line,
-            });
-        }
+        let broken = self.broken.iter().filter(|it| !it.is_generated);
+        let mut drafts: Vec<_> = broken.map(Draft::of_broken_command).collect();
+        drafts.extend(self.orphaned_stacks(today));
+        drafts.extend(self.unknown_effects(project));
+
+        drafts.into_iter().filter_map(|it| it.decide(request, project)).collect()
+    }
+
+    /// Returns a finding for each removed stack that no command deploys any longer.
+    fn orphaned_stacks(&self, today: &Stacks) -> Vec<Draft> {
         let remaining = LazyCell::new(|| {
             today.chosen.iter().map(|it| (it, specs(it, today))).collect::<Vec<_>>()
         });
+        let is_still_deployed =
+            |file: &PathBuf| self.broken.iter().any(|it| file == Path::new(&it.file));
+
+        let mut drafts = Vec::new();
         for (old, may_keep_name) in self.removed() {
-            let is_still_deployed = self
-                .broken
-                .iter()
-                .any(|it| old.files.iter().any(|file| file == Path::new(&it.file)));
-            let Some(file) = old.files.last().filter(|_| !is_still_deployed) else { continue };
+            let Some(file) = old.files.last() else { continue };
+            if old.files.iter().any(is_still_deployed) {
+                continue;
+            }
+
             let swarm = (!may_keep_name).then(|| old.swarm().cloned().unwrap_or_default());
             let action = Action::RemoveOrphanedStack {
                 specs: &specs(old, &self.bases[0].stacks),
@@ -82,19 +82,22 @@ impl Change {
                 line: 1,
             });
         }
-        for gap in self
-            .gaps
-            .iter()
-            .filter(|(kind, _)| *kind == Kind::ChangedFiles)
-            .flat_map(|(_, gaps)| gaps)
-        {
+        drafts
+    }
+
+    /// Returns a finding for each changed file whose effect on the deploys is unknown.
+    fn unknown_effects(&self, project: &Project) -> Vec<Draft> {
+        let changed_files = self.gaps.iter().filter(|(kind, _)| *kind == Kind::ChangedFiles);
+
+        let mut drafts = Vec::new();
+        for gap in changed_files.flat_map(|(_, gaps)| gaps) {
             let file = PathBuf::from(&gap.name);
             let inside = project.relative(&full_path(&file));
             let refused_line = self.paths.reach.as_ref().and_then(|it| it.refused_line(&inside));
             let diagnostic = rules::unknown_effect(gap.name.clone(), refused_line);
             drafts.push(Draft { diagnostic, stack: None, file, line: refused_line.unwrap_or(1) });
         }
-        drafts.into_iter().filter_map(|it| it.decide(request, project)).collect()
+        drafts
     }
 }
 
@@ -117,6 +120,15 @@ fn neighbors(removed: &StackDeploy, remaining: &[(&StackDeploy, Specs)]) -> Spec
 }
 
 impl Draft {
+    fn of_broken_command(command: &BrokenCommand) -> Self {
+        let BrokenCommand { script, line, file, new_name, stack, is_certain, .. } = command;
+        let mut diagnostic = rules::missing_stack_file(script, file, new_name.as_deref());
+        if *is_certain {
+            diagnostic.at_least(Severity::Error);
+        }
+        Self { diagnostic, stack: stack.clone(), file: script.into(), line: *line }
+    }
+
     /// Applies the settings and the comments of its file.
     fn decide(mut self, request: &Request, project: &mut Project) -> Option<LooseFinding> {
         let name = self.file.display().to_string();
@@ -124,6 +136,7 @@ impl Draft {
         let label = self.stack.unwrap_or_else(|| name.clone());
         let files = &request.searched.checkout;
         let text = files.read(&path).ok().and_then(|it| decode(it).ok()).unwrap_or_default();
+
         let bare =
             StackDeploy { files: vec![path], name: Some(label.clone()), ..StackDeploy::default() };
         let mut deploy =
@@ -144,6 +157,7 @@ impl Draft {
         finding.span = Span::new(id, start.len(), start.len() + command.len());
         let text = format!("{start}{command}\n");
         sources.replace(id, text);
+
         Some(LooseFinding {
             deploy: deploy.map_paths(relative),
             report: StackReport::of_file(label, sources, finding),

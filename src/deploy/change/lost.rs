@@ -40,6 +40,7 @@ pub(super) fn untracked_files(
     let (added, others): (Vec<_>, Vec<_>) = files.partition(|it| {
         checkout.is_in_git(it) || it.canonicalize().is_ok_and(|it| checkout.is_in_git(&it))
     });
+
     // A stack without a tracked file is part of the commit only if it was found there.
     let is_part = !added.is_empty() || checkout.tree_of(root).is_some();
     let others = others.into_iter().filter(|it| is_part && !checkout.is_ignored(it));
@@ -68,39 +69,13 @@ pub(super) fn broken_commands(
     base: &Revision,
     today: &Project,
 ) -> Vec<BrokenCommand> {
-    let before = earlier.project();
-    let broken = |command: &AbsentFile| {
-        let is_old = |it: &AbsentFile| it.path() == command.path();
-        let mut stacks = before.stacks.iter().enumerate();
-        let removed =
-            stacks.find_map(|(at, it)| Some((at, it.files.iter().find(|it| command.is(it))?)));
-        let (stack, file) = match removed {
-            Some((at, file)) => (Some(before.label(at)), file.as_str()),
-            None if command.is_needed
-                && !before.absent.iter().any(is_old)
-                && !is_in_generated_directory(command, base, today) =>
-            {
-                (None, command.path())
-            }
-            None => return None,
-        };
-        let renamed = || base.staged().renamed.iter().find(|(_, old)| *old == file);
-        is_missing(base.later(), &today.root, &today.path(file)).then(|| BrokenCommand {
-            script: shown(&today.path(&command.script)),
-            line: command.line,
-            file: shown(&today.path(file)),
-            is_generated: command.is_generated,
-            new_name: renamed().map(|(new, _)| shown(&today.path(new))),
-            is_certain: stack.is_some()
-                && command.is_needed
-                && !command.path().starts_with(['/', '~'])
-                && is_required(file, &command.script, &today.root, base, base.later()),
-            stack,
-        })
-    };
+    let mut commands: Vec<_> = today
+        .absent
+        .iter()
+        .filter_map(|command| broken_command(command, earlier.project(), base, today))
+        .collect();
 
     // Several targets or jobs can reach one command.
-    let mut commands: Vec<_> = today.absent.iter().filter_map(broken).collect();
     commands.dedup_by(|later, first| {
         let is_same =
             later.script == first.script && later.line == first.line && later.file == first.file;
@@ -108,6 +83,48 @@ pub(super) fn broken_commands(
         is_same
     });
     commands
+}
+
+/// Describes a command that names an absent file, if it is the change since `before` that breaks it.
+fn broken_command(
+    command: &AbsentFile,
+    before: &Project,
+    base: &Revision,
+    today: &Project,
+) -> Option<BrokenCommand> {
+    let removed = before.stacks.iter().enumerate().find_map(|(index, stack)| {
+        let file = stack.files.iter().find(|it| command.is(it))?;
+        Some((index, file))
+    });
+    let is_newly_needed = || {
+        command.is_needed
+            && !before.absent.iter().any(|it| it.path() == command.path())
+            && !is_in_generated_directory(command, base, today)
+    };
+    let (stack, file) = match removed {
+        Some((index, file)) => (Some(before.label(index)), file.as_str()),
+        None if is_newly_needed() => (None, command.path()),
+        None => return None,
+    };
+    if !is_missing(base.later(), &today.root, &today.path(file)) {
+        return None;
+    }
+
+    let renamed = base.staged().renamed.iter().find(|(_, old)| *old == file);
+    let is_certain = stack.is_some()
+        && command.is_needed
+        && !command.path().starts_with(['/', '~'])
+        && is_required(file, &command.script, &today.root, base, base.later());
+
+    Some(BrokenCommand {
+        script: shown(&today.path(&command.script)),
+        line: command.line,
+        file: shown(&today.path(file)),
+        new_name: renamed.map(|(new, _)| shown(&today.path(new))),
+        stack,
+        is_certain,
+        is_generated: command.is_generated,
+    })
 }
 
 /// Whether the script already used the directory of the file, although the repository lacks it. Some step must create it.
@@ -149,78 +166,139 @@ impl NotChecked {
     }
 }
 
+/// A stack before or after the change.
+#[derive(Clone, Copy)]
+pub(super) struct Version<'a> {
+    pub deploy: &'a StackDeploy,
+    pub report: &'a StackReport,
+}
+
+impl Version<'_> {
+    /// Returns the env files that the deploy loads, but that do not exist.
+    fn absent_env_files(self, root: &Path) -> BTreeSet<PathBuf> {
+        let method = &self.deploy.method;
+        let of_compose = method.pipeline.iter().flat_map(|it| &it.absent_env_files);
+        of_compose.chain(&method.absent_env_files).map(|it| root.join(it)).collect()
+    }
+
+    /// Returns the files that the report lists as not checked.
+    fn unchecked_files(self) -> BTreeSet<PathBuf> {
+        let of_files = self.report.not_checked.iter().filter(|(kind, _)| *kind == Kind::Files);
+        of_files.flat_map(|(_, gaps)| gaps).map(|it| full_path(Path::new(&it.name))).collect()
+    }
+}
+
 /// Returns the files, variables and commands that the deploy of a stack had, and lacks today. The stacks
 /// were found in the `searched` files, and `base` has those before the change.
 pub(super) fn inputs(
-    (old, before): (&StackDeploy, &StackReport),
-    (new, after): (&StackDeploy, &StackReport),
+    old: Version,
+    new: Version,
     searched: &ReadAhead,
     base: &dyn Files,
 ) -> Vec<LostInput> {
-    let root = &new.root;
-    let checkout = &searched.checkout;
-    let absent = |it: &StackDeploy| -> BTreeSet<_> {
-        let of_compose = it.method.pipeline.iter().flat_map(|it| &it.absent_env_files);
-        of_compose.chain(&it.method.absent_env_files).map(|it| root.join(it)).collect()
-    };
-    let elsewhere = |it: &StackReport| -> BTreeSet<_> {
-        let gaps = it.not_checked.iter().filter(|it| it.0 == Kind::Files).flat_map(|it| it.1);
-        gaps.map(|it| full_path(Path::new(&it.name))).collect()
-    };
     // A document shows one way to deploy, and need not show all of it.
-    let is_described = [old, new].iter().any(|it| it.evidence == Evidence::Described);
-    let unloaded = if is_described { BTreeSet::new() } else { &absent(new) - &absent(old) };
+    let is_described = [old, new].iter().any(|it| it.deploy.evidence == Evidence::Described);
+
+    // A lost file explains a lost command, and both explain lost variables. Only the cause is reported.
+    let files = lost_files(old, new, is_described, searched, base);
+    if !files.is_empty() {
+        return files;
+    }
+
+    if let (Some(script), None) = (old.deploy.script(), new.deploy.script()) {
+        return vec![LostInput::Command(shown(&new.deploy.root.join(script)))];
+    }
+
+    let gains_unknown_variables = new.deploy.given.others && !old.deploy.given.others;
+    if is_described || gains_unknown_variables {
+        return Vec::new();
+    }
+    lost_variables(old, new)
+}
+
+/// Returns the files that the deploy still refers to, and that are missing since the change.
+fn lost_files(
+    old: Version,
+    new: Version,
+    is_described: bool,
+    searched: &ReadAhead,
+    base: &dyn Files,
+) -> Vec<LostInput> {
+    let root = &new.deploy.root;
+    let checkout = &searched.checkout;
+
+    let unloaded = if is_described {
+        BTreeSet::new()
+    } else {
+        &new.absent_env_files(root) - &old.absent_env_files(root)
+    };
+    let newly_unchecked = &new.unchecked_files() - &old.unchecked_files();
 
     let mut files = unloaded.clone();
-    files.extend(&(&elsewhere(after) - &elsewhere(before)) & &before.files);
-    // A caller can still name the script that is gone, and the script its env file.
-    let is_named = |path: &Path, by: &Path| {
-        let name = path.strip_prefix(root).unwrap_or(path).to_string_lossy();
-        checkout.read(by).is_ok_and(|text| names(&text, &name))
-    };
-    let script = old.script().map(|it| root.join(it)).filter(|it| !checkout.has(it));
-    files.extend(
-        script.filter(|it| searched.paths().iter().any(|by| !is_document(by) && is_named(it, by))),
-    );
-    let env_files = old.all_env_files().map(|it| full_path(it)).filter(|it| !checkout.has(it));
-    files
-        .extend(env_files.filter(|it| new.script().is_some_and(|by| is_named(it, &root.join(by)))));
+    files.extend(newly_unchecked.intersection(&old.report.files).cloned());
+    files.extend(removed_but_named(old.deploy, new.deploy, searched));
     files.retain(|it| is_missing(checkout, root, it));
 
-    // Each of these is the cause of those after it.
-    if !files.is_empty() {
-        let lost = |file: &PathBuf| {
-            let is_certain = unloaded.contains(file)
-                && !base.committed(file).is_empty()
-                && new.script().is_some_and(|script| {
-                    is_named(file, &root.join(script))
-                        && is_required(
-                            &file.to_string_lossy().replace('\\', "/"),
-                            script,
-                            root,
-                            base,
-                            checkout,
-                        )
-                });
-            if is_certain {
-                LostInput::RequiredFile(shown(file))
-            } else {
-                LostInput::File(shown(file))
-            }
-        };
-        files.iter().map(lost).collect()
-    } else if let (Some(script), None) = (old.script(), new.script()) {
-        vec![LostInput::Command(shown(&root.join(script)))]
-    } else if is_described || new.given.others && !old.given.others {
-        Vec::new()
-    } else {
-        let unset = after.variables.iter().filter(|(_, is_set)| !**is_set).map(|(name, _)| name);
-        unset
-            .filter(|it| before.variables.get(*it) == Some(&true) && !new.given.names.contains(*it))
-            .cloned()
-            .map(LostInput::Variable)
-            .collect()
+    let lost = |file: &PathBuf| {
+        if unloaded.contains(file) && fails_without(file, new.deploy, base, checkout) {
+            LostInput::RequiredFile(shown(file))
+        } else {
+            LostInput::File(shown(file))
+        }
+    };
+    files.iter().map(lost).collect()
+}
+
+/// Returns the removed script of `old` if a caller still names it, and its removed env files that the script of `new`
+/// names.
+fn removed_but_named(old: &StackDeploy, new: &StackDeploy, searched: &ReadAhead) -> Vec<PathBuf> {
+    let root = &new.root;
+    let checkout = &searched.checkout;
+    let mut files = Vec::new();
+
+    if let Some(script) = old.script().map(|it| root.join(it))
+        && !checkout.has(&script)
+        && searched
+            .paths()
+            .iter()
+            .any(|caller| !is_document(caller) && is_named_by(&script, caller, root, checkout))
+    {
+        files.push(script);
     }
+
+    if let Some(script) = new.script().map(|it| root.join(it)) {
+        let removed = old.all_env_files().map(|it| full_path(it)).filter(|it| !checkout.has(it));
+        files.extend(removed.filter(|file| is_named_by(file, &script, root, checkout)));
+    }
+    files
+}
+
+/// Whether the `base` has an env file without which the script of `deploy` certainly fails.
+fn fails_without(file: &Path, deploy: &StackDeploy, base: &dyn Files, checkout: &Checkout) -> bool {
+    let Some(script) = deploy.script() else { return false };
+    let root = &deploy.root;
+
+    !base.committed(file).is_empty()
+        && is_named_by(file, &root.join(script), root, checkout)
+        && is_required(&file.to_string_lossy().replace('\\', "/"), script, root, base, checkout)
+}
+
+/// Returns the variables that had a value, and that nothing sets today.
+fn lost_variables(old: Version, new: Version) -> Vec<LostInput> {
+    let mut lost = Vec::new();
+    for (name, is_set) in &new.report.variables {
+        let was_set = old.report.variables.get(name) == Some(&true);
+        if was_set && !is_set && !new.deploy.given.names.contains(name) {
+            lost.push(LostInput::Variable(name.clone()));
+        }
+    }
+    lost
+}
+
+/// Whether `script` names `file` by its path from `root`.
+fn is_named_by(file: &Path, script: &Path, root: &Path, checkout: &Checkout) -> bool {
+    let name = file.strip_prefix(root).unwrap_or(file).to_string_lossy();
+    checkout.read(script).is_ok_and(|text| names(&text, &name))
 }
 
 /// Whether a script has a path as a word of its own, outside a comment.

@@ -14,6 +14,7 @@ mod outside_git;
 mod paths;
 pub(crate) mod prose;
 mod routes;
+mod subtract;
 
 pub(crate) use consequences::{Consequences, consequences};
 pub(crate) use difference::Effect;
@@ -35,7 +36,7 @@ use crate::deploy::revert::History;
 use crate::deploy::{Error, Memory, StackDeploy, Texts, relative};
 use crate::repository::discovery::Project;
 use crate::repository::disk::ReadAhead;
-use crate::repository::disk::revision::TreeSource;
+use crate::repository::disk::revision::{Revision, TreeSource};
 
 /// What a command wants to compare. All paths are absolute, unless they are as the user typed them.
 pub(crate) struct Request<'a> {
@@ -57,6 +58,19 @@ pub(crate) struct Request<'a> {
     pub searched: Arc<ReadAhead>,
     /// Applies the other options of the command line to a stack.
     pub apply_options: &'a dyn Fn(&mut StackDeploy),
+}
+
+impl Request<'_> {
+    /// Opens the tree of each base in the repository at `root`.
+    fn open_revisions(&self, today: &Stacks, root: &Path) -> Result<Vec<Arc<Revision>>, Error> {
+        let unversioned = paths::unversioned(self, today);
+        let mut revisions = Vec::new();
+        for source in &self.bases {
+            let revision = earlier::revision(&self.searched.checkout, root, source)?;
+            revisions.push(Arc::new(revision.with_unversioned(unversioned.clone())));
+        }
+        Ok(revisions)
+    }
 }
 
 /// How close a change comes to a stack.
@@ -104,12 +118,24 @@ impl Change {
         today: &mut Stacks,
         project: &mut Project,
     ) -> Result<Self, Error> {
-        let mut change = Self::with_bases(request, today, project)?;
+        let revisions = request.open_revisions(today, &project.root)?;
+        let mut change = Self::of_paths(request, revisions.first().cloned(), today, project);
+        today.workspace.memory = Arc::new(Memory::of_whole_stacks());
+        change.relate_by_paths(today);
+
+        // Searching a base is costly, and needless if the change can reach no stack.
+        if change.reaches_a_stack() || change.paths.may_alter_search() {
+            change.add_bases(revisions, request, today, project)?;
+            // The first base can have added stacks.
+            change.relate_by_paths(today);
+            change.relate_to_first_base(today);
+        }
+
         // A stack of the base is still checked if today's search skips its file.
-        change
-            .gaps
-            .remove_files(|file| today.chosen.iter().flat_map(|it| &it.files).any(|it| it == file));
+        let checked_files = || today.chosen.iter().flat_map(|it| &it.files);
+        change.gaps.remove_files(|file| checked_files().any(|it| it == file));
         change.gaps.add_commands(&change.broken);
+
         if request.directory.is_some() {
             change.loose = change.loose_findings(request, today, project);
         } else {
@@ -118,39 +144,43 @@ impl Change {
         Ok(change)
     }
 
-    fn with_bases(
+    /// Finds the paths that differ from `base`. Those whose effect on the deploys is unknown become gaps.
+    fn of_paths(
         request: &Request,
+        base: Option<Arc<Revision>>,
         today: &mut Stacks,
-        project: &mut Project,
-    ) -> Result<Self, Error> {
-        let unversioned = paths::unversioned(request, today);
-        let mut revisions = Vec::new();
-        for source in &request.bases {
-            let revision = earlier::revision(&request.searched.checkout, &project.root, source)?;
-            revisions.push(Arc::new(revision.with_unversioned(unversioned.clone())));
-        }
-        let mut paths = ChangedPaths::new(request, &project.root, revisions.first().cloned());
+        project: &Project,
+    ) -> Self {
+        let mut paths = ChangedPaths::new(request, &project.root, base);
         let mut unread = paths.trace(project, &mut today.chosen);
         unread.retain(|file| request.directory.as_ref().is_some_and(|it| file.starts_with(it)));
-        today.workspace.memory = Arc::new(Memory::of_whole_stacks());
-        let mut change = Self {
+
+        let mut gaps = NotChecked::default();
+        gaps.add(
+            Kind::ChangedFiles,
+            unread.into_iter().map(|it| relative(it).display().to_string()),
+        );
+
+        Self {
             paths,
             bases: Vec::new(),
             relations: Vec::new(),
             is_local: false,
-            gaps: NotChecked::default(),
+            gaps,
             broken: Vec::new(),
             settings: request.settings.clone(),
             loose: Vec::new(),
-        };
-        change.gaps.add(
-            Kind::ChangedFiles,
-            unread.into_iter().map(|it| relative(it).display().to_string()),
-        );
-        change.relate(today);
-        if !change.has_any() && !change.paths.may_alter_search() {
-            return Ok(change);
         }
+    }
+
+    /// Searches each revision for its stacks, and pairs them with those of `today`.
+    fn add_bases(
+        &mut self,
+        revisions: Vec<Arc<Revision>>,
+        request: &Request,
+        today: &mut Stacks,
+        project: &mut Project,
+    ) -> Result<(), Error> {
         for revision in revisions {
             let earlier = EarlierProject::of(
                 &project.root,
@@ -158,26 +188,33 @@ impl Change {
                 request.settings.clone(),
                 Some(project),
             )?;
-            let is_first = change.bases.is_empty();
-            if is_first {
-                change.is_local = earlier.project().has_deploys_of(project);
-                change.broken = lost::broken_commands(&earlier, &revision, project);
-            }
-            let project = Some(&mut *project).filter(|_| is_first);
-            change.bases.push(Base::new(earlier, request, today, project)?);
+
+            // In a merge, only the first parent decides what is broken or removed.
+            let base = if self.bases.is_empty() {
+                self.is_local = earlier.project().has_deploys_of(project);
+                self.broken = lost::broken_commands(&earlier, &revision, project);
+                Base::new(earlier, request, today, Some(project))?
+            } else {
+                Base::new(earlier, request, today, None)?
+            };
+            self.bases.push(base);
         }
-        change.relate(today);
-        let Some(base) = change.bases.first_mut() else { return Ok(change) };
-        for (at, relation) in change.relations.iter_mut().enumerate() {
+        Ok(())
+    }
+
+    /// Raises the relations of the stacks that the first base deploys or judges in another way, and of their neighbors.
+    fn relate_to_first_base(&mut self, today: &mut Stacks) {
+        let Some(base) = self.bases.first_mut() else { return };
+        for (at, relation) in self.relations.iter_mut().enumerate() {
             *relation = base.relation(at, &today.chosen[at]).max(*relation);
         }
-        base.reuse(today, |at| change.relations[at] == Relation::Apart);
-        excuses::keep_swarms(base, today, &change.relations);
+
+        base.reuse(today, |at| self.relations[at] == Relation::Apart);
+        excuses::keep_swarms(base, today, &self.relations);
+
         // The stacks that are not chosen were not asked what they read.
-        change.is_local &=
-            today.others.is_empty() && !change.relations.contains(&Relation::Bystander);
-        change.add_bystanders(today);
-        Ok(change)
+        self.is_local &= today.others.is_empty() && !self.relations.contains(&Relation::Bystander);
+        self.add_bystanders(today);
     }
 
     /// Makes each stack a bystander whose swarm may have changed.
@@ -186,6 +223,7 @@ impl Change {
         let changed: Vec<_> = changed
             .flat_map(|it| self.bases[0].version(it).into_iter().chain([&today.chosen[it]]))
             .collect();
+
         for (relation, deploy) in self.relations.iter_mut().zip(&today.chosen) {
             if self.paths.leave_out(deploy) {
                 *relation = Relation::Apart;
@@ -198,13 +236,13 @@ impl Change {
     }
 
     /// Adds the relations that follow from what the stacks read, for those that have none yet.
-    fn relate(&mut self, today: &Stacks) {
+    fn relate_by_paths(&mut self, today: &Stacks) {
         let open = today.chosen[self.relations.len()..].iter().collect();
         let paths = &self.paths;
         self.relations.extend(in_parallel(open, |it| paths.relation(it, &today.workspace)));
     }
 
-    fn has_any(&self) -> bool {
+    fn reaches_a_stack(&self) -> bool {
         self.relations.iter().any(|it| *it > Relation::Apart)
     }
 
@@ -244,6 +282,8 @@ impl Change {
     /// Returns the stacks that the change removes, each with whether a deploy may still have its name.
     pub(crate) fn removed(&self) -> impl Iterator<Item = (&StackDeploy, bool)> {
         let base = self.bases.first().into_iter();
-        base.flat_map(|base| base.removed.iter().map(|it| (&base.stacks.chosen[it.0], it.1)))
+        base.flat_map(|base| {
+            base.removed.iter().map(|it| (&base.stacks.chosen[it.index], it.may_keep_name))
+        })
     }
 }

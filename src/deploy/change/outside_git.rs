@@ -12,7 +12,7 @@ use swarm_plan_core::stack::environment::Environment;
 use swarm_plan_core::stack::model::{FileObject, text};
 use swarm_plan_core::stack::{Stack, VariableUse};
 use swarm_plan_core::swarm::convert::id_of;
-use swarm_plan_core::swarm::spec::Data;
+use swarm_plan_core::swarm::spec::{Data, ServiceSpec};
 use swarm_plan_core::value::interpolation::substitute;
 
 use crate::deploy::report::StackReport;
@@ -26,8 +26,9 @@ impl Inputs {
         let mut deploy = self.deploy.clone();
         deploy.env_files.retain(|file| {
             let path = full_path(file);
-            self.disk.0.is_tracked(&path) || is_in_index(&path)
+            self.tree().is_tracked(&path) || is_in_index(&path)
         });
+
         let variables = Environment::default();
         let workspace = Workspace { variables, ..Workspace::of(Arc::clone(&self.disk.0)) };
         let read = variables::of_deploy(&deploy, &self.name, &workspace);
@@ -67,6 +68,7 @@ impl Inputs {
             shell.contains_key(*name)
                 || self.deploy.given.names.contains(*name) && !self.environment.contains_key(*name)
         };
+
         let passed = self.passed_variables(stack);
         let bare =
             stack.services.iter().flat_map(|it| &it.environment).filter(|it| it.value.is_none());
@@ -89,11 +91,11 @@ impl Inputs {
     /// sets it.
     pub(crate) fn overridden_edits(&self, stack: &Stack, old: &Self) -> Vec<VariableUse> {
         let shell = variables::of_process();
-        let may_be_overridden = |it: &&VariableUse| {
-            let value = self.environment.get(&it.name);
-            (shell.contains_key(&it.name) || !self.deploy.env_files.is_empty())
-                && value.is_some()
-                && value == old.environment.get(&it.name)
+        let may_be_overridden = |used: &&VariableUse| {
+            let caller_may_set =
+                shell.contains_key(&used.name) || !self.deploy.env_files.is_empty();
+            let value = self.environment.get(&used.name);
+            caller_may_set && value.is_some() && value == old.environment.get(&used.name)
         };
         let passed = self.passed_variables(stack);
         let mut uses: Vec<_> =
@@ -101,91 +103,122 @@ impl Inputs {
         if uses.is_empty() {
             return uses;
         }
+
         let before = old.committed_variables();
         let after = self.committed_variables();
-        let old_stack = uses.iter().any(|it| it.has_default).then(|| old.clone().load());
-        let has_new_default = |new: &VariableUse| {
-            let olds = old_stack.iter().flat_map(|it| &it.variables);
-            let mut olds = olds
-                .filter(|it| it.has_default && it.name == new.name && it.path == new.path)
-                .peekable();
-            olds.peek().is_some()
-                && olds.all(|it| default(&old.sources, it.span) != default(&self.sources, new.span))
+        let old_uses = if uses.iter().any(|it| it.has_default) {
+            old.clone().load().variables
+        } else {
+            Vec::new()
         };
+
         let mut seen = BTreeSet::new();
-        uses.retain(|it| {
-            let is_edited = match (before.get(&it.name), after.get(&it.name)) {
-                (None, None) => it.has_default && has_new_default(it),
+        uses.retain(|used| {
+            let is_edited = match (before.get(&used.name), after.get(&used.name)) {
+                (None, None) => used.has_default && self.has_new_default(used, &old_uses, old),
                 // The repository now writes down what the caller passes.
-                (None, after) => after != self.environment.get(&it.name),
+                (None, after) => after != self.environment.get(&used.name),
                 (before, after) => before != after,
             };
-            is_edited && seen.insert(it.name.clone())
+            is_edited && seen.insert(used.name.clone())
         });
         uses
+    }
+
+    /// Whether `old` had a default for this variable at the same key, and it was another one.
+    fn has_new_default(&self, new: &VariableUse, old_uses: &[VariableUse], old: &Self) -> bool {
+        let mut olds = old_uses
+            .iter()
+            .filter(|it| it.has_default && it.name == new.name && it.path == new.path)
+            .peekable();
+        olds.peek().is_some()
+            && olds.all(|it| default(&old.sources, it.span) != default(&self.sources, new.span))
     }
 
     /// Renames the configs and secrets in the `running` state of this revision whose content `new` edits, if a value
     /// from outside Git names them. Such a value is there to differ between deploys.
     pub(in crate::deploy) fn rename_earlier_versions(&self, running: &mut Running, new: &Self) {
-        let mut lines = self.files.iter().flat_map(|it| self.sources.get(*it).text.lines());
-        let is_committed = |it: &PathBuf| !self.disk.0.committed(&full_path(it)).is_empty();
-        if running.configs.is_empty() && running.secrets.is_empty()
-            || !lines.any(|it| it.contains('$') && (it.contains("name") || it.contains('&')))
+        let has_objects = !running.configs.is_empty() || !running.secrets.is_empty();
+        let is_committed = |it: &PathBuf| !self.tree().committed(&full_path(it)).is_empty();
+        if !has_objects
+            || !self.may_have_variable_names()
             || !self.deploy.files.iter().any(is_committed)
         {
             return;
         }
+
         let before = self.clone().load();
         let after = LazyCell::new(|| new.clone().load());
         let committed = LazyCell::new(|| self.committed_variables());
-        let is_hidden = self.deploy.has_hidden_values(&*self.disk.0);
-        let earlier_name = |object: &Named<FileObject>| {
-            let name = object.value.name.as_ref()?;
-            let mut uses = before.variables.iter().filter(|it| it.place.span == name.span());
-            uses.find_map(|it| {
-                let value = self.environment.get(&it.name).filter(|it| !it.is_empty())?;
-                let (start, end) = name.value.rsplit_once(value)?;
-                let is_outside = is_hidden || committed.get(&it.name) != Some(value);
-                is_outside.then(|| format!("{start}${{old {}}}{end}", it.name))
-            })
-        };
+        let is_hidden = self.deploy.has_hidden_values(self.tree());
+        let is_outside =
+            |variable: &str, value: &String| is_hidden || committed.get(variable) != Some(value);
+
         for (is_secret, objects, olds) in [
             (false, &mut running.configs, &before.configs),
             (true, &mut running.secrets, &before.secrets),
         ] {
             for old in olds {
+                let Some(earlier) = self.earlier_name(old, &before, is_outside) else { continue };
                 let name = text(old.value.name.as_ref());
-                let Some(earlier) = earlier_name(old) else { continue };
                 let news = if is_secret { &after.secrets } else { &after.configs };
-                let is_edited = objects.get(name).is_some_and(|it| {
-                    matches!(it.content, Content::Hash(..))
-                        && new.content_of(news, name).is_some_and(|new| new != it.content)
+                let is_edited = objects.get(name).is_some_and(|object| {
+                    matches!(object.content, Content::Hash(..))
+                        && new.content_of(news, name).is_some_and(|it| it != object.content)
                 });
-                let Some(object) = is_edited.then(|| objects.remove(name)).flatten() else {
-                    continue;
-                };
-                for service in running.services.values_mut() {
-                    let container = &mut service.spec.task_template.container_spec;
-                    let references: Vec<_> = if is_secret {
-                        container.secrets.iter_mut().map(|it| (&mut it.name, &mut it.id)).collect()
-                    } else {
-                        container.configs.iter_mut().map(|it| (&mut it.name, &mut it.id)).collect()
-                    };
-                    for (used, id) in references.into_iter().filter(|(used, _)| *used == name) {
-                        (*used, *id) = (earlier.clone(), id_of(&earlier));
+
+                if is_edited && let Some(object) = objects.remove(name) {
+                    for service in running.services.values_mut() {
+                        rename_references(&mut service.spec, is_secret, name, &earlier);
                     }
+                    objects.insert(earlier, object);
                 }
-                objects.insert(earlier, object);
             }
         }
+    }
+
+    /// Whether a line has a variable next to `name` or an anchor. This is much cheaper than loading the stack.
+    fn may_have_variable_names(&self) -> bool {
+        let mut lines = self.files.iter().flat_map(|it| self.sources.get(*it).text.lines());
+        lines.any(|it| it.contains('$') && (it.contains("name") || it.contains('&')))
+    }
+
+    /// Returns the name of an object with `${old VARIABLE}` in place of the first value that `is_outside` Git.
+    fn earlier_name(
+        &self,
+        object: &Named<FileObject>,
+        stack: &Stack,
+        is_outside: impl Fn(&str, &String) -> bool,
+    ) -> Option<String> {
+        let name = object.value.name.as_ref()?;
+        let mut uses = stack.variables.iter().filter(|it| it.place.span == name.span());
+        uses.find_map(|used| {
+            let value = self.environment.get(&used.name).filter(|it| !it.is_empty())?;
+            let (start, end) = name.value.rsplit_once(value)?;
+            is_outside(&used.name, value).then(|| format!("{start}${{old {}}}{end}", used.name))
+        })
     }
 
     /// Reads the file of the config or secret with this `name`.
     fn content_of(&self, objects: &[Named<FileObject>], name: &str) -> Option<Content> {
         let object = objects.iter().find(|it| text(it.value.name.as_ref()) == name)?;
-        let bytes = self.disk.0.read(&self.working_dir.join(&object.file.as_ref()?.value)).ok()?;
+        let bytes = self.tree().read(&self.working_dir.join(&object.file.as_ref()?.value)).ok()?;
         Some(Content::of(&Data::new(&bytes)))
+    }
+}
+
+/// Makes a service use the config or secret `to` wherever it uses `from`.
+fn rename_references(service: &mut ServiceSpec, is_secret: bool, from: &str, to: &str) {
+    let container = &mut service.task_template.container_spec;
+    let references: Vec<_> = if is_secret {
+        container.secrets.iter_mut().map(|it| (&mut it.name, &mut it.id)).collect()
+    } else {
+        container.configs.iter_mut().map(|it| (&mut it.name, &mut it.id)).collect()
+    };
+
+    for (name, id) in references.into_iter().filter(|(name, _)| *name == from) {
+        to.clone_into(name);
+        *id = id_of(to);
     }
 }
 
@@ -247,11 +280,13 @@ impl StackReport {
         if self.findings.is_empty() {
             return;
         }
+
         let hidden: Vec<_> = self.files.iter().filter(|it| revision.hides_change(it)).collect();
         let has_hidden_values = deploy.has_hidden_values(revision);
         if hidden.is_empty() && !has_hidden_values {
             return;
         }
+
         let has_hidden_stack = deploy.files.iter().any(|it| hidden.contains(&&full_path(it)));
         let may_rest_on_them = |span: Span| {
             let source = self.sources.get(span.source);

@@ -37,15 +37,28 @@ pub(super) struct ChangedPaths {
 
 /// Returns the untracked files that describe today's swarm, and that the change does not add.
 pub(super) fn unversioned(request: &Request, today: &Stacks) -> BTreeSet<PathBuf> {
-    let found = today.chosen.iter().filter(|_| request.is_commit);
     let named = [&request.settings, &request.nodes, &request.baseline].into_iter().flatten();
-    let all = found.flat_map(StackDeploy::configuration_files).chain(named.cloned());
-    let mut all: BTreeSet<_> = all.map(|it| full_path(&it)).collect();
-    all.retain(|it| {
-        !request.given.as_ref().is_some_and(|all| all.contains(it))
-            && !request.searched.checkout.is_in_git(it)
-    });
-    all
+    let mut files: BTreeSet<_> = named.map(|it| full_path(it)).collect();
+    if request.is_commit {
+        let found = today.chosen.iter().flat_map(StackDeploy::configuration_files);
+        files.extend(found.map(|it| full_path(&it)));
+    }
+
+    let is_given = |file: &PathBuf| request.given.as_ref().is_some_and(|it| it.contains(file));
+    files.retain(|file| !is_given(file) && !request.searched.checkout.is_in_git(file));
+    files
+}
+
+/// Whether `path` is a document whose commands are those that it has in `base`.
+fn is_prose_edit(path: &Path, root: &Path, base: &Revision) -> bool {
+    let Ok(inside) = path.strip_prefix(root) else { return false };
+    if !prose::is_document(inside) {
+        return false;
+    }
+
+    let old = base.show(&inside.to_string_lossy().replace('\\', "/"));
+    let new = base.later().read(path);
+    matches!((old, new), (Ok(old), Ok(new)) if prose::has_same_commands(&old, &new))
 }
 
 impl ChangedPaths {
@@ -57,13 +70,9 @@ impl ChangedPaths {
             let unpassed = if is_merge { &base.staged().changed } else { &base.staged().unpassed };
             given.extend(unpassed.iter().map(|it| root.join(it)));
         }
-        let is_prose = |path: &&PathBuf| {
-            let (Some(base), Ok(inside)) = (&base, path.strip_prefix(root)) else { return false };
-            let old = || base.show(&inside.to_string_lossy().replace('\\', "/")).ok();
-            let is_same = |(old, new): (Vec<u8>, Vec<u8>)| prose::has_same_commands(&old, &new);
-            prose::is_document(inside)
-                && old().zip(base.later().read(path).ok()).is_some_and(is_same)
-        };
+
+        let is_prose =
+            |path: &&PathBuf| base.as_ref().is_some_and(|it| is_prose_edit(path, root, it));
         Self {
             prose: given.iter().flatten().filter(is_prose).cloned().collect(),
             root: root.to_owned(),
@@ -112,6 +121,7 @@ impl ChangedPaths {
         if self.is_only_prose() {
             return BTreeSet::new();
         }
+
         let mut changed = base.staged().changed.clone();
         match &self.given {
             Some(given) if !given.iter().any(|it| it.is_dir()) => changed.extend(
@@ -120,6 +130,7 @@ impl ChangedPaths {
             _ => changed.extend(base.unstaged(&project.overview.files)),
         }
         changed.retain(|it| self.given.is_none() || self.has(&project.path(it)));
+
         self.reach = Reach::new(project, deploys, base, changed).map(Arc::new);
         for deploy in deploys {
             deploy.reach.clone_from(&self.reach);
@@ -171,6 +182,7 @@ impl ChangedPaths {
             }
             _ => false,
         };
+
         let relation = if files.peek().is_some() || is_script || !deploy.is_repeatable() {
             let is_named = !self.is_merge && files.any(|it| !self.differs(it));
             if is_named { Relation::Named } else { Relation::Touched }
@@ -179,6 +191,7 @@ impl ChangedPaths {
             let own = self.of_reads(&Reads::of(deploy, workspace));
             if is_reconfigured { own.max(Relation::Reconfigured) } else { own }
         };
+
         match self.base {
             Some(_) => relation,
             None if relation > Relation::Bystander => Relation::Named,
@@ -187,7 +200,22 @@ impl ChangedPaths {
     }
 
     fn of_reads(&self, reads: &Reads) -> Relation {
-        let relations = reads.record.questions().map(|(question, path)| match question {
+        let questions = reads.record.questions();
+        let relations = questions.filter_map(|(question, path)| self.of_question(question, path));
+        let relation = relations.max().unwrap_or(Relation::Apart);
+
+        if relation < Relation::Touched
+            && let Some((inputs, stack)) = &reads.stack
+            && self.has_unread_input(inputs, stack)
+        {
+            return Relation::Touched;
+        }
+        relation
+    }
+
+    /// Returns the relation to a stack that asks this about `path`, if the change can alter the answer.
+    fn of_question(&self, question: Question, path: &Path) -> Option<Relation> {
+        match question {
             Question::Hint => self.has(path).then_some(Relation::Bystander),
             Question::IsIgnored => {
                 let mut above =
@@ -202,25 +230,25 @@ impl ChangedPaths {
             Question::Content | Question::Size | Question::IsTracked => {
                 self.has(path).then_some(Relation::Touched)
             }
-        });
-        match (relations.flatten().max(), &reads.stack) {
-            (Some(Relation::Touched), _) => Relation::Touched,
-            (_, Some((inputs, stack))) if self.has_unread_input(inputs, stack) => Relation::Touched,
-            (relation, _) => relation.unwrap_or(Relation::Apart),
         }
     }
 
     /// Whether a file has changed that only the deploy or a container reads.
     fn has_unread_input(&self, inputs: &Inputs, stack: &Stack) -> bool {
-        let is_given = self.given.is_some();
         let old = self.base.as_deref().map(|it| it as &dyn Files);
         let mut mounts = inputs.mounted(stack, old, &|_| false).into_iter();
-        mounts.any(|it| it.starts_with(&self.root) && self.is_given_below(&it))
-            || !self.is_only_prose()
-                && self.base.as_deref().is_some_and(|base| {
-                    let changed = inputs.unfollowed_changes(stack, base, &|_| is_given);
-                    changed.iter().any(|it| !is_given || self.has(Path::new(it)))
-                        || !inputs.large_mounts(stack, base, &|_| is_given).is_empty()
-                })
+        if mounts.any(|it| it.starts_with(&self.root) && self.is_given_below(&it)) {
+            return true;
+        }
+
+        let Some(base) = old else { return false };
+        if self.is_only_prose() {
+            return false;
+        }
+
+        let is_given = self.given.is_some();
+        let changed = inputs.unfollowed_changes(stack, base, &|_| is_given);
+        changed.iter().any(|it| !is_given || self.has(Path::new(it)))
+            || !inputs.large_mounts(stack, base, &|_| is_given).is_empty()
     }
 }

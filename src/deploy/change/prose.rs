@@ -25,6 +25,7 @@ fn commands(text: &str) -> impl Iterator<Item = &str> {
         let start = line.trim_start();
         let is_fence = |mark: &&str| start.strip_prefix(mark).is_some_and(|it| !it.contains(mark));
         is_fenced ^= ["```", "~~~"].iter().any(is_fence);
+
         is_fenced
             || line.starts_with("    ")
             || line.starts_with('\t')

@@ -32,7 +32,7 @@ struct Edited<'a> {
 /// Loads a stack with its proxies and its neighbors.
 fn load(deploy: &StackDeploy, workspace: &Workspace) -> Option<(Stack, Neighbors)> {
     let Loaded { inputs, mut stack, .. } = Loaded::read(deploy.clone(), workspace).ok()?;
-    stack.surroundings.routing = traefik::read(&stack, &deploy.method.builds, &*inputs.disk.0);
+    stack.surroundings.routing = traefik::read(&stack, &deploy.method.builds, inputs.tree());
     stack.surroundings.neighborhood = deploy.neighbors.clone().into();
     stack.surroundings.stack_name = inputs.name;
     Some((stack, deploy.neighbors.all()))
@@ -55,30 +55,15 @@ impl Base {
         relations: &[Relation],
     ) -> Changes {
         let touched = report.stacks.iter().filter(|it| relations[it.index] == Relation::Touched);
-        let edited = touched.filter_map(|report| {
-            let earlier = match self.pasts[report.index] {
-                Past::Own(index) => Some(earlier.stack(index)?),
-                _ => None,
-            };
-            let is_same = report.routing.is_some()
-                && report.routing == earlier.map_or(Some(0), |it| it.routing);
-            // Docker does not get a file that it refuses, and the mistake can hide the labels.
-            let is_refused = |it: &Finding| it.is_new && it.stops == Stops::Deploy && it.is_certain;
-            let deploy = &today.chosen[report.index];
-            (!is_same && !report.findings.iter().any(is_refused)).then(|| Edited {
-                name: deploy.stack_name(),
-                deploy,
-                report,
-                earlier,
-            })
-        });
-        let mut open: Vec<_> = edited.collect();
+        let mut open: Vec<_> = touched.filter_map(|it| self.edited(it, earlier, today)).collect();
         // A proxy can serve several environments, so the swarms are first seen from the other stacks.
         open.sort_by_key(|it| it.report.routing.is_some());
+
         let mut changes = Changes::new();
         while let Some(stack) = open.pop() {
             self.compare_swarm(&stack, &mut open, today, &mut changes);
         }
+
         for stack in &mut report.stacks {
             let deploy = &today.chosen[stack.index];
             for finding in stack.findings.iter_mut().filter(|it| it.is_new) {
@@ -89,6 +74,30 @@ impl Base {
             }
         }
         changes
+    }
+
+    /// Returns the stack of `report`, unless its routes are certainly the same, or cannot be compared.
+    fn edited<'a>(
+        &self,
+        report: &'a StackReport,
+        earlier: &'a Report,
+        today: &'a Stacks,
+    ) -> Option<Edited<'a>> {
+        let earlier = match self.pasts[report.index] {
+            Past::Own(index) => Some(earlier.stack(index)?),
+            _ => None,
+        };
+
+        let is_same =
+            report.routing.is_some() && report.routing == earlier.map_or(Some(0), |it| it.routing);
+        // Docker does not get a file that it refuses, and the mistake can hide the labels.
+        let is_refused = |it: &Finding| it.is_new && it.stops == Stops::Deploy && it.is_certain;
+        if is_same || report.findings.iter().any(is_refused) {
+            return None;
+        }
+
+        let deploy = &today.chosen[report.index];
+        Some(Edited { name: deploy.stack_name(), deploy, report, earlier })
     }
 
     /// Compares the swarm of `stack`, and takes the stacks that it covers out of those that are still `open`.
@@ -107,31 +116,18 @@ impl Base {
             Some((files, neighbors)) => Side::of_files(files, &stack.name, neighbors),
             None => new.without_stack(),
         };
-        let proxies: BTreeSet<String> = new.proxy_ids().into_iter().map(|it| it.stack).collect();
-        let mut names: BTreeMap<&str, usize> = BTreeMap::from([(stack.name.as_str(), 1)]);
-        // A copy with other variables has only the names of its services here.
-        for it in neighbors
-            .0
-            .iter()
-            .filter(|it| it.stack.services.iter().any(|it| it.service.image.is_some()))
-        {
-            *names.entry(&it.stack.name).or_default() += 1;
-        }
-        let has_same_table = |it: &mut Edited| {
-            let others = &it.deploy.neighbors;
-            // A new stack has no neighbors in the base, so its old side says nothing about them.
-            earlier.is_some()
-                && it.name != stack.name
-                && names.get(it.name.as_str()) == Some(&1)
-                && it.deploy.qualifier.is_none()
-                && others.services(Proxy::Traefik).all(|it| proxies.contains(&it.stack.name))
-                && (it.report.routing.is_some() || others.all().0.len() <= neighbors.0.len())
+
+        // A new stack has no neighbors in the base, so its old side says nothing about them.
+        let covered = if earlier.is_some() {
+            take_covered(open, &stack.name, &new, &neighbors)
+        } else {
+            Vec::new()
         };
-        let covered: Vec<_> = open.extract_if(.., has_same_table).collect();
         let stacks: BTreeMap<&str, &Edited> =
             covered.iter().chain([stack]).map(|it| (it.name.as_str(), it)).collect();
         let is_pruned =
             |name: &str| stacks.get(name).is_some_and(|it| it.deploy.removes_left_services());
+
         for mut change in route_change::between(&old, new, &is_pruned) {
             let cause = change.cause.as_ref().map_or(&stack.name, |it| &it.stack);
             let owner = change.route.owner.as_ref().and_then(|it| stacks.get(it.stack.as_str()));
@@ -140,19 +136,49 @@ impl Base {
                 open.iter().any(|it| it.name == *cause)
                     || out.values().flatten().any(|it| it.cause == change.cause)
             };
-            let Some(holder) =
-                stacks.get(cause.as_str()).or_else(|| owner.filter(|_| !is_elsewhere()))
-            else {
-                continue;
+            let holder = match (stacks.get(cause.as_str()), owner) {
+                (Some(causing), _) => causing,
+                (None, Some(owner)) if !is_elsewhere() => owner,
+                (None, _) => continue,
             };
+
             if change.is_loss() {
-                owner
-                    .iter()
-                    .chain([&holder])
-                    .filter_map(|it| it.earlier)
-                    .for_each(|it| change.hide(it.hidden()));
+                for earlier in owner.into_iter().chain([holder]).filter_map(|it| it.earlier) {
+                    change.hide(earlier.hidden());
+                }
             }
             out.entry(holder.report.index).or_default().push(change);
         }
     }
+}
+
+/// Takes the stacks out of `open` that have the same routing table as the one with this `name`, `side` and `neighbors`.
+fn take_covered<'a>(
+    open: &mut Vec<Edited<'a>>,
+    name: &str,
+    side: &Side,
+    Neighbors(neighbors): &Neighbors,
+) -> Vec<Edited<'a>> {
+    let proxy_stacks: BTreeSet<String> = side.proxy_ids().into_iter().map(|it| it.stack).collect();
+
+    let mut namesakes: BTreeMap<&str, usize> = BTreeMap::new();
+    for neighbor in neighbors {
+        // A copy with other variables has only the names of its services here.
+        if neighbor.stack.services.iter().any(|it| it.service.image.is_some()) {
+            *namesakes.entry(&neighbor.stack.name).or_default() += 1;
+        }
+    }
+
+    let has_same_table = |other: &mut Edited| {
+        let its_neighbors = &other.deploy.neighbors;
+        let is_unique_neighbor = other.name != name
+            && namesakes.get(other.name.as_str()) == Some(&1)
+            && other.deploy.qualifier.is_none();
+        is_unique_neighbor
+            && its_neighbors
+                .services(Proxy::Traefik)
+                .all(|it| proxy_stacks.contains(&it.stack.name))
+            && (other.report.routing.is_some() || its_neighbors.all().0.len() <= neighbors.len())
+    };
+    open.extract_if(.., has_same_table).collect()
 }

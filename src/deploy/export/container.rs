@@ -28,6 +28,7 @@ impl<'w> ServiceWriter<'w, '_> {
         service.text("user", &container.user, "");
         service.text("working_dir", &container.dir, "");
         service.text("hostname", &container.hostname, "");
+
         // Of several entries with the same name, the last one applies.
         let mut environment = BTreeMap::new();
         for entry in container.env.iter().filter(|it| !it.is_empty() && !it.starts_with('=')) {
@@ -47,12 +48,15 @@ impl<'w> ServiceWriter<'w, '_> {
         let container = self.container();
         service
             .add("volumes", Item::List(container.mounts.iter().map(|it| self.mount(it)).collect()));
+
         let secrets = container.secrets.iter().filter_map(|it| Some((&it.name, it.file.as_ref()?)));
         let secrets = secrets.map(|(name, file)| self.file(FileKind::Secret, name, file));
         service.add("secrets", Item::List(secrets.collect()));
+
         let configs = container.configs.iter().filter_map(|it| Some((&it.name, it.file.as_ref()?)));
         let configs = configs.map(|(name, file)| self.file(FileKind::Config, name, file));
         service.add("configs", Item::List(configs.collect()));
+
         if let Some(spec) = container.privileges.as_ref().and_then(|it| it.credential_spec.as_ref())
         {
             let config = container.configs.iter().find(|it| it.runtime.is_some());
@@ -74,6 +78,7 @@ impl<'w> ServiceWriter<'w, '_> {
             "labels",
             self.variables.map(&objects::own_labels(&container.labels), Context::Label),
         );
+
         service.optional("init", container.init.map(Item::Bool));
         service.add("read_only", Item::Bool(container.read_only));
         service.add("tty", Item::Bool(container.tty));
@@ -81,10 +86,12 @@ impl<'w> ServiceWriter<'w, '_> {
         service.text("stop_signal", &container.stop_signal, "");
         service.optional("stop_grace_period", container.stop_grace_period.map(value::duration));
         service.text("isolation", &container.isolation, "default");
+
         service.add("cap_add", capabilities(&container.capability_add));
         service.add("cap_drop", capabilities(&container.capability_drop));
         service.add("sysctls", self.variables.map(&container.sysctls, Context::Other));
         service.add("ulimits", Item::Map(container.ulimits.iter().map(ulimit).collect()));
+
         // Docker refuses duplicates.
         let hosts: IndexSet<&String> = container.hosts.iter().collect();
         service.add("extra_hosts", Item::List(hosts.iter().map(|it| host(it)).collect()));
@@ -95,16 +102,12 @@ impl<'w> ServiceWriter<'w, '_> {
     }
 
     fn healthcheck(&mut self, check: &HealthConfig) -> Item {
+        let has_only_test =
+            || *check == HealthConfig { test: check.test.clone(), ..HealthConfig::default() };
+
         let mut mapping = Mapping::default();
         match check.test.as_slice() {
-            [kind]
-                if kind == "NONE"
-                    && *check
-                        == (HealthConfig {
-                            test: check.test.clone(),
-                            ..HealthConfig::default()
-                        }) =>
-            {
+            [kind] if kind == "NONE" && has_only_test() => {
                 mapping.insert("disable", Item::Bool(true));
             }
             [kind, script] if kind == "CMD-SHELL" => {
@@ -112,6 +115,7 @@ impl<'w> ServiceWriter<'w, '_> {
             }
             test => mapping.add("test", self.variables.command(&[], test)),
         }
+
         mapping.duration("interval", check.interval);
         mapping.duration("timeout", check.timeout);
         mapping.add("retries", number(check.retries));
@@ -125,6 +129,7 @@ impl<'w> ServiceWriter<'w, '_> {
         if file.name == key && file.uid == "0" && file.gid == "0" && file.mode == DEFAULT_MODE {
             return literal(&key);
         }
+
         let mut long = Mapping::default();
         long.insert("source", literal(&key));
         long.text("target", &file.name, &key);
@@ -150,12 +155,14 @@ impl<'w> ServiceWriter<'w, '_> {
         } else {
             mount.source.clone()
         };
+
         let options = mount_options(mount);
         if options.is_empty()
             && let Some(short) = short_mount(kind, &source, mount)
         {
             return literal(&short);
         }
+
         let mut long = Mapping::default();
         long.insert("type", literal(kind));
         long.text("source", &source, "");

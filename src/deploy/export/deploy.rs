@@ -26,19 +26,23 @@ impl ServiceWriter<'_, '_> {
             }
             Mode::GlobalJob(_) => ("global-job", None),
         };
+
         let mut deploy = Mapping::default();
         deploy.text("mode", mode, "");
         deploy.optional("replicas", replicas.filter(|it| *it != 1).map(number));
         deploy.text("endpoint_mode", spec.endpoint_spec.as_ref().map_or("", |it| &it.mode), "vip");
+
         if let Some(section) = &task.placement {
             deploy.add("placement", placement(section));
         }
         if let Some(section) = &task.resources {
             deploy.add("resources", resources(section));
         }
+
         deploy.optional("restart_policy", task.restart_policy.as_ref().map(restart_policy));
         deploy.optional("update_config", spec.update_config.as_ref().map(update_config));
         deploy.optional("rollback_config", spec.rollback_config.as_ref().map(update_config));
+
         let mut labels = objects::own_labels(&spec.labels);
         labels.remove(IMAGE_LABEL);
         deploy.add("labels", self.variables.map(&labels, Context::Label));
@@ -64,6 +68,7 @@ fn resources(resources: &Resources) -> Item {
         amounts.optional("memory", (memory_bytes != 0).then(|| value::size(memory_bytes)));
         amounts
     };
+
     let mut mapping = Mapping::default();
     if let Some(limits) = &resources.limits {
         let mut section = amounts(limits.nano_cpus, limits.memory_bytes);

@@ -65,6 +65,7 @@ impl Exporter {
             let notes = notes.chain(notes::platform_filter(spec, snapshot.nodes.as_deref()));
             Some((spec.name.clone(), notes.collect()))
         });
+
         Self {
             notes: notes.collect(),
             running,
@@ -118,9 +119,11 @@ impl Exporter {
         if variables.search_everywhere() {
             draft = self.draft(stack, &services, &mut variables);
         }
+
         let plain = draft.print(&BTreeMap::new());
         let environment = variables.environment().with_release(self.release);
         let differences = verify::differences(&plain, stack, &environment, &self.running);
+
         let mut text = self.header(stack, &variables);
         if differences.is_none() {
             comment(
@@ -129,6 +132,7 @@ impl Exporter {
                 &mut text,
             );
         }
+
         let mut comments = differences.unwrap_or_default();
         for name in draft.services.keys() {
             let notes = self.notes.get(name).into_iter().flatten().cloned();
@@ -147,6 +151,7 @@ impl Exporter {
         let mut written = BTreeMap::new();
         // Services with the stack's prefix come first, because only their own key gives their name.
         let prefix = format!("{stack}_");
+
         let (prefixed, others): (Vec<&ServiceSpec>, Vec<&ServiceSpec>) =
             services.iter().partition(|it| it.name.starts_with(&prefix));
         for spec in prefixed.into_iter().chain(others) {
@@ -168,6 +173,7 @@ impl Exporter {
             "{HEADER}. To deploy it and keep the images that run now:\n\
              #   {deploy}\n"
         );
+
         let names = variables.names();
         if !names.is_empty() {
             let list = names.join(", ");
@@ -179,6 +185,7 @@ impl Exporter {
                 &mut text,
             );
         }
+
         if self.running.unseen.networks {
             comment(
                 "The manager does not show its networks, so they are external and named by id.",
@@ -196,6 +203,7 @@ impl Draft {
         let section = |name: &str, item: Item| {
             emit::document(&Item::Map(vec![(name.to_owned(), value::defused(item))]))
         };
+
         let mut text = String::from("services:");
         for (name, entry) in &self.services {
             text.push('\n');
@@ -205,6 +213,7 @@ impl Draft {
             let printed = section("services", Item::Map(vec![entry.clone()]));
             text.push_str(printed.strip_prefix("services:\n").unwrap_or(&printed));
         }
+
         for (name, item) in &self.objects {
             text.push('\n');
             text.push_str(&section(name, item.clone()));
@@ -230,6 +239,7 @@ fn comment(text: &str, indent: usize, out: &mut String) {
             _ => lines.push(word.into_owned()),
         }
     }
+
     for line in lines {
         // Writing to a string cannot fail.
         let _ = writeln!(out, "{:indent$}# {line}", "");

@@ -13,21 +13,15 @@ pub(super) fn use_running_version(service: &mut RunningService) -> Option<String
     if !service.is_half_updated() {
         return None;
     }
+
     let state = service.update.replace('_', " ");
     let state = if state.is_empty() { state } else { format!(" ({state})") };
     let start = format!("The last update is unfinished{state}.");
-    let tasks = service.tasks.iter().filter(|it| it.has_templates).flat_map(|it| &it.all);
-    let up = tasks.filter(|it| it.is_up()).map(|it| it.template.as_deref());
-    // The service's own version comes last, so that it wins a tie.
-    let mut counts: Vec<(Option<&TaskSpec>, usize)> = vec![(None, 0)];
-    for template in up {
-        match counts.iter_mut().find(|it| it.0 == template) {
-            Some((_, count)) => *count += 1,
-            None => counts.insert(0, (template, 1)),
-        }
-    }
-    let total: usize = counts.iter().map(|it| it.1).sum();
-    let (template, count) = counts.into_iter().max_by_key(|it| it.1)?;
+
+    let counts = running_versions(service);
+    let total: usize = counts.iter().map(|(_, count)| count).sum();
+    let (template, count) = counts.into_iter().max_by_key(|(_, count)| *count)?;
+
     let version = if template.is_some() { "an earlier" } else { "the newest" };
     let running =
         if total == 0 { String::new() } else { format!(" (running tasks: {count} of {total})") };
@@ -37,6 +31,19 @@ pub(super) fn use_running_version(service: &mut RunningService) -> Option<String
     Some(format!(
         "{start} This is {version} version{running}. A deploy replaces the tasks of other versions."
     ))
+}
+
+/// Counts the running tasks of each version. The service's own is `None`, and comes last, so that it wins a tie.
+fn running_versions(service: &RunningService) -> Vec<(Option<&TaskSpec>, usize)> {
+    let tasks = service.tasks.iter().filter(|it| it.has_templates).flat_map(|it| &it.all);
+    let mut counts = vec![(None, 0)];
+    for template in tasks.filter(|it| it.is_up()).map(|it| it.template.as_deref()) {
+        match counts.iter_mut().find(|(known, _)| *known == template) {
+            Some((_, count)) => *count += 1,
+            None => counts.insert(0, (template, 1)),
+        }
+    }
+    counts
 }
 
 /// Returns a comment if a service has a platform filter that keeps its tasks off some of the `nodes`.
@@ -50,6 +57,7 @@ pub(super) fn platform_filter(spec: &ServiceSpec, nodes: Option<&[Value]>) -> Op
     if platforms.is_empty() || nodes.is_some() && names.is_empty() {
         return None;
     }
+
     let names = if names.is_empty() { "any node".to_owned() } else { few(&names) };
     Some(format!(
         "`--resolve-image changed` removes the platform filter of this image, so new tasks can go to \
@@ -81,7 +89,7 @@ pub(super) fn unknown_fields(raw: &Value, spec: &ServiceSpec) -> Option<String> 
 fn collect_lost(raw: &Value, read: &Value, path: &str, found: &mut BTreeSet<String>) {
     match raw {
         Value::Object(fields) => {
-            for (key, value) in fields.iter().filter(|it| !is_empty(it.1)) {
+            for (key, value) in fields.iter().filter(|(_, value)| !is_empty(value)) {
                 let path = if path.is_empty() { key.clone() } else { format!("{path}.{key}") };
                 match read.get(key) {
                     Some(read) => collect_lost(value, read, &path, found),

@@ -182,11 +182,13 @@ impl<'a> Objects<'a> {
     fn network_definition(&self, spec: &NetworkSpec, variables: &mut Variables) -> Item {
         let mut options = spec.options.clone().unwrap_or_default();
         options.remove(VXLAN_OPTION);
+
         let mut network = Mapping::default();
         network.text("driver", &spec.driver, "overlay");
         network.add("driver_opts", variables.map(&options, Context::Option));
         network.add("attachable", Item::Bool(spec.attachable));
         network.add("internal", Item::Bool(spec.internal));
+
         if let Some(settings) = &spec.ipam {
             let chosen = settings.config.iter().flatten().filter(|it| !self.pool.has_assigned(it));
             let subnets =
@@ -196,6 +198,7 @@ impl<'a> Objects<'a> {
             ipam.add("config", Item::List(subnets.collect()));
             network.add("ipam", ipam.into_item());
         }
+
         network.add("labels", variables.map(&own_labels(&spec.labels), Context::Label));
         network.into_item()
     }

@@ -25,11 +25,13 @@ impl ServiceWriter<'_, '_> {
         let mut service = Mapping::default();
         service.add("image", literal(self.image()));
         self.add_process(&mut service);
+
         let ports = spec.endpoint_spec.iter().flat_map(|it| &it.ports);
         service.add("ports", Item::List(ports.map(port).collect()));
         service.add("networks", self.networks());
         self.add_files(&mut service);
         self.add_runtime(&mut service);
+
         if let Some(driver) = &spec.task_template.log_driver {
             let mut logging = Mapping::default();
             logging.text("driver", &driver.name, "");
@@ -85,6 +87,7 @@ fn resolves_to(written: &str, running: &str) -> bool {
     let digest = |image: &image::Image| image.digest.as_ref().map(|it| it.text.clone());
     let is_pinned_by_hand =
         written.digest.is_none() && running.digest.is_some() && running.tag.is_none();
+
     written.name() == running.name()
         && tag(&written) == tag(&running)
         && (written.digest.is_none() || digest(&written) == digest(&running))
@@ -102,6 +105,7 @@ fn port(port: &PortConfig) -> Item {
         };
         return Item::Raw(value::quoted(&format!("{published}{target}{protocol}")));
     }
+
     let mut long = Mapping::default();
     long.add("target", number(target));
     long.add("published", number(published));

@@ -52,8 +52,7 @@ impl Variables {
     }
 
     /// From now on, also replaces the passwords found so far, and the secrets of this process, wherever
-    /// they appear. Returns whether
-    /// there are any to search for.
+    /// they appear. Returns whether there are any to search for.
     pub(super) fn search_everywhere(&mut self) -> bool {
         // A plain word such as `postgres` is also a name.
         let is_word =
@@ -101,16 +100,18 @@ impl Variables {
 
     /// Returns a command line. `before` are the arguments that precede it, such as the entrypoint.
     pub(super) fn command(&mut self, before: &[String], words: &[String]) -> Item {
+        if !self.is_enabled {
+            return value::command(words.iter().map(|it| escape(it)).collect());
+        }
+
         let mut ranges = vec![Vec::new(); words.len()];
-        for before in [&[], before].into_iter().filter(|_| self.is_enabled) {
+        for before in [&[], before] {
             let all: Vec<&str> = before.iter().chain(words).map(String::as_str).collect();
             let found = secret::in_deployed_words(&all).into_iter().skip(before.len());
             ranges.iter_mut().zip(found).for_each(|(ranges, found)| ranges.extend(found));
         }
+
         let words = words.iter().zip(ranges).map(|(word, mut ranges)| {
-            if !self.is_enabled {
-                return escape(word);
-            }
             // An argument with spaces is probably a script.
             if word.contains(char::is_whitespace) {
                 let text = Text { name: None, value: word, context: Context::Command };
@@ -127,6 +128,7 @@ impl Variables {
         ranges.extend(self.finder.iter().flat_map(|it| it.find_iter(value)).map(|it| it.range()));
         ranges.retain(|it| !it.is_empty() && value.get(it.clone()).is_some());
         ranges.sort_unstable_by_key(|it| it.start);
+
         let mut text = String::new();
         let mut done = 0;
         let mut ranges = ranges.into_iter().peekable();
@@ -134,6 +136,7 @@ impl Variables {
             while let Some(next) = ranges.next_if(|it| it.start < range.end) {
                 range.end = range.end.max(next.end);
             }
+
             let suggestion = match name {
                 "" | "test" => format!("{}_PASSWORD", self.service),
                 _ if range.len() == value.len() => name.to_owned(),
@@ -151,10 +154,12 @@ impl Variables {
         if let Some(name) = self.names.get(password) {
             return name.clone();
         }
+
         let plain = identifier(suggestion);
         let service = identifier(&self.service);
         let scoped =
             if plain.starts_with(&service) { plain.clone() } else { format!("{service}_{plain}") };
+
         let mut name = if self.taken.contains(&plain) { scoped.clone() } else { plain };
         let mut number = 1;
         while !self.taken.insert(name.clone()) {

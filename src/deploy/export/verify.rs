@@ -38,6 +38,7 @@ pub(super) fn differences(
     let input =
         stack::Input { files: &files, working_dir, environment, interpolate: true, disk: &NoFiles };
     let stack = stack::load(&mut sources, &input);
+
     let (specs, problems) = convert::convert(&convert::Input {
         stack: &stack,
         namespace: name,
@@ -50,6 +51,7 @@ pub(super) fn differences(
     {
         return None;
     }
+
     let request =
         diff::Request { name, stack: &stack, specs: &specs, running, prune: false, cluster: None };
     let diff = diff::diff(&request);
@@ -58,6 +60,7 @@ pub(super) fn differences(
         .filter(|it| it.object == Object::Service)
         .map(|it| (it.name.as_str(), it))
         .collect();
+
     let comments = running.services_of(name).map(|(service, _)| {
         let comment = changes.get(service).map_or_else(
             || Some(format!("A stack file cannot express the name {service}. A deploy creates a second service.")),

@@ -80,6 +80,7 @@ impl Baseline {
         if let Some(path) = named {
             return Ok(vec![Self::read(path, &directory_of(None)?, files)?]);
         }
+
         let listed = deploys
             .iter()
             .filter_map(|it| Some((it.baseline.as_ref()?, &it.settings.as_ref()?.folder)));
@@ -98,6 +99,7 @@ impl Baseline {
             .map_err(|source| Error::Read { path: path.to_owned(), source })?;
         let text =
             decode(bytes).map_err(|source| Error::Decode { path: path.to_owned(), source })?;
+
         let no_report = |why: String| {
             let advice = "save one with `swarm-plan check --format json > FILE`";
             Error::Invalid(format!("the baseline {} is not a report: {why}; {advice}", shown(path)))
@@ -106,11 +108,13 @@ impl Baseline {
         if saved.schema != "swarm-plan/check/1" {
             return Err(no_report(format!("its schema is `{}`", saved.schema)));
         }
+
         for finding in &mut saved.findings {
             finding.path = absolute(folder.join(&finding.path));
         }
         let mut gone: BTreeSet<_> = saved.findings.iter().map(|it| it.path.clone()).collect();
         gone.retain(|it| files.size(Path::new(it)).is_err());
+
         let (with_subjects, without_subjects) =
             saved.findings.into_iter().partition(|it| it.subjects.is_some());
         Ok(Self { folder: folder.to_owned(), with_subjects, without_subjects, gone })
@@ -127,15 +131,15 @@ impl Baseline {
         if !self.without_subjects.is_empty() {
             let accepted =
                 crate::compat::baseline::accepted(&self.without_subjects, stacks, &self.folder);
-            are_new
-                .iter_mut()
-                .zip(accepted)
-                .for_each(|(is_new, is_accepted)| *is_new &= !is_accepted);
+            for (is_new, is_accepted) in are_new.iter_mut().zip(accepted) {
+                *is_new &= !is_accepted;
+            }
         }
+
         let listed =
             stacks.iter_mut().flat_map(|it| &mut it.findings).filter(|it| it.listing.is_some());
         let mut refused = 0;
-        for (finding, _) in listed.zip(are_new).filter(|it| !it.1) {
+        for (finding, _) in listed.zip(are_new).filter(|(_, is_new)| !is_new) {
             finding.is_accepted = !rules::is_refusal(finding.rule, finding.severity);
             refused += usize::from(!finding.is_accepted);
         }
@@ -144,8 +148,12 @@ impl Baseline {
 
     /// Returns the findings that have subjects. One can have moved if its file is gone, or belongs to `stacks`.
     fn tally(&self, stacks: &[StackReport]) -> Tally<'_> {
-        let checked: BTreeSet<_> =
-            stacks.iter().flat_map(|it| it.sources.all()).map(|it| absolute(&it.1.name)).collect();
+        let checked: BTreeSet<_> = stacks
+            .iter()
+            .flat_map(|it| it.sources.all())
+            .map(|(_, file)| absolute(&file.name))
+            .collect();
+
         let entries = self.with_subjects.iter().flat_map(|saved| {
             let level =
                 Severity::ALL.into_iter().find(|it| Some(it.word()) == saved.severity.as_deref());

@@ -10,9 +10,9 @@ use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::Stack;
 
 use crate::analysis::{self, Analyzed, Context};
-use crate::deploy::Inputs;
 use crate::deploy::footprint::{Loaded, MAX_KEPT_BYTES};
 use crate::deploy::report::{Options, Report, StackReport, Stacks};
+use crate::deploy::{Error, Inputs};
 
 /// The size in bytes from which source files count as large.
 const LARGE_SOURCE_BYTES: usize = 1 << 20;
@@ -30,6 +30,36 @@ struct LoadedStack {
 }
 
 impl LoadedStack {
+    /// Reads the chosen stack with this index, unless it was `loaded` for its neighbors.
+    fn read(
+        index: usize,
+        loaded: Option<Loaded>,
+        stacks: &Stacks,
+        options: Options,
+    ) -> Result<Self, Error> {
+        if let Some(Loaded { inputs, sources, stack }) = loaded {
+            return Ok(Self {
+                index,
+                sources,
+                inputs,
+                parsed: Mutex::new(Some(stack)),
+                is_peak: true,
+            });
+        }
+
+        let mut inputs = stacks.chosen[index].clone().read_from(&stacks.workspace)?;
+        // A comparison needs the stack several times, so a small one goes through the memory.
+        let (sources, stack) = if options.is_compared && inputs.size() < MAX_KEPT_BYTES {
+            let (sources, stack) = stacks.workspace.memory.load(&inputs);
+            (sources, Some(stack))
+        } else {
+            (std::mem::take(&mut inputs.sources), None)
+        };
+
+        let is_peak = stacks.chosen.len() == 1;
+        Ok(Self { index, sources, inputs, parsed: Mutex::new(stack), is_peak })
+    }
+
     fn source_bytes(&self) -> usize {
         self.sources.all().map(|(_, source)| source.text.len()).sum()
     }
@@ -46,37 +76,22 @@ pub(super) fn check(
     let mut all = Vec::new();
     let count = jobs.len();
     for (index, loaded) in jobs {
-        let read = || stacks.chosen[index].clone().read_from(&stacks.workspace);
-        let (inputs, parsed) = match loaded {
-            Some(it) => (Ok(it.inputs), Some((it.sources, it.stack))),
-            None => (read(), None),
-        };
-        match inputs {
-            Ok(mut inputs) => {
-                let is_peak = parsed.is_some() || stacks.chosen.len() == 1;
-                let is_kept = options.is_compared && inputs.size() < MAX_KEPT_BYTES;
-                let parsed =
-                    parsed.or_else(|| is_kept.then(|| stacks.workspace.memory.load(&inputs)));
-                let (sources, stack) = parsed.unzip();
-                let sources = sources.unwrap_or_else(|| std::mem::take(&mut inputs.sources));
-                all.push(LoadedStack {
-                    index,
-                    sources,
-                    inputs,
-                    parsed: Mutex::new(stack),
-                    is_peak,
-                });
-            }
+        match LoadedStack::read(index, loaded, stacks, options) {
+            Ok(stack) => all.push(stack),
             Err(error) => report.unreadable.push((index, error)),
         }
     }
+
     for batch in all.chunk_by_mut(can_share_batch) {
         let analyses = analyze(batch);
-        report
-            .stacks
-            .extend(batch.iter_mut().zip(analyses).map(|(it, found)| finish(it, found, options)));
+        for (stack, analysis) in batch.iter_mut().zip(analyses) {
+            report.stacks.push(finish(stack, analysis, options));
+        }
     }
-    options.progress.inspect(|it| it.step(count));
+
+    if let Some(progress) = options.progress {
+        progress.step(count);
+    }
     report
 }
 
@@ -102,11 +117,13 @@ fn finish(stack: &mut LoadedStack, mut analysis: Analyzed, options: Options) -> 
     } else {
         Clues::of(&analysis.stack, &stack.inputs.environment)
     };
+
     let sources = std::mem::take(&mut stack.sources);
     let mut checked = StackReport::new(stack.index, &stack.inputs, sources, &mut analysis, clues);
     if options.is_compared {
-        checked.drop_unproven(&stack.inputs.deploy, &*stack.inputs.disk.0);
+        checked.drop_unproven(&stack.inputs.deploy, stack.inputs.tree());
     }
+
     if stack.is_peak && options.is_last {
         // Exiting also frees a tree faster than dropping it node by node.
         checked.analyzed = Some(analysis.into());

@@ -4,11 +4,22 @@ use rustc_hash::FxHashMap;
 
 use crate::deploy::report::StackReport;
 use crate::rules;
-use crate::rules::framework::copies::first_holders;
+use crate::rules::framework::copies::{Copies, first_holders};
 use crate::rules::framework::finding::{Finding, Listing, Origin};
 
-/// The index of a stack, and that of a finding in it.
-type Position = (usize, usize);
+/// Where a finding is in a report, as indexes.
+#[derive(Clone, Copy)]
+pub(super) struct Position {
+    pub stack: usize,
+    pub finding: usize,
+}
+
+/// A finding, with what it has in common with its copies.
+struct Occurrence {
+    position: Position,
+    copies: Copies,
+    is_other_side: bool,
+}
 
 /// Lists each finding in the first stack that has it, with the labels of all that do. Returns each other copy,
 /// with the listed finding that stands for it.
@@ -18,27 +29,51 @@ pub(super) fn list_once(stacks: &mut [StackReport]) -> Vec<(Position, Position)>
         *users.entry(source.name.clone()).or_default() += 1;
     }
     keep_used_comments(stacks, &users);
+
+    let all = occurrences(stacks);
+    let holders =
+        first_holders(all.iter().map(|it| (it.position.stack, &it.copies, it.is_other_side)));
+    // A listed finding holds itself and its copies. The group of a copy stays empty.
+    let mut groups = vec![Vec::new(); all.len()];
+    for (occurrence, holder) in all.iter().zip(&holders) {
+        groups[*holder].push(occurrence.position);
+    }
+
+    for (Occurrence { position, copies, .. }, group) in all.iter().zip(groups) {
+        let is_partial = group.len() < users[&copies.in_file.file] && copies.conflict.is_none();
+        stacks[position.stack].findings[position.finding].listing =
+            listing(&group, is_partial, stacks);
+    }
+
+    let copies = holders.into_iter().enumerate().filter(|(at, holder)| at != holder);
+    copies.map(|(at, holder)| (all[at].position, all[holder].position)).collect()
+}
+
+/// Returns the findings of all stacks, in order.
+fn occurrences(stacks: &[StackReport]) -> Vec<Occurrence> {
     let mut all = Vec::new();
     for (index, stack) in stacks.iter().enumerate() {
-        all.extend(stack.findings.iter().enumerate().map(|(at, it)| {
-            ((index, at), it.copies(&stack.sources), it.origin == Origin::OtherSide)
-        }));
+        for (at, finding) in stack.findings.iter().enumerate() {
+            all.push(Occurrence {
+                position: Position { stack: index, finding: at },
+                copies: finding.copies(&stack.sources),
+                is_other_side: finding.origin == Origin::OtherSide,
+            });
+        }
     }
-    let holders = first_holders(all.iter().map(|it| (it.0.0, &it.1, it.2)));
-    let mut having = vec![Vec::new(); all.len()];
-    for (at, holder) in holders.iter().enumerate() {
-        having[*holder].push(all[at].0);
+    all
+}
+
+/// Returns how a `group` of equal findings is listed, or `None` if it is empty.
+fn listing(group: &[Position], is_partial: bool, stacks: &[StackReport]) -> Option<Listing> {
+    if group.is_empty() {
+        return None;
     }
-    for (((index, at), copies, _), having) in all.iter().zip(having) {
-        let mut labels: Vec<_> = having.iter().map(|it| stacks[it.0].label.clone()).collect();
-        labels.dedup();
-        let is_new = having.iter().any(|it| stacks[it.0].findings[it.1].is_new);
-        let is_partial = having.len() < users[&copies.in_file.3] && copies.conflict.is_none();
-        let finding = &mut stacks[*index].findings[*at];
-        finding.listing = (!labels.is_empty()).then_some(Listing { labels, is_partial, is_new });
-    }
-    let copies = holders.into_iter().enumerate().filter(|(at, holder)| at != holder);
-    copies.map(|(at, holder)| (all[at].0, all[holder].0)).collect()
+
+    let mut labels: Vec<_> = group.iter().map(|it| stacks[it.stack].label.clone()).collect();
+    labels.dedup();
+    let is_new = group.iter().any(|it| stacks[it.stack].findings[it.finding].is_new);
+    Some(Listing { labels, is_partial, is_new })
 }
 
 /// Drops the findings about unused comments that another of the `users` of their file needs.
@@ -50,14 +85,19 @@ fn keep_used_comments(stacks: &mut [StackReport], users: &FxHashMap<String, usiz
             *counts.entry((stack.file_of(it.span).to_owned(), it.span.start())).or_default() += 1;
         }
     }
+
     for StackReport { findings, sources, .. } in stacks {
-        findings.retain_mut(|it| {
-            let file = &sources.get(it.span.source).name;
-            if is_unused(it) && users[file] > 1 {
-                // Fixes are made for one stack at a time.
-                it.fix = None;
+        findings.retain_mut(|finding| {
+            if !is_unused(finding) {
+                return true;
             }
-            !is_unused(it) || counts[&(file.clone(), it.span.start())] >= users[file]
+
+            let file = &sources.get(finding.span.source).name;
+            if users[file] > 1 {
+                // Fixes are made for one stack at a time.
+                finding.fix = None;
+            }
+            counts[&(file.clone(), finding.span.start())] >= users[file]
         });
     }
 }

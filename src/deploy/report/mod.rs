@@ -60,11 +60,13 @@ impl Stacks {
         if wanted.is_empty() {
             return report;
         }
+
         let mut loaded = neighbors::link(&mut self.chosen, &self.others, &self.workspace);
         let jobs = wanted.into_iter().map(|at| (at, loaded.remove(&at))).collect();
-        for part in
-            parallel::in_parallel(parallel::groups(jobs), |it| batch::check(it, self, options))
-        {
+        let parts =
+            parallel::in_parallel(parallel::groups(jobs), |it| batch::check(it, self, options));
+
+        for part in parts {
             report.stacks.extend(part.stacks);
             report.unreadable.extend(part.unreadable);
         }
@@ -78,14 +80,15 @@ impl Report {
     /// again after findings were added.
     pub(crate) fn settle(&mut self, baselines: &[Baseline]) {
         let copies = copies::list_once(&mut self.stacks);
-        self.stacks
-            .iter_mut()
-            .flat_map(|it| &mut it.findings)
-            .for_each(|it| it.is_accepted = false);
+
+        for finding in self.stacks.iter_mut().flat_map(|it| &mut it.findings) {
+            finding.is_accepted = false;
+        }
         self.refused_in_baseline = baselines.iter().map(|it| it.accept(&mut self.stacks)).sum();
-        for ((stack, at), (other, original)) in copies {
-            self.stacks[stack].findings[at].is_accepted =
-                self.stacks[other].findings[original].is_accepted;
+
+        for (copy, listed) in copies {
+            let is_accepted = self.stacks[listed.stack].findings[listed.finding].is_accepted;
+            self.stacks[copy.stack].findings[copy.finding].is_accepted = is_accepted;
         }
     }
 

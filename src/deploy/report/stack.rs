@@ -65,44 +65,21 @@ impl StackReport {
         let knows_nodes = inputs.cluster.as_ref().is_some_and(|it| !it.nodes.is_empty());
         let mut not_checked = inputs.not_checked(&analysis.stack, &sources, knows_nodes);
         make_names_relative(&mut sources);
-        let lowered = analysis.report.findings.iter().filter_map(|finding| {
-            let assumed = finding.assumptions.iter().find_map(|it| match it {
-                Assumption::MoreNodes(assumed) => Some(*assumed),
-                _ => None,
-            })?;
-            let source = sources.get(finding.span.source);
-            let name = format!(
-                "{} at {}:{}",
-                finding.rule,
-                source.name,
-                source.line_of(finding.span.start()) + 1
-            );
-            let service = finding
-                .service
-                .as_ref()
-                .filter(|_| finding.rule == crate::rules::id::LOCAL_VOLUME_UNPINNED);
-            let node = if assumed == "one node" { "a second node" } else { "more nodes" };
-            let effect = service.map(|it| {
-                format!("; with {node}, `{}` can start without its data", it.escape_debug())
-            });
-            Some(Gap {
-                is_minor: true,
-                name,
-                reason: Some(assumed.to_owned() + &effect.unwrap_or_default()),
-            })
-        });
-        not_checked.add(Kind::AssumedNodes, lowered);
+
         let mut findings = std::mem::take(&mut analysis.report.findings);
-        // An exported stack has no file in which the user could look up a line.
-        for finding in findings.iter_mut().filter(|_| inputs.deploy.exported.is_some()) {
-            if let Some(service) = finding.service.clone() {
-                finding.note(format!("This is the running service `{}_{service}`.", inputs.name));
-            }
+        let lowered = findings.iter().filter_map(|it| assumed_nodes(it, &sources));
+        not_checked.add(Kind::AssumedNodes, lowered);
+        if inputs.deploy.exported.is_some() {
+            name_running_services(&mut findings, &inputs.name);
         }
+
         let stack = &analysis.stack;
         let is_set = |name: &String| {
             inputs.environment.get(name).is_some() || inputs.deploy.given.names.contains(name)
         };
+        let variables = stack.variables.iter().map(|it| (it.name.clone(), is_set(&it.name)));
+        let services = stack.services.iter().map(|it| it.name.value.clone());
+
         Self {
             index,
             label: inputs.deploy.label(),
@@ -112,14 +89,9 @@ impl StackReport {
             unnamed_harms: std::mem::take(&mut analysis.report.unnamed_harms),
             not_checked,
             unread_routing: traefik::unread_parts(stack),
-            services: (!stack.is_broken())
-                .then(|| stack.services.iter().map(|it| it.name.value.clone()).collect()),
+            services: (!stack.is_broken()).then(|| services.collect()),
             files: inputs.needed_files(stack),
-            variables: stack
-                .variables
-                .iter()
-                .map(|it| (it.name.clone(), is_set(&it.name)))
-                .collect(),
+            variables: variables.collect(),
             outside_values: inputs.outside_values(stack),
             routing: side::digest(stack),
             analyzed: None,
@@ -139,10 +111,12 @@ impl StackReport {
     pub(crate) fn add(&mut self, mut findings: Vec<Finding>) {
         findings.retain(|new| {
             let mut same = self.findings.iter_mut().filter(|it| it.is_at_place_of(new));
-            let known = same.find(|it| it.severity >= new.severity);
-            known.map(|it| it.is_new |= new.origin == Origin::Change).is_none()
+            let Some(known) = same.find(|it| it.severity >= new.severity) else { return true };
+            known.is_new |= new.origin == Origin::Change;
+            false
         });
         self.findings.retain(|old| !findings.iter().any(|it| it.is_at_place_of(old)));
+
         // The other analysis has added the same env files to its sources, in the same order.
         for finding in &mut findings {
             finding.is_new = true;
@@ -159,5 +133,36 @@ impl StackReport {
     /// Returns the secrets to mask. The first call locates them, which is expensive.
     pub(crate) fn hidden(&self) -> &Hidden {
         self.hidden.get_or_init(|| self.clues.hidden(&self.sources))
+    }
+}
+
+/// Returns the gap for a finding whose level rests on an assumption about the number of nodes.
+fn assumed_nodes(finding: &Finding, sources: &Sources) -> Option<Gap> {
+    let assumed = finding.assumptions.iter().find_map(|it| match it {
+        Assumption::MoreNodes(assumed) => Some(*assumed),
+        _ => None,
+    })?;
+
+    let source = sources.get(finding.span.source);
+    let line = source.line_of(finding.span.start()) + 1;
+    let name = format!("{} at {}:{line}", finding.rule, source.name);
+
+    let reason = match &finding.service {
+        Some(service) if finding.rule == crate::rules::id::LOCAL_VOLUME_UNPINNED => {
+            let node = if assumed == "one node" { "a second node" } else { "more nodes" };
+            let service = service.escape_debug();
+            format!("{assumed}; with {node}, `{service}` can start without its data")
+        }
+        _ => assumed.to_owned(),
+    };
+    Some(Gap { is_minor: true, name, reason: Some(reason) })
+}
+
+/// Names the service in each finding of an exported stack, which has no file in which the user could look up a line.
+fn name_running_services(findings: &mut [Finding], stack_name: &str) {
+    for finding in findings {
+        if let Some(service) = finding.service.clone() {
+            finding.note(format!("This is the running service `{stack_name}_{service}`."));
+        }
     }
 }

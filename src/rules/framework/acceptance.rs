@@ -6,7 +6,7 @@
 use indexmap::IndexSet;
 use rustc_hash::FxHashMap;
 use swarm_plan_core::plural::joined;
-use swarm_plan_core::source::Span;
+use swarm_plan_core::source::{SourceId, Span};
 
 use crate::rules::framework::finding::Finding;
 use crate::rules::framework::suppression::{Directive, Name, Silenced, Standing};
@@ -63,43 +63,56 @@ pub(crate) fn accept(
     line_of: impl Fn(Span) -> usize,
     findings: &mut Vec<Finding>,
 ) -> Vec<Silenced> {
-    // The indexes of each directive and of its name, by the file, the rule and the loss.
-    let mut places: FxHashMap<_, Vec<(usize, usize)>> = FxHashMap::default();
-    for (at, directive) in directives.iter().enumerate() {
-        for (name_at, name) in directive.names.iter().enumerate() {
-            let (rule, losses) = name.rule_and_losses();
-            let spellings =
-                losses.split_whitespace().flat_map(|it| [it.to_owned(), word(it, stack)]);
-            for loss in spellings {
-                places.entry((directive.span.source, rule, loss)).or_default().push((at, name_at));
-            }
-        }
-    }
+    let places = places_of_losses(directives, stack);
 
     let mut accepted = Vec::new();
     let mut used = Vec::new();
     findings.retain(|finding| {
         let place_of = |loss: &String| {
             let candidates = places.get(&(finding.span.source, finding.rule, loss.clone()))?;
-            candidates
-                .iter()
-                .copied()
-                .find(|(at, _)| directives[*at].lines.contains(&line_of(finding.span)))
+            let applies =
+                |it: &NameIndex| directives[it.directive].lines.contains(&line_of(finding.span));
+            candidates.iter().copied().find(applies)
         };
         let found: Vec<_> =
             finding.losses.iter().map(place_of).collect::<Option<_>>().unwrap_or_default();
-        let Some((first, _)) = found.first() else { return true };
+        let Some(first) = found.first() else { return true };
 
         accepted.push(Silenced {
             diagnostic: finding.diagnostic.clone(),
-            reason: directives[*first].reason,
+            reason: directives[first.directive].reason,
         });
         used.extend(found);
         false
     });
 
-    for (at, name_at) in used {
-        directives[at].names[name_at].standing = Standing::Used;
+    for NameIndex { directive, name } in used {
+        directives[directive].names[name].standing = Standing::Used;
     }
     accepted
+}
+
+/// The index of a directive, and that of one of its names.
+#[derive(Clone, Copy)]
+struct NameIndex {
+    directive: usize,
+    name: usize,
+}
+
+/// Returns the names that list each loss, by the file, the rule and the loss.
+fn places_of_losses<'a>(
+    directives: &'a [Directive],
+    stack: &str,
+) -> FxHashMap<(SourceId, &'a str, String), Vec<NameIndex>> {
+    let mut places: FxHashMap<_, Vec<NameIndex>> = FxHashMap::default();
+    for (at, directive) in directives.iter().enumerate() {
+        for (name_at, name) in directive.names.iter().enumerate() {
+            let index = NameIndex { directive: at, name: name_at };
+            let (rule, losses) = name.rule_and_losses();
+            for loss in losses.split_whitespace().flat_map(|it| [it.to_owned(), word(it, stack)]) {
+                places.entry((directive.span.source, rule, loss)).or_default().push(index);
+            }
+        }
+    }
+    places
 }

@@ -96,6 +96,25 @@ impl Assumption {
         }
     }
 
+    /// Lowers a finding to the `limit` of this assumption, and records and explains the assumption if it matters.
+    fn apply(self, limit: Severity, finding: &mut Finding) {
+        let lowers = finding.severity > limit;
+        // A finding that is mild anyway does not need to explain why it is.
+        let matters = lowers || limit == Severity::Warning && !self.doubts_text();
+        if !matters {
+            return;
+        }
+
+        finding.at_most(limit);
+        if lowers && self.doubts_text() {
+            finding.fix = None;
+        }
+
+        let note = self.note(finding.stops);
+        finding.notes.extend(note);
+        finding.assumptions.push(self);
+    }
+
     /// Whether it is about the values in the files, so that a fix could be wrong.
     pub(crate) fn doubts_text(&self) -> bool {
         matches!(self, Self::Default { .. } | Self::WholeStack { .. } | Self::NotRepairedBy(_))
@@ -172,41 +191,32 @@ pub(crate) fn decide(
     // Only a milder case has a lower level so far. One that is less certain has an assumption.
     let stops = if finding.severity < usual { Stops::Nothing } else { traits.stops };
     finding.stops = finding.stated_stops.unwrap_or(stops);
-    let mut assumptions = std::mem::take(&mut finding.assumptions);
+
     let mut is_hidden = false;
-    assumptions.retain(|assumption| {
+    for assumption in std::mem::take(&mut finding.assumptions) {
         let Some(limit) = assumption.limit(finding, rule) else {
             is_hidden = true;
-            return true;
+            finding.assumptions.push(assumption);
+            continue;
         };
-        let lowers = finding.severity > limit;
-        // A finding that is mild anyway does not need to explain why it is.
-        let matters = lowers || limit == Severity::Warning && !assumption.doubts_text();
-        if matters {
-            finding.at_most(limit);
-            let note = assumption.note(finding.stops);
-            finding.notes.extend(note);
-        }
-        if lowers && assumption.doubts_text() {
-            finding.fix = None;
-        }
         // A team that knows what runs may make these findings errors again.
-        if *assumption == Assumption::BaseRuns {
+        if assumption == Assumption::BaseRuns {
             usual = usual.min(limit);
         }
-        matters
-    });
-    finding.assumptions = assumptions;
+        assumption.apply(limit, finding);
+    }
+
     if finding.level_if_added.is_some() {
         finding.level_if_added = configured(usual, finding.severity);
         finding.at_most(Severity::Info);
     }
     finding.is_certain = finding.severity == Severity::Error;
-    match configured(usual, finding.severity).filter(|_| !is_hidden) {
-        Some(level) => {
+
+    match configured(usual, finding.severity) {
+        Some(level) if !is_hidden => {
             finding.severity = level;
             Decision::Shown
         }
-        None => Decision::Hidden,
+        _ => Decision::Hidden,
     }
 }

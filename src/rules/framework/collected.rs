@@ -67,8 +67,10 @@ impl Finding {
     /// Drops the details of a finding that is only counted.
     pub(crate) fn counted(mut self) -> Self {
         self.unlisted.get_or_insert(1);
-        let Diagnostic { related, help, notes, fix, .. } = &mut self.diagnostic;
-        (*related, *help, *notes, *fix) = Default::default();
+        self.related = Vec::new();
+        self.help = None;
+        self.notes = Vec::new();
+        self.fix = None;
         self
     }
 
@@ -89,18 +91,20 @@ pub(crate) fn listed(findings: Vec<Finding>, with_one_cause: &[&str]) -> Vec<Fin
     if unlisted.is_empty() {
         return listed;
     }
+
     let summaries = found::summaries(unlisted.iter().map(Finding::as_unlisted).collect());
-    listed.extend(summaries.into_iter().filter_map(|diagnostic| {
-        let is_first = |it: &&Finding| (it.rule, it.span) == (diagnostic.rule, diagnostic.span);
-        let mut summary = unlisted.iter().find(is_first)?.clone();
-        (summary.diagnostic, summary.unlisted) = (diagnostic, None);
-        let is_counted =
-            |it: &&Finding| (it.rule, it.span.source) == (summary.rule, summary.span.source);
-        summary.identities =
-            unlisted.iter().filter(is_counted).flat_map(|it| &it.identities).copied().collect();
-        Some(summary)
-    }));
+    listed.extend(summaries.into_iter().filter_map(|it| summary(it, &unlisted)));
     merged(listed)
+}
+
+/// Gives the `diagnostic` that counts some `unlisted` findings the facts of the first, and the identities of all.
+fn summary(diagnostic: Diagnostic, unlisted: &[Finding]) -> Option<Finding> {
+    let Diagnostic { rule, span, .. } = diagnostic;
+    let counted = || unlisted.iter().filter(|it| it.rule == rule && it.span.source == span.source);
+
+    let first = counted().find(|it| it.span == span)?;
+    let identities = counted().flat_map(|it| &it.identities).copied().collect();
+    Some(Finding { diagnostic, identities, unlisted: None, ..first.clone() })
 }
 
 /// Sorts findings by location and merges exact duplicates, which occur if several services use one anchor.
@@ -110,11 +114,14 @@ pub(crate) fn merged(mut findings: Vec<Finding>) -> Vec<Finding> {
         if place(first) != place(other) {
             return false;
         }
+
         share_fix(first, other);
         // A rule can report a standing fault again for the deploy that runs into it.
         if other.origin == Origin::Change {
-            (first.origin, first.is_new) = (other.origin, other.is_new);
+            first.origin = other.origin;
+            first.is_new = other.is_new;
         }
+
         first.subjects.append(&mut other.subjects);
         first.identities.append(&mut other.identities);
         for label in std::mem::take(&mut other.related) {
@@ -147,6 +154,7 @@ pub(crate) fn joined(findings: Vec<Finding>, rules: &[&str]) -> Vec<Finding> {
             joined.push(finding);
             continue;
         }
+
         match first.entry((finding.rule, finding.subjects.first().cloned())) {
             Entry::Vacant(entry) => {
                 entry.insert(joined.len());

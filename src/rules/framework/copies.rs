@@ -11,9 +11,22 @@ use crate::rules::framework::diagnostic::Severity;
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Copies {
     /// Stacks that use the same file have the finding at the same place, and for the same values.
-    pub in_file: (&'static str, Severity, Option<Subject>, String, Range<usize>, u64),
+    pub in_file: InFile,
     /// Each side of a conflict has it in its own file.
     pub conflict: Option<(&'static str, Severity, Subject)>,
+}
+
+/// What a finding is about, and where it is in its file.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(crate) struct InFile {
+    pub rule: &'static str,
+    pub severity: Severity,
+    pub subject: Option<Subject>,
+    pub file: String,
+    /// In bytes.
+    pub range: Range<usize>,
+    /// A hash of the values that it is about.
+    pub values: u64,
 }
 
 /// Returns, for each finding, the index of the copy that stands for it. That is the first, unless it is only the
@@ -26,16 +39,23 @@ pub(crate) fn first_holders<'a>(
 ) -> Vec<usize> {
     let mut findings: Vec<_> = findings.enumerate().collect();
     findings.sort_by_key(|(_, (_, _, is_other_side))| *is_other_side);
+
     let mut holders = vec![0; findings.len()];
     let mut counts = FxHashMap::default();
     let mut in_file = FxHashMap::default();
     let mut conflicts = FxHashMap::default();
     for (at, (stack, copies, _)) in findings {
+        // The second equal finding of a stack is a copy of the second in another.
         let count: &mut usize = counts.entry((stack, &copies.in_file)).or_default();
         *count += 1;
         let first = *in_file.entry((&copies.in_file, *count)).or_insert(at);
-        holders[at] = if first == at { at } else { holders[first] };
-        if let Some(conflict) = copies.conflict.as_ref().filter(|_| first == at) {
+        if first != at {
+            holders[at] = holders[first];
+            continue;
+        }
+
+        holders[at] = at;
+        if let Some(conflict) = &copies.conflict {
             let (reporter, first) = *conflicts.entry(conflict).or_insert((stack, at));
             if reporter != stack {
                 holders[at] = first;

@@ -271,7 +271,7 @@ impl From<&Call> for Spot {
     /// Points at the value, or only at the host if the value is a script or has unknown parts.
     fn from(call: &Call) -> Self {
         let is_narrow = call.place.is_unset() || call.source == Source::Script;
-        let span = call.span.filter(|_| is_narrow).unwrap_or(call.place.span);
+        let span = if is_narrow { call.span.unwrap_or(call.place.span) } else { call.place.span };
         Self { span, via: call.place.via }
     }
 }

@@ -7,7 +7,7 @@ use swarm_plan_core::source::Sources;
 use crate::models::calls::route::RouteFault;
 use crate::models::subject::Subject;
 use crate::rules::framework::assumption::Assumption;
-use crate::rules::framework::copies::Copies;
+use crate::rules::framework::copies::{Copies, InFile};
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::identity::Identity;
 use crate::rules::framework::rule::{Harm, Stops};
@@ -152,7 +152,14 @@ impl Finding {
         let subject = self.subjects.first().map(Subject::without_stacks);
         let file = sources.get(self.span.source).name.clone();
         Copies {
-            in_file: (rule, severity, subject, file, self.span.range(), self.values),
+            in_file: InFile {
+                rule,
+                severity,
+                subject,
+                file,
+                range: self.span.range(),
+                values: self.values,
+            },
             conflict,
         }
     }

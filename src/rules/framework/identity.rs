@@ -57,31 +57,47 @@ impl Identity {
     pub(crate) fn of(subject: &Subject, marked: Marked) -> Self {
         // A name can be a part of a password that Docker takes for a variable.
         let of_name = if marked.is_secret { Privacy::All } else { Privacy::None };
-        let (subject, value, content, privacy) = match subject {
+        let named = |subject, content| Self {
+            subject,
+            value: None,
+            content: Some(content),
+            image: None,
+            privacy: of_name,
+        };
+
+        match subject {
             Subject::Key { service, path } => {
                 let place = if marked.is_secret { 0 } else { *path };
-                let subject = step(*path, service.as_deref().unwrap_or_default());
-                (subject, marked.value, place.rotate_left(1) ^ marked.text, marked.privacy)
+                Self {
+                    subject: step(*path, service.as_deref().unwrap_or_default()),
+                    value: marked.value,
+                    content: Some(place.rotate_left(1) ^ marked.text),
+                    image: None,
+                    privacy: marked.privacy,
+                }
             }
-            Subject::Named(name) => (*name, None, *name, of_name),
+            Subject::Named(name) => named(*name, *name),
             Subject::Shared { claim, stacks } => {
                 let claim = step(0, claim);
-                (stacks.iter().fold(claim, |hash, it| step(hash, it)), None, claim, of_name)
+                named(stacks.iter().fold(claim, |hash, it| step(hash, it)), claim)
             }
-        };
-        Self { subject, value, content: Some(content), image: None, privacy }
+        }
     }
 
     /// Returns what a report may say of it, or `None` if that is nothing. The report masks its text if it
     /// `is_masked`.
     pub(crate) fn saved(&self, is_masked: bool) -> Option<SavedSubject> {
         let hex = |it: u64| format!("{it:016x}");
-        let public = |it: Option<u64>| it.filter(|_| self.privacy == Privacy::None && !is_masked);
-        (self.privacy != Privacy::All).then(|| SavedSubject {
-            id: hex(self.subject),
-            value: public(self.value).map(hex),
-            content: public(self.content).map(hex),
-        })
+        let subject = SavedSubject { id: hex(self.subject), value: None, content: None };
+        match self.privacy {
+            Privacy::None if !is_masked => Some(SavedSubject {
+                value: self.value.map(hex),
+                content: self.content.map(hex),
+                ..subject
+            }),
+            Privacy::None | Privacy::Value => Some(subject),
+            Privacy::All => None,
+        }
     }
 }
 

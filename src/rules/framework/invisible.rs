@@ -26,13 +26,15 @@ impl Invisible {
         let source = sources.get(place.source);
         let range = source.line_range(source.line_of(place.start()));
         let line = Some(&source.text[range.clone()]).filter(|it| it.len() <= MAX_LINE_LENGTH)?;
-        let mut all = line.char_indices().filter(|it| is_space(it.1) || has_no_width(it.1));
+
+        let mut all = line.char_indices().filter(|&(_, it)| is_space(it) || has_no_width(it));
         all.find_map(|(at, character)| {
             let before = line[..at].trim();
             let after = line[at..].trim();
             let separates = before.ends_with([':', '-', ',', '='])
                 || after.is_empty()
                 || after.starts_with([':', '=', '#']);
+
             let start = range.start + at;
             let is_there = (place.start()..=place.end()).contains(&start);
             let span = Span::new(place.source, start, start + character.len_utf8());

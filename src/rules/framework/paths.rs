@@ -40,6 +40,16 @@ impl<'a> Texts<'a> {
         first.filter(|it| it.source == span.source && it.start() < span.end())
     }
 
+    /// Returns the path for a span outside the stack files: that of a variable with the name that starts its line.
+    fn path_of_line(&self, span: Span) -> u64 {
+        let source = self.sources.map(|it| it.get(span.source));
+        let line = source.map_or(span.range(), |it| it.line_range(it.line_of(span.start())));
+        let line = Span::new(span.source, line.start, line.end);
+
+        let name = self.at(line).split(['=', ':']).next().unwrap_or_default();
+        self.step(step(0, "environment"), name.trim(), line)
+    }
+
     /// Continues a path by a `name` that is written within `span`, unless it may be a secret.
     fn step(&self, path: u64, name: &str, span: Span) -> u64 {
         let end =
@@ -89,22 +99,19 @@ impl<'a> Paths<'a> {
     /// or the inventory, the name at the start of the line takes the place of the path.
     pub(crate) fn locate(&mut self, span: Span, service: Option<&str>) -> (u64, Marked) {
         let written = self.texts.at(span).trim_matches(['"', '\'']);
-        let (path, marked) = if let Some(file) =
-            self.files.iter().find(|it| it.source == span.source)
-        {
-            self.part(file, span, service)
-                .map_or_else(Default::default, |it| (it.path, it.marked(span, &self.texts)))
+        let file = self.files.iter().find(|it| it.source == span.source);
+        let (path, marked) = if let Some(file) = file {
+            let part = self.part(file, span, service);
+            part.map(|it| (it.path, it.marked(span, &self.texts))).unwrap_or_default()
         } else {
-            let source = self.texts.sources.map(|it| it.get(span.source));
-            let line = source.map_or(span.range(), |it| it.line_range(it.line_of(span.start())));
-            let line = Span::new(span.source, line.start, line.end);
-            let name = self.texts.at(line).split(['=', ':']).next().unwrap_or_default();
-            let path = self.texts.step(step(0, "environment"), name.trim(), line);
-            (path, Marked { text: step(0, written), privacy: Privacy::Value, ..Marked::default() })
+            let marked =
+                Marked { text: step(0, written), privacy: Privacy::Value, ..Marked::default() };
+            (self.texts.path_of_line(span), marked)
         };
         if !self.texts.secret_in(span).is_some_and(|it| it.contains(span)) {
             return (path, marked);
         }
+
         // A key of several lines can be indented in another way.
         let text = written.split_whitespace().fold(0, step);
         (path, Marked { value: Some(text), text, privacy: Privacy::Value, is_secret: true })
@@ -121,6 +128,7 @@ impl<'a> Paths<'a> {
             let entries = entries.flat_map(|it| &it.entries);
             entries.map(|it| (it.key.text.as_str(), (it.key.span, &it.node))).collect()
         });
+
         if let Some((name, (key, node))) = service.and_then(|it| services.get_key_value(it)) {
             let outline = self.outlines.entry((span.source, Some(name)));
             let part =
@@ -129,6 +137,7 @@ impl<'a> Paths<'a> {
                 return part;
             }
         }
+
         let outline = self.outlines.entry((span.source, None));
         outline.or_insert_with(|| Outline::of(root, None, texts, wanted)).part(span)
     }
@@ -206,6 +215,7 @@ impl<'a> Ways<'a> {
             open.push(at);
             way = self.0[at].before;
         }
+
         let known = way.and_then(|it| self.0[it].path).unwrap_or(0);
         open.into_iter().rev().fold(known, |path, at| {
             let path = match self.0[at].step {
@@ -225,15 +235,14 @@ impl<'a> Outline<'a> {
         let mut parts = Vec::new();
         let mut ways = Ways(Vec::new());
         let mut add = |ways: &mut Ways<'a>, way, span: Span, node, kind| {
-            let next =
-                |all: &[usize]| all.get(all.partition_point(|it| *it < span.start())).copied();
-            if wanted.is_none_or(|all| next(all).is_some_and(|it| it <= span.end())) {
+            if wanted.is_none_or(|starts| has_start_in(starts, span)) {
                 parts.push(Part { span, path: ways.path(way, texts), node, kind, outer: None });
             }
         };
         if let Some(span) = key {
             add(&mut ways, None, span, None, Kind::Other);
         }
+
         let mut open = vec![(root, Kind::Other, None)];
         while let Some((node, kind, way)) = open.pop() {
             add(&mut ways, way, node.span(), Some(node), kind);
@@ -261,6 +270,11 @@ impl<'a> Outline<'a> {
                 _ => {}
             }
         }
+        Self::nested(parts)
+    }
+
+    /// Sorts the parts, and links each to the smallest one around it.
+    fn nested(mut parts: Vec<Part<'a>>) -> Self {
         parts.sort_by_key(|it| (it.span.start(), std::cmp::Reverse(it.span.end())));
         for at in 1..parts.len() {
             parts[at].outer = around(&parts, at - 1, parts[at].span).map(|it| it as u32);
@@ -274,6 +288,12 @@ impl<'a> Outline<'a> {
     }
 }
 
+/// Whether one of the sorted `starts` is in a span or at its end.
+fn has_start_in(starts: &[usize], span: Span) -> bool {
+    let next = starts.partition_point(|it| *it < span.start());
+    starts.get(next).is_some_and(|it| *it <= span.end())
+}
+
 /// Returns the index of the part `from`, or of the nearest around it, that reaches the end of `span`.
 fn around(parts: &[Part], from: usize, span: Span) -> Option<usize> {
     std::iter::successors(Some(from), |at| parts[*at].outer.map(|it| it as usize))
@@ -285,7 +305,7 @@ impl Part<'_> {
     fn marked(&self, span: Span, texts: &Texts) -> Marked {
         let Some(node) = self.node else { return Marked::default() };
         let written = texts.at(span).trim_matches(['"', '\'']);
-        let text = node.as_text().filter(|_| span == self.span).unwrap_or(written);
+        let text = if span == self.span { node.as_text().unwrap_or(written) } else { written };
         let value = self.value(node, text).map(|it| step(0, &it));
         let is_private = texts.secret_in(self.span).is_some() || texts.at(self.span).contains('$');
         Marked {
@@ -301,7 +321,10 @@ impl Part<'_> {
     fn value<'t>(&self, node: &'t Node, marked: &'t str) -> Option<Cow<'t, str>> {
         let value = match (self.kind, node.as_text()) {
             (Kind::Image, Some(image)) => image.rsplit('/').next()?.split([':', '@']).next()?,
-            (Kind::Mount, Some(mount)) => mount.split_once(':')?.0.trim_end_matches('/'),
+            (Kind::Mount, Some(mount)) => {
+                let (source, _) = mount.split_once(':')?;
+                source.trim_end_matches('/')
+            }
             (Kind::Mount, None) => node.get("source")?.as_text()?.trim_end_matches('/'),
             (Kind::Port, Some(port)) => port.rsplit(':').nth(1)?,
             (Kind::Port, None) => return scalar(node.get("published")?),
@@ -311,7 +334,10 @@ impl Part<'_> {
                 let value = marked.rsplit('=').next()?;
                 let is_word = !value.contains(char::is_whitespace) && value != name;
                 let is_amount = value.starts_with(|it: char| it.is_ascii_digit());
-                (is_word && !is_amount).then_some(value.trim_start_matches("./"))?
+                if !is_word || is_amount {
+                    return None;
+                }
+                value.trim_start_matches("./")
             }
             _ => return None,
         };
@@ -336,6 +362,7 @@ fn item_name<'a>(item: &'a Node, kind: Kind, texts: &Texts<'a>) -> Option<Cow<'a
         if node.place.is_interpolated() { Some(source()) } else { node.as_text() }
     };
     let is_path = |it: &&str| it.starts_with('/');
+
     let name = match (kind, written(item)) {
         (Kind::Command, _) => None,
         (Kind::Port, Some(port)) => port.rsplit(':').next()?.split('/').next(),

@@ -83,6 +83,7 @@ pub fn directives(id: SourceId, source: &Source, comments: &[Comment]) -> Vec<Di
     found
 }
 
+/// Parses the `text` after `swarm-plan:`, which starts at the offset `at` of its file.
 fn directive(
     id: SourceId,
     layout: &mut Layout,
@@ -95,9 +96,11 @@ fn directive(
     let (names, closed) = names(id, text, verb_end, at);
     let line = layout.source.line_of(comment.span.start());
     let whole_file = verb == "ignore-file";
-    let malformed = if verb.split_whitespace().next() != Some(verb) && !names.is_empty()
-        || !matches!(verb.split_whitespace().next(), Some("ignore" | "ignore-file"))
-    {
+
+    let first_word = verb.split_whitespace().next();
+    let has_known_verb = matches!(first_word, Some("ignore" | "ignore-file"));
+    let has_words_before_names = first_word != Some(verb) && !names.is_empty();
+    let malformed = if !has_known_verb || has_words_before_names {
         Some(Malformed::Verb)
     } else if names.is_empty() || !closed {
         Some(Malformed::NoRules)
@@ -106,6 +109,7 @@ fn directive(
     } else {
         None
     };
+
     let lines = match malformed {
         Some(_) => 0..0,
         None if whole_file => 0..layout.source.lines(),
@@ -122,6 +126,7 @@ fn names(id: SourceId, text: &str, open: usize, at: usize) -> (Vec<Name>, bool) 
     let Some(inside) = text.get(open + 1..) else { return (Vec::new(), false) };
     let end = inside.find(']');
     let inside = &inside[..end.unwrap_or(inside.len())];
+
     let mut names = Vec::new();
     let mut start = at + open + 1;
     for part in inside.split(',') {
@@ -171,6 +176,7 @@ impl<'a> Layout<'a> {
         if let Some(known) = self.blocks.get(&first) {
             return known.clone();
         }
+
         let is_item = |text: &str| text == "-" || text.starts_with("- ");
         let (indent, text) = self.indentation(first);
         let is_key = !is_item(text);
@@ -182,6 +188,7 @@ impl<'a> Layout<'a> {
             }
             end = self.next[end + 1];
         }
+
         self.blocks.insert(first, first..end);
         first..end
     }
@@ -215,13 +222,15 @@ pub(crate) fn silence(
     line_of: impl Fn(Span) -> usize,
     findings: &mut Vec<Finding>,
 ) -> Vec<Silenced> {
-    let taken;
-    (taken, *findings) =
+    let (taken, kept) =
         split(directives, line_of, std::mem::take(findings), |it| (it.rule, it.span));
+    *findings = kept;
+
     let (counted, listed): (Vec<_>, Vec<_>) =
-        taken.into_iter().partition(|it| it.0.unlisted.is_some());
-    let counted = summaries(counted.into_iter().map(|it| (it.0.as_unlisted(), it.1)).collect());
-    let all = listed.into_iter().map(|it| (it.0.diagnostic, it.1)).chain(counted);
+        taken.into_iter().partition(|(finding, _)| finding.unlisted.is_some());
+    let counted = counted.into_iter().map(|(finding, reason)| (finding.as_unlisted(), reason));
+    let listed = listed.into_iter().map(|(finding, reason)| (finding.diagnostic, reason));
+    let all = listed.chain(summaries(counted.collect()));
     all.map(|(diagnostic, reason)| Silenced { diagnostic, reason }).collect()
 }
 
@@ -239,7 +248,12 @@ fn split<T>(
     if sweeps.is_empty() {
         return (silenced, findings);
     }
-    findings.sort_by_key(|it| place(it).1);
+
+    // A sweep needs its lines in ascending order.
+    findings.sort_by_key(|finding| {
+        let (_, span) = place(finding);
+        span
+    });
     for finding in findings {
         let (rule, span) = place(&finding);
         let sweep = sweeps.get_mut(&(span.source, rule.to_owned()));
@@ -257,7 +271,9 @@ fn summaries(counted: Vec<(Unlisted, Span)>) -> impl Iterator<Item = (Diagnostic
     for (finding, reason) in &counted {
         reasons.entry((finding.rule, finding.span.source)).or_insert(*reason);
     }
-    found::summaries(counted.into_iter().map(|it| it.0).collect()).into_iter().map(move |it| {
+
+    let unlisted = counted.into_iter().map(|(finding, _)| finding).collect();
+    found::summaries(unlisted).into_iter().map(move |it| {
         let reason = reasons.get(&(it.rule, it.span.source)).copied().unwrap_or(it.span);
         (it, reason)
     })
@@ -300,7 +316,8 @@ impl Sweep {
         {
             self.passed += 1;
             if lines.end > self.silent_until {
-                (self.silent_until, self.reason) = (lines.end, directives[*at].reason);
+                self.silent_until = lines.end;
+                self.reason = directives[*at].reason;
             }
             if lines.contains(&line) {
                 directives[*at].names[*name].standing = Standing::Used;

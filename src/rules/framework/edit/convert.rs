@@ -1,5 +1,8 @@
 //! Edits that restructure YAML: moving an entry, and collapsing or converting a collection.
 
+use swarm_plan_core::source::Span;
+use swarm_plan_core::yaml::Entry;
+
 use crate::rules::framework::diagnostic::Edit;
 use crate::rules::framework::edit::site::{own_entries, written};
 use crate::rules::framework::edit::{New, Patch, Site, layout};
@@ -8,8 +11,10 @@ impl Site<'_> {
     /// Moves a single-line value to `path`, relative to the mapping that contains the entry. For
     /// example, moves `mem_limit` to `deploy.resources.limits.memory`.
     pub fn move_to(&self, path: &[&str]) -> Option<Patch> {
-        let text = self.bytes(self.written());
-        self.move_as(path, New::Inline(text.to_owned())).filter(|_| self.is_single())
+        if !self.is_single() {
+            return None;
+        }
+        self.move_as(path, New::Inline(self.as_written().to_owned()))
     }
 
     /// Like [`Site::move_to`], but writes `value` at the new location.
@@ -33,18 +38,21 @@ impl Site<'_> {
         if self.is_flow(node) {
             return Some(Patch::raw(node.span(), yaml));
         }
+
         let key = self.key()?.span;
-        let rest = self.text.get(key.end()..)?;
-        let colon = key.end() + (rest.len() - rest.trim_start_matches(' ').len()) + 1;
+        let colon_end = self.colon_end(key)?;
+        let below = layout::next_line(self.text, colon_end);
+        let starts_below_key =
+            layout::is_rest_of_line_blank(self.text, colon_end) && below <= node.span().start();
+        if !starts_below_key {
+            return None;
+        }
+
         let column = layout::before(self.text, key.start()).len();
-        let below = layout::next_line(self.text, colon);
-        let apart = rest.trim_start_matches(' ').starts_with(':')
-            && layout::is_rest_of_line_blank(self.text, colon)
-            && below <= node.span().start();
         let lines = layout::lines_below(self.text, below, node.span().end(), column);
-        let value = Patch::edit(self.span(colon, colon), format!(" {yaml}"));
+        let value = Patch::edit(self.span(colon_end, colon_end), format!(" {yaml}"));
         let patch = value.and(Patch::edit(self.span(lines.start, lines.end), ""))?;
-        apart.then(|| patch.changing(node.span()))
+        Some(patch.changing(node.span()))
     }
 
     /// Converts a mapping to the list of its keys.
@@ -57,37 +65,51 @@ impl Site<'_> {
         {
             return None;
         }
+
         if self.is_flow(node) {
             let keys: Vec<_> = entries.iter().map(|it| self.bytes(it.key.span)).collect();
             return Some(Patch::raw(node.span(), format!("[{}]", keys.join(", "))));
         }
+
         let mut edits = Vec::new();
         for entry in entries {
-            let key = entry.key.span;
-            let column = layout::before(self.text, key.start());
-            let rest = self.text.get(key.end()..)?;
-            let colon = key.end() + (rest.len() - rest.trim_start_matches(' ').len());
-            if !column.chars().all(|c| c == ' ') || !self.text.get(colon..)?.starts_with(':') {
-                return None;
-            }
-            edits.push((key.start(), key.start(), "- "));
-            let end = written(&entry.node).end().max(colon + 1);
-            if end <= layout::line_end(self.text, key.end()) {
-                edits.push((key.end(), end, ""));
-            } else if layout::is_rest_of_line_blank(self.text, colon + 1) {
-                let below = layout::next_line(self.text, key.end());
-                let lines = layout::lines_below(self.text, below, end, column.len());
-                edits.push((key.end(), colon + 1, ""));
-                edits.push((lines.start, lines.end, ""));
-            } else {
-                return None;
-            }
+            self.key_to_item(entry, &mut edits)?;
         }
-        let edit = |(start, end, text): (usize, usize, &str)| Edit {
-            span: self.span(start, end),
-            replacement: text.to_owned(),
-        };
-        let edits = edits.into_iter().map(edit).collect();
         Some(Patch { edits, changes: Vec::new() }.changing(node.span()))
+    }
+
+    /// Adds the edits that put a dash before the key of a block entry and remove its value. Returns `None` if its layout
+    /// does not allow that.
+    fn key_to_item(&self, entry: &Entry, edits: &mut Vec<Edit>) -> Option<()> {
+        let key = entry.key.span;
+        let indent = layout::before(self.text, key.start());
+        let colon_end = self.colon_end(key)?;
+        if !indent.chars().all(|c| c == ' ') {
+            return None;
+        }
+
+        let mut replace = |start, end, text: &str| {
+            edits.push(Edit { span: self.span(start, end), replacement: text.to_owned() });
+        };
+        replace(key.start(), key.start(), "- ");
+
+        let end = written(&entry.node).end().max(colon_end);
+        if end <= layout::line_end(self.text, key.end()) {
+            replace(key.end(), end, "");
+        } else if layout::is_rest_of_line_blank(self.text, colon_end) {
+            let below = layout::next_line(self.text, key.end());
+            let lines = layout::lines_below(self.text, below, end, indent.len());
+            replace(key.end(), colon_end, "");
+            replace(lines.start, lines.end, "");
+        } else {
+            return None;
+        }
+        Some(())
+    }
+
+    /// Returns the offset after the colon of a key, if only spaces are between them.
+    fn colon_end(&self, key: Span) -> Option<usize> {
+        let rest = self.text.get(key.end()..)?.trim_start_matches(' ').strip_prefix(':')?;
+        Some(self.text.len() - rest.len())
     }
 }

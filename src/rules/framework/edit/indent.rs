@@ -20,13 +20,9 @@ impl Site<'_> {
         }
 
         let first = entries.first()?;
-        let column_of = |entry: &Entry| layout::before(self.text, entry.key.span.start()).len();
-        let column = column_of(first);
+        let column = layout::before(self.text, first.key.span.start()).len();
         let child = own_entries(parent).iter().chain(own_entries(&first.node)).next();
-        let step = child
-            .map(|it| layout::line(self.text, layout::line_start(self.text, it.key.span.start())).0)
-            .filter(|indent| *indent > column)
-            .map_or(USUAL_STEP, |indent| indent - column);
+        let step = child.and_then(|it| self.indent_beyond(column, it)).unwrap_or(USUAL_STEP);
 
         let mut patch = Patch::default().changing(parent.span());
         for entry in entries {
@@ -47,5 +43,12 @@ impl Site<'_> {
             start = layout::next_line(self.text, start);
         }
         Some(patch)
+    }
+
+    /// Returns by how many spaces the line of an entry is indented beyond `column`, if by any.
+    fn indent_beyond(&self, column: usize, entry: &Entry) -> Option<usize> {
+        let start = layout::line_start(self.text, entry.key.span.start());
+        let (indent, _) = layout::line(self.text, start);
+        (indent > column).then(|| indent - column)
     }
 }

@@ -95,6 +95,7 @@ impl Site<'_> {
             if site.node().get(key).is_some() {
                 return None;
             }
+
             let rest = path.get(at + 1..)?.iter().rev();
             let value = rest.fold(value, |value, key| New::Map(vec![((*key).to_owned(), value)]));
             return site.insert_entry(key, value);
@@ -109,10 +110,12 @@ impl Site<'_> {
         if node.place.via.is_some() {
             return None;
         }
+
         if self.is_flow(node) {
             let last = items.last().map(|it| written(it).end());
             return Some(self.insert_in_flow(node, last, &value.flow()).changing(node.span()));
         }
+
         let dash = self.text.get(node.span().start()..)?.starts_with('-');
         let column = layout::before(self.text, node.span().start()).len();
         let lines = self.lines(&New::List(vec![value]), column);
@@ -125,6 +128,7 @@ impl Site<'_> {
         if node.place.via.is_some() {
             return None;
         }
+
         let entry = New::Map(vec![(key.to_owned(), value)]);
         match &node.value {
             Value::Map(_) if self.is_flow(node) => {
@@ -135,24 +139,29 @@ impl Site<'_> {
                 Some(self.insert_in_flow(node, last, text).adding(node.span(), key))
             }
             Value::Map(_) => {
-                let column = layout::before(self.text, node.span().start());
-                let blank = column.chars().all(|c| c == ' ' || c == '-');
-                let mut lines = self.lines(&entry, column.len());
+                let column = self.key_column(node.span().start())?;
+                let mut lines = self.lines(&entry, column);
                 if self.depth() == 0 && self.has_gaps() {
                     lines.insert(0, String::new());
                 }
-                blank.then(|| self.insert_below(node.span().end(), &lines).adding(node.span(), key))
+                Some(self.insert_below(node.span().end(), &lines).adding(node.span(), key))
             }
             Value::Null if node.span().start() == node.span().end() && !self.is_in_flow() => {
-                let key = self.key()?.span;
-                let column = layout::before(self.text, key.start());
-                let blank = column.chars().all(|c| c == ' ' || c == '-');
-                let fits = blank && layout::is_rest_of_line_blank(self.text, node.span().end());
-                let lines = self.lines(&entry, column.len() + self.step());
-                fits.then(|| self.insert_below(node.span().end(), &lines).changing(node.span()))
+                let column = self.key_column(self.key()?.span.start())?;
+                if !layout::is_rest_of_line_blank(self.text, node.span().end()) {
+                    return None;
+                }
+                let lines = self.lines(&entry, column + self.step());
+                Some(self.insert_below(node.span().end(), &lines).changing(node.span()))
             }
             _ => None,
         }
+    }
+
+    /// Returns the column of the key at offset `at`, if only spaces and dashes precede it on its line.
+    fn key_column(&self, at: usize) -> Option<usize> {
+        let before = layout::before(self.text, at);
+        before.chars().all(|c| c == ' ' || c == '-').then_some(before.len())
     }
 
     fn insert_in_flow(&self, node: &Node, last: Option<usize>, new: &str) -> Patch {
@@ -199,7 +208,7 @@ impl Site<'_> {
             own.iter().filter_map(|it| Some((it.key.span.start(), nested_start(&it.node)?)));
         let blank = |at: usize| layout::before(self.text, at).chars().all(|c| c == ' ');
         let steps = nested
-            .filter(|it| blank(it.1))
+            .filter(|(_, value)| blank(*value))
             .map(|(key, value)| column(value).saturating_sub(column(key)));
         steps.filter(|it| *it > 0).find(|it| *it <= 8).unwrap_or(2)
     }
@@ -207,5 +216,8 @@ impl Site<'_> {
 
 /// Returns the offset of the first key of a nested mapping.
 fn nested_start(node: &Node) -> Option<usize> {
-    own_entries(node).first().filter(|_| node.place.via.is_none()).map(|it| it.key.span.start())
+    if node.place.via.is_some() {
+        return None;
+    }
+    own_entries(node).first().map(|it| it.key.span.start())
 }

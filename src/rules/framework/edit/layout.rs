@@ -86,10 +86,10 @@ pub(super) fn lines_below(text: &str, start: usize, end: usize, column: usize) -
 pub(super) fn with_gap(text: &str, lines: Range<usize>) -> Range<usize> {
     let opens = match above(text, lines.start) {
         None => true,
-        Some(above) => matches!(line(text, above).1, "" | "---"),
+        Some(above) => matches!(line(text, above), (_, "" | "---")),
     };
     let mut end = lines.end;
-    while opens && end < text.len() && line(text, end).1.is_empty() {
+    while opens && end < text.len() && matches!(line(text, end), (_, "")) {
         end = next_line(text, end);
     }
     lines.start..end

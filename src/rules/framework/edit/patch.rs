@@ -65,6 +65,7 @@ impl Patch {
         self.edits.append(&mut other.edits);
         self.edits.sort();
         self.changes.append(&mut other.changes);
+
         let apart = self.edits.is_sorted_by(|a, b| {
             a.span.source != b.span.source
                 || (a.span.end() <= b.span.start()
@@ -109,16 +110,16 @@ fn join(edits: &mut [Edit], others: &mut Vec<Edit>) {
 
 /// Moves each insertion that is inside a removed range to the end of that range.
 fn move_out_of_removals(removals: &[Edit], insertions: &mut [Edit]) {
-    for it in insertions.iter_mut().filter(|it| it.span.start() == it.span.end()) {
+    for Edit { span, .. } in insertions.iter_mut().filter(|it| it.span.start() == it.span.end()) {
         let around = removals.iter().find(|removal| {
-            removal.span.source == it.span.source
+            removal.span.source == span.source
                 && removal.replacement.is_empty()
-                && removal.span.start() < it.span.start()
-                && it.span.start() < removal.span.end()
+                && removal.span.start() < span.start()
+                && span.start() < removal.span.end()
         });
         if let Some(removal) = around {
             let end = removal.span.end();
-            it.span = Span::new(it.span.source, end, end);
+            *span = Span::new(span.source, end, end);
         }
     }
 }

@@ -17,14 +17,13 @@ impl Site<'_> {
     /// including the service's own keys.
     pub fn remove(&self) -> Option<Patch> {
         let container = self.container()?;
-        let (count, merged) = match &container.value {
-            Value::Map(map) => {
-                (map.entries.len(), map.entries.len() - own_entries(container).len())
-            }
-            Value::List(items) => (items.len(), 0),
+        let is_only_child = match &container.value {
+            Value::Map(map) => map.entries.len() == 1 && own_entries(container).len() == 1,
+            Value::List(items) => items.len() == 1,
             _ => return None,
         };
-        let patch = if count == 1 && merged == 0 {
+
+        let patch = if is_only_child {
             let holder = self.up()?;
             if holder.depth() >= OWN_KEY_DEPTH && holder.key().is_some() {
                 return holder.remove();
@@ -35,6 +34,7 @@ impl Site<'_> {
         } else {
             Patch::edit(self.block_part()?, "")
         };
+
         let changed = self.key().map_or(container.span(), |it| it.span);
         Some(patch.changing(changed))
     }
@@ -61,15 +61,17 @@ impl Site<'_> {
         if self.is_flow(container) {
             return Some(Patch::edit(container.span(), brackets));
         }
+
         let lines = self.block_lines()?;
         let key = holder.key()?.span;
         let colon = key.end() + self.text.get(key.end()..)?.find(':')? + 1;
         let rest_of_line = self.text.get(colon..layout::line_end(self.text, colon))?;
-        let at = self.span(colon, colon);
-        let plain = rest_of_line.trim().is_empty() || rest_of_line.trim_start().starts_with('#');
-        let apart = plain && colon <= lines.start;
-        apart
-            .then(|| Patch::edit(at, format!(" {brackets}")))?
+        let is_blank = rest_of_line.trim().is_empty() || rest_of_line.trim_start().starts_with('#');
+        if !is_blank || lines.start < colon {
+            return None;
+        }
+
+        Patch::edit(self.span(colon, colon), format!(" {brackets}"))
             .and(Patch::edit(self.span(lines.start, lines.end), ""))
     }
 
@@ -84,23 +86,27 @@ impl Site<'_> {
         if !lead.ends_with(['{', '[', ',']) {
             return None;
         }
+
         let spaces = after.len() - after.trim_start().len();
-        let next = after[spaces..].chars().next()?;
-        if next == ',' {
-            let behind = end + spaces + 1;
-            let rest = self.text.get(behind..)?;
-            let own_line = before[lead.len()..].contains('\n');
-            let line = layout::line_end(self.text, behind);
-            if own_line && self.text.get(behind..line)?.trim().is_empty() {
-                let first = layout::line_start(self.text, start);
-                return Some(self.span(first, layout::next_line(self.text, behind)));
+        match after[spaces..].chars().next()? {
+            ',' => {
+                let comma_end = end + spaces + 1;
+                let rest_of_line =
+                    self.text.get(comma_end..layout::line_end(self.text, comma_end))?;
+                let has_own_line =
+                    before[lead.len()..].contains('\n') && rest_of_line.trim().is_empty();
+                if has_own_line {
+                    let first = layout::line_start(self.text, start);
+                    return Some(self.span(first, layout::next_line(self.text, comma_end)));
+                }
+
+                let gap = rest_of_line.len() - rest_of_line.trim_start_matches(' ').len();
+                Some(self.span(start, comma_end + gap))
             }
-            let gap = rest.len() - rest.trim_start_matches(' ').len();
-            return Some(self.span(start, behind + gap));
+            // The last element takes the comma before it.
+            '}' | ']' => Some(self.span(lead.strip_suffix(',').map_or(start, str::len), end)),
+            _ => None,
         }
-        let closes = ['}', ']'].contains(&next);
-        let comma = lead.strip_suffix(',').map(str::len);
-        closes.then(|| self.span(comma.unwrap_or(start), end))
     }
 
     /// Returns the span to remove from a block collection.
@@ -109,6 +115,7 @@ impl Site<'_> {
             let lines = layout::with_gap(self.text, lines);
             return Some(self.span(lines.start, lines.end));
         }
+
         // For the first key of a list item, as in `- target: 80`, move the next key up to the dash.
         let container = self.container()?;
         let [first, next, ..] = own_entries(container) else { return None };
@@ -128,6 +135,7 @@ impl Site<'_> {
         let start = self.start();
         let end = self.end();
         let before = layout::before(self.text, start);
+
         let column = match self.key() {
             Some(_) => before.len(),
             None => before.strip_suffix(' ')?.trim_end_matches(' ').strip_suffix('-')?.len(),
@@ -136,6 +144,7 @@ impl Site<'_> {
         if !blank || !layout::is_rest_of_line_blank(self.text, end) {
             return None;
         }
+
         // Keep comments above the first key of a file, since they may describe the whole file.
         if self.depth() == 1 && own_entries(self.container()?).first()?.key.span.start() == start {
             let first = layout::line_start(self.text, start);

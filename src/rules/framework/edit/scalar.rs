@@ -48,6 +48,7 @@ pub(super) fn scalar(value: &str, quote: Option<char>, flow: bool) -> Option<Str
         Some(_) => [yaml_double(value), String::new()],
         None => [value.to_owned(), yaml_double(value)],
     };
+
     let reads = |written: &String| {
         let text = if flow { format!("[{written}]") } else { format!("a: {written}") };
         let document = yaml::parse(SourceId::default(), &text);

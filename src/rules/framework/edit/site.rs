@@ -31,6 +31,7 @@ impl<'a> Site<'a> {
             if node.place.via.is_some() {
                 return None;
             }
+
             let at = child_at(node, span)?;
             site.steps.push((node, at));
             let value = site.node();
@@ -59,7 +60,7 @@ impl<'a> Site<'a> {
 
     /// Returns the mapping or list that contains this site, or `None` for the root.
     pub fn container(&self) -> Option<&'a Node> {
-        self.steps.last().map(|it| it.0)
+        self.steps.last().map(|(parent, _)| *parent)
     }
 
     /// Returns the parent site, or `None` for the root.
@@ -109,7 +110,7 @@ impl<'a> Site<'a> {
 
     /// Returns whether this site is inside a flow collection.
     pub(super) fn is_in_flow(&self) -> bool {
-        self.steps.iter().any(|it| self.is_flow(it.0))
+        self.steps.iter().any(|(parent, _)| self.is_flow(parent))
     }
 
     pub(super) fn bytes(&self, span: Span) -> &'a str {

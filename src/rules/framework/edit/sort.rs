@@ -2,9 +2,18 @@
 
 use std::ops::Range;
 
+use swarm_plan_core::yaml::Entry;
+
 use crate::rules::framework::diagnostic::Edit;
 use crate::rules::framework::edit::site::own_entries;
 use crate::rules::framework::edit::{Patch, Site, layout};
+
+/// An entry with its comments.
+struct Block<'a> {
+    key: &'a str,
+    /// The byte range of its whole lines.
+    lines: Range<usize>,
+}
 
 impl Site<'_> {
     /// Sorts the entries of this mapping by key. Comments move with their entries. Returns `None`
@@ -16,33 +25,44 @@ impl Site<'_> {
         if !is_plain || self.is_flow(node) || self.bytes(node.span()).contains(['&', '*']) {
             return None;
         }
-        let column = layout::before(self.text, entries.first()?.key.span.start()).len();
-        let mut blocks: Vec<(&str, Range<usize>)> = Vec::with_capacity(entries.len());
-        for entry in entries {
-            let start = entry.key.span.start();
-            let end = entry.node.span().end().max(entry.key.span.end());
-            let lines = layout::whole_lines(self.text, start, end, column);
-            let before = layout::before(self.text, start);
-            let apart = blocks.last().is_none_or(|it| it.1.end <= lines.start);
-            if before.len() != column || !before.trim().is_empty() || !apart {
-                return None;
-            }
-            blocks.push((&entry.key.text, lines));
-        }
-        let all = blocks.first()?.1.start..blocks.last()?.1.end;
+
+        let mut blocks = self.blocks(entries)?;
+        let all = blocks.first()?.lines.start..blocks.last()?.lines.end;
         // Blank lines between entries keep their positions.
-        let gaps: Vec<&str> =
-            blocks.windows(2).map(|it| &self.text[it[0].1.end..it[1].1.start]).collect();
+        let gaps: Vec<&str> = blocks
+            .windows(2)
+            .map(|pair| &self.text[pair[0].lines.end..pair[1].lines.start])
+            .collect();
         if gaps.iter().any(|it| !it.trim().is_empty()) || !self.text[all.clone()].ends_with('\n') {
             return None;
         }
-        blocks.sort_by_key(|it| it.0);
+
+        blocks.sort_by_key(|it| it.key);
         let mut sorted = String::with_capacity(all.len());
-        for (at, (_, lines)) in blocks.iter().enumerate() {
-            sorted.push_str(&self.text[lines.clone()]);
+        for (at, block) in blocks.iter().enumerate() {
+            sorted.push_str(&self.text[block.lines.clone()]);
             sorted.push_str(gaps.get(at).copied().unwrap_or_default());
         }
         let edit = Edit { span: self.span(all.start, all.end), replacement: sorted };
         Some(Patch { edits: vec![edit], changes: Vec::new() })
+    }
+
+    /// Returns the block of each entry, or `None` unless all start in one column and have lines of their own.
+    fn blocks<'e>(&self, entries: &'e [Entry]) -> Option<Vec<Block<'e>>> {
+        let column = layout::before(self.text, entries.first()?.key.span.start()).len();
+        let mut blocks: Vec<Block> = Vec::with_capacity(entries.len());
+        for entry in entries {
+            let start = entry.key.span.start();
+            let end = entry.node.span().end().max(entry.key.span.end());
+            let lines = layout::whole_lines(self.text, start, end, column);
+
+            let before = layout::before(self.text, start);
+            let overlaps = blocks.last().is_some_and(|it| lines.start < it.lines.end);
+            if before.len() != column || !before.trim().is_empty() || overlaps {
+                return None;
+            }
+            blocks.push(Block { key: &entry.key.text, lines });
+        }
+        Some(blocks)
     }
 }

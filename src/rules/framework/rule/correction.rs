@@ -23,9 +23,13 @@ impl Findings<'_> {
                 return site.replace(meant);
             }
         }
+
         let text = self.text(span);
         let is_plain = |it: &str| !it.is_empty() && it.chars().all(is_name_char);
-        let at = find_word(text, written).filter(|_| is_plain(written) && is_plain(meant))?;
+        if !is_plain(written) || !is_plain(meant) {
+            return None;
+        }
+        let at = find_word(text, written)?;
         Some(Patch::raw(span.part(at, at + written.len()), meant))
     }
 }
@@ -55,7 +59,7 @@ fn find_word(text: &str, word: &str) -> Option<usize> {
         let after = &text[at + word.len()..];
         !before.ends_with(is_name_char) && !after.starts_with(is_name_char)
     };
-    let mut places = text.match_indices(word).map(|it| it.0).filter(is_whole);
+    let mut places = text.match_indices(word).map(|(at, _)| at).filter(is_whole);
     let first = places.next()?;
     let is_first = text[..first].chars().all(|it| matches!(it, '"' | '\''));
     (is_first || places.next().is_none()).then_some(first)

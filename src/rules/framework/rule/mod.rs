@@ -223,16 +223,13 @@ impl<'a> Findings<'a> {
 
     fn new(rule: &'static Rule, sources: &'a Sources, options: &'a Options, out: Sink<'a>) -> Self {
         let before = out.len();
-        let files = &[][..];
-        let service = None;
-        let problem = None;
         Self {
             rule,
             sources,
-            files,
+            files: &[],
             options,
-            service,
-            problem,
+            service: None,
+            problem: None,
             out,
             origin: Origin::State,
             before,
@@ -253,13 +250,13 @@ impl<'a> Findings<'a> {
     fn with_files(mut self, stack: &'a Stack, calls: &'a OnceLock<Calls>) -> Self {
         self.calls = Some((stack, calls));
         self.files = &stack.files;
-        self.unknown = Some(&stack.unknown_values).filter(|_| !self.rule.reads_written_text());
+        self.unknown = (!self.rule.reads_written_text()).then_some(&stack.unknown_values);
         self
     }
 
     /// Whether the stack evidently runs as it is written.
     pub(crate) fn is_established(&self) -> bool {
-        self.calls.is_some_and(|it| it.0.surroundings.is_established)
+        self.stack().is_some_and(|it| it.surroundings.is_established)
     }
 
     /// Returns the addresses that the services of the stack name.
@@ -274,7 +271,7 @@ impl<'a> Findings<'a> {
 
     /// Returns the stack, unless the rule checks the inventory or suppression comments.
     pub(crate) fn stack(&self) -> Option<&'a Stack> {
-        self.calls.map(|it| it.0)
+        self.calls.map(|(stack, _)| stack)
     }
 
     fn table(&self) -> Option<&'a Calls> {
@@ -332,30 +329,36 @@ impl<'a> Findings<'a> {
         self.draft().report_known_part(at, message)
     }
 
+    /// Records a finding with its `facts`, and with those of the service or problem that is being checked.
     fn add(&mut self, at: Spot, message: Sentence, facts: Facts) -> &mut Diagnostic {
+        // Limiting the findings sorts them, so it waits until there are twice as many as are listed.
         if self.out.len() - self.before >= 2 * MOST {
             self.out.settle(self.before);
             self.is_full |= self.out.len() - self.before >= MOST;
         }
+
         let Rule { id, severity, .. } = *self.rule;
         let severity = facts.level.map_or(severity, |it| it.min(severity));
         let diagnostic = Diagnostic::new(id, severity, at.span, message.shortened());
         let mut finding = Finding::new(diagnostic);
+
         finding.subjects.extend(facts.subject);
         finding.assumptions = facts.assumptions;
         finding.route_faults = facts.route_faults;
-        if let Some(Fact::ExternalMissing { name, .. }) = self.problem.map(|it| &it.fact) {
-            finding.values = step(0, name);
-        }
         finding.level_if_added = facts.is_mild_unless_added.then_some(severity);
         finding.stated_stops = facts.stops;
         finding.removed_service = facts.removed_service;
         finding.losses = facts.losses;
         finding.origin = facts.origin.unwrap_or(self.origin);
         finding.service = self.service.map(str::to_owned);
+
+        if let Some(Fact::ExternalMissing { name, .. }) = self.problem.map(|it| &it.fact) {
+            finding.values = step(0, name);
+        }
         if let Some(note) = self.problem.and_then(docker_note) {
             finding.note(note);
         }
+
         let diagnostic = self.out.push(finding);
         if let Some(via) = at.via {
             diagnostic.related(via, "used here");
@@ -452,6 +455,7 @@ impl Rule {
     ) {
         let found = Findings::new(self, sources, options, Sink::Collected(out));
         let found = &mut found.with_files(stack, calls);
+
         for check in self.checks() {
             match check {
                 Check::Problem(check) => {
@@ -524,6 +528,7 @@ impl Rule {
         let found = Findings::new(self, sources, options, Sink::Collected(out));
         let found = &mut found.with_files(deployment.stack, calls);
         found.simulation = simulation;
+
         for check in self.checks() {
             match check {
                 Check::Cluster(check) if deployment.diff.is_none() => {

@@ -17,6 +17,7 @@ pub(super) fn docker_note(problem: &Problem) -> Option<Sentence> {
     } else {
         format!("With Docker {}, the deploy stops here.", refusal.release)
     };
+
     let effect = match refusal.step {
         Step::Name => "Docker refuses the name.".to_owned(),
         Step::Read | Step::File(..) | Step::Image if newest => {
@@ -31,6 +32,7 @@ pub(super) fn docker_note(problem: &Problem) -> Option<Sentence> {
         }
         Step::Manager => format!("{stops} Other parts of the stack can already be deployed."),
     };
+
     let error = error(problem).map(|it| format!(" Docker's error: {it}"));
     Some((effect + &error.unwrap_or_default()).into())
 }
