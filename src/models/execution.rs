@@ -42,6 +42,7 @@ pub(crate) fn programs(service: &Service) -> Vec<Program<'_>> {
                 && !it.starts_with("/run/")
         }
     };
+
     let command = service.command.iter().flatten().next();
     if service.entrypoint.is_none() {
         // Docker's official images execute a script that they get. Any other file may be their configuration.
@@ -50,6 +51,7 @@ pub(crate) fn programs(service: &Service) -> Vec<Program<'_>> {
         let word = command.filter(|it| is_script(it));
         return word.map(|word| Program { word, is_certain: is_official }).into_iter().collect();
     }
+
     let first = executed(service);
     // A start script usually ends with `exec "$@"`.
     let passed = command

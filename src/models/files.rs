@@ -34,6 +34,7 @@ pub(crate) fn may_exist(service: &Service, path: &str) -> bool {
         path.strip_prefix(directory.trim_end_matches('/'))
             .is_some_and(|it| it.is_empty() || it.starts_with('/'))
     };
+
     unknown
         || could_mount(service, path)
         || service.secrets.iter().any(|it| secret_path(it) == path)
@@ -49,6 +50,7 @@ pub(crate) fn is_same_secret(one: &str, other: &str) -> bool {
     };
     let one = words(one);
     let other = words(other);
+
     let is_close = |(one, other): (&String, &String)| {
         let shorter = one.len().min(other.len());
         let is_numbered = |it: &str| it.ends_with(|it: char| it.is_ascii_digit());
@@ -70,6 +72,7 @@ pub(crate) fn mention(file: &str, stack: &Stack) -> Option<Span> {
     let of_services = services
         .flat_map(|it| it.env_file.iter().chain(it.volumes.iter().flat_map(|it| &it.source)));
     let all = objects.chain(of_services);
+
     let mut paths = Path::new(file).ancestors().filter(|it| it.file_name().is_some());
     paths.find_map(|path| {
         let mut same = all.clone().filter(|it| it.contains(['/', '.']));

@@ -49,9 +49,13 @@ pub(crate) fn drive(mount: &Mount) -> Option<&str> {
     // An unset variable may have emptied a longer name. An unknown one keeps its `${NAME}`.
     let is_complete =
         !mount.place.is_unset() || mount.target.as_ref().and_then(known_start).is_some();
-    let is_short = mount.short && is_complete;
-    let written = mount.source.as_ref().or(mount.target.as_ref()).filter(|_| is_short)?;
-    written.value.split_once(":/").map(|it| it.0).filter(|it| it.len() == 1)
+    if !mount.short || !is_complete {
+        return None;
+    }
+
+    let written = mount.source.as_ref().or(mount.target.as_ref())?;
+    let (letter, _) = written.value.split_once(":/")?;
+    (letter.len() == 1).then_some(letter)
 }
 
 /// Returns the host path of a bind mount, unless it is unknown or a template.
@@ -63,7 +67,7 @@ pub(crate) fn bind_source(mount: &Mount) -> Option<&Text> {
 pub(crate) fn data_mount<'a>(service: &'a Service, known: &Known) -> Option<&'a Mount> {
     let moved = known.program().moved_by.iter().filter_map(|it| variable(service, it));
     let moved = moved.map(|it| it.value.as_str()).filter(|it| it.starts_with('/'));
-    let paths: Vec<&str> = known.product.data.iter().map(|it| it.1).chain(moved).collect();
+    let paths: Vec<&str> = known.product.data.iter().map(|(_, path)| *path).chain(moved).collect();
     service.volumes.iter().filter(|it| is_writable(it)).find(|mount| {
         let target = mount.target.as_ref().map_or("", |it| it.value.trim_end_matches('/'));
         let lasts = matches!(text(mount.kind.as_ref()), "volume" | "bind");
@@ -91,14 +95,16 @@ pub(crate) fn has_one_writer(service: &Service, known: &Known) -> bool {
 /// Returns the extension of a file name.
 pub(crate) fn ending(path: &str) -> Option<&str> {
     let name = path.rsplit('/').next()?;
-    name.rsplit_once('.').map(|it| it.1)
+    name.rsplit_once('.').map(|(_, ending)| ending)
 }
 
 /// The value of a driver option of the `local` volume behind a mount.
 pub(crate) fn volume_option<'a>(mount: &Mount, stack: &'a Stack, name: &str) -> Option<&'a Text> {
     let volume = volume(stack, &volume_source(mount)?.value)?;
-    let is_local = matches!(text(volume.driver.as_ref()), "" | "local");
-    let options = volume.driver_opts.as_ref().filter(|_| is_local)?;
+    if !matches!(text(volume.driver.as_ref()), "" | "local") {
+        return None;
+    }
+    let options = volume.driver_opts.as_ref()?;
     options.iter().find(|it| it.name.value == name).map(|it| &it.value)
 }
 
@@ -110,7 +116,7 @@ fn has_volume_flag(mount: &Mount, stack: &Stack, flag: &str) -> bool {
 /// The directory of the node that a volume with `o: bind` mounts.
 pub(crate) fn bound_directory<'a>(mount: &Mount, stack: &'a Stack) -> Option<&'a Text> {
     let is_bind = has_volume_flag(mount, stack, "bind") || has_volume_flag(mount, stack, "rbind");
-    volume_option(mount, stack, "device").filter(|_| is_bind)
+    if is_bind { volume_option(mount, stack, "device") } else { None }
 }
 
 /// Returns the host path that a mount exposes, directly or through a volume with `o: bind`.

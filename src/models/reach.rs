@@ -48,6 +48,7 @@ pub(crate) fn add_network_label(service: &Service, labels: &Labels, stack: &Stac
         Some(key) => (full_name(key, stack), ""),
         None => ("NETWORK".to_owned(), " with the full name of Traefik's network"),
     };
+
     let label = |provider: &str| advice(&format!("traefik.{provider}.network={name}"));
     let versions: Vec<_> = table(stack).proxies().map(|it| it.version).collect();
     // Traefik drops a service that has labels of both providers.
@@ -121,6 +122,7 @@ impl<'a> Peer<'a> {
         if keys.contains(&"host") || has_unknown_network(self.service()) {
             return true;
         }
+
         match (self, swarm_name(key, stack)) {
             (_, SwarmName::Unknown) => true,
             (Self::Own(_), SwarmName::Exact(name)) => {

@@ -14,10 +14,12 @@ fn nearest_of<'a>(word: &str, candidates: &mut dyn Iterator<Item = &'a str>) -> 
     if word.len() > 200 {
         return None;
     }
+
     let plain = |it: &str| it.to_lowercase().replace('-', "_");
     let written = plain(word);
     let length = written.chars().count();
     let limit = (length / 3).clamp(1, 3);
+
     // The edit distance is at least the difference in length, so skip candidates that are too far
     // off.
     let is_near = |it: &&str| it.len() <= 200 && it.chars().count().abs_diff(length) <= limit;
@@ -139,6 +141,7 @@ fn cut(word: &str, most: usize) -> String {
     if word.len() <= most && word.bytes().all(|it| it >= b' ' && it != b'`') {
         return ["`", word, "`"].concat();
     }
+
     let mut line = String::with_capacity(word.len().min(most));
     for (count, c) in word.chars().enumerate() {
         if count == most {
@@ -152,6 +155,7 @@ fn cut(word: &str, most: usize) -> String {
             _ => line.push(c),
         }
     }
+
     // Text with a backtick needs double backticks around it.
     if line.contains('`') { ["`` ", &line, " ``"].concat() } else { ["`", &line, "`"].concat() }
 }

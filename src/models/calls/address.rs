@@ -76,6 +76,7 @@ pub(super) fn addresses(text: &str, expect: Expect) -> Vec<Address> {
     // The words of a sentence are not hosts.
     let is_sentence = text.trim().contains(' ') && !text.contains(", ");
     let expect = if is_sentence && expect == Expect::Host { Expect::Address } else { expect };
+
     for mut word in text.split_whitespace() {
         while let Some((before, rest)) = word.split_once("://") {
             let (list, scheme) = split_scheme(before);
@@ -113,6 +114,28 @@ fn split_port(authority: &str) -> (&str, Option<&str>) {
     authority.split_once(':').map_or((authority, None), |(host, port)| (host, Some(port)))
 }
 
+/// Whether the text in the place of a port is a variable or a template.
+fn is_placeholder(port: &str) -> bool {
+    port.starts_with(['$', '{'])
+}
+
+/// Removes the user and the password from the text after `://`. Returns `None` if it is unclear where they end.
+fn without_credentials(rest: &str) -> Option<&str> {
+    let Some((_, after_credentials)) = rest.rsplit_once('@') else { return Some(rest) };
+    let head = rest.split(['/', '?', '#']).next().unwrap_or(rest);
+    if head.contains('@') {
+        return Some(after_credentials);
+    }
+
+    match split_port(head) {
+        // The `@` is in the path.
+        (_, None) => Some(rest),
+        // `word:number` is a host before such a path, or the start of a password with a slash.
+        (_, Some(port)) if port.parse::<u16>().is_ok() => None,
+        _ => Some(after_credentials),
+    }
+}
+
 fn is_host(name: &str) -> bool {
     // MinIO writes a range of hosts as `store{1...4}`.
     name.starts_with(|it: char| it.is_ascii_alphanumeric())
@@ -137,27 +160,18 @@ impl Scanner<'_> {
 
     /// Adds the hosts of a URL. `rest` follows `://`.
     fn url(&mut self, scheme: &str, rest: &str) {
-        let head = rest.split(['/', '?', '#']).next().unwrap_or(rest);
-        let has_number =
-            !head.contains('@') && split_port(head).1.is_some_and(|it| it.parse::<u16>().is_ok());
-        let rest = match rest.rsplit_once('@') {
-            // The `@` is in the path.
-            Some(_) if !head.contains([':', '@']) => rest,
-            // `word:number` is a host before such a path, or the start of a password with a slash.
-            Some(_) if has_number => return,
-            Some((_, rest)) => rest,
-            None => rest,
-        };
+        let Some(rest) = without_credentials(rest) else { return };
         if HOSTLESS.contains(&scheme) {
             return;
         }
+
         let is_end = |it: char| "/?#\\".contains(it) || it != ',' && SEPARATORS.contains(&it);
         for (at, authority) in rest.split(is_end).next().unwrap_or(rest).split(',').enumerate() {
             let (host, port) = split_port(authority);
             let number = port.and_then(|it| it.parse().ok());
-            if number.is_some() || port.is_none_or(|it| it.is_empty() || it.starts_with(['$', '{']))
-            {
-                self.add(scheme, host, number, at > 0 && port.is_none() || !is_protocol(scheme));
+            if number.is_some() || port.is_none_or(|it| it.is_empty() || is_placeholder(it)) {
+                let is_guess = at > 0 && port.is_none() || !is_protocol(scheme);
+                self.add(scheme, host, number, is_guess);
             }
         }
     }
@@ -168,6 +182,7 @@ impl Scanner<'_> {
         let has_user = list.split_once('@').is_some_and(|(user, _)| user.contains(':'));
         let hosts = if has_user { list.rsplit('@').next().unwrap_or(list) } else { list };
         let is_settings = list.contains('=');
+
         for item in hosts.split(SEPARATORS).filter(|it| !it.is_empty()) {
             let (key, value) = item.rsplit_once('=').unwrap_or(("", item));
             let address = value.rsplit('@').next().unwrap_or(value);
@@ -176,17 +191,20 @@ impl Scanner<'_> {
             let host = parts.next().unwrap_or(authority);
             let port = parts.next();
             let number = port.and_then(|it| it.parse().ok());
+
             let is_plain = !has_user && authority.len() == item.len() && parts.next().is_none();
-            let may_be_host = HOST_KEYS.iter().any(|it| it.eq_ignore_ascii_case(key))
-                || host.starts_with(TASKS)
-                || expect != Expect::Anything && !is_settings && !has_user && address == value;
-            let is_guess = match port {
-                Some(_) if number.is_some() => expect == Expect::Anything,
-                Some(port) if !port.starts_with(['$', '{']) => continue,
-                _ if !may_be_host || SWITCHES.iter().any(|it| it.eq_ignore_ascii_case(host)) => {
-                    continue;
-                }
-                _ => expect != Expect::Host,
+            let has_host_key = HOST_KEYS.iter().any(|it| it.eq_ignore_ascii_case(key));
+            let is_expected =
+                expect != Expect::Anything && !is_settings && !has_user && address == value;
+            let may_be_host = (has_host_key || host.starts_with(TASKS) || is_expected)
+                && !SWITCHES.iter().any(|it| it.eq_ignore_ascii_case(host));
+
+            let is_guess = if number.is_some() {
+                expect == Expect::Anything
+            } else if may_be_host && port.is_none_or(is_placeholder) {
+                expect != Expect::Host
+            } else {
+                continue;
             };
             self.add(&host[..0], host, number, is_guess || !is_plain);
         }

@@ -7,7 +7,7 @@ use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
-use crate::models::calls::call::{Call, Resolution, Role};
+use crate::models::calls::call::{Call, Resolution, Role, ServiceId};
 use crate::models::calls::dns::{Dns, Joined, Member, Query};
 
 /// A name that a service has on a network before a deploy, but not in the new stack file.
@@ -46,28 +46,37 @@ impl LostName<'_> {
         if call.role != Role::Connect || !is_unanswered {
             return false;
         }
+
         let host = call.host.to_ascii_lowercase();
         let network = [Joined::named(self.network)];
         if !Query::parse(&host, &network).name.eq_ignore_ascii_case(self.name) {
             return false;
         }
-        let is_on_it = |caller: Member| {
-            caller.id() == call.caller
-                && caller.networks(None).iter().any(|it| it.name.as_deref() == Some(self.network))
-        };
-        let was_on_it = running.services.get(&call.caller.full_name());
+
+        let mut foreign_names = foreign(running, stack).flat_map(names);
+        let stays = foreign_names.any(|it| it == (self.network, self.name));
+        !stays && self.network_has(&call.caller, stack, running)
+    }
+
+    /// Whether a service is on the network of this name, before or after the deploy.
+    fn network_has(&self, service: &ServiceId, stack: &Stack, running: &Running) -> bool {
+        if let Some(old) = running.services.get(&service.full_name())
+            && names(&old.spec).any(|(network, _)| network == self.network)
+        {
+            return true;
+        }
+
         let own = stack.services.iter().map(|it| Member::own(it, stack));
-        let stays =
-            foreign(running, stack).flat_map(names).any(|it| it == (self.network, self.name));
-        !stays
-            && (was_on_it.is_some_and(|it| names(&it.spec).any(|it| it.0 == self.network))
-                || own.chain(Dns::new(stack).in_stack(&call.caller.stack)).any(is_on_it))
+        own.chain(Dns::new(stack).in_stack(&service.stack))
+            .filter(|member| member.id() == *service)
+            .flat_map(|member| member.networks(None))
+            .any(|network| network.name.as_deref() == Some(self.network))
     }
 }
 
 /// Returns the running services that do not belong to the stack.
 fn foreign<'a>(running: &'a Running, stack: &'a Stack) -> impl Iterator<Item = &'a ServiceSpec> {
     let own = running.services_of(&stack.surroundings.stack_name);
-    let own: BTreeSet<_> = own.map(|it| it.0).collect();
+    let own: BTreeSet<_> = own.map(|(name, _)| name).collect();
     running.services.values().map(|it| &it.spec).filter(move |it| !own.contains(it.name.as_str()))
 }

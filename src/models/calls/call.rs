@@ -25,7 +25,7 @@ impl ServiceId {
             return stack.service(&self.service);
         }
         let stacks = stack.neighborhood().stacks(StackName(self.stack.clone()));
-        let mut services = stacks.flat_map(|it| &it.0.services).map(|it| &it.service);
+        let mut services = stacks.flat_map(|(stack, _)| &stack.services).map(|it| &it.service);
         services.find(|it| it.name.value == self.service)
     }
 

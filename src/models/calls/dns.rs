@@ -93,37 +93,56 @@ impl<'a> Member<'a> {
 
     /// Returns the networks of the service, or only those on which it has an alias.
     pub(super) fn networks(self, alias: Option<&str>) -> Vec<Joined<'a>> {
-        let is_wanted = |name: &str| alias.is_none_or(|it| it.eq_ignore_ascii_case(name));
-        let prefixed = |key: &str| Cow::Owned(format!("{}_{key}", self.stack_name()));
         match self.home {
             Home::Own(stack) => {
-                let has_alias = |key: &&str| {
-                    let attached = self.service.networks.iter().filter(|it| it.name.value == *key);
-                    attached
-                        .flat_map(|it| &it.value)
-                        .flat_map(|it| &it.aliases)
-                        .any(|it| is_wanted(it))
-                };
                 let keys = networks(self.service).into_iter();
-                let joined = keys.filter(|it| alias.is_none() || has_alias(it)).map(|key| {
-                    let name = match swarm_name(key, stack) {
-                        SwarmName::Exact(name) => Some(name.into()),
-                        SwarmName::Prefixed(key) => Some(prefixed(key)),
-                        SwarmName::Unknown => None,
-                    };
-                    Joined { key: Some(key), name, is_internal: is_internal(key, stack) }
-                });
-                joined.collect()
+                let keys = keys.filter(|key| alias.is_none_or(|it| self.has_alias_on(key, it)));
+                keys.map(|key| self.own_network(key, stack)).collect()
             }
-            Home::Neighbor(_, neighbor) => {
-                let names = neighbor.names.iter().filter(|it| is_wanted(&it.1));
-                let names = names.map(|it| (!it.0.is_empty()).then(|| it.0.as_str().into()));
-                // A stack need not declare its default network.
-                let is_on_default = alias.is_none() && networks(self.service).contains(&"default");
-                let names = names.chain(is_on_default.then(|| Some(prefixed("default"))));
-                names.map(|name| Joined { key: None, name, is_internal: false }).collect()
+            Home::Neighbor(_, neighbor) => self.neighbor_networks(neighbor, alias),
+        }
+    }
+
+    /// Whether the service has an alias on the network with this key.
+    fn has_alias_on(self, key: &str, alias: &str) -> bool {
+        let attached = self.service.networks.iter().filter(|it| it.name.value == key);
+        let mut aliases = attached.flat_map(|it| &it.value).flat_map(|it| &it.aliases);
+        aliases.any(|it| alias.eq_ignore_ascii_case(it))
+    }
+
+    /// Returns the network with this key in the checked stack.
+    fn own_network(self, key: &'a str, stack: &'a Stack) -> Joined<'a> {
+        let name = match swarm_name(key, stack) {
+            SwarmName::Exact(name) => Some(name.into()),
+            SwarmName::Prefixed(key) => Some(self.prefixed(key)),
+            SwarmName::Unknown => None,
+        };
+        Joined { key: Some(key), name, is_internal: is_internal(key, stack) }
+    }
+
+    /// Like [`Self::networks`], for a service of another stack.
+    fn neighbor_networks(
+        self,
+        neighbor: &'a NeighborService,
+        alias: Option<&str>,
+    ) -> Vec<Joined<'a>> {
+        let mut joined = Vec::new();
+        let mut add = |name| joined.push(Joined { key: None, name, is_internal: false });
+        for (network, name) in &neighbor.names {
+            if alias.is_none_or(|it| it.eq_ignore_ascii_case(name)) {
+                add((!network.is_empty()).then(|| network.as_str().into()));
             }
         }
+
+        // A stack need not declare its default network.
+        if alias.is_none() && networks(self.service).contains(&"default") {
+            add(Some(self.prefixed("default")));
+        }
+        joined
+    }
+
+    fn prefixed(self, key: &str) -> Cow<'a, str> {
+        format!("{}_{key}", self.stack_name()).into()
     }
 
     /// Returns the names that the service has in the swarm, as keys.
@@ -135,6 +154,7 @@ impl<'a> Member<'a> {
             keys.extend(networks.map(|it| DnsName::On(it.to_owned(), name.clone())));
             keys.push(DnsName::Anywhere(name));
         };
+
         let networks = self.networks(None);
         for name in std::iter::once(&self.service.name).chain(&self.service.hostname) {
             add(name, &networks);
@@ -152,7 +172,7 @@ impl<'a> Member<'a> {
         networks.sort_by(|a, b| a.rank().cmp(&b.rank()));
         let query = Query::parse(host, &networks);
         let own = stack.services.iter().map(|it| Member::neighbor(stack, it));
-        let first = own.filter_map(|it| target(self, &networks, it, &query)?.0).min();
+        let first = own.filter_map(|it| Candidate::new(self, &networks, it, &query)?.turn).min();
         networks.truncate(first.map_or(networks.len(), |it| it + 1));
         networks
     }
@@ -167,19 +187,19 @@ impl<'a> Member<'a> {
         let key = self.service.name.as_str();
         let has_alias = || match self.home {
             Home::Own(_) => self.aliases().any(|it| Field::of(it).is(|it| is_name(it))),
-            Home::Neighbor(_, neighbor) => neighbor.names.iter().any(|it| is_name(&it.1)),
+            Home::Neighbor(_, neighbor) => neighbor.names.iter().any(|(_, alias)| is_name(alias)),
         };
-        match () {
-            () if is_name(key) => Some(NameKind::Short),
-            () if without_stack(name, self.stack_name())
-                .is_some_and(|it| it.eq_ignore_ascii_case(key)) =>
-            {
-                Some(NameKind::Full)
-            }
-            () if has_alias() => Some(NameKind::Alias),
-            () => {
-                Field::of(&self.service.hostname).is(|it| is_name(it)).then_some(NameKind::Hostname)
-            }
+
+        if is_name(key) {
+            Some(NameKind::Short)
+        } else if without_stack(name, self.stack_name())
+            .is_some_and(|it| it.eq_ignore_ascii_case(key))
+        {
+            Some(NameKind::Full)
+        } else if has_alias() {
+            Some(NameKind::Alias)
+        } else {
+            Field::of(&self.service.hostname).is(|it| is_name(it)).then_some(NameKind::Hostname)
         }
     }
 
@@ -228,7 +248,7 @@ fn is_open(name: &Text) -> bool {
 /// Returns what follows the name of a stack and `_`.
 fn without_stack<'n>(name: &'n str, stack: &str) -> Option<&'n str> {
     let (start, rest) = name.split_at_checked(stack.len())?;
-    rest.strip_prefix('_').filter(|_| start.eq_ignore_ascii_case(stack))
+    if start.eq_ignore_ascii_case(stack) { rest.strip_prefix('_') } else { None }
 }
 
 /// A host without the parts that only select among the answers.
@@ -291,15 +311,18 @@ impl<'a> Dns<'a> {
         if others.is_alone() {
             return Vec::new();
         }
+
         let names = networks.iter().filter_map(|it| it.name.as_deref()).chain([""]);
         let keys = names.map(|it| DnsName::On(it.to_owned(), name.to_owned()));
         let mut all =
             others.services_with_any(keys.chain([DnsName::Full(name.to_owned())]).collect());
+
         // One is enough to show that a network with an unknown name may have an answer.
         if networks.iter().any(|it| it.name.is_none()) {
             let mut anywhere = others.services(DnsName::Anywhere(name.to_owned()));
             all.extend(anywhere.find(|it| !Member::from(*it).is_in_stack_of(caller)));
         }
+
         let mut all: Vec<_> = all.into_iter().map(Member::from).collect();
         if let Home::Neighbor(stack, _) = caller.home {
             all.retain(|it| !it.is_in_stack_of(caller));
@@ -335,6 +358,7 @@ impl<'a> Dns<'a> {
         networks.sort_by(|a, b| a.rank().cmp(&b.rank()));
         let is_on_host =
             networks.iter().any(|it| [it.key, it.name.as_deref()].contains(&Some("host")));
+
         for call in calls {
             let host = call.host.to_ascii_lowercase();
             let is_local = call.is_loopback() || host == "0.0.0.0";
@@ -354,30 +378,14 @@ impl<'a> Dns<'a> {
         }
     }
 
+    /// Resolves a query that a caller on these `networks` sends to Docker's DNS server.
     fn look_up(&self, caller: Member<'a>, networks: &[Joined], query: &Query) -> Resolution {
-        let target = |member| target(caller, networks, member, query);
-        let key = without_stack(query.name, &self.stack.surroundings.stack_name);
-        let named = |name: &str| self.index().by_name.get(name).into_iter().flatten().copied();
-        let own = named(query.name).chain(key.into_iter().flat_map(named));
-        let mut targets: Vec<_> = own.filter_map(target).collect();
-        // Docker asks no network after the first that answers.
-        let last = targets.iter().filter_map(|it| it.0).min().map_or(networks.len(), |it| it + 1);
-        let others = self.neighbors(caller, &networks[..last], query.name);
-        targets.extend(others.into_iter().filter_map(target));
-        targets.sort_by_key(|(turn, it)| {
-            (turn.is_none(), *turn, it.is_in_other_stack, it.name != NameKind::Short)
-        });
-        targets.dedup();
-        if let Some(((turn @ Some(_), first), rest)) = targets.split_first() {
-            let others = rest.iter().filter(|it| it.0 == *turn).map(|it| it.1.service.clone());
-            let own = rest.iter().find(|it| first.is_in_other_stack && !it.1.is_in_other_stack);
-            return Resolution::Service(Target {
-                others: others.collect(),
-                passed_over: own.map(|it| it.1.service.clone()),
-                ..first.clone()
-            });
+        let candidates = self.candidates(caller, networks, query);
+        if let Some(target) = answering(&candidates) {
+            return Resolution::Service(target);
         }
-        let targets: Vec<Target> = targets.into_iter().map(|it| it.1).collect();
+
+        let targets: Vec<Target> = candidates.into_iter().map(|it| it.target).collect();
         // Many stacks have a service with the same short name.
         let is_meant = |it: &Target| !it.is_in_other_stack || it.name == NameKind::Full;
         let has_open_alias =
@@ -387,6 +395,7 @@ impl<'a> Dns<'a> {
         {
             return Resolution::Unknown;
         }
+
         match targets.into_iter().find(is_meant) {
             Some(target) => Resolution::Service(target),
             None if query.is_domain() => Resolution::Outside,
@@ -394,13 +403,41 @@ impl<'a> Dns<'a> {
         }
     }
 
+    /// Returns the services with the name of a query, in the order in which they answer.
+    fn candidates(&self, caller: Member<'a>, networks: &[Joined], query: &Query) -> Vec<Candidate> {
+        let candidate = |member| Candidate::new(caller, networks, member, query);
+        let key = without_stack(query.name, &self.stack.surroundings.stack_name);
+        let named = |name: &str| self.index().by_name.get(name).into_iter().flatten().copied();
+        let own = named(query.name).chain(key.into_iter().flat_map(named));
+        let mut all: Vec<_> = own.filter_map(candidate).collect();
+
+        // Docker asks no network after the first that answers.
+        let last = all.iter().filter_map(|it| it.turn).min().map_or(networks.len(), |it| it + 1);
+        let others = self.neighbors(caller, &networks[..last], query.name);
+        all.extend(others.into_iter().filter_map(candidate));
+
+        all.sort_by_key(|Candidate { turn, target }| {
+            (turn.is_none(), *turn, target.is_in_other_stack, target.name != NameKind::Short)
+        });
+        all.dedup();
+        all
+    }
+
+    /// Returns the host names with a template or an unknown part that can become the name of a query.
+    fn open_hostnames(&self, query: &Query) -> Vec<&'a Text> {
+        if query.wants_tasks {
+            return Vec::new();
+        }
+        let hostnames = self.index().open.iter().filter_map(|member| {
+            member.service.hostname.as_ref().filter(|it| member.could_be_called(it, query.name))
+        });
+        hostnames.collect()
+    }
+
     /// Resolves a name that is neither a domain nor the name of a known service.
     fn without_service(&self, caller: Member<'a>, query: &Query) -> Resolution {
         let stack = self.stack;
-        let open = self.index().open.iter().filter(|_| !query.wants_tasks);
-        let hostnames = open.filter_map(|it| {
-            it.service.hostname.as_ref().filter(|name| it.could_be_called(name, query.name))
-        });
+        let hostnames = self.open_hostnames(query).into_iter();
         let (of_nodes, others): (Vec<_>, Vec<_>) =
             hostnames.partition(|it| it.replace(' ', "") == "{{.Node.Hostname}}");
         let has_full_name = |it: &Named<Service>| has_key(query.name, &it.name);
@@ -411,6 +448,7 @@ impl<'a> Dns<'a> {
         {
             return Resolution::Unknown;
         }
+
         let is_in_other_stack = || {
             let keys = [DnsName::Anywhere, DnsName::Full].map(|it| it(query.name.to_owned()));
             keys.into_iter().any(|it| stack.neighborhood().services(it).next().is_some())
@@ -442,49 +480,79 @@ fn from_hosts_file(service: &Service, host: &str) -> Option<Resolution> {
     }
 }
 
-/// Returns `member` as the target of a query, if it has that name on any network, and the index of the first
-/// of the caller's `networks` on which it answers.
-fn target(
-    caller: Member,
-    networks: &[Joined],
-    member: Member,
-    query: &Query,
-) -> Option<(Option<usize>, Target)> {
-    let name = member.name_kind(query.name)?;
-    if name == NameKind::Hostname && query.wants_tasks {
-        return None;
+/// A service that has the name of a query on any network.
+#[derive(PartialEq)]
+struct Candidate {
+    /// The index of the first of the caller's networks on which it answers.
+    turn: Option<usize>,
+    target: Target,
+}
+
+impl Candidate {
+    /// Returns `member` as a candidate for the query of a caller on these `networks`, if it has that name.
+    fn new(caller: Member, networks: &[Joined], member: Member, query: &Query) -> Option<Self> {
+        let name = member.name_kind(query.name)?;
+        if name == NameKind::Hostname && query.wants_tasks {
+            return None;
+        }
+
+        let theirs = member.networks((name == NameKind::Alias).then_some(query.name));
+        let turn = networks.iter().position(|own| {
+            query.network.is_none_or(|it| own.name.as_deref() == Some(it))
+                && theirs.iter().any(|it| own.is(it))
+        });
+
+        // The default network of another stack can be any network.
+        let is_vague =
+            |it: Member| matches!(it.home, Home::Neighbor(..)) && it.service.networks.is_empty();
+        let has_unknown_network = networks.iter().chain(&theirs).any(|it| it.name.is_none())
+            || name == NameKind::Full && (is_vague(caller) || is_vague(member));
+        let shares_network = match turn {
+            Some(_) => Some(true),
+            None if has_unknown_network => None,
+            None => Some(false),
+        };
+
+        let target = Target {
+            service: member.id(),
+            is_in_other_stack: !member.is_in_stack_of(caller),
+            name,
+            answer: answer(caller, member.service, name, query),
+            shares_network,
+            others: Vec::new(),
+            network: turn.and_then(|it| networks[it].name.as_deref()).map(str::to_owned),
+            passed_over: None,
+        };
+        Some(Self { turn, target })
     }
-    let service = member.service;
+}
+
+/// Returns the first of the sorted candidates with its rivals, if it answers on a network of the caller.
+fn answering(candidates: &[Candidate]) -> Option<Target> {
+    let (first, rest) = candidates.split_first()?;
+    let turn = first.turn?;
+
+    let others = rest.iter().filter(|it| it.turn == Some(turn));
+    let own = rest.iter().find(|it| first.target.is_in_other_stack && !it.target.is_in_other_stack);
+    Some(Target {
+        others: others.map(|it| it.target.service.clone()).collect(),
+        passed_over: own.map(|it| it.target.service.clone()),
+        ..first.target.clone()
+    })
+}
+
+/// Returns which addresses a caller gets for a `name` of a service.
+fn answer(caller: Member, service: &Named<Service>, name: NameKind, query: &Query) -> Answer {
+    if query.wants_tasks || name == NameKind::Hostname {
+        return Answer::Tasks;
+    }
+
     let may_be_own_hostname =
         std::ptr::eq(caller.service, service) && service.hostname.as_ref().is_some_and(is_open);
-    let answer = match service.endpoint_mode() {
-        _ if query.wants_tasks || name == NameKind::Hostname => Answer::Tasks,
+    match service.endpoint_mode() {
         Field::Known(mode) if mode.value == "dnsrr" => Answer::Tasks,
         Field::Unknown(_) => Answer::Unknown,
         _ if may_be_own_hostname => Answer::Unknown,
         _ => Answer::VirtualAddress,
-    };
-    let theirs = member.networks((name == NameKind::Alias).then_some(query.name));
-    // The default network of another stack can be any network.
-    let is_vague =
-        |it: Member| matches!(it.home, Home::Neighbor(..)) && it.service.networks.is_empty();
-    let turn = networks.iter().position(|own| {
-        query.network.is_none_or(|it| own.name.as_deref() == Some(it))
-            && theirs.iter().any(|it| own.is(it))
-    });
-    let are_known = networks.iter().chain(&theirs).all(|it| it.name.is_some());
-    let shares_network = (turn.is_some() || are_known)
-        .then_some(turn.is_some())
-        .filter(|it| *it || name != NameKind::Full || !is_vague(caller) && !is_vague(member));
-    let target = Target {
-        service: member.id(),
-        is_in_other_stack: !member.is_in_stack_of(caller),
-        name,
-        answer,
-        shares_network,
-        others: Vec::new(),
-        network: turn.and_then(|it| networks[it].name.as_deref()).map(str::to_owned),
-        passed_over: None,
-    };
-    Some((turn, target))
+    }
 }

@@ -22,14 +22,15 @@ pub(crate) struct HiddenPlaces<'a> {
 
 impl<'a> HiddenPlaces<'a> {
     pub(crate) fn new(stack: &'a Stack, sources: &'a Sources) -> Self {
-        let files = sources.all().filter(|it| is_outside(&it.1.text));
-        let configs = stack.surroundings.config_contents.iter().filter(|it| is_outside(it.1));
+        let files = sources.all().filter(|(_, file)| is_outside(&file.text));
+        let configs =
+            stack.surroundings.config_contents.iter().filter(|(_, text)| is_outside(text));
         let uses = stack.variables.iter().filter(|it| it.is_set);
         let uses = uses.filter(|it| is_secret_name(&it.name) || is_outside_variable(&it.name));
         Self {
             sources,
-            files: files.map(|it| it.0).collect(),
-            configs: configs.map(|it| it.0.as_str()).collect(),
+            files: files.map(|(id, _)| id).collect(),
+            configs: configs.map(|(path, _)| path.as_str()).collect(),
             strings: uses.map(|it| it.place.span).collect(),
         }
     }
@@ -66,6 +67,7 @@ impl<'a> HiddenPlaces<'a> {
 
 /// Makes a call a guess, which is shown only if its host is the name of a service.
 pub(super) fn reduce(call: &mut Call) {
-    (call.port, call.is_guess) = (None, true);
+    call.port = None;
+    call.is_guess = true;
     call.scheme.clear();
 }

@@ -21,6 +21,7 @@ pub(super) fn span(
     if file.get(verbatim.range()) == Some(name) {
         return Some(verbatim);
     }
+
     let written =
         file.get(place.span.range()).filter(|it| it.len().max(value.len()) <= MAX_SEARCHED)?;
     let mut in_file = occurrences(written, name);
@@ -50,5 +51,5 @@ fn occurrences(text: &str, name: &str) -> Vec<usize> {
         (before.ends_with(":-") || !before.ends_with(|it| is_of_name(it) || it == '}'))
             && !text[at + name.len()..].starts_with(is_of_name)
     };
-    text.match_indices(name).map(|it| it.0).filter(is_whole).collect()
+    text.match_indices(name).map(|(at, _)| at).filter(is_whole).collect()
 }

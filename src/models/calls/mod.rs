@@ -52,12 +52,14 @@ impl Calls {
         let dns = Dns::new(stack);
         let hidden = HiddenPlaces::new(stack, sources);
         let shared = settings::shared_env_files(stack);
+
         for service in &stack.services {
             let caller = Member::own(service, stack);
             let start = table.calls.len();
             if start > MAX_CALLS {
                 break;
             }
+
             settings::read(caller, Some(sources), &mut table.calls);
             settings::read_image(caller, stack, &mut table.calls);
             config::read(caller, stack, &mut table.calls);

@@ -84,11 +84,10 @@ fn engine_calls(service: &Service) -> impl Iterator<Item = (Purpose, &str, Optio
     {
         values.push((Purpose::Logs, FLUENTD));
     }
-    values.extend(
-        text(service.image.as_ref())
-            .split_once('/')
-            .map(|(registry, _)| (Purpose::Image, registry)),
-    );
+    if let Some((registry, _)) = text(service.image.as_ref()).split_once('/') {
+        values.push((Purpose::Image, registry));
+    }
+
     values.into_iter().flat_map(|(purpose, value)| {
         addresses(value, Expect::Address)
             .into_iter()
@@ -104,6 +103,7 @@ impl PublishedPort<'_> {
         let keys =
             if self.nodes.is_empty() { vec![key(true)] } else { vec![key(true), key(false)] };
         let others = stack.neighborhood().services_with_any(keys).into_iter().map(Member::from);
+
         let mut users = BTreeSet::new();
         let mut outside = Vec::new();
         others.clone().for_each(|it| settings::read(it, None, &mut outside));
@@ -111,6 +111,7 @@ impl PublishedPort<'_> {
             let purpose = self.use_by_engine(member.service);
             users.extend(purpose.map(|purpose| PortUser { purpose, service: member.id() }));
         }
+
         for call in calls.iter().chain(&outside).filter(|it| it.role == Role::Connect) {
             let is_on_node =
                 || call.caller.find(stack).is_some_and(|it| networks(it).contains(&"host"));
@@ -133,23 +134,27 @@ impl PublishedPort<'_> {
         if port.map(u32::from) != Some(self.published) {
             return false;
         }
+
         let address = host.parse::<Ipv4Addr>().ok();
         if host == "localhost" || address.is_some_and(|it| it.is_loopback() || it.is_unspecified())
         {
             return is_on_node();
         }
+
         let is_node = |it: &Named<Node>| {
             it.address.value == host
                 || [host.split('.').next(), Some(host)].contains(&Some(&it.hostname.value))
         };
+        if GATEWAYS.contains(&host) || self.nodes.iter().any(is_node) {
+            return true;
+        }
+
         let knows_addresses = self.nodes.iter().any(|it| !it.address.is_empty());
         // Any server can have the usual port of its program, but hardly the number that this stack has chosen.
         let is_chosen = self.published != self.target && ![80, 443].contains(&self.published);
-        GATEWAYS.contains(&host)
-            || self.nodes.iter().any(is_node)
-            || match address {
-                Some(address) => !knows_addresses && (address.is_private() || is_chosen),
-                None => is_chosen && host.contains('.'),
-            }
+        match address {
+            Some(address) => !knows_addresses && (address.is_private() || is_chosen),
+            None => is_chosen && host.contains('.'),
+        }
     }
 }

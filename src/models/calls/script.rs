@@ -49,6 +49,7 @@ impl<'a> Script<'a> {
         let lines = text.lines().filter(|it| !it.starts_with('#'));
         let lines = lines.map(|it| memmem::find(it.as_bytes(), b" #").map_or(it, |at| &it[..at]));
         for command in lines.flat_map(|it| it.split([';', '|', '&', '(', '`'])) {
+            // Only the first command of a part continues the one before it.
             if range_in(text, command).start > 0 {
                 *self = Self::default();
             }
@@ -57,20 +58,21 @@ impl<'a> Script<'a> {
             for word in words.filter(|it| !it.is_empty()) {
                 let (option, value) = self.word(word);
                 let start = range_in(text, value).start;
-                found.extend(self.addresses(option, value).into_iter().map(|mut it| {
-                    it.host = it.host.start + start..it.host.end + start;
-                    it.scheme = it.scheme.start + start..it.scheme.end + start;
-                    (option, it)
-                }));
+                for mut address in self.addresses(option, value) {
+                    address.host = address.host.start + start..address.host.end + start;
+                    address.scheme = address.scheme.start + start..address.scheme.end + start;
+                    found.push((option, address));
+                }
             }
         }
+
         // A password can contain the operators of a shell.
         let is_user = |end: usize| {
             let rest = text[end..].split(|it: char| it.is_whitespace() || it == '/').next();
             rest.is_some_and(|it| it.contains('@'))
         };
         found.truncate(MAX_ADDRESSES);
-        found.retain(|it| !is_user(it.1.host.end));
+        found.retain(|(_, address)| !is_user(address.host.end));
         found
     }
 
@@ -80,6 +82,7 @@ impl<'a> Script<'a> {
         let previous = std::mem::replace(&mut self.previous, word);
         let program = word.rsplit('/').next().unwrap_or(word);
         self.is_text |= TEXT_TOOLS.contains(&word);
+
         // `ping` is also a command of many clients.
         let is_program = program != "ping" || matches!(previous, "" | "!" | "until" | "while");
         if is_program
@@ -89,6 +92,7 @@ impl<'a> Script<'a> {
             self.is_client = true;
             return ("", &word[..0]);
         }
+
         let (option, value) = match word.split_once('=') {
             Some(pair) if word.starts_with('-') => pair,
             _ if previous.starts_with('-') && !previous.contains('=') => (previous, word),
@@ -109,6 +113,7 @@ impl<'a> Script<'a> {
             }
             return found;
         }
+
         if self.is_text {
             return Vec::new();
         }

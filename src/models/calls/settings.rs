@@ -62,21 +62,22 @@ pub(super) fn read(caller: Member, sources: Option<&Sources>, calls: &mut Vec<Ca
     let mut reader = Reader { caller, sources, calls };
     reader.variables();
     reader.command();
-    let check = caller
-        .service
-        .healthcheck
-        .iter()
-        .filter(|_| !caller.service.disables_healthcheck().may_be(|it| *it));
-    reader.script(check.flat_map(|it| it.test.iter().skip(1)), Source::HealthCheck);
+    if let Some(check) = &caller.service.healthcheck
+        && !caller.service.disables_healthcheck().may_be(|it| *it)
+    {
+        reader.script(check.test.iter().skip(1), Source::HealthCheck);
+    }
 }
 
 /// Adds the calls of a health check that the service inherits from its image.
 pub(super) fn read_image(caller: Member, stack: &Stack, calls: &mut Vec<Call>) {
     let service = caller.service;
     let inherits = service.healthcheck.as_ref().is_none_or(|it| it.test.is_empty());
-    let Some(check) = inherits.then(|| stack.images.health_check(service)).flatten() else {
+    if !inherits {
         return;
-    };
+    }
+    let Some(check) = stack.images.health_check(service) else { return };
+
     let place = known_items(&service.image).next().unwrap_or(&service.name).place;
     let words: Vec<_> = check.test.into_iter().skip(1).map(|it| Text::new(it, place)).collect();
     Reader { caller, sources: None, calls }.script(&words, Source::ImageHealthCheck);
@@ -118,12 +119,13 @@ impl Reader<'_> {
     fn variables(&mut self) {
         let all = &self.caller.service.value.environment;
         // A port from a variable or from another file may be a hidden value.
-        let ports = all.iter().filter_map(|it| {
-            let prefix = it.name.strip_suffix("PORT")?;
-            let port = it.value.as_ref().filter(|it| !it.place.is_interpolated())?;
+        let ports = all.iter().filter_map(|variable| {
+            let prefix = variable.name.strip_suffix("PORT")?;
+            let port = variable.value.as_ref().filter(|it| !it.place.is_interpolated())?;
             Some(((prefix, port.span().source), port.parse().ok()?))
         });
         let ports: FxHashMap<_, u16> = ports.collect();
+
         // The values of the shell differ between the machines that deploy.
         for variable in all.iter().filter(|it| !it.from_shell) {
             let Some(text) = &variable.value else { continue };
@@ -166,11 +168,14 @@ impl Reader<'_> {
 
     /// Adds the addresses in the value of a setting, which starts at the byte `start` of `text`.
     fn setting(&mut self, name: &str, text: &Text, start: usize, source: Source) {
-        let expect = match () {
-            () if has_ending(name, HOST_ENDINGS) => Expect::Host,
-            () if has_ending(name, ADDRESS_ENDINGS) || name == "-h" => Expect::Address,
-            () => Expect::Anything,
+        let expect = if has_ending(name, HOST_ENDINGS) {
+            Expect::Host
+        } else if has_ending(name, ADDRESS_ENDINGS) || name == "-h" {
+            Expect::Address
+        } else {
+            Expect::Anything
         };
+
         for mut address in addresses(&text[start..], expect) {
             address.host = address.host.start + start..address.host.end + start;
             address.scheme = address.scheme.start + start..address.scheme.end + start;
@@ -183,11 +188,13 @@ impl Reader<'_> {
         if name.contains("IMAGE") && address.scheme.is_empty() || secret::is_secret_name(setting) {
             return;
         }
+
         let span = self.sources.and_then(|it| locate::span(text, &address.host, text.place, it));
         // An unset variable leaves no trace in the value, so only the file shows that the host is whole.
         if text.place.is_unset() && span.is_none() && known_start(text).is_none() {
             return;
         }
+
         let role = match source {
             Source::HealthCheck | Source::ImageHealthCheck => Role::Connect,
             _ => role(&name, self.caller.service),
@@ -209,6 +216,7 @@ fn role(name: &str, service: &Service) -> Role {
     let has = |words: &[&str]| words.iter().any(|it| name.contains(it));
     let is_server = || command_line(service).any(|it| SERVERS.contains(&it.as_str()));
     let listens = has(&["BIND", "LISTEN", "NETWORK.HOST"]) && !has(&["LISTENER_NAME", "LDAP"]);
+
     match name {
         _ if has(&["ADVERTISE"]) => Role::Advertise,
         _ if listens => Role::Listen,

@@ -19,6 +19,7 @@ fn by_address(routes: &[Route]) -> Addresses<'_> {
         let host = host.replace("${", &format!("${{{stack}:"));
         all.entry(host.to_ascii_lowercase() + path).or_default().push(route);
     }
+
     for routes in all.values_mut().filter(|it| !it.iter().all(|it| it.is_redirection)) {
         routes.retain(|it| !it.is_redirection);
     }
@@ -27,7 +28,12 @@ fn by_address(routes: &[Route]) -> Addresses<'_> {
 
 /// Returns the routes of the longest shorter path that matches all requests for an address.
 fn fallback<'a, 'r>(address: &str, all: &'a Addresses<'r>) -> Option<&'a Vec<&'r Route>> {
-    let lengths = (address.find('/').filter(|_| !address.contains("://"))?..address.len()).rev();
+    // TCP and UDP have no paths.
+    if address.contains("://") {
+        return None;
+    }
+
+    let lengths = (address.find('/')?..address.len()).rev();
     let mut shorter = lengths.filter_map(|it| all.get(address.get(..it)?));
     shorter.find(|it| it.iter().any(|it| !it.requests.has_condition))
 }

@@ -18,67 +18,98 @@ pub(super) fn check_ports(entry: &Entry, version: Version, stack: &Stack) -> Opt
     if labels.is_open || labels.has_wrong_key {
         return None;
     }
-    let fault = |node: &Node, message: String, protocol: Protocol, name: &str| {
-        let config = stack.service(&entry.service).and_then(|it| stack.images.config(it));
-        let exposed: Vec<u32> = config.into_iter().flat_map(ImageConfig::tcp_ports).collect();
-        let port = if let [only] = exposed[..] { only.to_string() } else { "PORT".to_owned() };
-        let label =
-            format!("traefik.{}.services.{name}.loadbalancer.server.port={port}", protocol.key());
-        let fault = Fault::new(Topic::NoPort, Effect::DropsService, &node.name_at, message);
-        let unique = if name == "NAME" { ", with a name that no other service uses" } else { "" };
-        let is_unused = name == "NAME" && !labels.leads_to_tasks();
-        let any = if is_unused { "; any port works here" } else { "" };
-        fault
-            .help(format!("add the label `{label}`{unique}{any}"))
-            .only_if(labels.router().is_none(), Certainty::Likely)
-    };
-    let ignores = |what: &str, port: &str| {
-        format!("Traefik ignores {what}{}, because no label sets {port}", code(&entry.service))
-    };
-    for service in labels.objects(Section::Services).filter(|it| !it.is_open) {
-        let key = |name| service.node.get("loadbalancer.server")?.filled(name);
-        match (key("port"), key("url").filter(|_| !version.is_before([3, 0, 1]))) {
-            (None, None) => {
-                let message =
-                    ignores("", &format!("the port of its service {}", code(service.name())));
-                let fault = fault(service.node, message, service.protocol, service.name());
-                return Some(fault.only_if(key("url").is_some(), Certainty::ForThisProxy));
-            }
-            (port, Some(url))
-                if version.is_since([3, 4, 0])
-                    && port.or(key("scheme")).is_some_and(|it| !it.is_unknown()) =>
-            {
-                let message = "Traefik does not accept `url` together with `port` or `scheme`";
-                let fault = Fault::new(Topic::Value, Effect::DropsService, &url.value_at, message);
-                return Some(
-                    fault.help("keep only `url`, or remove it").only(Certainty::ForThisProxy),
-                );
-            }
-            _ => {}
-        }
+
+    labels
+        .objects(Section::Services)
+        .filter(|service| !service.is_open)
+        .find_map(|service| check_server(service, entry, version, stack))
+        .or_else(|| Protocol::ALL.into_iter().find_map(|it| check_has_service(it, entry, stack)))
+        .or_else(|| check_frontend(entry))
+}
+
+/// Returns the fault of a Traefik service that has neither a port nor a URL, or both.
+fn check_server(service: Object, entry: &Entry, version: Version, stack: &Stack) -> Option<Fault> {
+    let key = |name| service.node.get("loadbalancer.server")?.filled(name);
+    let port = key("port");
+    let url = if version.is_before([3, 0, 1]) { None } else { key("url") };
+
+    if port.is_none() && url.is_none() {
+        let lacking = format!("the port of its service {}", code(service.name()));
+        let fault = no_port(service.node, entry, "", &lacking).help(port_help(
+            service.protocol,
+            service.name(),
+            entry,
+            stack,
+        ));
+        return Some(fault.only_if(key("url").is_some(), Certainty::ForThisProxy));
     }
-    for protocol in Protocol::ALL {
-        let first = |section: Section| section.nodes(protocol, &labels.tree).first();
-        let is_read = protocol == Protocol::Http && entry.selection == Selection::Read;
-        let user =
-            first(Section::Routers).or_else(|| first(Section::Middlewares).filter(|_| is_read));
-        if let Some(user) = user.filter(|_| first(Section::Services).is_none()) {
-            let what = if labels.router().is_some() { "" } else { "the middlewares of " };
-            let port = match labels.objects(Section::Services).next() {
-                Some(_) => format!("its port for {}", protocol.key().to_ascii_uppercase()),
-                None => "its port".to_owned(),
-            };
-            let name = user.text_at("service").filter(|it| !it.is_empty() && !it.contains('@'));
-            return Some(fault(user, ignores(what, &port), protocol, name.unwrap_or("NAME")));
-        }
+
+    let url = url?;
+    let port_or_scheme = port.or(key("scheme"))?;
+    if !version.is_since([3, 4, 0]) || port_or_scheme.is_unknown() {
+        return None;
     }
-    let has_port =
-        || labels.ignored.all().into_iter().chain(labels.tree.all()).any(|it| it.is("port"));
-    let frontend = labels.ignored.child("frontend").filter(|_| !has_port())?;
-    Some(
-        fault(frontend, ignores("", "its port"), Protocol::Http, "NAME")
-            .help("add the label `traefik.port=PORT`"),
-    )
+    let message = "Traefik does not accept `url` together with `port` or `scheme`";
+    let fault = Fault::new(Topic::Value, Effect::DropsService, &url.value_at, message);
+    Some(fault.help("keep only `url`, or remove it").only(Certainty::ForThisProxy))
+}
+
+/// Returns the fault of labels that have a router or a middleware for a protocol, but no Traefik service.
+fn check_has_service(protocol: Protocol, entry: &Entry, stack: &Stack) -> Option<Fault> {
+    let labels = &entry.labels;
+    let first = |section: Section| section.nodes(protocol, &labels.tree).first();
+    if first(Section::Services).is_some() {
+        return None;
+    }
+
+    let user = match first(Section::Routers) {
+        Some(router) => router,
+        None if protocol == Protocol::Http && entry.selection == Selection::Read => {
+            first(Section::Middlewares)?
+        }
+        None => return None,
+    };
+
+    let what = if labels.router().is_some() { "" } else { "the middlewares of " };
+    let port = match labels.objects(Section::Services).next() {
+        Some(_) => format!("its port for {}", protocol.key().to_ascii_uppercase()),
+        None => "its port".to_owned(),
+    };
+    let name = user.text_at("service").filter(|it| !it.is_empty() && !it.contains('@'));
+    let help = port_help(protocol, name.unwrap_or("NAME"), entry, stack);
+    Some(no_port(user, entry, what, &port).help(help))
+}
+
+/// Returns the fault of labels for Traefik 1 that have a frontend, but no port.
+fn check_frontend(entry: &Entry) -> Option<Fault> {
+    let labels = &entry.labels;
+    let frontend = labels.ignored.child("frontend")?;
+    if labels.ignored.all().into_iter().chain(labels.tree.all()).any(|it| it.is("port")) {
+        return None;
+    }
+    Some(no_port(frontend, entry, "", "its port").help("add the label `traefik.port=PORT`"))
+}
+
+/// Starts the fault about a missing `port`. `what` precedes the name of the service, if Traefik ignores only a part.
+fn no_port(node: &Node, entry: &Entry, what: &str, port: &str) -> Fault {
+    let message =
+        format!("Traefik ignores {what}{}, because no label sets {port}", code(&entry.service));
+    Fault::new(Topic::NoPort, Effect::DropsService, &node.name_at, message)
+        .only_if(entry.labels.router().is_none(), Certainty::Likely)
+}
+
+/// Returns the help that gives the Traefik service `name` a port: that of the image, if it exposes only one.
+fn port_help(protocol: Protocol, name: &str, entry: &Entry, stack: &Stack) -> String {
+    let config = stack.service(&entry.service).and_then(|it| stack.images.config(it));
+    let exposed: Vec<u32> = config.into_iter().flat_map(ImageConfig::tcp_ports).collect();
+    let port = if let [only] = exposed[..] { only.to_string() } else { "PORT".to_owned() };
+    let label =
+        format!("traefik.{}.services.{name}.loadbalancer.server.port={port}", protocol.key());
+
+    let unique = if name == "NAME" { ", with a name that no other service uses" } else { "" };
+    let is_unused = name == "NAME" && !entry.labels.leads_to_tasks();
+    let any = if is_unused { "; any port works here" } else { "" };
+    format!("add the label `{label}`{unique}{any}")
 }
 
 /// Returns the fault of containers that define one router, each with a Traefik service of its own name.
@@ -91,6 +122,7 @@ pub(super) fn check_replicas(entry: &Entry, stack: &Stack) -> Option<Fault> {
     let router = labels.objects(Section::Routers).find(|it| {
         !it.may_have("service") && Section::Services.nodes(it.protocol, &labels.tree).is_empty()
     })?;
+
     let message = format!(
         "the replicas of {} define the router {} differently if they share Traefik's node",
         code(&entry.service),
@@ -120,16 +152,20 @@ pub(super) fn check_service(
     if router.is_open || router.node.filled("service").is_some() {
         return None;
     }
+
     let help = if let Some(entry) = entry {
         let services = Section::Services.nodes(router.protocol, &entry.labels.tree);
         let names = services.iter().map(|it| it.name.as_str());
-        names.clone().filter(|it| !has_unknown_part(it)).nth(1)?;
+        if names.clone().filter(|it| !has_unknown_part(it)).count() < 2 {
+            return None;
+        }
         format!("add the option `service` with one of {}", listed(names))
     } else if view.has_child_routers {
         return None;
     } else {
         "add the option `service`".to_owned()
     };
+
     let message = format!("router {} does not say which service it uses", code(router.name()));
     Some(
         Fault::new(Topic::Reference, Effect::DisablesRouter, &router.node.name_at, message)
@@ -150,11 +186,11 @@ pub(super) fn check_rule(
     {
         return None;
     }
-    let other = entry.and_then(|it| {
-        it.labels
-            .of_protocol(router.protocol, Section::Routers)
-            .find(|it| it.node.filled("rule").is_some())
-    });
+
+    let mut siblings =
+        entry.iter().flat_map(|it| it.labels.of_protocol(router.protocol, Section::Routers));
+    let other = siblings.find(|it| it.node.filled("rule").is_some());
+
     let mut effect = Effect::DisablesRouter;
     if router.protocol == Protocol::Http && entry.is_some() {
         let has_default = view.provider().map(|it| it.has("defaultrule"));
@@ -167,6 +203,7 @@ pub(super) fn check_rule(
             "Traefik's default rule matches only the name of the service in the swarm.",
         );
     }
+
     let message = format!("router {} has no rule", code(router.name()));
     let mut fault = Fault::new(Topic::NoRule, effect, &node.name_at, message);
     let Some(other) = other else { return Some(fault.help("add a `rule`")) };

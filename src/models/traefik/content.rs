@@ -89,6 +89,7 @@ impl<'a> Container<'a> {
             return if mount.target == path { Content::Unknown } else { Content::Possible };
         };
         let Some(bytes) = read_bytes(&found, self.disk) else { return Content::Unknown };
+
         let is_rewritten = self.may_render || self.builds.rewrites(&found);
         let is_rendered = is_rewritten || mount.is_template;
         let source = Source {
@@ -98,20 +99,7 @@ impl<'a> Container<'a> {
             is_template: is_rendered || input == Input::Routes,
             is_final: !is_rewritten,
         };
-        let reader = Reader { source, input, is_rendered };
-        if bytes.starts_with(&APPLE_DOUBLE) {
-            return reader.refuse(&bytes, 0, "is a binary file of macOS", "remove the file");
-        }
-        if source.is_toml && matches!(bytes[..], [0xff, 0xfe, ..] | [0xfe, 0xff, ..]) {
-            return reader.refuse(&bytes, 0, "is in UTF-16", "save the file as UTF-8");
-        }
-
-        match source::decode(bytes.clone()) {
-            Ok(text) => reader.read(&text),
-            // It may be encrypted.
-            Err(_) if bytes.contains(&0) => Content::Unknown,
-            Err(at) => reader.refuse(&bytes, at, "is not in UTF-8", "save the file as UTF-8"),
-        }
+        Reader { source, input, is_rendered }.decode(&bytes)
     }
 
     /// Lists the files of routes at any depth below a directory of the container.
@@ -119,6 +107,7 @@ impl<'a> Container<'a> {
         let mut listing = Listing { paths: BTreeSet::new(), is_open: self.has_unknown_target };
         let is_wanted =
             |path: &str| ENDINGS.iter().any(|it| path.to_ascii_lowercase().ends_with(it));
+
         let mut tops = BTreeSet::from([directory.to_owned()]);
         for mount in self.mounts.all.iter().filter(|it| holds(directory, &it.target)) {
             if is_wanted(&mount.target) {
@@ -127,6 +116,7 @@ impl<'a> Container<'a> {
                 tops.insert(mount.target.clone());
             }
         }
+
         let mut pending = tops.clone();
         for _ in 0..MAX_DIRECTORIES {
             let Some(directory) = pending.pop_first() else { break };
@@ -136,6 +126,7 @@ impl<'a> Container<'a> {
             // Something else must fill a mount that has no routes.
             listing.is_open |= tops.contains(&directory)
                 && !names.iter().any(|it| is_wanted(it) || it.ends_with('/'));
+
             for name in names {
                 if let Some(name) = name.strip_suffix('/') {
                     pending.insert(format!("{directory}/{name}"));
@@ -144,6 +135,7 @@ impl<'a> Container<'a> {
                 }
             }
         }
+
         listing.is_open |= !pending.is_empty();
         listing
     }
@@ -158,11 +150,29 @@ struct Reader<'a> {
 }
 
 impl Reader<'_> {
+    /// Reads the file if it is text in an encoding that Traefik accepts.
+    fn decode(&self, bytes: &[u8]) -> Content {
+        if bytes.starts_with(&APPLE_DOUBLE) {
+            return self.refuse(bytes, 0, "is a binary file of macOS", "remove the file");
+        }
+        if self.source.is_toml && matches!(bytes, [0xff, 0xfe, ..] | [0xfe, 0xff, ..]) {
+            return self.refuse(bytes, 0, "is in UTF-16", "save the file as UTF-8");
+        }
+
+        match source::decode(bytes.to_vec()) {
+            Ok(text) => self.read(&text),
+            // It may be encrypted.
+            Err(_) if bytes.contains(&0) => Content::Unknown,
+            Err(at) => self.refuse(bytes, at, "is not in UTF-8", "save the file as UTF-8"),
+        }
+    }
+
     fn read(&self, text: &str) -> Content {
         // Findings quote pieces of a file, which the masks for a file outside the repository would miss.
         if is_outside(text) || SIGNS_OF_TOOLS.iter().any(|it| text.contains(it)) {
             return Content::Unknown;
         }
+
         if self.source.is_template {
             match template::check(text) {
                 Err(Mistake { offset, problem }) if !self.is_rendered => {
@@ -178,10 +188,12 @@ impl Reader<'_> {
                 _ => {}
             }
         }
+
         let parsed = file::parse(text, self.source);
         let Some((offset, problem, help)) = self.problem(&parsed) else {
             return Content::Read(Box::new(parsed.tree));
         };
+
         let line = text.lines().nth(line_of(text.as_bytes(), offset) - 1).unwrap_or_default();
         let may_be_repaired = self.source.is_template && line.contains("{{")
             || !self.source.is_final
@@ -189,6 +201,7 @@ impl Reader<'_> {
         if may_be_repaired || parsed.is_beyond_limits {
             return Content::Unknown;
         }
+
         let help = if line.contains("{{") {
             "write the value itself; only files of routes are templates"
         } else {
@@ -202,6 +215,7 @@ impl Reader<'_> {
         let Node { value, children, .. } = &parsed.tree;
         let is_option =
             |it: &Node| it.value != Value::Null && Key::options().child(&it.name).is_some();
+
         let (offset, problem, help) = if let Some(offset) = parsed.error {
             let help = if self.source.is_toml {
                 "check the quotes and brackets there, and that no key is repeated"

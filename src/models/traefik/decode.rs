@@ -70,18 +70,25 @@ pub(crate) fn describe(key: &Key) -> String {
         u32::MAX => format!("{} and newer", shown(first)),
         _ => format!("{} to {}", shown(first), shown(last)),
     };
-    let ranges: Vec<_> = key.releases.iter().filter(|_| !key.is_start_vague).map(range).collect();
     let kind = expectation(key.kind);
-    if ranges.is_empty() {
-        kind.to_owned()
-    } else {
-        format!("{kind}; in Traefik {}", ranges.join(", "))
+    if key.is_start_vague || key.releases.is_empty() {
+        return kind.to_owned();
     }
+
+    let ranges: Vec<_> = key.releases.iter().map(range).collect();
+    format!("{kind}; in Traefik {}", ranges.join(", "))
 }
 
 /// Whether a key of this name is anywhere below another.
 fn has_word(key: &Key, node: &Node) -> bool {
     key.children.iter().any(|it| node.is(it.name) || has_word(it, node))
+}
+
+/// Whether an unknown word is a key elsewhere in the routes, or starts like one of the valid `names`.
+fn resembles_a_key(node: &Node, names: &[&str]) -> bool {
+    let start = node.name.get(..5).map(str::to_ascii_lowercase);
+    has_word(Key::routes(), node)
+        || start.is_some_and(|start| names.iter().any(|it| it.starts_with(&start)))
 }
 
 /// Returns the valid word that an unknown one was probably meant to be.
@@ -110,6 +117,7 @@ impl Decoder {
                 self.is_open = true;
                 return false;
             }
+
             match key.child(&child.name).filter(|it| self.has(it) && !child.name.is_empty()) {
                 Some(own) if !self.version.lacks(own) => return self.node(child, own),
                 Some(own) => self.faults.push(self.other_release(child, own)),
@@ -127,10 +135,12 @@ impl Decoder {
             self.faults.push(only_in_files(node));
             return false;
         }
+
         node.children.retain(|it| it.value != Value::Null);
         if key.kind == Type::Switch && self.is_off(node) {
             return false;
         }
+
         self.path.push(key.name);
         match key.kind {
             Type::Items => self.items(node, key),
@@ -158,6 +168,7 @@ impl Decoder {
             let effect = Effect::Other("Traefik ignores the values.");
             self.faults.push(Fault::new(Topic::Value, effect, &node.name_at, message).help(help));
         }
+
         for item in node.children.iter_mut().filter(|it| is_item(it)) {
             self.children(item, key);
         }
@@ -180,6 +191,7 @@ impl Decoder {
         if key.is_open || node.is_unknown() || is_ignored && self.input != Input::Labels {
             return;
         }
+
         let name = code(&node.name);
         let (effect, message) = if is_ignored {
             (
@@ -189,6 +201,7 @@ impl Decoder {
         } else {
             (self.input.effect(), format!("Traefik needs keys below {name}"))
         };
+
         let help = match key.names[..] {
             _ if node.name_at.file().is_some() => {
                 format!(
@@ -201,6 +214,7 @@ impl Decoder {
         self.faults.push(Fault::new(Topic::Value, effect, &node.name_at, message).help(help));
     }
 
+    /// Checks that the value of a node has the type of its key.
     fn value(&mut self, node: &Node, key: &Key) {
         let is_late = key.is_text_in_2 && !self.version.is_since([3, 0, 0]);
         let effect = if is_late { Effect::Other("") } else { self.input.effect() };
@@ -209,6 +223,7 @@ impl Decoder {
         {
             return self.faults.push(fault);
         }
+
         let Some(text) = node.text() else { return };
         let needs_unit = is_late && self.version.major() == Some(2) && key.name != "flushinterval";
         let fits = match key.kind {
@@ -219,6 +234,7 @@ impl Decoder {
             Type::Duration => nanoseconds(text).is_some(),
             _ => true,
         };
+
         if !fits {
             let value = if text.is_empty() { "an empty value".to_owned() } else { code(text) };
             let message = format!("Traefik does not accept {value} for {}", code(&node.name));
@@ -250,57 +266,71 @@ impl Decoder {
         Fault::new(topic, self.input.effect(), &node.name_at, message).in_known_part()
     }
 
-    fn unknown(&self, node: &Node, parent: &Key) -> Fault {
+    /// Returns the names of the keys below `parent` that this version reads from this input.
+    fn valid_names(&self, parent: &Key) -> Vec<&'static str> {
         let valid = parent.children.iter().filter(|it| self.has(it) && !self.version.lacks(it));
         let valid = valid.filter(|it| self.input != Input::Labels || it.scope != Scope::Files);
-        let names: Vec<&str> = valid.map(|it| it.name).collect();
+        valid.map(|it| it.name).collect()
+    }
+
+    /// Returns the fault of a node that is no key of `parent` in any known release.
+    fn unknown(&self, node: &Node, parent: &Key) -> Fault {
         let path = self.path_to(node);
-        if node.name.split_once([' ', ':']).is_some_and(|it| parent.child(it.0).is_some()) {
+        if let Some((key, _)) = node.name.split_once([' ', ':'])
+            && parent.child(key).is_some()
+        {
             let fault = self.refusal(node, format!("Traefik needs `=` right after {path}"));
             return fault.help("write `NAME=VALUE`, without spaces");
         }
-        let fault = self.refusal(node, format!("Traefik has no option {path}"));
+
+        let names = self.valid_names(parent);
         let meant = meant(node, parent, &names);
-        let has_dot = self.path.last() == Some(&"*")
+        let takes_no_keys = matches!(names[..], [] | ["*"]);
+        let is_rest_of_name = self.path.last() == Some(&"*")
             && node
                 .all()
                 .iter()
                 .any(|it| it.children.is_empty() && parent.child(&it.name).is_some());
-        let help = match names[..] {
-            [] | ["*"] => "remove this part of the key".to_owned(),
-            _ if has_dot => "write the name before the key without dots".to_owned(),
-            _ => format!(
-                "replace {} with one of {}",
-                code(&node.name),
-                listed(names.iter().copied())
-            ),
+
+        let help = if takes_no_keys {
+            "remove this part of the key".to_owned()
+        } else if is_rest_of_name {
+            "write the name before the key without dots".to_owned()
+        } else {
+            format!("replace {} with one of {}", code(&node.name), listed(names.iter().copied()))
         };
-        let start = node.name.get(..5).map(str::to_ascii_lowercase);
+        let fault = self.refusal(node, format!("Traefik has no option {path}"));
+        let fault = fault.help(help).meant(&node.name, meant.as_deref());
+
+        let is_misspelled = meant.is_some() || is_rest_of_name || takes_no_keys;
+        let is_slip = is_misspelled || resembles_a_key(node, &names);
         // A later release does not add a key that looks like a slip.
-        let is_slip = meant.is_some()
-            || has_dot
-            || matches!(names[..], [] | ["*"])
-            || has_word(Key::routes(), node)
-            || start.is_some_and(|start| names.iter().any(|it| it.starts_with(&start)));
-        let mut fault = fault.help(help).meant(&node.name, meant.as_deref());
-        let is_misspelled = meant.is_some() || has_dot || matches!(names[..], [] | ["*"]);
-        match (self.version.is_known(), is_slip) {
-            (true, true) if is_misspelled || !self.version.is_newer_patch() => fault,
-            _ if self.version.is_fully_known() => fault.only(Certainty::ForThisProxy),
-            (is_known, false) if !is_known || self.version.is_newer_patch() => {
-                let checked = shown(self.version.last_checked());
-                fault.message = format!("Traefik {checked} has no option {}", code(&node.name));
-                fault.effect = Effect::Other(
-                    "A Traefik that does not know a key refuses all that come with it.",
-                );
-                fault
-                    .help("check the key in the manual of your version of Traefik")
-                    .unless_added_in(self.version, Certainty::Possible)
-            }
-            _ => fault.unless_added_in(self.version, Certainty::Likely),
+        if self.version.is_known() && (is_misspelled || is_slip && !self.version.is_newer_patch()) {
+            return fault;
         }
+        self.allow_for_later_releases(fault, node, is_slip)
     }
 
+    /// Makes the fault of an unknown key less certain, as far as a release beyond the table may have that key.
+    fn allow_for_later_releases(&self, mut fault: Fault, node: &Node, is_slip: bool) -> Fault {
+        if self.version.is_fully_known() {
+            return fault.only(Certainty::ForThisProxy);
+        }
+        let may_be_newer = !self.version.is_known() || self.version.is_newer_patch();
+        if is_slip || !may_be_newer {
+            return fault.unless_added_in(self.version, Certainty::Likely);
+        }
+
+        let checked = shown(self.version.last_checked());
+        fault.message = format!("Traefik {checked} has no option {}", code(&node.name));
+        fault.effect =
+            Effect::Other("A Traefik that does not know a key refuses all that come with it.");
+        fault
+            .help("check the key in the manual of your version of Traefik")
+            .unless_added_in(self.version, Certainty::Possible)
+    }
+
+    /// Returns the fault of a key that only other releases have.
     fn other_release(&self, node: &Node, key: &Key) -> Fault {
         let path = self.path_to(node);
         let form = Form::of(&node.name_at);
@@ -313,6 +343,7 @@ impl Decoder {
             Some(_) => format!("; if a Traefik {major} shares this file, edit a copy"),
             None => String::new(),
         };
+
         let (message, help) = match (key.name, next) {
             ("swarmmode", _) => (
                 refuses,

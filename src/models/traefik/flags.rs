@@ -32,75 +32,83 @@ pub(crate) fn arguments(service: &Service) -> impl Iterator<Item = (String, Text
     words.map(|it| (it.trim_start_matches('-').to_ascii_lowercase(), it))
 }
 
+/// Whether a word of a command is Traefik itself, or the entrypoint of its image.
+fn is_program(word: &str) -> bool {
+    !word.starts_with('-') && (word.ends_with("traefik") || word == "/entrypoint.sh")
+}
+
+/// Whether a word is a flag, or would be one of Traefik's if it had dashes.
+fn is_option(word: &str) -> bool {
+    word.starts_with('-')
+        || word.split_once('=').is_some_and(|(name, _)| Key::options().find(name).is_some())
+}
+
+/// Returns the path of the option that a variable sets, given its name after `TRAEFIK_`.
+fn option_path(variable: &str) -> String {
+    let path = variable.to_ascii_lowercase().replace('_', ".");
+    if let Some((start, rest)) = path.split_once(".domains.")
+        && let Some((index, end)) = rest.split_once('.')
+    {
+        return format!("{start}.domains[{index}].{end}");
+    }
+    path
+}
+
 impl Written {
     pub(super) fn of_command(service: &Service) -> Self {
-        let is_program = |it: &&Text| {
-            !it.starts_with('-') && (it.ends_with("traefik") || it.value == "/entrypoint.sh")
-        };
-        let words = command_line(service).skip_while(is_program);
-        let mut words: Vec<_> = words.map(|it| (it.value.as_str(), it)).collect();
-        let is_wrapped = words.first().is_some_and(|(word, _)| {
-            let is_option =
-                word.split_once('=').is_some_and(|(name, _)| Key::options().find(name).is_some());
-            !word.starts_with('-') && !is_option
-        });
-        let mut own = Self {
-            is_wrapped,
-            is_open: is_wrapped || words.len() > MAX_SETTINGS,
-            ..Self::default()
-        };
-        let parsed = if is_wrapped { execution::words(service) } else { Vec::new() };
+        let words: Vec<_> = command_line(service).skip_while(|it| is_program(it)).collect();
+        let is_wrapped = words.first().is_some_and(|it| !is_option(it));
+        let is_open = is_wrapped || words.len() > MAX_SETTINGS;
+
+        let mut own = Self { is_open, is_wrapped, ..Self::default() };
         if is_wrapped {
-            let options = parsed.iter().filter(|it| it.starts_with("--") && it.len() > 2);
-            words = options.map(|it| (it.as_str(), it)).collect();
-        }
-        let located = |(text, word): (_, &Text)| {
-            (text, Location { place: word.place, origin: Origin::Flag(Arc::from(text)) })
-        };
-        let words: Vec<(&str, Location)> =
-            words.into_iter().take(MAX_SETTINGS).map(located).collect();
-        if let Some((_, at)) = words.first().filter(|(word, _)| !word.starts_with('-')) {
-            let message = "Traefik takes this option for a command, because it has no dashes";
-            let fault = Fault::new(Topic::Option, Effect::DoesNotStart, at, message);
-            own.faults.push(fault.help("start it with `--`").in_known_part());
-            own.is_open = true;
-            return own;
-        }
-        let mut rest = &words[..];
-        while let [(word, at), after @ ..] = rest {
-            rest = &after[own.read_flag(word, at, after)..];
+            let parsed = execution::words(service);
+            own.read_flags(parsed.iter().filter(|it| it.starts_with("--") && it.len() > 2));
+        } else {
+            own.read_flags(words.into_iter());
         }
         own
+    }
+
+    /// Reads the arguments that Traefik gets.
+    fn read_flags<'w>(&mut self, words: impl Iterator<Item = &'w Text>) {
+        let locate = |word: &Text| Location {
+            place: word.place,
+            origin: Origin::Flag(Arc::from(word.as_str())),
+        };
+        let words: Vec<_> = words.take(MAX_SETTINGS).map(|it| (it.as_str(), locate(it))).collect();
+
+        if let Some((first, at)) = words.first()
+            && !first.starts_with('-')
+        {
+            let message = "Traefik takes this option for a command, because it has no dashes";
+            let fault = Fault::new(Topic::Option, Effect::DoesNotStart, at, message);
+            self.faults.push(fault.help("start it with `--`").in_known_part());
+            self.is_open = true;
+            return;
+        }
+
+        let mut rest = &words[..];
+        while let [(word, at), after @ ..] = rest {
+            let used = self.read_flag(word, at, after);
+            rest = &after[used..];
+        }
     }
 
     /// Reads one word, and returns how many of the words after it are used up.
     fn read_flag(&mut self, word: &str, at: &Location, after: &[(&str, Location)]) -> usize {
         let flag = word.strip_prefix("--").or_else(|| word.strip_prefix('-'));
         let Some(flag) = flag.filter(|it| !it.is_empty()) else {
-            let name = word.split('=').next().unwrap_or(word);
-            if Key::options().child(name.split('.').next().unwrap_or(name)).is_some() {
-                let others = if after.is_empty() { "" } else { " and all after it" };
-                let message =
-                    format!("Traefik ignores this option{others}, because it has no dashes");
-                let fault = Fault::new(Topic::IgnoredOptions, Effect::Other(""), at, message);
-                self.faults.push(fault.help("start it with `--`").in_known_part());
-            } else if at.place.is_interpolated() || has_unknown_part(word) {
-                self.is_open = true;
-                return 0;
-            } else if after.iter().any(|it| it.0.starts_with("--")) {
-                let message = "Traefik ignores the options after this word, which is no option";
-                let fault = Fault::new(Topic::IgnoredOptions, Effect::Other(""), at, message);
-                self.faults.push(fault.help("write each option as `--NAME=VALUE`"));
-            }
-            return after.len();
+            return self.read_stray_word(word, at, after);
         };
         if let Some((name, value)) = flag.split_once('=') {
             self.set(name, at, value, at);
             return 0;
         }
+
         let needs_value =
             Key::options().find(flag).map(|it| it.is_value() && it.kind != Type::Boolean);
-        let next = after.first().filter(|it| !it.0.starts_with("--"));
+        let next = after.first().filter(|(next, _)| !next.starts_with("--"));
         match (needs_value, next) {
             (Some(true) | None, Some((value, value_at))) => {
                 self.set(flag, at, value, value_at);
@@ -119,6 +127,26 @@ impl Written {
             _ => self.set(flag, at, "true", at),
         }
         0
+    }
+
+    /// Like [`Self::read_flag`], for a word that is no flag. Traefik ignores all that follow it.
+    fn read_stray_word(&mut self, word: &str, at: &Location, after: &[(&str, Location)]) -> usize {
+        let section = word.split(['=', '.']).next().unwrap_or(word);
+        if Key::options().child(section).is_some() {
+            let others = if after.is_empty() { "" } else { " and all after it" };
+            let message = format!("Traefik ignores this option{others}, because it has no dashes");
+            let fault = Fault::new(Topic::IgnoredOptions, Effect::Other(""), at, message);
+            self.faults.push(fault.help("start it with `--`").in_known_part());
+        } else if at.place.is_interpolated() || has_unknown_part(word) {
+            // The deploy may turn it into a flag.
+            self.is_open = true;
+            return 0;
+        } else if after.iter().any(|(later, _)| later.starts_with("--")) {
+            let message = "Traefik ignores the options after this word, which is no option";
+            let fault = Fault::new(Topic::IgnoredOptions, Effect::Other(""), at, message);
+            self.faults.push(fault.help("write each option as `--NAME=VALUE`"));
+        }
+        after.len()
     }
 
     fn set(&mut self, name: &str, name_at: &Location, value: &str, value_at: &Location) {
@@ -145,26 +173,22 @@ impl Written {
             || service.environment.len() > MAX_SETTINGS
             || service.environment.iter().any(|it| could_start_with(&it.name, "TRAEFIK_"));
         let mut own = Self { is_open, ..Self::default() };
+
         for variable in service.environment.iter().take(MAX_SETTINGS) {
             let Some(name) = variable.name.strip_prefix("TRAEFIK_") else { continue };
             let is_section =
                 |it: &&str| *it != "configfile" && name.starts_with(&it.to_ascii_uppercase());
-            let first = name.split('_').next().unwrap_or(name);
-            let is_option = Key::options().names.iter().any(is_section);
-            // Whether Traefik reads a name in mixed case, or one that the shell may set, is not known.
-            let Some(value) = variable.value.as_ref().filter(|_| is_option) else {
-                own.is_open |= Key::options().child(first).is_some();
-                continue;
-            };
-            let name = name.to_ascii_lowercase().replace('_', ".");
-            let name = match name
-                .split_once(".domains.")
-                .and_then(|it| Some((it.0, it.1.split_once('.')?)))
+
+            if let Some(value) = &variable.value
+                && Key::options().names.iter().any(is_section)
             {
-                Some((start, (index, end))) => format!("{start}.domains[{index}].{end}"),
-                None => name,
-            };
-            own.set(&name, &Location::at(variable.name.place), value, &Location::at(value.place));
+                let name_at = Location::at(variable.name.place);
+                own.set(&option_path(name), &name_at, value, &Location::at(value.place));
+            } else {
+                // Whether Traefik reads a name in mixed case, or one that the shell may set, is not known.
+                let first = name.split('_').next().unwrap_or(name);
+                own.is_open |= Key::options().child(first).is_some();
+            }
         }
         own
     }

@@ -1,13 +1,15 @@
 //! Collects the faults of all steps for one stack, and decides how sure each is.
 
+use std::cell::LazyCell;
+
 use rustc_hash::{FxHashMap, FxHashSet};
 use swarm_plan_core::stack::Stack;
 
 use crate::models::subject::Subject;
 use crate::models::traefik::fault::{Certainty, Effect, Fault, Topic};
 use crate::models::traefik::labels::{Protocol, Section};
-use crate::models::traefik::resolve::Resolver;
 use crate::models::traefik::select::Selection;
+use crate::models::traefik::unresolved::Resolver;
 use crate::models::traefik::view::{Definition, Level, View};
 use crate::models::traefik::{complete, matchers, merge, select, shadow, values};
 use crate::models::words::code;
@@ -16,6 +18,7 @@ use crate::models::words::code;
 pub(super) fn check(definition: Definition, view: &View, stack: &Stack) -> Vec<Fault> {
     let object = definition.object;
     let mut faults = Resolver { view, stack, user: Some(definition) }.check(object.node);
+
     match object.section {
         Section::Routers => {
             faults.extend(complete::check_service(definition, view));
@@ -25,8 +28,8 @@ pub(super) fn check(definition: Definition, view: &View, stack: &Stack) -> Vec<F
         Section::Middlewares => {
             faults.extend(values::check(object.node, Effect::DisablesRouter));
             faults.extend(values::check_middleware(object, view.proxy()));
-            if let Some(list) =
-                object.node.get("chain.middlewares").filter(|_| view.parts(definition).is_cycle)
+            if let Some(list) = object.node.get("chain.middlewares")
+                && view.parts(definition).is_cycle
             {
                 let message = format!("Traefik's chain {} contains itself", code(object.name()));
                 let fault =
@@ -44,65 +47,67 @@ pub(super) fn check(definition: Definition, view: &View, stack: &Stack) -> Vec<F
 
 /// Returns the faults in the labels of the stack, and then those in the options and files of its own proxy.
 fn of_view(view: &View, stack: &Stack) -> (Vec<Fault>, Vec<Fault>) {
-    let mut of_labels = Vec::new();
+    let mut of_labels = faults_of_entries(view);
     let mut of_proxy = Vec::new();
-    let mut used = None;
     // Each proxy of the stack has a view of services, which reports on its files.
     let own_proxy =
         if view.has_own_proxy() && view.level == Level::Service { view.proxy() } else { None };
-    for entry in view.own_entries().filter(|it| it.selection != Selection::Off) {
-        let is_read = entry.selection.may_be_read();
-        let faults = entry
-            .labels
-            .faults
-            .iter()
-            .filter(|it| is_read || it.certainty != Certainty::ForThisProxy);
-        let skipped = (!is_read).then(|| select::check(entry, view)).flatten();
-        of_labels.extend(faults.cloned().chain(skipped).map(|it| it.of(&entry.service)));
-    }
+
+    let key = |it: Definition| (it.object.section, it.entry.is_some(), it.object.name().to_owned());
+    let used = LazyCell::new(|| {
+        view.routers().flat_map(|it| view.parts(it).known).map(key).collect::<FxHashSet<_>>()
+    });
     for definition in view.definitions() {
         let (faults, service) = match (definition.entry, own_proxy) {
             (Some(entry), _) if entry.stack.is_none() => (&mut of_labels, &entry.service),
             (None, Some(proxy)) => (&mut of_proxy, &proxy.service.name.value),
             _ => continue,
         };
-        for mut fault in check(definition, view, stack)
-            .into_iter()
-            .chain(merge::check(definition, view, stack, true))
-        {
+        let conflict = merge::check(definition, view, stack, true);
+        for mut fault in check(definition, view, stack).into_iter().chain(conflict) {
             // Traefik builds only what a router uses.
-            let name = |it: Definition| {
-                (it.object.section, it.entry.is_some(), it.object.name().to_owned())
-            };
-            let used: &FxHashSet<_> = used.get_or_insert_with(|| {
-                view.routers().flat_map(|it| view.parts(it).known).map(name).collect()
-            });
-            if !used.contains(&name(definition)) && fault.effect == Effect::DisablesRouter {
+            if fault.effect == Effect::DisablesRouter && !used.contains(&key(definition)) {
+                let is_service = definition.object.section == Section::Services;
                 fault.effect = Effect::Other("Traefik disables each router that uses it.");
-                fault = fault
-                    .only_if(definition.object.section == Section::Services, Certainty::Possible);
+                fault = fault.only_if(is_service, Certainty::Possible);
             }
             faults.push(fault.of(service));
         }
     }
+
     of_labels.extend(shadow::check(view, stack));
     if let Some(proxy) = own_proxy {
         let faults = Resolver { view, stack, user: None }.check(&proxy.options);
         of_proxy.extend(faults.into_iter().map(|it| it.of(&proxy.service.name)));
     }
+
     let is_sure = view.seen.as_ref().is_some_and(|it| it.is_tied && !it.proxy.is_doubtful);
-    let settle = |fault: Fault| {
-        let is_read = view
-            .entry(&fault.service)
-            .is_some_and(|it| it.selection == Selection::Read && it.has_tasks);
-        let holds = is_sure || view.seen.is_some() && fault.certainty == Certainty::Always;
-        let may_be_off = view.entry(&fault.service).is_some_and(|it| it.labels.may_be_off());
-        fault
-            .only_if(!is_read || !holds, Certainty::Likely)
-            .only_if(may_be_off, Certainty::Possible)
-    };
+    let of_labels = of_labels.into_iter().map(|it| limit_certainty(it, view, is_sure));
     let of_proxy = of_proxy.into_iter().map(|it| it.only_if(!is_sure, Certainty::Likely));
-    (of_labels.into_iter().map(settle).collect(), of_proxy.collect())
+    (of_labels.collect(), of_proxy.collect())
+}
+
+/// Returns the faults from decoding the labels of the stack, and the reasons why the proxy skips some of them.
+fn faults_of_entries(view: &View) -> Vec<Fault> {
+    let mut all = Vec::new();
+    for entry in view.own_entries().filter(|it| it.selection != Selection::Off) {
+        let is_read = entry.selection.may_be_read();
+        let faults = entry.labels.faults.iter();
+        let faults = faults.filter(|it| is_read || it.certainty != Certainty::ForThisProxy);
+        let skipped = if is_read { None } else { select::check(entry, view) };
+        all.extend(faults.cloned().chain(skipped).map(|it| it.of(&entry.service)));
+    }
+    all
+}
+
+/// Makes a fault in labels less certain if the proxy may not read them, or may differ from the one that we see.
+fn limit_certainty(fault: Fault, view: &View, is_proxy_sure: bool) -> Fault {
+    let entry = view.entry(&fault.service);
+    let is_read = entry.is_some_and(|it| it.selection == Selection::Read && it.has_tasks);
+    let may_be_off = entry.is_some_and(|it| it.labels.may_be_off());
+    let holds = is_proxy_sure || view.seen.is_some() && fault.certainty == Certainty::Always;
+
+    fault.only_if(!is_read || !holds, Certainty::Likely).only_if(may_be_off, Certainty::Possible)
 }
 
 /// Returns the faults of a stack. One in labels counts only if each proxy that reads them has it, because labels
@@ -112,19 +117,22 @@ pub(super) fn faults(views: &[View], stack: &Stack) -> Vec<Fault> {
         views.iter().map(|it| of_view(it, stack)).unzip();
     let id = |it: &Fault| (it.topic, it.at.place.span, it.service.clone());
     let index = |faults: &Vec<Fault>| faults.iter().map(|it| (id(it), it.is_outage())).collect();
-    let indexes: Vec<FxHashMap<_, _>> = of_labels.iter().map(index).collect();
+    let is_outage_in: Vec<FxHashMap<_, _>> = of_labels.iter().map(index).collect();
+
     let mut all: Vec<Fault> = of_proxies.into_iter().flatten().collect();
     for (at, faults) in of_labels.into_iter().enumerate() {
         for fault in faults {
-            let reads = |it: &usize| {
-                views[*it].entry(&fault.service).is_some_and(|it| it.selection.may_be_read())
+            let reads = |view: &View| {
+                view.entry(&fault.service).is_some_and(|it| it.selection.may_be_read())
             };
-            let mut readers = (0..views.len()).filter(reads);
-            if readers.next().unwrap_or(0) == at
-                && let Some(outages) = readers
-                    .map(|it| indexes[it].get(&id(&fault)).copied())
-                    .collect::<Option<Vec<_>>>()
-            {
+            let mut readers = (0..views.len()).filter(|it| reads(&views[*it]));
+            // The first proxy that reads the labels reports for all.
+            if readers.next().unwrap_or(0) != at {
+                continue;
+            }
+
+            let in_others = readers.map(|it| is_outage_in[it].get(&id(&fault)).copied());
+            if let Some(outages) = in_others.collect::<Option<Vec<_>>>() {
                 all.push(fault.only_if(outages.contains(&false), Certainty::Likely));
             }
         }

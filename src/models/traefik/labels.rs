@@ -150,7 +150,7 @@ pub(super) fn of_spec(labels: &BTreeMap<String, String>) -> Vec<Named<Text>> {
     let text = |it: &str| {
         Spanned::new(if it.contains("sha256:") { "${…}" } else { it }.to_owned(), Place::default())
     };
-    labels.iter().map(|it| Named { name: text(it.0), value: text(it.1) }).collect()
+    labels.iter().map(|(name, value)| Named { name: text(name), value: text(value) }).collect()
 }
 
 impl Labels {
@@ -193,36 +193,38 @@ impl Labels {
             own.is_open |= decoded.is_open;
             own.faults.extend(decoded.faults);
         }
+
         own.check_ignored();
         own.has_wrong_key = own
             .faults
             .iter()
             .any(|it| it.topic == Topic::Label && it.certainty > Certainty::Possible);
-        own.check_versions(version);
+        own.check_version_1(version);
+        own.check_mixed_providers(version);
         own
     }
 
+    /// Puts a label into the tree that Traefik decodes, or into that of the ignored ones.
     fn add(&mut self, Named { name, value }: &Named<Text>, version: Version) {
         let at = |offset| Location { place: name.place, origin: Origin::Label(offset) };
         let (first, rest) = name.split_once('.').unwrap_or((name, ""));
         let is_selected = SELECTED.iter().any(|it| starts_with(rest, it))
             || starts_with(rest, "swarm.") && !version.is_before(SWARM_LABELS);
+
         let is_unknown = has_unknown_part(name);
         if is_unknown {
             self.has_unknown_name = true;
             self.is_open |=
                 may_be_equal(name, "traefik.${…}") && (first != TRAEFIK || !is_selected);
         }
-        if first != TRAEFIK && is_selected && first.bytes().all(|it| it.is_ascii_alphabetic()) {
+
+        if is_selected && is_misspelled_prefix(first) {
             let effect = if is_label(name) { Effect::DropsService } else { Effect::Other("") };
-            if strsim::osa_distance(&first.to_ascii_lowercase(), TRAEFIK) <= 1 {
-                let message =
-                    format!("Traefik does not read a label that starts with {}", code(first));
-                self.faults.push(
-                    Fault::new(Topic::Label, effect, &at(0), message).meant(first, Some(TRAEFIK)),
-                );
-            }
+            let message = format!("Traefik does not read a label that starts with {}", code(first));
+            let fault = Fault::new(Topic::Label, effect, &at(0), message);
+            self.faults.push(fault.meant(first, Some(TRAEFIK)));
         }
+
         if is_label(name) {
             let tree = if is_selected { &mut self.tree } else { &mut self.ignored };
             let node = tree.insert(rest, &at(PREFIX.len()));
@@ -236,39 +238,20 @@ impl Labels {
     fn check_ignored(&mut self) {
         for node in &self.ignored.children {
             if node.is("tls") {
-                self.faults.extend(
-                    node.children
-                        .iter()
-                        .filter(|it| it.is("options") || it.is("certificates"))
-                        .map(only_in_files),
-                );
-                continue;
-            }
-            let fits = |key: &&Key| {
-                node.children.first().map_or(key.is_value(), |it| key.child(&it.name).is_some())
-            };
-            let near =
-                nearest(&node.name, Key::routes().children.iter().filter(fits).map(|it| it.name));
-            let lacks_protocol = Section::OF_LABELS.iter().any(|it| node.is(it.key()));
-            let meant = if lacks_protocol {
-                Some(format!("http.{}", node.name))
-            } else {
-                near.map(str::to_owned)
-            };
-            if meant.is_some() {
-                let message = format!(
-                    "Traefik ignores a label that starts with {}",
-                    code(&format!("{PREFIX}{}", node.name))
-                );
-                self.faults.push(
-                    Fault::new(Topic::Label, Effect::Other(""), &node.name_at, message)
-                        .meant(&node.name, meant.as_deref()),
-                );
+                let of_files =
+                    node.children.iter().filter(|it| it.is("options") || it.is("certificates"));
+                self.faults.extend(of_files.map(only_in_files));
+            } else if let Some(meant) = meant_section(node) {
+                let start = code(&format!("{PREFIX}{}", node.name));
+                let message = format!("Traefik ignores a label that starts with {start}");
+                let fault = Fault::new(Topic::Label, Effect::Other(""), &node.name_at, message);
+                self.faults.push(fault.meant(&node.name, Some(&meant)));
             }
         }
     }
 
-    fn check_versions(&mut self, version: Version) {
+    /// Finds labels that only Traefik 1 reads.
+    fn check_version_1(&mut self, version: Version) {
         let old =
             self.ignored.children.iter().find(|node| OF_VERSION_1.iter().any(|it| node.is(it)));
         if let Some((old, major)) = old.zip(version.major()) {
@@ -281,25 +264,29 @@ impl Labels {
                 "replace them with labels such as `traefik.http.routers.NAME.rule`"
             }));
         }
-        if let Some((docker, swarm)) = self.tree.child("docker").zip(self.tree.child("swarm")) {
-            let message = "Traefik ignores this service because it has `traefik.docker` and `traefik.swarm` labels";
-            let mut fault =
-                Fault::new(Topic::MixedLabels, Effect::DropsService, &docker.name_at, message);
-            fault.related = Some((swarm.name_at.place.span, "the other provider".to_owned()));
-            let fault = if docker.children.iter().any(|it| swarm.has(&it.name)) {
-                fault.help("remove the `traefik.docker` label")
-            } else {
-                fault
-                    .meant(&docker.name, Some("swarm"))
-                    .help("replace `traefik.docker` with `traefik.swarm`")
-            };
-            let is_sure = version.is_since([3, 3, 0]);
-            self.faults.push(fault.only(if is_sure {
-                Certainty::ForThisProxy
-            } else {
-                Certainty::Likely
-            }));
-        }
+    }
+
+    /// Finds labels for both the Docker and the Swarm provider.
+    fn check_mixed_providers(&mut self, version: Version) {
+        let Some((docker, swarm)) = self.tree.child("docker").zip(self.tree.child("swarm")) else {
+            return;
+        };
+
+        let message = "Traefik ignores this service because it has `traefik.docker` and `traefik.swarm` labels";
+        let mut fault =
+            Fault::new(Topic::MixedLabels, Effect::DropsService, &docker.name_at, message);
+        fault.related = Some((swarm.name_at.place.span, "the other provider".to_owned()));
+        let fault = if docker.children.iter().any(|it| swarm.has(&it.name)) {
+            fault.help("remove the `traefik.docker` label")
+        } else {
+            fault
+                .meant(&docker.name, Some("swarm"))
+                .help("replace `traefik.docker` with `traefik.swarm`")
+        };
+
+        let certainty =
+            if version.is_since([3, 3, 0]) { Certainty::ForThisProxy } else { Certainty::Likely };
+        self.faults.push(fault.only(certainty));
     }
 
     /// Whether no label is meant for Traefik.
@@ -383,6 +370,27 @@ impl Labels {
             && !self.objects(Section::Routers).all(leads_elsewhere)
             && !self.objects(Section::Services).any(|it| it.node.has("loadbalancer.server.url"))
     }
+}
+
+/// Whether the first word of a label differs from `traefik` only in its case, or by one typo.
+fn is_misspelled_prefix(word: &str) -> bool {
+    word != TRAEFIK
+        && word.bytes().all(|it| it.is_ascii_alphabetic())
+        && strsim::osa_distance(&word.to_ascii_lowercase(), TRAEFIK) <= 1
+}
+
+/// Returns what the word after `traefik.` in an ignored label was probably meant to be.
+fn meant_section(node: &Node) -> Option<String> {
+    let lacks_protocol = Section::OF_LABELS.iter().any(|it| node.is(it.key()));
+    if lacks_protocol {
+        return Some(format!("http.{}", node.name));
+    }
+
+    let fits = |key: &&Key| {
+        node.children.first().map_or(key.is_value(), |it| key.child(&it.name).is_some())
+    };
+    let candidates = Key::routes().children.iter().filter(fits).map(|it| it.name);
+    nearest(&node.name, candidates).map(str::to_owned)
 }
 
 fn leads_elsewhere(router: Object) -> bool {

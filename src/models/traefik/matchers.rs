@@ -53,8 +53,8 @@ pub(crate) fn names(
     let table = if protocol == Protocol::Http { HTTP } else { TCP };
     table
         .iter()
-        .filter(move |it| it.1.zip(syntax).is_none_or(|it| it.0 == it.1))
-        .map(|it| (it.0, it.2))
+        .filter(move |(_, only_in, ..)| only_in.is_none() || syntax.is_none() || *only_in == syntax)
+        .map(|&(name, _, least, _)| (name, least))
 }
 
 /// Returns the major version whose syntax a router has, if that is known.
@@ -78,6 +78,7 @@ impl Requests {
         }) {
             return None;
         }
+
         Some(Self {
             host: self.host.clone().or_else(|| other.host.clone()),
             host_pattern: self.host_pattern.clone().or_else(|| other.host_pattern.clone()),
@@ -92,38 +93,43 @@ impl Requests {
     /// Returns the alternatives of an expression, except those with a matcher and a value that `misses` accepts.
     fn of(expression: &Expression, misses: &dyn Fn(&str, &str) -> bool) -> Vec<Self> {
         let of = |it: &Expression| Self::of(it, misses);
-        let other = Self { has_condition: true, ..Self::default() };
         match expression {
-            Expression::Not(_) => vec![other],
+            Expression::Not(_) => vec![Self { has_condition: true, ..Self::default() }],
             Expression::Any(any) => any.iter().flat_map(of).take(MAX_ALTERNATIVES).collect(),
             Expression::All(all) => all
                 .iter()
                 .map(of)
-                .reduce(|ones, others| {
-                    let pairs =
-                        ones.iter().flat_map(|one| others.iter().filter_map(|it| one.and(it)));
-                    pairs.take(MAX_ALTERNATIVES).collect()
-                })
+                .reduce(|ones, others| Self::both(&ones, &others))
                 .unwrap_or_default(),
             Expression::Call(Call { name, values }) => {
                 let values = values.iter().take(MAX_ALTERNATIVES).filter(|it| !misses(name, it));
                 let name = name.to_ascii_lowercase();
-                let one = |value: &String| match (name.as_str(), value.as_str()) {
-                    ("hostsni", "*") | ("pathprefix", "/") => Self::default(),
-                    ("host" | "hostheader" | "hostsni", _) => {
-                        Self { host: Some(value.clone()), ..Self::default() }
-                    }
-                    ("hostregexp" | "hostsniregexp", _) => {
-                        Self { host_pattern: Some(value.clone()), ..other.clone() }
-                    }
-                    ("pathprefix", _) => Self { path: Some(value.clone()), ..Self::default() },
-                    ("path", path) if path != "/" => {
-                        Self { path: Some(value.clone()), ..other.clone() }
-                    }
-                    _ => Self { has_client_filter: name == "clientip", ..other.clone() },
-                };
-                values.map(one).collect()
+                values.map(|value| Self::of_matcher(&name, value)).collect()
             }
+        }
+    }
+
+    /// Returns the alternatives that match one of `ones` and one of `others`.
+    fn both(ones: &[Self], others: &[Self]) -> Vec<Self> {
+        let pairs = ones.iter().flat_map(|one| others.iter().filter_map(|it| one.and(it)));
+        pairs.take(MAX_ALTERNATIVES).collect()
+    }
+
+    /// Returns the requests that one value of a matcher selects. Its `name` is in lowercase.
+    fn of_matcher(name: &str, value: &str) -> Self {
+        let all = Self::default();
+        let some = Self { has_condition: true, ..Self::default() };
+        match (name, value) {
+            ("hostsni", "*") | ("pathprefix", "/") => all,
+            ("host" | "hostheader" | "hostsni", host) => {
+                Self { host: Some(host.to_owned()), ..all }
+            }
+            ("hostregexp" | "hostsniregexp", pattern) => {
+                Self { host_pattern: Some(pattern.to_owned()), ..some }
+            }
+            ("pathprefix", path) => Self { path: Some(path.to_owned()), ..all },
+            ("path", path) if path != "/" => Self { path: Some(path.to_owned()), ..some },
+            _ => Self { has_client_filter: name == "clientip", ..some },
         }
     }
 }
@@ -163,18 +169,16 @@ pub(super) fn check(router: Object, proxy: Option<&Proxy>) -> Option<Fault> {
             );
         }
     };
+
     let faults = expression.calls().into_iter().filter_map(|it| judge.call(it));
     let Some(fault) = faults.min_by_key(|it| !it.is_outage()) else {
-        let fault = || {
-            Fault::new(
-                Topic::Rule,
-                NO_MATCH,
-                judge.at,
-                "no request has both hosts of this Traefik rule",
-            )
-        };
-        return router.requests().is_empty().then(|| fault().help("join the hosts with `||`"));
+        if !router.requests().is_empty() {
+            return None;
+        }
+        let fault = judge.misses("no request has both hosts of this Traefik rule".to_owned());
+        return Some(fault.help("join the hosts with `||`"));
     };
+
     // Options that were not read can select the old syntax.
     let may_be_old = judge.syntax == Some(3) && proxy.is_some_and(|it| it.is_open);
     let is_doubtful = may_be_old && fault.certainty == Certainty::ForThisProxy;
@@ -202,6 +206,22 @@ impl<'a> Judge<'a> {
         Fault::new(Topic::Rule, NO_MATCH, self.at, message)
     }
 
+    /// Returns the names of the matchers that the router can use.
+    fn known_names(&self) -> impl Iterator<Item = &'static str> {
+        names(self.router.protocol, self.syntax).map(|(name, _)| name)
+    }
+
+    /// Starts the fault of a matcher that the router cannot use.
+    fn no_such_matcher(&self, name: &str) -> Fault {
+        let version = self.syntax.map(|it| format!(" {it}")).unwrap_or_default();
+        let scope = if self.router.protocol == Protocol::Tcp { " for TCP routers" } else { "" };
+        self.disables(format!("Traefik{version} has no matcher {}{scope}", code(name)))
+            .help(format!("use one of {}", listed(self.known_names())))
+            .meant(name, nearest(name, self.known_names()))
+            .in_known_part()
+    }
+
+    /// Returns the fault of one matcher in a rule.
     fn call(&self, Call { name, values }: &Call) -> Option<Fault> {
         let table = if self.router.protocol == Protocol::Http { HTTP } else { TCP };
         // Traefik also reads `pathprefix`, `PATHPREFIX` and `Pathprefix`, but no other mix of cases.
@@ -209,23 +229,23 @@ impl<'a> Judge<'a> {
             !name.contains(char::is_lowercase) || !name.chars().skip(1).any(char::is_uppercase);
         let row = table
             .iter()
-            .find(|it| it.0 == *name || has_one_case && it.0.eq_ignore_ascii_case(name));
-        let known = || names(self.router.protocol, self.syntax).map(|it| it.0);
-        let version = || self.syntax.map(|it| format!(" {it}")).unwrap_or_default();
-        let Some(&(name, _, least, most)) = row.filter(|row| known().any(|it| it == row.0)) else {
-            let scope = if self.router.protocol == Protocol::Tcp { " for TCP routers" } else { "" };
-            let fault =
-                self.disables(format!("Traefik{} has no matcher {}{scope}", version(), code(name)));
-            let fault = fault
-                .help(format!("use one of {}", listed(known())))
-                .meant(name, nearest(name, known()));
-            let fault = match row {
-                Some(_) => fault.only(Certainty::ForThisProxy),
-                None if self.version.is_known() => fault,
-                None => fault.unless_added_in(self.version, Certainty::Likely),
-            };
-            return Some(fault.in_known_part());
-        };
+            .find(|(own, ..)| own == name || has_one_case && own.eq_ignore_ascii_case(name));
+
+        match row {
+            Some(&(name, _, least, most)) if self.known_names().any(|it| it == name) => {
+                self.values(name, values, least, most)
+            }
+            // Only the other syntax has it.
+            Some(_) => Some(self.no_such_matcher(name).only(Certainty::ForThisProxy)),
+            None if self.version.is_known() => Some(self.no_such_matcher(name)),
+            None => {
+                Some(self.no_such_matcher(name).unless_added_in(self.version, Certainty::Likely))
+            }
+        }
+    }
+
+    /// Returns the fault in the `values` of a matcher that takes from `least` to `most` of them.
+    fn values(&self, name: &str, values: &[String], least: usize, most: usize) -> Option<Fault> {
         if values.len() < least || values.iter().any(String::is_empty) {
             let help = if least == 1 {
                 "put a value between its backticks"
@@ -236,6 +256,7 @@ impl<'a> Judge<'a> {
                 self.disables(format!("Traefik's matcher `{name}` lacks a value")).help(help),
             );
         }
+
         if self.syntax == Some(3) && values.len() > most {
             let each = values.chunks(most).map(|it| format!("{name}(`{}`)", it.join("`, `")));
             let help = format!("write {}", advice(&each.collect::<Vec<_>>().join(" || ")));
@@ -244,6 +265,7 @@ impl<'a> Judge<'a> {
                 .disables(format!("Traefik 3 does not accept {} values in `{name}`", values.len()));
             return Some(fault.help(help).only(Certainty::ForThisProxy).in_known_part());
         }
+
         // The first of two values is the name of a header or a parameter.
         let values = values.iter().skip(usize::from(most == 2 && name != "Query"));
         values.filter(|it| !has_unknown_part(it)).find_map(|it| self.value(name, it))
@@ -252,6 +274,7 @@ impl<'a> Judge<'a> {
     fn value(&self, name: &str, value: &str) -> Option<Fault> {
         let has_pattern = has_named_pattern(value) && !name.starts_with("Header");
         let shown = || code(value);
+
         let fault = match (name, self.syntax) {
             ("ClientIP", _) if !is_range(value) => self
                 .disables(format!("Traefik cannot read {} as a range of addresses", shown()))
@@ -289,6 +312,7 @@ impl<'a> Judge<'a> {
                 self.disables(format!("Traefik accepts only ASCII in the host {}", code(host)));
             return Some(fault.help("write the host in Punycode, which starts with `xn--`"));
         }
+
         if is_tcp && host != "*" && !self.router.may_have("tls") {
             let fault = self.disables(format!(
                 "router {} needs TLS to match {}",
@@ -299,6 +323,7 @@ impl<'a> Judge<'a> {
                 "add the option `tls` to the router, or match every host with ``HostSNI(`*`)``",
             ));
         }
+
         let help = match host {
             "*" if is_tcp => return None,
             _ if host.contains('*') && self.version.is_before([3, 6, 10]) => {

@@ -12,7 +12,7 @@ use crate::models::calls::config::traefik::tree::{
 use crate::models::subject::Subject;
 use crate::models::traefik::complete::{is_separate_router, service_of};
 use crate::models::traefik::fault::{Certainty, Effect, Fault, Topic};
-use crate::models::traefik::labels::Section;
+use crate::models::traefik::labels::{Object, Section};
 use crate::models::traefik::select::Selection;
 use crate::models::traefik::values::is_zero;
 use crate::models::traefik::view::{Definition, Entry, View};
@@ -25,6 +25,14 @@ impl Entry {
     /// Whether a text of its labels is the same in every deploy.
     pub(super) fn is_fixed(&self, at: &Location, stack: &Stack) -> bool {
         !at.place.is_interpolated() || self.stack.is_none() && is_certain(at.place, stack)
+    }
+
+    /// Whether the proxy certainly gets a definition of its labels, with the values that we see.
+    fn certainly_defines(&self, node: &Node, stack: &Stack) -> bool {
+        self.is_tied
+            && self.selection == Selection::Read
+            && !self.is_dropped()
+            && node.all().iter().all(|it| it.is_unknown() || self.is_fixed(&it.value_at, stack))
     }
 }
 
@@ -49,20 +57,26 @@ fn difference(one: Definition, other: Definition) -> Option<String> {
         // The servers of both are joined.
         _ if path.starts_with("loadbalancer.server.") || is_router && *path == "service" => false,
         (Some(one), Some(other)) => !has_same_value(one, other),
-        (Some(it), None) | (None, Some(it)) => {
-            let is_default = it.key.is_some_and(|key| {
-                key.has_default || key.kind == Type::Section || key.name != "*" && is_zero(it)
-            });
-            !is_default && !it.is_unknown() && !has_unknown_part(path)
+        (Some(only), None) | (None, Some(only)) => {
+            !may_be_default(only) && !only.is_unknown() && !has_unknown_part(path)
         }
         (None, None) => false,
     };
-    own.keys().chain(others.keys()).find(differs).cloned().or_else(|| {
-        let own = service_of(one.object, one.entry.map(|it| &*it.labels))?;
-        let others = service_of(other.object, other.entry.map(|it| &*it.labels))?;
-        let differs =
-            is_router && own != others && !has_unknown_part(own) && !has_unknown_part(others);
-        differs.then(|| "service".to_owned())
+    if let Some(path) = own.keys().chain(others.keys()).find(differs) {
+        return Some(path.clone());
+    }
+
+    // A router can get its service without naming it.
+    let own = service_of(one.object, one.entry.map(|it| &*it.labels))?;
+    let others = service_of(other.object, other.entry.map(|it| &*it.labels))?;
+    let differs = is_router && own != others && !has_unknown_part(own) && !has_unknown_part(others);
+    differs.then(|| "service".to_owned())
+}
+
+/// Whether leaving a key out may give it the same value.
+fn may_be_default(node: &Node) -> bool {
+    node.key.is_some_and(|key| {
+        key.has_default || key.kind == Type::Section || key.name != "*" && is_zero(node)
     })
 }
 
@@ -85,28 +99,31 @@ fn is_mix(one: &Entry, other: &Entry, name: &str) -> bool {
 pub(super) fn check(own: Definition, view: &View, stack: &Stack, is_report: bool) -> Option<Fault> {
     let entry = own.entry?;
     let object = own.object;
-    let counts = |it: &Definition| {
-        !it.object.is_open
-            && it.entry.is_some_and(|entry| {
-                entry.is_active() && entry.is_fixed(&it.object.node.name_at, stack)
-            })
+    let counts = |Definition { object, entry }: Definition| {
+        !object.is_open
+            && entry.is_some_and(|it| it.is_active() && it.is_fixed(&object.node.name_at, stack))
     };
+    if has_unknown_part(object.name()) {
+        return None;
+    }
+
     let mut is_later = false;
-    let others = view
-        .named(object.protocol, object.section, object.name())
-        .take(MAX_COMPARED)
-        .filter(|it| {
-            is_later |= it.id() == own.id();
-            let is_left = is_report && is_later && it.entry.is_some_and(|it| it.stack.is_none());
-            it.id() != own.id()
-                && !is_left
-                && counts(it)
-                && counts(&own)
-                && !has_unknown_part(object.name())
-        });
-    others.filter_map(|other| conflict(own, entry, other, stack)).min_by_key(|it| !it.is_outage())
+    let mut conflicts = Vec::new();
+    for other in view.named(object.protocol, object.section, object.name()).take(MAX_COMPARED) {
+        if other.id() == own.id() {
+            is_later = true;
+            continue;
+        }
+        let reports_itself =
+            is_report && is_later && other.entry.is_some_and(|it| it.stack.is_none());
+        if !reports_itself && counts(other) && counts(own) {
+            conflicts.extend(conflict(own, entry, other, stack));
+        }
+    }
+    conflicts.into_iter().min_by_key(|it| !it.is_outage())
 }
 
+/// Returns the fault of a definition in `entry`, if it differs from the `other` or mixes two programs with it.
 fn conflict(own: Definition, entry: &Entry, other: Definition, stack: &Stack) -> Option<Fault> {
     let object = own.object;
     let holder = other.entry?;
@@ -118,55 +135,56 @@ fn conflict(own: Definition, entry: &Entry, other: Definition, stack: &Stack) ->
         }
         (None, _) => return None,
     };
-    let noun = object.section.noun();
-    let owner = if object.section == Section::Services { "Traefik " } else { "" };
-    let what = format!("the {owner}{noun} {}", code(object.name()));
-    let message = match (&holder.stack, &key) {
-        (Some(name), _) => format!("the stack {} also defines {what}", code(name)),
-        (None, Some(_)) => format!(
-            "{} and {} define {what} differently",
-            code(&holder.service),
-            code(&entry.service)
-        ),
-        (None, None) => {
-            format!("{} and {} both define {what}", code(&holder.service), code(&entry.service))
-        }
-    };
-    let reason =
-        key.map(|it| format!("; Traefik discards both, because they differ in {}", code(&it)));
-    let users = if object.section == Section::Routers {
-        ""
-    } else {
-        ", also where routers in labels or files name it"
-    };
-    let mut routers = entry.labels.of_protocol(object.protocol, Section::Routers);
-    let help = match routers.find(|it| it.node.has("rule")) {
-        // Under a new name, this stray label would be a router without a rule.
-        Some(meant) if object.section == Section::Routers && !object.node.has("rule") => {
-            let name = code(meant.name());
-            if is_separate_router(object, meant) {
-                format!(
-                    "use a different name for each router, and add a `rule`, such as that of {name}"
-                )
-            } else {
-                format!("use the name {name} here also")
-            }
-        }
-        _ => format!("use a different name for each {noun}{users}{}", reason.unwrap_or_default()),
-    };
+
+    let message = conflict_message(object, entry, holder, key.is_some());
+    let help = conflict_help(object, entry, key.as_deref());
     let fault = Fault::new(Topic::Conflict, effect, object.at(), message).help(help);
-    let is_sure =
-        [(entry, object.node), (holder, other.object.node)].iter().all(|(entry, node)| {
-            entry.is_tied
-                && entry.selection == Selection::Read
-                && !entry.is_dropped()
-                && node
-                    .all()
-                    .iter()
-                    .all(|it| it.is_unknown() || entry.is_fixed(&it.value_at, stack))
-        });
+
+    let is_sure = entry.certainly_defines(object.node, stack)
+        && holder.certainly_defines(other.object.node, stack);
+    let noun = object.section.noun();
     let claim = format!("{noun} {} {}", object.protocol.key(), object.name().to_ascii_lowercase());
     Some(between(fault, claim, other, stack).only_if(!is_sure, Certainty::Likely))
+}
+
+/// Says that `holder` also defines an object of `entry`.
+fn conflict_message(object: Object, entry: &Entry, holder: &Entry, is_different: bool) -> String {
+    let owner = if object.section == Section::Services { "Traefik " } else { "" };
+    let what = format!("the {owner}{} {}", object.section.noun(), code(object.name()));
+    let both = format!("{} and {}", code(&holder.service), code(&entry.service));
+
+    match &holder.stack {
+        Some(name) => format!("the stack {} also defines {what}", code(name)),
+        None if is_different => format!("{both} define {what} differently"),
+        None => format!("{both} both define {what}"),
+    }
+}
+
+/// Returns the help for a conflict. `key` is one in which the definitions differ.
+fn conflict_help(object: Object, entry: &Entry, key: Option<&str>) -> String {
+    let is_router = object.section == Section::Routers;
+    let mut routers = entry.labels.of_protocol(object.protocol, Section::Routers);
+
+    // Under a new name, this stray label would be a router without a rule.
+    if is_router
+        && !object.node.has("rule")
+        && let Some(meant) = routers.find(|it| it.node.has("rule"))
+    {
+        let name = code(meant.name());
+        return if is_separate_router(object, meant) {
+            format!(
+                "use a different name for each router, and add a `rule`, such as that of {name}"
+            )
+        } else {
+            format!("use the name {name} here also")
+        };
+    }
+
+    let noun = object.section.noun();
+    let users = if is_router { "" } else { ", also where routers in labels or files name it" };
+    let reason =
+        key.map(|it| format!("; Traefik discards both, because they differ in {}", code(it)));
+    format!("use a different name for each {noun}{users}{}", reason.unwrap_or_default())
 }
 
 /// Adds the other side to a conflict about `claim`.

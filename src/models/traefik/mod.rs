@@ -9,7 +9,7 @@
 //! | decode | [`labels`], [`decode`] | whether each key exists, and its value has the right type |
 //! | complete | [`complete`] | whether each service has a port, and each router a service and a rule |
 //! | merge | [`merge`] | whether definitions of one name agree |
-//! | resolve | [`resolve`] | what each name refers to |
+//! | resolve | [`resolve`], [`unresolved`] | what each name refers to |
 //! | build | [`values`], [`matchers`], [`shadow`] | whether values and rules can work |
 //!
 //! Each step leaves [`fault`]s, which the rules report by their [`Topic`]. [`table`] has the views of all proxies
@@ -39,8 +39,9 @@ pub(crate) mod side;
 mod startup;
 pub(crate) mod tables;
 mod template;
+mod unresolved;
 mod values;
-mod version;
+pub(crate) mod version;
 pub(crate) mod view;
 
 pub(crate) use crate::models::calls::config::traefik::tree::{Location, Node};

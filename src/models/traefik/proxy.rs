@@ -74,49 +74,71 @@ impl Proxy {
         builds: &Builds,
         disk: &dyn Files,
     ) -> Self {
-        let is_built = stack.images.is_built(service)
-            || builds.of(text(service.image.as_ref())).next().is_some();
-        let is_stock = known(service).is_some_and(|it| !it.is_copy()) && !is_built;
-        let version = Version::of(text(service.image.as_ref()));
-        let is_default_tag = version.major().is_some()
-            && service.image.iter().any(|it| !is_certain(it.place, stack));
-        let is_doubtful = !is_stock || is_default_tag;
-        let mut own =
-            Self { service: service.clone(), version, is_stock, is_doubtful, ..Self::default() };
-        own.is_on_named_default = service.networks.is_empty()
-            && network(stack, "default")
-                .is_some_and(|it| it.external.is_some() || it.value.name.is_some());
-        own.has_unknown_flag = has_unknown_option(service);
-        if version.major() == Some(1) {
+        let mut own = Self::of_service(service, stack, builds);
+        if own.version.major() == Some(1) {
             own.is_open = true;
             return own;
         }
+
         let flags = Written::of_command(service);
         own.is_stock &= !flags.is_wrapped;
         own.is_doubtful |= flags.is_wrapped;
+
         let container = Container::of(service, own.is_stock, stack, builds, disk);
         let written = own.choose_source(flags, &container);
         own.decode(written);
         own.read_routes(&container);
         own.faults.extend(startup::check(&own));
-        // A variable with a default can select a provider, or name an entry point.
-        let mut selectors =
-            ["entrypoints", "providers"].into_iter().flat_map(|it| own.options.below(it));
-        let is_assumed = selectors
-            .any(|it| !it.name_at.place.is_unset() && !is_certain(it.name_at.place, stack));
-        for fault in &mut own.faults {
+
+        own.finish_faults();
+        own.is_doubtful |= own.has_assumed_names(stack);
+        own
+    }
+
+    /// Returns what is known about a proxy before its options are read.
+    fn of_service(service: &Named<Service>, stack: &Stack, builds: &Builds) -> Self {
+        let image = text(service.image.as_ref());
+        let is_built = stack.images.is_built(service) || builds.of(image).next().is_some();
+        let is_stock = known(service).is_some_and(|it| !it.is_copy()) && !is_built;
+
+        let version = Version::of(image);
+        let is_default_tag = version.major().is_some()
+            && service.image.iter().any(|it| !is_certain(it.place, stack));
+        let is_on_named_default = service.networks.is_empty()
+            && network(stack, "default")
+                .is_some_and(|it| it.external.is_some() || it.value.name.is_some());
+
+        Self {
+            service: service.clone(),
+            version,
+            is_stock,
+            is_doubtful: !is_stock || is_default_tag,
+            is_on_named_default,
+            has_unknown_flag: has_unknown_option(service),
+            ..Self::default()
+        }
+    }
+
+    /// Whether a variable with a default selects a provider, or names an entry point.
+    fn has_assumed_names(&self, stack: &Stack) -> bool {
+        let mut names =
+            ["entrypoints", "providers"].into_iter().flat_map(|it| self.options.below(it));
+        names.any(|it| !it.name_at.place.is_unset() && !is_certain(it.name_at.place, stack))
+    }
+
+    /// Gives the faults their service, and makes those less certain that the running proxy may not have.
+    fn finish_faults(&mut self) {
+        for fault in &mut self.faults {
             // Older releases parse their files more leniently.
-            let is_lenient = version.is_before([2, 3, 0])
+            let is_lenient = self.version.is_before([2, 3, 0])
                 && (fault.topic == Topic::File || fault.effect == Effect::DropsFile);
             let may_be_edited =
                 fault.topic == Topic::Value && fault.at.file().is_some_and(|it| !it.is_final);
-            if own.is_doubtful || is_lenient || may_be_edited {
+            if self.is_doubtful || is_lenient || may_be_edited {
                 fault.certainty = fault.certainty.min(Certainty::Likely);
             }
-            fault.service.clone_from(&service.name.value);
+            fault.service.clone_from(&self.service.name.value);
         }
-        own.is_doubtful |= is_assumed;
-        own
     }
 
     /// Returns the options of the file, else of the command, else of the variables.
@@ -124,47 +146,57 @@ impl Proxy {
         let mut variables = Written::of_variables(&self.service);
         let has_flags = !flags.tree.children.is_empty() || !flags.faults.is_empty();
         let named = flags.tree.children.extract_if(.., |it| it.is("configfile")).last();
-        let file = self.find_file(named.as_ref(), container);
-        self.options_file = file.as_ref().map(|(path, _)| path.clone());
-        self.form = match &file {
-            Some((path, _)) => Form::of_file(path),
-            None if has_flags || variables.tree.children.is_empty() => Form::Flag,
-            None => Form::Variable,
-        };
-        let reason = match &file {
-            Some((path, _)) => format!("because it reads {}", code(path)),
-            None => "because its command has options".to_owned(),
-        };
-        let mut ignore = |node: Option<&Node>, what: &str, help: &str| {
-            let message = format!("Traefik ignores {what} {reason}");
-            let fault = |it: &Node| {
-                Fault::new(Topic::IgnoredOptions, Effect::Other(""), &it.name_at, message)
-            };
-            self.faults.extend(node.map(|it| fault(it).help(help)));
-        };
-        if file.is_some() || has_flags {
-            let first =
-                variables.tree.children.iter().find(|it| Key::options().child(&it.name).is_some());
-            ignore(
-                first,
-                "its `TRAEFIK_` variables",
-                "move the options that you need to the others, and remove the variables",
-            );
+
+        if let Some((path, tree)) = self.find_file(named.as_ref(), container) {
+            let reason = format!("because it reads {}", code(&path));
+            self.report_ignored_variables(&variables.tree, &reason);
+            self.report_ignored_flags(flags, &reason);
+            self.form = Form::of_file(&path);
+            self.options_file = Some(path);
+            return self.options_of_file(tree);
         }
-        let Some((_, tree)) = file else {
-            // Without any option, they must come from the image.
-            let is_empty = flags.tree.children.is_empty() && variables.tree.children.is_empty();
-            self.is_open |= flags.is_open || is_empty && !self.is_stock;
-            self.drop_other_releases(&mut variables.tree);
-            return if has_flags { flags } else { variables };
-        };
-        ignore(
-            flags.tree.children.first(),
-            "the options in its command",
-            "move the options that you need into the file; if that is a config, it needs a new name",
-        );
+
+        // Without any option, they must come from the image.
+        let has_variables = !variables.tree.children.is_empty();
+        let is_empty = flags.tree.children.is_empty() && !has_variables;
+        self.is_open |= flags.is_open || is_empty && !self.is_stock;
+        self.form = if has_flags || !has_variables { Form::Flag } else { Form::Variable };
+
+        if has_flags {
+            self.report_ignored_variables(&variables.tree, "because its command has options");
+            return flags;
+        }
+        self.drop_other_releases(&mut variables.tree);
+        variables
+    }
+
+    /// Reports the first of the `variables` that is an option. `reason` says which source replaces them.
+    fn report_ignored_variables(&mut self, variables: &Node, reason: &str) {
+        let is_option = |it: &&Node| Key::options().child(&it.name).is_some();
+        let Some(first) = variables.children.iter().find(is_option) else { return };
+
+        let message = format!("Traefik ignores its `TRAEFIK_` variables {reason}");
+        let help = "move the options that you need to the others, and remove the variables";
+        let fault = Fault::new(Topic::IgnoredOptions, Effect::Other(""), &first.name_at, message);
+        self.faults.push(fault.help(help));
+    }
+
+    /// Reports that a file replaces the `flags`, and those of their faults that apply nevertheless.
+    fn report_ignored_flags(&mut self, flags: Written, reason: &str) {
+        if let Some(first) = flags.tree.children.first() {
+            let message = format!("Traefik ignores the options in its command {reason}");
+            let help = "move the options that you need into the file; if that is a config, it needs a new name";
+            let fault =
+                Fault::new(Topic::IgnoredOptions, Effect::Other(""), &first.name_at, message);
+            self.faults.push(fault.help(help));
+        }
+
         self.faults.extend(startup::removed_flags(&flags.tree, self.version));
         self.faults.extend(flags.faults.into_iter().filter(|it| it.topic == Topic::Option));
+    }
+
+    /// Returns the options that Traefik takes from the tree of its file, which is `None` if that was not read.
+    fn options_of_file(&mut self, tree: Option<Node>) -> Written {
         let Some(mut tree) = tree else { return Written { is_open: true, ..Written::default() } };
         self.drop_other_releases(&mut tree);
         self.drop_other_sections(&mut tree, &Key::options().names);
@@ -180,32 +212,34 @@ impl Proxy {
         let usual = ["/etc/traefik/traefik", "/root/.config/traefik", TRAEFIK];
         let usual =
             usual.iter().flat_map(|it| ENDINGS.map(|ending| (format!("{it}{ending}"), false)));
+        let named = named.map(|it| (it.written().to_owned(), true));
+
         let mut possible = None;
-        for (path, is_named) in
-            named.map(|it| (it.written().to_owned(), true)).into_iter().chain(usual)
-        {
+        for (path, is_named) in named.into_iter().chain(usual) {
             let path = self.absolute(&path);
-            match container.read(&path, Input::Options) {
+            let tree = match container.read(&path, Input::Options) {
+                Content::Read(tree) => Some(*tree),
                 Content::Refused(fault) => {
                     self.faults.push(*fault);
-                    self.files.push(path.clone());
-                    return Some((path, None));
+                    None
                 }
-                Content::Read(tree) => {
-                    self.files.push(path.clone());
-                    return Some((path, Some(*tree)));
+                Content::Absent if !is_named || self.is_stock && !has_unknown_part(&path) => {
+                    continue;
                 }
-                Content::Absent if !is_named || self.is_stock && !has_unknown_part(&path) => {}
                 Content::Possible if !is_named => {
-                    _ = possible.get_or_insert(path.replace(ENDINGS[0], ENDINGS[2]));
+                    possible.get_or_insert(path.replace(ENDINGS[0], ENDINGS[2]));
+                    continue;
                 }
                 _ => {
-                    self.files.push(path.clone());
                     self.unread.push(path.clone());
-                    return Some((path, None));
+                    None
                 }
-            }
+            };
+            self.files.push(path.clone());
+            return Some((path, tree));
         }
+
+        // A mounted directory that we cannot see may have the file.
         self.is_open |= possible.is_some();
         self.is_doubtful |= possible.is_some();
         self.unread.extend(possible);
@@ -238,17 +272,13 @@ impl Proxy {
         let is_other =
             |node: &mut Node| !known.iter().any(|it| node.is(it)) && !has_unknown_part(&node.name);
         let others: Vec<_> = tree.children.extract_if(.., is_other).collect();
+
         for node in others.iter().filter(|it| !it.children.is_empty()) {
             let message = format!("Traefik ignores the section {} of its file", code(&node.name));
             let fault =
                 Fault::new(Topic::IgnoredOptions, Effect::Other(""), &node.name_at, message);
             if ROUTES.iter().any(|it| node.is(it)) {
-                // One file can have both the options and the routes.
-                let source = tree.below("providers.file").iter().map(Node::written);
-                let mut source = source.map(|it| self.absolute(it));
-                if !source.any(|start| {
-                    has_unknown_part(&start) || self.files.iter().any(|it| it.starts_with(&start))
-                }) {
+                if !self.may_load_itself_as_routes(tree) {
                     self.faults.push(fault.help(if tree.has("providers.file") {
                         "move it to the routes that `providers.file` names"
                     } else {
@@ -261,10 +291,19 @@ impl Proxy {
         }
     }
 
+    /// Whether the file provider in these `options` may name their own file. One file can have both options and routes.
+    fn may_load_itself_as_routes(&self, options: &Node) -> bool {
+        let mut sources =
+            options.below("providers.file").iter().map(|it| self.absolute(it.written()));
+        sources.any(|source| {
+            has_unknown_part(&source) || self.files.iter().any(|it| it.starts_with(&source))
+        })
+    }
+
     fn decode(&mut self, Written { mut tree, mut faults, is_open, is_wrapped }: Written) {
         let is_old = |node: &&Node| OF_VERSION_1.iter().any(|it| node.is(it));
         if let Some(old) = tree.children.iter().find(is_old) {
-            if let Some(major) = self.version.major().filter(|_| !is_wrapped) {
+            if !is_wrapped && let Some(major) = self.version.major() {
                 let message = format!("Traefik {major} does not start with options of version 1");
                 let fault = Fault::new(Topic::Option, Effect::DoesNotStart, &old.name_at, message);
                 self.faults.push(
@@ -274,15 +313,19 @@ impl Proxy {
             self.is_open = true;
             return;
         }
+
         let decoded = decode(&mut tree, Input::Options, self.version);
         faults.extend(decoded.faults);
         // What is missing because of a wrong key is no second fault.
         self.is_open |=
             is_open || decoded.is_open || faults.iter().any(|it| it.topic == Topic::Option);
-        self.faults.extend(faults.into_iter().filter(|_| !is_wrapped));
+        if !is_wrapped {
+            self.faults.extend(faults);
+        }
         self.options = tree;
     }
 
+    /// Reads the file or the directory that the file provider names.
     fn read_routes(&mut self, container: &Container) {
         self.has_all_routes = !self.is_open;
         let directory = self.options.filled("providers.file.directory");
@@ -292,52 +335,67 @@ impl Proxy {
             return;
         };
         let path = self.absolute(option.written());
-        let before = self.unread.len();
-        let is_visible = self.is_stock && !option.is_unknown();
-        let mut paths = vec![path.clone()];
+        let unread_before = self.unread.len();
+
         let mut faults = Vec::new();
         let mut note = None;
         if directory.is_some() {
             let listing = container.list(&path);
-            paths = Vec::from_iter(listing.paths);
             note = Some(format!("Traefik loads no file of the directory {}.", code(&path)));
-            if listing.is_open || !is_visible {
+            if listing.is_open || !self.shows_all_files_of(&option) {
                 self.unread.push(path);
             }
-        }
-        for path in paths {
-            match container.read(&path, Input::Routes) {
-                Content::Refused(fault) => {
-                    // What is missing because of it is no second fault.
-                    self.has_all_routes = false;
-                    faults.push(*fault);
-                }
-                Content::Read(mut tree) => {
-                    self.drop_other_sections(&mut tree, &ROUTES);
-                    let decoded = decode(&mut tree, Input::Routes, self.version);
-                    self.has_all_routes &= !decoded.is_open;
-                    faults.extend(decoded.faults);
-                    self.routes.push(*tree);
-                }
-                Content::Absent if is_visible => {
-                    let message = format!("Traefik's container has no file {}", code(&path));
-                    let fault = Fault::new(
-                        Topic::Reference,
-                        Effect::Other("Traefik starts without its routes."),
-                        &option.value_at,
-                        message,
-                    );
-                    self.faults.push(fault.help("mount the file there, or correct the path"));
-                }
-                _ => self.unread.push(path.clone()),
+            for path in listing.paths {
+                faults.extend(self.read_file_of_routes(path, &option, container));
             }
-            self.files.push(path);
+        } else {
+            faults.extend(self.read_file_of_routes(path, &option, container));
         }
+
         for fault in faults.iter_mut().filter(|it| it.effect == Effect::DropsFile) {
             fault.note.clone_from(&note);
         }
         self.faults.extend(faults);
-        self.has_all_routes &= self.unread.len() == before;
+        self.has_all_routes &= self.unread.len() == unread_before;
+    }
+
+    /// Whether the path in an option is known, and the image has no files of its own there.
+    fn shows_all_files_of(&self, option: &Node) -> bool {
+        self.is_stock && !option.is_unknown()
+    }
+
+    /// Adds the routes of a file to which `option` leads. Returns the faults from parsing and decoding it.
+    fn read_file_of_routes(
+        &mut self,
+        path: String,
+        option: &Node,
+        container: &Container,
+    ) -> Vec<Fault> {
+        let mut faults = Vec::new();
+        match container.read(&path, Input::Routes) {
+            Content::Refused(fault) => {
+                // What is missing because of it is no second fault.
+                self.has_all_routes = false;
+                faults.push(*fault);
+            }
+            Content::Read(mut tree) => {
+                self.drop_other_sections(&mut tree, &ROUTES);
+                let decoded = decode(&mut tree, Input::Routes, self.version);
+                self.has_all_routes &= !decoded.is_open;
+                faults = decoded.faults;
+                self.routes.push(*tree);
+            }
+            Content::Absent if self.shows_all_files_of(option) => {
+                let message = format!("Traefik's container has no file {}", code(&path));
+                let effect = Effect::Other("Traefik starts without its routes.");
+                let fault = Fault::new(Topic::Reference, effect, &option.value_at, message);
+                self.faults.push(fault.help("mount the file there, or correct the path"));
+            }
+            _ => self.unread.push(path.clone()),
+        }
+
+        self.files.push(path);
+        faults
     }
 
     /// Whether its options and all its files of routes were read. If not, what its table lacks may still exist.

@@ -12,25 +12,34 @@ pub(crate) use crate::models::calls::route::{Presence, Route};
 use crate::models::traefik::complete::service_of;
 use crate::models::traefik::disabled::{Disabled, Extent};
 use crate::models::traefik::fault::{Effect, Fault};
-use crate::models::traefik::labels::{self, Protocol, Section};
+use crate::models::traefik::labels::{self, Object, Protocol, Section};
 use crate::models::traefik::matchers::Requests;
 use crate::models::traefik::proxy::is_traefik;
-use crate::models::traefik::resolve::{Parts, Resolver};
+use crate::models::traefik::resolve::Parts;
 use crate::models::traefik::select::Selection;
 use crate::models::traefik::side::Side;
+use crate::models::traefik::startup::EntryPoint;
 use crate::models::traefik::tables::{proxies, readers};
+use crate::models::traefik::unresolved::Resolver;
 use crate::models::traefik::view::{Definition, Entry, Member, Seen, View};
 use crate::models::traefik::{judge, matchers, merge, select};
 
-/// A protection: the types of middleware that give it, and words that suggest it in the name of an unknown one.
-type Guard = (&'static [&'static str], &'static [&'static str]);
+/// A protection of a route.
+struct Guard {
+    /// The types of middleware that give it.
+    kinds: &'static [&'static str],
+    /// Words that suggest it in the name of an unknown middleware.
+    words: &'static [&'static str],
+}
 
-const LOGIN: Guard = (
-    &["basicauth", "digestauth", "forwardauth"],
-    &["auth", "jwt", "keycloak", "login", "oidc", "protect", "secured", "sso", "${"],
-);
-const FILTER: Guard =
-    (&["ipallowlist", "ipwhitelist"], &["allowlist", "whitelist", "-only", "vpn"]);
+const LOGIN: &Guard = &Guard {
+    kinds: &["basicauth", "digestauth", "forwardauth"],
+    words: &["auth", "jwt", "keycloak", "login", "oidc", "protect", "secured", "sso", "${"],
+};
+const FILTER: &Guard = &Guard {
+    kinds: &["ipallowlist", "ipwhitelist"],
+    words: &["allowlist", "whitelist", "-only", "vpn"],
+};
 
 impl Presence {
     fn of(is_certain: bool, is_possible: bool) -> Self {
@@ -42,7 +51,7 @@ impl Presence {
     }
 }
 
-fn has_guard(parts: &Parts, (kinds, words): Guard) -> Presence {
+fn has_guard(parts: &Parts, Guard { kinds, words }: &Guard) -> Presence {
     let unknown =
         parts.unknown.iter().filter(|it| it.section == Section::Middlewares).map(|it| it.name);
     let plugins = parts.middlewares().filter(|it| it.is("plugin")).flat_map(|it| &it.children);
@@ -53,10 +62,10 @@ fn has_guard(parts: &Parts, (kinds, words): Guard) -> Presence {
 
 /// A routing table.
 #[derive(Debug, Default)]
-pub(super) struct Routing {
+pub(crate) struct Routing {
     /// The routes that work.
     pub routes: Vec<Route>,
-    pub disabled: Disabled,
+    pub(super) disabled: Disabled,
 }
 
 impl Routing {
@@ -178,42 +187,56 @@ impl View {
 
     /// Returns the routes that a router has if it works. `name` is that of the own stack.
     fn routes_of(&self, router: Definition, parts: &Parts, name: &str) -> Vec<Route> {
+        let object = router.object;
+        let points = self.proxy().map(|it| it.entry_points_of(object)).unwrap_or_default();
+        let route = |requests| self.route(router, parts, &points, requests, name);
+
+        if object.protocol == Protocol::Udp {
+            return vec![route(Requests::default())];
+        }
+
+        let alternatives = object.served_requests(self.proxy());
+        if alternatives.is_empty()
+            && let Some(rule) = object.node.child("rule")
+            && rule.is_unknown()
+        {
+            let address = rule.written().to_owned();
+            return vec![Route { address, has_unknown_rule: true, ..route(Requests::default()) }];
+        }
+        alternatives.into_iter().map(route).collect()
+    }
+
+    /// Returns the route for some `requests` of a router that listens on these entry `points`.
+    fn route(
+        &self,
+        router: Definition,
+        parts: &Parts,
+        points: &[EntryPoint],
+        requests: Requests,
+        name: &str,
+    ) -> Route {
         let Definition { object, entry } = router;
         let service = service_of(object, entry.map(|it| &*it.labels)).unwrap_or_default();
-        let is_own = |it: &&Entry| {
-            it.labels.of_protocol(object.protocol, Section::Services).any(|it| it.name() == service)
+        let point_has = |point: &EntryPoint, option: &str| {
+            object.protocol == Protocol::Http && point.options.is_some_and(|it| it.has(option))
         };
-        let holder =
-            match self.find(object.protocol, Section::Services, service, entry.is_none()).next() {
-                Some(found) => entry.filter(is_own).or(found.entry),
-                None => entry.filter(|_| !service.contains('@')),
-            };
-        let id = |stack: Option<&str>, service: &str| ServiceId {
-            stack: stack.unwrap_or(name).to_owned(),
-            service: service.to_owned(),
-        };
-        let full_name = |stack: Option<&str>, service: &str| id(stack, service).full_name();
-        let id_of = |it: &Entry| it.id(name);
-        let of_proxy = self.seen.as_ref().filter(|_| service.ends_with("@internal"));
-        let target = holder.map(|it| full_name(it.stack.as_deref(), &it.service));
-        let target = target
-            .or_else(|| of_proxy.map(|it| full_name(it.stack.as_deref(), &it.proxy.service.name)));
-        let points = self.proxy().map(|it| it.entry_points_of(object)).unwrap_or_default();
-        let options = || {
-            points.iter().filter_map(|it| it.options).filter(|_| object.protocol == Protocol::Http)
-        };
-        let has_tls = object.node.has("tls") || options().any(|it| it.has("http.tls"));
-        let listed = object.node.child("entrypoints").map_or("", Node::written);
-        let may_have_tls =
-            self.proxy().is_none_or(|it| it.is_open) && !matches!(listed, "web" | "http");
-        let is_redirected = !points.is_empty()
-            && options().filter(|it| it.has("http.redirections")).count() == points.len();
-        let redirects = parts.middlewares().any(|it| it.is("redirectscheme"))
-            || parts.unknown.iter().any(|it| it.name.contains("redirect"));
-        let route = |requests: Requests, address: String| Route {
+
+        let has_tls = object.node.has("tls") || points.iter().any(|it| point_has(it, "http.tls"));
+        let may_have_tls = self.proxy().is_none_or(|it| it.is_open)
+            && !matches!(listed_entry_points(object), "web" | "http");
+
+        let has_unknown_redirect = parts.unknown.iter().any(|it| it.name.contains("redirect"));
+        let redirects =
+            has_unknown_redirect || parts.middlewares().any(|it| it.is("redirectscheme"));
+        let is_redirected =
+            !points.is_empty() && points.iter().all(|it| point_has(it, "http.redirections"));
+
+        Route {
             rule: object.node.child("rule").map_or("", Node::written).to_owned(),
-            address,
-            target: target.clone().unwrap_or_else(|| service.to_owned()),
+            address: address(object, &requests, points),
+            target: self
+                .target_of(router, service, name)
+                .map_or_else(|| service.to_owned(), |it| it.full_name()),
             is_redirection: service == "noop@internal" || !has_tls && (redirects || is_redirected),
             presence: Presence::of(entry.is_none_or(|it| it.selection == Selection::Read), true),
             login: has_guard(parts, LOGIN),
@@ -222,41 +245,66 @@ impl View {
             requests,
             has_unknown_rule: false,
             unknown_middlewares: unknown_middlewares(parts),
-            may_lead_away: parts.middlewares().any(|it| it.is("redirectregex"))
-                || parts.unknown.iter().any(|it| it.name.contains("redirect")),
+            may_lead_away: has_unknown_redirect
+                || parts.middlewares().any(|it| it.is("redirectregex")),
             router: object.name().to_owned(),
-            owner: entry.map(id_of),
-            suppliers: parts.known.iter().filter_map(|it| it.entry).map(id_of).collect(),
-            proxy: self.seen.as_ref().map(|it| id(it.stack.as_deref(), &it.proxy.service.name)),
+            owner: entry.map(|it| it.id(name)),
+            suppliers: parts.known.iter().filter_map(|it| it.entry).map(|it| it.id(name)).collect(),
+            proxy: self.proxy_id(name),
             ports: points.iter().filter_map(|it| Some(it.address?.port)).collect(),
             uses_file: parts.known.iter().any(|it| it.entry.is_none())
-                || options().any(|it| it.has("http")),
-        };
-        let all = if object.protocol == Protocol::Udp {
-            vec![Requests::default()]
-        } else {
-            object.served_requests(self.proxy())
-        };
-        if let Some(rule) = object.node.child("rule").filter(|it| all.is_empty() && it.is_unknown())
-        {
-            return vec![Route {
-                has_unknown_rule: true,
-                ..route(Requests::default(), rule.written().to_owned())
-            }];
+                || points.iter().any(|it| point_has(it, "http")),
         }
-        let address = |it: &Requests| {
-            let host = it.host.as_deref().or(it.host_pattern.as_deref()).unwrap_or("*");
-            let port = points
-                .first()
-                .and_then(|it| it.address)
-                .map_or(listed.to_owned(), |it| it.port.to_string());
-            match object.protocol {
-                Protocol::Http => format!("{host}{}", it.path.as_deref().unwrap_or_default()),
-                protocol => format!("{}://{host}:{port}", protocol.key()),
-            }
-        };
-        all.iter().map(|it| route(it.clone(), address(it))).collect()
     }
+
+    /// Returns the service of the swarm that is behind the Traefik `service` of a router.
+    fn target_of(&self, router: Definition, service: &str, name: &str) -> Option<ServiceId> {
+        let Definition { object, entry } = router;
+        let defines_it = |entry: &&Entry| {
+            entry
+                .labels
+                .of_protocol(object.protocol, Section::Services)
+                .any(|it| it.name() == service)
+        };
+        let found = self.find(object.protocol, Section::Services, service, entry.is_none()).next();
+        let holder = match found {
+            Some(found) => entry.filter(defines_it).or(found.entry),
+            None if service.contains('@') => None,
+            None => entry,
+        };
+
+        match holder {
+            Some(holder) => Some(holder.id(name)),
+            None if service.ends_with("@internal") => self.proxy_id(name),
+            None => None,
+        }
+    }
+
+    /// Returns the service that runs the proxy. `name` is that of the own stack.
+    fn proxy_id(&self, name: &str) -> Option<ServiceId> {
+        let seen = self.seen.as_ref()?;
+        let stack = seen.stack.as_deref().unwrap_or(name).to_owned();
+        Some(ServiceId { stack, service: seen.proxy.service.name.value.clone() })
+    }
+}
+
+/// Returns the option `entrypoints` of a router as it is written.
+fn listed_entry_points(router: Object<'_>) -> &str {
+    router.node.child("entrypoints").map_or("", Node::written)
+}
+
+/// Returns `HOST/PATH` for requests to an HTTP router, and else `PROTOCOL://HOST:PORT`.
+fn address(router: Object, requests: &Requests, points: &[EntryPoint]) -> String {
+    let host = requests.host.as_deref().or(requests.host_pattern.as_deref()).unwrap_or("*");
+    if router.protocol == Protocol::Http {
+        return format!("{host}{}", requests.path.as_deref().unwrap_or_default());
+    }
+
+    let port = match points.first().and_then(|it| it.address) {
+        Some(address) => address.port.to_string(),
+        None => listed_entry_points(router).to_owned(),
+    };
+    format!("{}://{host}:{port}", router.protocol.key())
 }
 
 /// Returns the routes to some services of the swarm of a stack called `name`, and maybe to others. Each service
@@ -266,8 +314,10 @@ pub(crate) fn to_services(
     name: &str,
     stack: &Stack,
 ) -> Vec<Route> {
-    let members: Vec<_> =
-        services.iter().map(|it| Member::of(it.1, Some(it.0).filter(|it| *it != name))).collect();
+    let members: Vec<_> = services
+        .iter()
+        .map(|&(home, service)| Member::of(service, (home != name).then_some(home)))
+        .collect();
     Routing::new(&proxies(&stack.surroundings.routing, stack), &members, name, stack).routes
 }
 
@@ -291,6 +341,7 @@ pub(crate) fn on_port(service: &Named<Service>, port: u32, stack: &Stack) -> Vec
     if port == DASHBOARD || !is_traefik(service) {
         return Vec::new();
     }
+
     let name = &stack.surroundings.stack_name;
     let mut all = Side::of_files(stack, name, &stack.neighborhood().all()).routing().routes;
     let proxy = Some(ServiceId { stack: name.clone(), service: service.name.value.clone() });

@@ -73,13 +73,14 @@ pub(crate) fn of_deploy(
 ) -> Vec<RouteChange> {
     let services = || diff.changes().filter(|it| it.object == Object::Service);
     let is_read = |path: &str| path.starts_with("Labels[") || path.starts_with("Mode");
-    let matters = services().any(|it| {
-        matches!(it.outcome, Outcome::Create | Outcome::Delete)
-            || it.fields.iter().any(|it| is_read(&it.path))
+    let matters = services().any(|service| {
+        matches!(service.outcome, Outcome::Create | Outcome::Delete)
+            || service.fields.iter().any(|it| is_read(&it.path))
     });
     if !matters && !stack.services.iter().any(|it| is_traefik(it)) {
         return Vec::new();
     }
+
     let neighbors = stack.neighborhood().all();
     let in_old_swarm = others.map(|it| &it.earlier).map(|neighbors| {
         let mut stack = stack.clone();
@@ -91,6 +92,7 @@ pub(crate) fn of_deploy(
     if let Some((stack, neighbors)) = &in_old_swarm {
         old = Side::of_files(stack, diff.name, neighbors).before(diff, earlier);
     }
+
     let prunes = services().any(|it| it.outcome == Outcome::Delete);
     let is_pruned = |name: &str| {
         if name == diff.name { prunes } else { others.is_some_and(|it| it.pruned.contains(name)) }
@@ -99,13 +101,12 @@ pub(crate) fn of_deploy(
     if others.is_some() {
         changes.retain(|it| it.cause.as_ref().is_none_or(|it| it.stack == diff.name));
     }
+
     // A mistake in a service can hide its labels, or all of it.
     let is_whole = |key: &str| {
+        let mut refusals = stack.problems.iter().filter(|it| it.refusal.is_some());
         diff.specs.services.contains_key(key)
-            && !stack
-                .problems
-                .iter()
-                .any(|it| it.refusal.is_some() && it.service.as_deref() == Some(key))
+            && !refusals.any(|it| it.service.as_deref() == Some(key))
     };
     changes.retain(|it| diff.succeeds() || it.key_in(diff.name).is_some_and(is_whole));
     changes
@@ -119,82 +120,142 @@ pub(crate) fn between<'a>(
     is_pruned: &dyn Fn(&str) -> bool,
 ) -> Vec<RouteChange> {
     new.keep_running(old, is_pruned);
-    // A side without a proxy in sight is taken to have one elsewhere, unless the change removes it.
-    let was_blind = !old.has_reader() && new.has_reader() && !old.proxies.is_empty();
-    let was_replaced =
-        new.proxies.is_empty() && old.proxy_ids().iter().any(|it| new.services.contains_key(it));
-    let is_blind = old.has_reader() && !new.has_reader() && !was_replaced;
-    let Routing { routes: mut before, disabled: disabled_before } = old.routing();
-    let Routing { routes: mut after, disabled: disabled_after } = new.routing();
-    before.retain(|it| !was_blind || it.proxy.is_some());
-    before.retain(|it| !it.owner.iter().chain(&it.proxy).any(|id| new.may_stay_stopped(id, old)));
-    after.retain(|it| !is_blind || it.proxy.is_some());
+    let mut comparison = Comparison::new(old, &new);
+    comparison.drop_strangers();
 
-    let is_edited = |id: &ServiceId| {
-        old.services.get(id).map(Resident::digest) != new.services.get(id).map(Resident::digest)
-    };
-    // A stack that may run elsewhere can have the same address, and must not hide its loss.
-    let edited = before.iter().filter(|it| it.owner.as_ref().is_some_and(is_edited));
-    let edited: BTreeSet<String> = edited.map(|it| it.address.clone()).collect();
-    let is_stranger =
-        |id: &ServiceId| old.services.get(id).is_some_and(|it| !it.is_tied) && !is_edited(id);
-    for routes in [&mut before, &mut after] {
-        routes.retain(|it| {
-            !(edited.contains(&it.address) && it.owner.as_ref().is_some_and(is_stranger))
-        });
+    let mut changes = addresses::compare(&comparison.before.routes, &comparison.after.routes);
+    changes.retain_mut(|change| comparison.explain(change));
+    comparison.add_closed_ports(&mut changes);
+
+    changes.sort_by_key(|it| it.change);
+    changes
+}
+
+/// Two states of a swarm with their routing tables.
+struct Comparison<'s, 'a> {
+    old: &'s Side<'a>,
+    new: &'s Side<'a>,
+    before: Routing,
+    after: Routing,
+    /// Whether no proxy is left, although the service of one still exists.
+    was_replaced: bool,
+}
+
+impl<'s, 'a> Comparison<'s, 'a> {
+    /// Builds both tables, without the routes that no proxy serves, or whose services may be stopped.
+    fn new(old: &'s Side<'a>, new: &'s Side<'a>) -> Self {
+        // A side without a proxy in sight is taken to have one elsewhere, unless the change removes it.
+        let was_blind = !old.has_reader() && new.has_reader() && !old.proxies.is_empty();
+        let was_replaced = new.proxies.is_empty()
+            && old.proxy_ids().iter().any(|it| new.services.contains_key(it));
+        let is_blind = old.has_reader() && !new.has_reader() && !was_replaced;
+
+        let mut before = old.routing();
+        if was_blind {
+            before.routes.retain(|it| it.proxy.is_some());
+        }
+        before
+            .routes
+            .retain(|it| !it.owner.iter().chain(&it.proxy).any(|id| new.may_stay_stopped(id, old)));
+
+        let mut after = new.routing();
+        if is_blind {
+            after.routes.retain(|it| it.proxy.is_some());
+        }
+        Self { old, new, before, after, was_replaced }
     }
 
-    let mut changes = addresses::compare(&before, &after);
-    let is_unread =
-        was_replaced || new.proxies.iter().any(|it| it.proxy.starts() && !it.proxy.is_complete());
-    changes.retain_mut(|change| {
-        let owners = after
-            .iter()
-            .chain(&before)
-            .filter(|it| it.address == change.address)
-            .flat_map(|it| &it.owner);
+    /// Drops the routes that a stack which may run elsewhere has for an edited address. They must not hide its loss.
+    fn drop_strangers(&mut self) {
+        let Self { old, new, .. } = *self;
+        let has_edited_owner = |route: &Route| route.owner.iter().any(|it| is_edited(it, old, new));
+        let edited = self.before.routes.iter().filter(|it| has_edited_owner(it));
+        let edited: BTreeSet<String> = edited.map(|it| it.address.clone()).collect();
+
+        let is_stranger = |id: &ServiceId| {
+            old.services.get(id).is_some_and(|it| !it.is_tied) && !is_edited(id, old, new)
+        };
+        for routes in [&mut self.before.routes, &mut self.after.routes] {
+            routes.retain(|it| !(edited.contains(&it.address) && it.owner.iter().any(is_stranger)));
+        }
+    }
+
+    /// Sets the cause of a change, and the faults behind a loss. Returns false if the route is only out of sight.
+    fn explain(&self, change: &mut RouteChange) -> bool {
         let Route { owner, suppliers, proxy, uses_file, .. } = &change.route;
-        let edited = owner.iter().chain(suppliers).chain(owners).find(|it| is_edited(it));
+        let routes = self.after.routes.iter().chain(&self.before.routes);
+        let owners = routes.filter(|it| it.address == change.address).flat_map(|it| &it.owner);
+        let edited = owner
+            .iter()
+            .chain(suppliers)
+            .chain(owners)
+            .find(|it| is_edited(it, self.old, self.new));
         change.cause = edited.or(proxy.as_ref()).or(owner.as_ref()).cloned();
         if !change.is_loss() {
             return true;
         }
 
-        let faults = disabled_after.faults_of(&change.route, edited.is_some());
-        change.faults = &faults - &disabled_before.faults_of(&change.route, edited.is_some());
-        if proxy.is_none() && !change.certain {
-            change
-                .faults
-                .extend(owner.iter().map(|it| RouteFault::UnconfirmedName(it.service.clone())));
+        let faults = self.after.disabled.faults_of(&change.route, edited.is_some());
+        change.faults = &faults - &self.before.disabled.faults_of(&change.route, edited.is_some());
+        if proxy.is_none()
+            && !change.certain
+            && let Some(owner) = owner
+        {
+            change.faults.insert(RouteFault::UnconfirmedName(owner.service.clone()));
         }
 
         // What can no longer be read has not gone away.
-        let is_out_of_sight = edited.is_none() && is_unread && (*uses_file || !change.certain);
-        let is_disabled = faults.iter().any(|it| !was_replaced || *it != RouteFault::NoProvider);
+        let is_out_of_sight =
+            edited.is_none() && (*uses_file || !change.certain) && self.has_unread_proxy();
+        let is_disabled =
+            faults.iter().any(|it| !self.was_replaced || *it != RouteFault::NoProvider);
         !is_out_of_sight || change.change == RouteEvent::Goes && is_disabled
-    });
-
-    let gone = changes.iter().filter(|it| it.change == RouteEvent::Goes);
-    let mut gone: BTreeSet<String> = gone.map(|it| it.address.clone()).collect();
-    let mut answering: BTreeMap<&str, Vec<&Route>> = BTreeMap::new();
-    for route in &after {
-        answering.entry(&route.address).or_default().push(route);
     }
-    for route in &before {
-        let closed = closed_port(route, old, &new).map(|port| (port, route.proxy.as_ref()));
-        let left = || {
-            let port = left_port(route, answering.get(route.address.as_str())?, old, &new)?;
-            Some((port, route.owner.as_ref().filter(|it| is_edited(it)).or(route.proxy.as_ref())))
-        };
-        if let Some((port, cause)) = closed.or_else(left)
-            && gone.insert(route.address.clone())
-        {
-            let change = RouteChange::new(RouteEvent::Goes, route, &[route], &[]);
-            changes.push(RouteChange { closed_port: Some(port), cause: cause.cloned(), ..change });
+
+    /// Whether a proxy may have routes after the change that its table lacks.
+    fn has_unread_proxy(&self) -> bool {
+        self.was_replaced
+            || self.new.proxies.iter().any(|it| it.proxy.starts() && !it.proxy.is_complete())
+    }
+
+    /// Adds the addresses that keep a router, but lose their published port.
+    fn add_closed_ports(&self, changes: &mut Vec<RouteChange>) {
+        let Self { old, new, .. } = *self;
+        let gone = changes.iter().filter(|it| it.change == RouteEvent::Goes);
+        let mut gone: BTreeSet<String> = gone.map(|it| it.address.clone()).collect();
+
+        let mut answering: BTreeMap<&str, Vec<&Route>> = BTreeMap::new();
+        for route in &self.after.routes {
+            answering.entry(&route.address).or_default().push(route);
+        }
+
+        for route in &self.before.routes {
+            let (port, cause) = if let Some(port) = closed_port(route, old, new) {
+                (port, route.proxy.as_ref())
+            } else if let Some(after) = answering.get(route.address.as_str())
+                && let Some(port) = left_port(route, after, old, new)
+            {
+                let edited_owner = route.owner.as_ref().filter(|it| is_edited(it, old, new));
+                (port, edited_owner.or(route.proxy.as_ref()))
+            } else {
+                continue;
+            };
+
+            if gone.insert(route.address.clone()) {
+                let change = RouteChange::new(RouteEvent::Goes, route, &[route], &[]);
+                changes.push(RouteChange {
+                    closed_port: Some(port),
+                    cause: cause.cloned(),
+                    ..change
+                });
+            }
         }
     }
-    changes.sort_by_key(|it| it.change);
-    changes
+}
+
+/// Whether a service differs between the sides in what a proxy reads of it.
+fn is_edited(id: &ServiceId, old: &Side, new: &Side) -> bool {
+    old.services.get(id).map(Resident::digest) != new.services.get(id).map(Resident::digest)
 }
 
 /// Returns a port under which the proxy has published a route, and that nothing publishes any more.
@@ -221,6 +282,7 @@ fn left_port(route: &Route, after: &[&Route], old: &Side, new: &Side) -> Option<
             .filter(|(_, target)| route.ports.iter().any(|it| u32::from(*it) == **target));
         (!route.ports.is_empty()).then(|| used.map(|(port, _)| *port).collect())
     };
+
     let before = published(route, old)?;
     let stays = |it: &&Route| {
         published(it, new).is_none_or(|it| it.contains(&443) || !it.is_disjoint(&before))

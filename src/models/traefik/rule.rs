@@ -55,6 +55,17 @@ fn syntax(problem: &str, help: &'static str) -> Error {
     Error::Syntax { problem: problem.to_owned(), help }
 }
 
+/// Returns the character for which a backslash and `next` stand in double quotes.
+fn unescape(next: Option<char>) -> Result<char, Error> {
+    match next {
+        Some(it @ ('"' | '\\')) => Ok(it),
+        Some(it) if "abfnrtvxuU01234567$".contains(it) => Err(Error::Unknown),
+        _ => {
+            Err(syntax("has an unknown escape in double quotes", "put the value between backticks"))
+        }
+    }
+}
+
 struct Parser<'a> {
     rest: &'a str,
     /// Whether a line break is between the last token and `rest`.
@@ -90,8 +101,8 @@ impl<'a> Parser<'a> {
 
     fn unexpected(&self, position: &str, help: &'static str) -> Error {
         let mut ends = self.rest.char_indices().skip(1);
-        let end = ends.find(|it| it.1.is_whitespace() || "(),`".contains(it.1));
-        let word = &self.rest[..end.map_or(self.rest.len(), |it| it.0)];
+        let end = ends.find(|&(_, it)| it.is_whitespace() || "(),`".contains(it));
+        let word = &self.rest[..end.map_or(self.rest.len(), |(at, _)| at)];
         match word {
             "" => syntax("ends too early", "close each `(`, and put a matcher after each operator"),
             _ if word.contains("${") || word.starts_with("//") || word.starts_with("/*") => {
@@ -101,6 +112,7 @@ impl<'a> Parser<'a> {
         }
     }
 
+    /// Parses operands that `||` and `&&` join.
     fn any(&mut self, depth: usize) -> Result<Expression<'a>, Error> {
         self.advance(0);
         let mut any = Vec::new();
@@ -129,6 +141,11 @@ impl<'a> Parser<'a> {
                 Err(self.unexpected("after a matcher", JOIN))
             };
         }
+        self.call().map(Expression::Call)
+    }
+
+    /// Parses a matcher with its values.
+    fn call(&mut self) -> Result<Call<'a>, Error> {
         let length =
             self.rest.bytes().take_while(|it| it.is_ascii_alphanumeric() || *it == b'_').count();
         let (name, after) = self.rest.split_at(length);
@@ -140,6 +157,7 @@ impl<'a> Parser<'a> {
         }
         self.advance(length);
         self.take("(");
+
         let mut values = Vec::new();
         while !self.take(")") {
             values.push(self.value()?);
@@ -150,7 +168,7 @@ impl<'a> Parser<'a> {
                 return Err(self.unexpected("after a value", "end the matcher with `)`"));
             }
         }
-        Ok(Expression::Call(Call { name, values }))
+        Ok(Call { name, values })
     }
 
     fn value(&mut self) -> Result<String, Error> {
@@ -162,25 +180,18 @@ impl<'a> Parser<'a> {
                 return Err(self.unexpected("without backticks", "put the value between backticks"));
             }
         };
+
         let mut value = String::new();
         while let Some((at, character)) = characters.next() {
             if character == quote {
                 self.advance(at + 1);
                 return Ok(value);
             }
-            value.push(match (quote, character) {
-                ('"', '\\') => match characters.next().map(|it| it.1) {
-                    Some(it @ ('"' | '\\')) => it,
-                    Some(it) if "abfnrtvxuU01234567$".contains(it) => return Err(Error::Unknown),
-                    _ => {
-                        return Err(syntax(
-                            "has an unknown escape in double quotes",
-                            "put the value between backticks",
-                        ));
-                    }
-                },
-                _ => character,
-            });
+            if quote == '"' && character == '\\' {
+                value.push(unescape(characters.next().map(|(_, next)| next))?);
+            } else {
+                value.push(character);
+            }
         }
         Err(syntax("has a value that does not end", "put the value between backticks"))
     }

@@ -26,34 +26,16 @@ pub(crate) enum Selection {
 
 impl Selection {
     pub(super) fn of(labels: &Labels, written: &[Named<Text>], view: &View) -> Self {
-        let proxy = view.proxy();
-        let provider = view.provider();
-        let is_enabled = match labels.tree.child("enable") {
-            Some(label) if labels.is_off() || matches!(label.written(), "no" | "off") => {
-                return Self::Off;
-            }
-            Some(label) => (!label.is_unknown()).then_some(true),
-            // Traefik decodes `traefik.enabled` before it looks at its options.
-            None if labels
-                .tree
-                .children
-                .iter()
-                .any(|it| it.name.starts_with("enable") && it.written() == "true") =>
-            {
-                Some(true)
-            }
-            None if labels.is_open => None,
-            None => {
-                let is_known =
-                    |it: &&Node| it.has("exposedbydefault") || proxy.is_some_and(|it| !it.is_open);
-                provider.filter(is_known).and_then(|it| it.boolean_at("exposedbydefault", true))
-            }
-        };
-        let is_allowed = match provider.and_then(|it| it.filled("constraints")) {
+        let says_no = |label: &Node| matches!(label.written(), "no" | "off");
+        if labels.is_off() || labels.tree.child("enable").is_some_and(says_no) {
+            return Self::Off;
+        }
+
+        let is_allowed = match view.provider().and_then(|it| it.filled("constraints")) {
             Some(node) => parse(node.written()).ok().and_then(|it| satisfies(written, &it)),
             None => Some(true),
         };
-        match (is_enabled, is_allowed) {
+        match (is_enabled(labels, view), is_allowed) {
             (Some(false), _) => Self::NotEnabled,
             (_, Some(false)) => Self::Excluded,
             (Some(true), Some(true)) => Self::Read,
@@ -66,8 +48,29 @@ impl Selection {
     }
 }
 
+/// Whether a label or the default of the proxy enables a service that is not turned off. `None` if that is unknown.
+fn is_enabled(labels: &Labels, view: &View) -> Option<bool> {
+    if let Some(label) = labels.tree.child("enable") {
+        return (!label.is_unknown()).then_some(true);
+    }
+    // Traefik decodes `traefik.enabled` before it looks at its options.
+    if labels.tree.children.iter().any(|it| it.name.starts_with("enable") && it.written() == "true")
+    {
+        return Some(true);
+    }
+
+    let provider = view.provider()?;
+    let is_default_known =
+        provider.has("exposedbydefault") || view.proxy().is_some_and(|it| !it.is_open);
+    if labels.is_open || !is_default_known {
+        return None;
+    }
+    provider.boolean_at("exposedbydefault", true)
+}
+
 /// Evaluates constraints. `None` if the result depends on something unknown.
 fn satisfies(labels: &[Named<Text>], expression: &Expression) -> Option<bool> {
+    // One `decisive` operand settles the result, even if others are unknown.
     let decide = |all: &[Expression], decisive: bool| {
         let results: Vec<_> = all.iter().map(|it| satisfies(labels, it)).collect();
         if results.contains(&Some(decisive)) {
@@ -76,6 +79,7 @@ fn satisfies(labels: &[Named<Text>], expression: &Expression) -> Option<bool> {
             (!results.contains(&None)).then_some(!decisive)
         }
     };
+
     match expression {
         Expression::Not(inner) => satisfies(labels, inner).map(|it| !it),
         Expression::All(all) => decide(all, false),
@@ -104,14 +108,13 @@ pub(super) fn check_constraints(option: &Node) -> Option<Fault> {
                     ("Label" | "LabelRegex", 2) | ("MarathonConstraint", 1)
                 )
             };
-            format!(
-                "has a wrong call of {}",
-                code(expression.calls().into_iter().find(|it| !is_valid(it))?.name)
-            )
+            let wrong = expression.calls().into_iter().find(|it| !is_valid(it))?;
+            format!("has a wrong call of {}", code(wrong.name))
         }
         Err(Error::Syntax { problem, .. }) => problem,
         Err(Error::Unknown) => return None,
     };
+
     let message = format!("Traefik cannot read its option `constraints`, which {problem}");
     let fault = Fault::new(Topic::Value, Effect::DropsAll, &option.value_at, message);
     Some(fault.help("write conditions such as ``Label(`NAME`, `VALUE`)``"))

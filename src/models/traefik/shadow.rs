@@ -35,21 +35,19 @@ impl<'a> Router<'a> {
             .filter_map(|it| object.node.child(it));
         let is_known = !object.is_open
             && keys.all(|it| !it.is_unknown() && entry.is_fixed(&it.value_at, stack));
-        let rule = object
-            .node
-            .text_at("rule")
-            .filter(|_| is_known && object.protocol == Protocol::Http && entry.is_active())?;
+        if !is_known || object.protocol != Protocol::Http || !entry.is_active() {
+            return None;
+        }
+
+        let rule = object.node.text_at("rule")?;
+        let priority = object.node.text_at("priority").and_then(|it| it.parse().ok());
         Some(Self {
             definition,
             entry,
             rule,
             requests: object.requests(),
             entry_points: object.node.child("entrypoints").map(Node::items).unwrap_or_default(),
-            priority: object
-                .node
-                .text_at("priority")
-                .and_then(|it| it.parse().ok())
-                .filter(|it| *it != 0),
+            priority: priority.filter(|it| *it != 0),
         })
     }
 
@@ -69,6 +67,7 @@ impl<'a> Router<'a> {
                     && it.path.as_ref().is_none_or(|it| path.starts_with(it))
             })
         };
+
         !std::ptr::eq(self.entry, other.entry)
             && own.name() != others.name()
             && (self.rule == other.rule || other.requests.iter().all(has))
@@ -89,47 +88,60 @@ pub(super) fn check(view: &View, stack: &Stack) -> Vec<Fault> {
             by_host.entry(host).or_default().push(at);
         }
     }
+
     let first = |(at, own): (usize, &Router)| {
         let others = by_host.get(own.requests.first()?.host.as_deref()?)?.iter().take(MAX_COMPARED);
         let mut others =
             others.filter(|it| routers[**it].rank() >= own.rank() && routers[**it].covers(own));
         others.find_map(|it| fault(own, &routers[*it], *it < at, stack))
     };
-    let own = routers.iter().enumerate().filter(|it| it.1.entry.stack.is_none());
+    let own = routers.iter().enumerate().filter(|(_, router)| router.entry.stack.is_none());
     own.filter_map(first).chain(view.routers().filter_map(|it| takes_all_ports(it, view))).collect()
 }
 
+/// Returns the fault of a router that an `other` covers. Of two equal ones in a stack, only the second gets it.
 fn fault(own: &Router, other: &Router, is_second: bool, stack: &Stack) -> Option<Fault> {
-    let new = |note, message| {
-        Fault::new(Topic::Conflict, Effect::Other(note), own.definition.object.at(), message)
-    };
     let fault = if own.rank() == other.rank() {
-        let holder = match &other.entry.stack {
-            _ if own.requests != other.requests => return None,
-            Some(name) => format!("the stack {}", code(name)),
-            None if is_second => code(&other.entry.service),
-            None => return None,
-        };
-        new(
-            "Traefik gives the requests to only one of them.",
-            format!("{holder} also defines a router with the same rule"),
-        )
-        .help("give each service its own host or path")
-    } else if own.requests == other.requests && own.priority.or(other.priority).is_some() {
-        // The priorities say which of them is the fallback.
-        return None;
+        same_rule(own, other, is_second)?
     } else {
-        let winner = code(other.definition.object.name());
-        let loser = code(own.definition.object.name());
-        new(
-            "Without a `priority`, that of a router is the length of its rule.",
-            format!("Traefik gives all requests of the router {loser} to {winner}"),
-        )
-        .help(format!("give {loser} a `priority` above {}", other.rank()))
-        .only_if(own.priority.is_some() || other.priority.is_none(), Certainty::Possible)
+        outranked(own, other)?
     };
+
     let claim = format!("rule {} {}", own.rule, own.entry_points.join(","));
     Some(between(fault, claim, other.definition, stack).of(&own.entry.service))
+}
+
+/// Returns the fault of two routers of one rank, if they match the same requests.
+fn same_rule(own: &Router, other: &Router, is_second: bool) -> Option<Fault> {
+    if own.requests != other.requests {
+        return None;
+    }
+    let holder = match &other.entry.stack {
+        Some(name) => format!("the stack {}", code(name)),
+        None if is_second => code(&other.entry.service),
+        None => return None,
+    };
+
+    let message = format!("{holder} also defines a router with the same rule");
+    let effect = Effect::Other("Traefik gives the requests to only one of them.");
+    let fault = Fault::new(Topic::Conflict, effect, own.definition.object.at(), message);
+    Some(fault.help("give each service its own host or path"))
+}
+
+/// Returns the fault of a router whose requests all go to an `other` of a higher rank.
+fn outranked(own: &Router, other: &Router) -> Option<Fault> {
+    // The priorities say which of them is the fallback.
+    if own.requests == other.requests && own.priority.or(other.priority).is_some() {
+        return None;
+    }
+
+    let winner = code(other.definition.object.name());
+    let loser = code(own.definition.object.name());
+    let message = format!("Traefik gives all requests of the router {loser} to {winner}");
+    let effect = Effect::Other("Without a `priority`, that of a router is the length of its rule.");
+    let fault = Fault::new(Topic::Conflict, effect, own.definition.object.at(), message)
+        .help(format!("give {loser} a `priority` above {}", other.rank()));
+    Some(fault.only_if(own.priority.is_some() || other.priority.is_none(), Certainty::Possible))
 }
 
 /// Returns the fault of a TCP router for all connections that also gets those for port 80.
@@ -141,9 +153,11 @@ fn takes_all_ports(Definition { object, entry }: Definition, view: &View) -> Opt
     {
         return None;
     }
+
     let points = view.proxy().filter(|it| !it.is_open)?.entry_points_of(object);
     let web =
         points.iter().find(|it| points.len() > 1 && it.address.is_some_and(|it| it.port == 80))?;
+
     let message = format!(
         "the TCP router {} also takes the connections of Traefik's entry point {}",
         code(object.name()),

@@ -30,13 +30,13 @@ pub(crate) struct Side<'a> {
     /// The stack from which the swarm is seen, with the neighbors of this state.
     stack: &'a Stack,
     name: &'a str,
-    pub(super) services: BTreeMap<ServiceId, Resident<'a>>,
+    pub(crate) services: BTreeMap<ServiceId, Resident<'a>>,
     pub(super) proxies: Vec<Seen>,
 }
 
 /// A service of the swarm.
 #[derive(Clone)]
-pub(super) struct Resident<'a> {
+pub(crate) struct Resident<'a> {
     labels: Cow<'a, [Named<Text>]>,
     has_tasks: bool,
     has_unknown_replicas: bool,
@@ -52,8 +52,8 @@ pub(super) struct Resident<'a> {
 
 impl<'a> Resident<'a> {
     fn of(service: &'a Service, tie: Option<Tie>) -> Self {
-        let ports = service.ports.iter().filter(|it| it.published.is_some()).map(|it| {
-            match (Field::of(&it.published), Field::of(&it.target)) {
+        let ports = service.ports.iter().filter(|it| it.published.is_some()).map(|port| {
+            match (Field::of(&port.published), Field::of(&port.target)) {
                 (Field::Known(published), Field::Known(target)) => {
                     Some((published.value, target.value))
                 }
@@ -62,6 +62,7 @@ impl<'a> Resident<'a> {
         });
         let is_open = service.ports.iter().any(|it| it.place.is_unset())
             || networks(service).iter().any(|it| it.contains("host"));
+
         Self {
             labels: labels::written(service).into(),
             has_tasks: replicas(service) != Some(0),
@@ -126,6 +127,7 @@ impl<'a> Side<'a> {
             services.map(move |it| (other.stack.name.as_str(), &it.service, Some(other.tie)))
         });
         let all = others.chain(stack.services.iter().map(|it| (name, it, None)));
+
         let services = all.map(|(stack, service, tie)| {
             let id = ServiceId { stack: stack.to_owned(), service: service.name.value.clone() };
             (id, Resident::of(service, tie))
@@ -203,7 +205,7 @@ impl<'a> Side<'a> {
     }
 
     /// Builds the routing table.
-    pub(super) fn routing(&self) -> Routing {
+    pub(crate) fn routing(&self) -> Routing {
         let members = self.services.iter().map(|(id, it)| Member {
             service: &id.service,
             stack: (!it.is_own).then_some(&id.stack),

@@ -59,35 +59,57 @@ impl Proxy {
     /// Returns the entry points of the options, after those that Traefik adds.
     pub(crate) fn entry_points(&self) -> Vec<EntryPoint<'_>> {
         let written = self.options.below("entrypoints");
+        let mut all = Vec::new();
+
+        if !self.is_open {
+            let added = |name, address| EntryPoint {
+                name,
+                address: Address::parse(address),
+                options: None,
+            };
+            let has_own = written.iter().any(|it| it.name == TRAEFIK);
+            let has_others = written.len() > usize::from(has_own);
+            if !has_others {
+                all.push(added("http", ":80"));
+            }
+            if !has_own && self.needs_own_entry_point() {
+                all.push(added(TRAEFIK, ":8080"));
+            }
+        }
+
+        all.extend(written.iter().map(|node| EntryPoint {
+            name: &node.name,
+            address: node.text_at("address").and_then(Address::parse),
+            options: Some(node),
+        }));
+        all
+    }
+
+    /// Whether it may serve one of its own pages on the entry point `traefik`.
+    fn needs_own_entry_point(&self) -> bool {
         let uses_own = |section: &str| {
-            self.options.get(section).is_some_and(|it| {
-                it.boolean_at("manualrouting", false) != Some(true)
-                    && it.text_at("entrypoint").is_none_or(|it| it == TRAEFIK)
+            self.options.get(section).is_some_and(|options| {
+                options.boolean_at("manualrouting", false) != Some(true)
+                    && options.text_at("entrypoint").is_none_or(|it| it == TRAEFIK)
             })
         };
-        let needs_own = ["ping", "metrics.prometheus"].into_iter().any(uses_own)
-            || ["api.insecure", "providers.rest.insecure"]
-                .iter()
-                .any(|it| self.options.boolean_at(it, false) != Some(false));
-        let has_own = written.iter().any(|it| it.name == TRAEFIK);
-        let is_bare = written.len() == usize::from(has_own);
-        let added = [("http", ":80", is_bare), (TRAEFIK, ":8080", needs_own && !has_own)];
-        let added = added.into_iter().filter(|it| it.2 && !self.is_open);
-        let added =
-            added.map(|it| EntryPoint { name: it.0, address: Address::parse(it.1), options: None });
-        let written = written.iter().map(|it| EntryPoint {
-            name: &it.name,
-            address: it.text_at("address").and_then(Address::parse),
-            options: Some(it),
-        });
-        added.chain(written).collect()
+        let may_be_on = |option: &str| self.options.boolean_at(option, false) != Some(false);
+
+        uses_own("ping")
+            || uses_own("metrics.prometheus")
+            || may_be_on("api.insecure")
+            || may_be_on("providers.rest.insecure")
     }
 }
 
 /// Returns the faults of flags that stop Traefik although it reads a file.
 pub(super) fn removed_flags(flags: &Node, version: Version) -> Vec<Fault> {
+    if !version.is_since([3, 0, 0]) {
+        return Vec::new();
+    }
+
     let mut removed = Node::default();
-    for path in REMOVED.iter().filter(|_| version.is_since([3, 0, 0])) {
+    for path in REMOVED {
         if let Some(node) = flags.get(path) {
             removed.insert(path, &node.name_at);
         }
@@ -100,6 +122,7 @@ pub(super) fn check(proxy: &Proxy) -> Vec<Fault> {
     faults.extend(
         proxy.provider().and_then(|it| select::check_constraints(it.filled("constraints")?)),
     );
+
     if let Some(node) = proxy.options.get("core.defaultrulesyntax")
         && let Some(text) = node.text().filter(|it| !matches!(*it, "v2" | "v3"))
     {
@@ -107,78 +130,96 @@ pub(super) fn check(proxy: &Proxy) -> Vec<Fault> {
         let fault = Fault::new(Topic::Value, Effect::DoesNotStart, &node.value_at, message);
         faults.push(fault.help("write `v2` or `v3`"));
     }
+
     check_addresses(proxy, &mut faults);
     check_providers(proxy, &mut faults);
     faults
 }
 
+/// Finds the entry points that have no address, or that of another.
 fn check_addresses(proxy: &Proxy, faults: &mut Vec<Fault>) {
+    let points = proxy.entry_points();
     let mut taken = FxHashMap::default();
-    for EntryPoint { name, address, options } in proxy.entry_points() {
-        let address = address.filter(|it| it.port != 0 && (options.is_some() || name == TRAEFIK));
-        let other =
-            address.and_then(|it| Some((it.port, taken.insert(it, (name, options.is_none()))?)));
-        let Some(options) = options else { continue };
-        match (options.get("address"), other) {
-            (Some(node), Some((port, (other, is_added)))) if !options.has("reuseport") => {
-                let message = format!(
-                    "Traefik's entry points {} and {} both use port {port}",
-                    code(other),
-                    code(name)
-                );
-                let help = if is_added {
-                    "use another port; Traefik opens this one for `ping`, metrics and `api.insecure`"
-                } else {
-                    "give each entry point its own port"
-                };
-                let sections =
-                    ["api", "ping", "metrics"].iter().filter_map(|it| proxy.options.child(it));
-                if !is_added || !sections.flat_map(Node::all).any(Node::is_unknown) {
-                    faults.push(
-                        Fault::new(Topic::Value, Effect::DoesNotStart, &node.value_at, message)
-                            .help(help),
-                    );
-                }
-            }
-            (None, _)
-                if !proxy.is_open
-                    && !proxy
-                        .options
-                        .below("entrypoints")
-                        .iter()
-                        .any(|it| it.name.contains('$')) =>
-            {
-                let message = format!("Traefik's entry point {} has no address", code(name));
-                let fault = Fault::new(
-                    Topic::EntryPoint,
-                    Effect::Other("It listens on a random port."),
-                    &options.name_at,
-                    message,
-                );
-                faults
-                    .push(fault.help("set its `address`, or use the name of another entry point"));
-            }
-            _ => {}
+    for point in &points {
+        if let Some(address) = point.address
+            && address.port != 0
+            && (point.options.is_some() || point.name == TRAEFIK)
+            && let Some(other) = taken.insert(address, point)
+        {
+            faults.extend(shared_port(point, other, address.port, proxy));
         }
+        faults.extend(missing_address(point, proxy));
     }
+}
+
+/// Returns the fault of an entry point that has the address of an earlier one.
+fn shared_port(
+    point: &EntryPoint,
+    earlier: &EntryPoint,
+    port: u16,
+    proxy: &Proxy,
+) -> Option<Fault> {
+    let options = point.options?;
+    let address = options.get("address")?;
+    if options.has("reuseport") {
+        return None;
+    }
+
+    let help = if earlier.options.is_some() {
+        "give each entry point its own port"
+    } else {
+        // An unknown value can keep Traefik from adding its own entry point.
+        let sections = ["api", "ping", "metrics"].iter().filter_map(|it| proxy.options.child(it));
+        if sections.flat_map(Node::all).any(Node::is_unknown) {
+            return None;
+        }
+        "use another port; Traefik opens this one for `ping`, metrics and `api.insecure`"
+    };
+
+    let message = format!(
+        "Traefik's entry points {} and {} both use port {port}",
+        code(earlier.name),
+        code(point.name)
+    );
+    Some(Fault::new(Topic::Value, Effect::DoesNotStart, &address.value_at, message).help(help))
+}
+
+/// Returns the fault of an entry point that certainly has no address.
+fn missing_address(point: &EntryPoint, proxy: &Proxy) -> Option<Fault> {
+    let options = point.options?;
+    let mut names = proxy.options.below("entrypoints").iter().map(|it| &it.name);
+    if options.has("address") || proxy.is_open || names.any(|it| it.contains('$')) {
+        return None;
+    }
+
+    let message = format!("Traefik's entry point {} has no address", code(point.name));
+    let effect = Effect::Other("It listens on a random port.");
+    let fault = Fault::new(Topic::EntryPoint, effect, &options.name_at, message);
+    Some(fault.help("set its `address`, or use the name of another entry point"))
 }
 
 /// Finds the options that Traefik 3 has only for containers, although it reads services.
 fn check_providers(proxy: &Proxy, faults: &mut Vec<Fault>) {
     let providers = proxy.container_provider().zip(proxy.options.get("providers.swarm"));
-    let Some((docker, swarm)) = providers.filter(|_| !proxy.is_open) else { return };
+    let Some((docker, swarm)) = providers else { return };
+    if proxy.is_open {
+        return;
+    }
+
     for name in OF_BOTH.into_iter().filter(|it| !swarm.has(it)) {
         let Some(option) = docker.child(name) else { continue };
         if option.written().eq_ignore_ascii_case("true") || option.written().starts_with("unix://")
         {
             continue;
         }
+
         let wants_containers = docker.text().is_some() || docker.name_at.file().is_some();
         let message =
             format!("`providers.docker.{name}` does not apply to the services of the swarm");
         let fault = Fault::new(Topic::IgnoredOptions, Effect::Other(""), &option.value_at, message);
         let fault =
             fault.only_if(wants_containers && name != "exposedByDefault", Certainty::Possible);
+
         let cost = match name {
             "constraints" => "; Traefik then drops the services without these labels",
             "exposedByDefault" => "; Traefik then drops the services without `traefik.enable=true`",

@@ -72,6 +72,7 @@ pub(crate) fn table(stack: &Stack) -> &Table {
         let others =
             proxies.iter().filter(|it| it.stack.is_none() && !it.proxy.may_read_services());
         let others = others.map(|it| View::new(Some(it.clone()), &[], stack));
+
         let has_own = proxies.iter().any(|it| it.stack.is_none());
         let of_containers = proxies
             .iter()
@@ -99,6 +100,7 @@ pub(crate) fn faults(stack: &Stack) -> &[Fault] {
         let mut faults = judge::faults(&table.views, stack);
         faults.extend(kept.proxies.iter().flat_map(|it| &it.faults).cloned());
         faults.extend(table.other_views.chunks(1).flat_map(|it| judge::faults(it, stack)));
+
         // A service with both kinds of labels may have those of its containers only for Compose.
         faults.extend(judge::faults(&table.container_views, stack).into_iter().map(|fault| {
             let has_both = table.view_of(&fault.service).is_some_and(|it| it.proxy().is_some());
@@ -123,11 +125,9 @@ pub(crate) fn options(service: &Named<Service>, stack: &Stack) -> Vec<(String, T
     else {
         return arguments(service).collect();
     };
-    let set = proxy
-        .options
-        .paths()
-        .into_iter()
-        .filter(|it| it.1.value != Value::None || it.1.children.is_empty());
+
+    let all = proxy.options.paths().into_iter();
+    let set = all.filter(|(_, node)| node.value != Value::None || node.children.is_empty());
     let option = |(path, node): (String, &Node)| {
         let value = if matches!(node.value, Value::None | Value::Null) {
             "true".to_owned()
@@ -149,10 +149,12 @@ pub(super) fn proxies(own: &Derived, stack: &Stack) -> Vec<Seen> {
     let own = own.get::<Kept>().unwrap_or_else(|| Kept::of(stack));
     let own =
         own.proxies.iter().map(|it| Seen { proxy: Arc::clone(it), stack: None, is_tied: true });
+
     let neighbors = stack.neighborhood();
     let others = neighbors.services(reach::Proxy::Traefik).take(MAX_PROXIES + 1).map(|other| {
         let service = &other.service.service;
-        let kept = neighbors.routing(other.order.0).and_then(Derived::get::<Kept>);
+        let (stack_index, _) = other.order;
+        let kept = neighbors.routing(stack_index).and_then(Derived::get::<Kept>);
         let known = kept.and_then(|it| {
             it.proxies.iter().find(|it| it.service.name.value == service.name.value)
         });

@@ -41,15 +41,15 @@ pub(super) fn check(content: &str) -> Result<Reach, Mistake> {
     let mut blocks = Vec::new();
     let mut rest = content;
     let has_variables = content.contains(":=");
+
     while let Some((_, after)) = rest.split_once("{{") {
         let offset = content.len() - after.len() - "{{".len();
         let mistake = |problem| Mistake { offset, problem };
         let (action, next) = split_action(after).map_err(mistake)?;
         rest = next;
+
         let code = action.trim_matches('-').trim();
         let first = code.split(|it: char| !it.is_alphanumeric() && it != '_').next().unwrap_or("");
-        let command = code.split('|').next().unwrap_or(code).trim_end();
-        let is_alone = command.chars().all(|it| it.is_alphanumeric() || "._".contains(it));
         if let Some(problem) = check_words(code, blocks.is_empty(), has_variables) {
             return Err(mistake(problem));
         }
@@ -61,21 +61,29 @@ pub(super) fn check(content: &str) -> Result<Reach, Mistake> {
                 return Err(mistake("an `end` or an `else` outside a block"));
             }
             "end" => _ = blocks.pop(),
-            _ if first.starts_with(char::is_alphabetic)
-                && is_alone
-                && !STAND_ALONE.split(' ').any(|it| it == first) =>
-            {
+            _ if lacks_arguments(code, first) => {
                 return Err(mistake("an unknown word in `{{ }}`"));
             }
             _ => {}
         }
+
         if !blocks.is_empty() || action.contains('\n') || code.contains("indent") {
             reach = Reach::Structure;
         }
     }
+
     blocks
         .pop()
         .map_or(Ok(reach), |offset| Err(Mistake { offset, problem: "a block without `{{ end }}`" }))
+}
+
+/// Whether the `first` word of an action stands alone in its command, although it needs arguments.
+fn lacks_arguments(code: &str, first: &str) -> bool {
+    let command = code.split('|').next().unwrap_or(code).trim_end();
+    let is_alone = command.chars().all(|it| it.is_alphanumeric() || "._".contains(it));
+    first.starts_with(char::is_alphabetic)
+        && is_alone
+        && !STAND_ALONE.split(' ').any(|it| it == first)
 }
 
 /// Returns the mistake in the words of an action. Go looks up fields and arguments only if the action `runs`.

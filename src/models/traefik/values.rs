@@ -95,12 +95,14 @@ pub(super) fn check(root: &Node, effect: Effect) -> Vec<Fault> {
     root.all().into_iter().filter_map(first).collect()
 }
 
+/// Returns the fault of one value of a node, if it does not fit the `meaning` of its key.
 fn check_item(node: &Node, meaning: Meaning, text: &str, effect: Effect) -> Option<Fault> {
     let fault = |effect, message| Fault::new(Topic::Value, effect, &node.value_at, message);
     let refuse = |effect, help: &str| {
         let value = if text.is_empty() { "an empty item".to_owned() } else { code(text) };
         fault(effect, format!("Traefik cannot use {value} for {}", code(&node.name))).help(help)
     };
+
     Some(match meaning {
         Meaning::Range if !is_range(text.trim()) => {
             // A depth takes the place of the excluded addresses.
@@ -160,62 +162,61 @@ pub(super) fn is_zero(node: &Node) -> bool {
 
 /// Returns why Traefik cannot build a middleware whose values it can read.
 pub(super) fn check_middleware(middleware: Object, proxy: Option<&Proxy>) -> Option<Fault> {
-    let fault = |node: &Node, problem: &str| {
-        let message = format!("Traefik's middleware {} {problem}", code(middleware.name()));
-        Fault::new(Topic::Value, Effect::DisablesRouter, &node.name_at, message)
-    };
     let kinds = &middleware.node.children;
-    let kind = match &kinds[..] {
-        _ if middleware.is_open || kinds.iter().any(|it| it.key.is_none() || it.is_unknown()) => {
-            return None;
-        }
+    if middleware.is_open || kinds.iter().any(|it| it.key.is_none() || it.is_unknown()) {
+        return None;
+    }
+
+    match &kinds[..] {
         [] => {
             let is_in_file = middleware.node.name_at.file().is_some();
             let example = if is_in_file { "compress: {}" } else { "compress=true" };
             let help = format!("turn a type on, as in `{example}`");
-            return Some(fault(middleware.node, "has no type").help(help));
+            Some(broken_middleware(middleware, middleware.node, "has no type").help(help))
         }
-        [kind] => kind,
+        [kind] => check_type(middleware, kind, proxy),
         [_, second, ..] => {
             let types = together(kinds.iter().map(|it| it.name.as_str()));
-            let fault = fault(second, &format!("has several types: {types}"));
-            return Some(
-                fault.help("define a middleware for each type, and list all in the router"),
-            );
+            let fault =
+                broken_middleware(middleware, second, &format!("has several types: {types}"));
+            Some(fault.help("define a middleware for each type, and list all in the router"))
         }
-    };
+    }
+}
+
+/// Checks the keys below `kind`, the one type of a middleware.
+fn check_type(middleware: Object, kind: &Node, proxy: Option<&Proxy>) -> Option<Fault> {
     let key = kind.key?;
-    if kind.children.is_empty()
-        || key.name != "plugin" && kind.children.iter().any(|it| it.key.is_none())
-    {
+    let has_wrong_key = key.name != "plugin" && kind.children.iter().any(|it| it.key.is_none());
+    if kind.children.is_empty() || has_wrong_key {
         return None;
     }
-    if let Some(lacking) =
-        key.children.iter().find(|it| it.is_required && kind.child(it.name).is_none_or(is_zero))
-    {
-        return Some(
-            fault(kind, &format!("needs a value for `{}`", lacking.name))
-                .help("set it, or remove the middleware"),
-        );
+
+    let fault = |problem: &str, help: &str| broken_middleware(middleware, kind, problem).help(help);
+    let mut required = key.children.iter().filter(|it| it.is_required);
+    if let Some(lacking) = required.find(|it| kind.child(it.name).is_none_or(is_zero)) {
+        let problem = format!("needs a value for `{}`", lacking.name);
+        return Some(fault(&problem, "set it, or remove the middleware"));
     }
+
+    let has_list = |name: &str| kind.filled(name).is_some_and(|it| !it.is_unknown());
     match key.name {
         "basicauth" | "digestauth" => check_users(kind, proxy),
-        "headers" if kind.children.iter().all(|it| is_zero(it) && it.text() != Some("0")) => Some(
-            fault(kind, "sets no header").help("remove the middleware").only(Certainty::Likely),
-        ),
-        "compress"
-            if ["includedcontenttypes", "excludedcontenttypes"]
-                .iter()
-                .all(|it| kind.filled(it).is_some_and(|it| !it.is_unknown())) =>
-        {
-            Some(
-                fault(kind, "both includes and excludes content types")
-                    .help("keep one of the lists"),
-            )
+        "headers" if kind.children.iter().all(|it| is_zero(it) && it.text() != Some("0")) => {
+            Some(fault("sets no header", "remove the middleware").only(Certainty::Likely))
+        }
+        "compress" if has_list("includedcontenttypes") && has_list("excludedcontenttypes") => {
+            Some(fault("both includes and excludes content types", "keep one of the lists"))
         }
         "plugin" => check_plugin(kind.children.first()?, proxy?),
         _ => None,
     }
+}
+
+/// Starts a fault at a `node` of a middleware. `problem` follows the name of the middleware.
+fn broken_middleware(middleware: Object, node: &Node, problem: &str) -> Fault {
+    let message = format!("Traefik's middleware {} {problem}", code(middleware.name()));
+    Fault::new(Topic::Value, Effect::DisablesRouter, &node.name_at, message)
 }
 
 fn check_users(login: &Node, proxy: Option<&Proxy>) -> Option<Fault> {
@@ -231,16 +232,17 @@ fn check_users(login: &Node, proxy: Option<&Proxy>) -> Option<Fault> {
         );
         return Some(fault.help(format!("write each user as `{form}`, with commas between them")));
     }
+
     let file = login.filled("usersfile")?;
     let proxy = proxy.filter(|it| it.is_stock)?;
     let path = proxy.absolute(file.text()?).replace("/var/run/", "/run/");
-    let is_there =
-        may_exist(&proxy.service, &path) || may_exist(&proxy.service, &format!("/var{path}"));
+    if may_exist(&proxy.service, &path) || may_exist(&proxy.service, &format!("/var{path}")) {
+        return None;
+    }
+
     let message = format!("Traefik's container has no file {}", code(file.written()));
     let fault = Fault::new(Topic::Reference, Effect::DisablesRouter, &file.value_at, message);
-    (!is_there).then(|| {
-        fault.help("give the file to the service that runs Traefik").only(Certainty::ForThisProxy)
-    })
+    Some(fault.help("give the file to the service that runs Traefik").only(Certainty::ForThisProxy))
 }
 
 fn check_plugin(plugin: &Node, proxy: &Proxy) -> Option<Fault> {
@@ -250,14 +252,13 @@ fn check_plugin(plugin: &Node, proxy: &Proxy) -> Option<Fault> {
         || proxy.options.has("experimental.devplugin")
         || has_unknown_part(&plugin.name)
         || installed.any(|it| it.is(&plugin.name) || has_unknown_part(&it.name));
+
+    if may_exist {
+        return None;
+    }
+
     let message = format!("Traefik has no plugin {}", code(&plugin.name));
     let fault = Fault::new(Topic::Reference, Effect::DisablesRouter, &plugin.name_at, message);
-    (!may_exist).then(|| {
-        fault
-            .help(format!(
-                "give Traefik {}",
-                proxy.option("experimental.plugins.NAME.moduleName", "MODULE")
-            ))
-            .only(Certainty::ForThisProxy)
-    })
+    let option = proxy.option("experimental.plugins.NAME.moduleName", "MODULE");
+    Some(fault.help(format!("give Traefik {option}")).only(Certainty::ForThisProxy))
 }

@@ -26,16 +26,18 @@ impl Version {
     /// Reads the tag of an image. A tag without a patch number follows the newest patch.
     pub(super) fn of(image: &str) -> Self {
         // In `v2.${MINOR}`, the start is known.
-        let start = image::tag(image).and_then(|it| it.split_once(".$")).map(|it| it.0);
+        let start = image::tag(image).and_then(|it| it.split_once(".$")).map(|(start, _)| start);
         let start = start.filter(|it| !it.contains('$')).map(image::version).unwrap_or_default();
         if !start.is_empty() {
             return Self { low: release(&start, 0), high: release(&start, LAST) };
         }
+
         let tag = image::tag(image).filter(|it| !it.contains('$'));
         let mut numbers = tag.map(image::version).unwrap_or_default();
         if numbers.is_empty() {
             numbers.extend(image::newest(image));
         }
+
         let high = release(&numbers, LAST);
         match numbers[..] {
             [] => Self::default(),
@@ -90,7 +92,7 @@ impl Version {
 }
 
 /// Formats the start or the end of a range, such as `3.2` or `3.3.6`.
-pub(super) fn shown([major, minor, patch]: Release) -> String {
+pub(crate) fn shown([major, minor, patch]: Release) -> String {
     match patch {
         0 | LAST => format!("{major}.{minor}"),
         _ => format!("{major}.{minor}.{patch}"),

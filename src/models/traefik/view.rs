@@ -8,7 +8,7 @@ use std::sync::Arc;
 use rustc_hash::{FxHashMap, FxHashSet};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::Text;
-use swarm_plan_core::stack::neighborhood::Key;
+use swarm_plan_core::stack::neighborhood::{Key, Resident};
 use swarm_plan_core::stack::neighbors::{NeighborService, NeighborStack, Tie};
 use swarm_plan_core::stack::{Service, Stack};
 
@@ -202,58 +202,66 @@ pub(crate) struct View {
 impl View {
     /// Builds the table for some services of a swarm. It also gets the services of other stacks that matter to them.
     pub(super) fn new(seen: Option<Seen>, members: &[Member], stack: &Stack) -> Self {
-        let proxy = seen.as_ref().map(|it| Arc::clone(&it.proxy));
         let mut view = Self { seen, ..Self::default() };
         for member in members {
             view.add(member, stack);
         }
         view.add_files();
-        let neighbors = stack.neighborhood();
-        if neighbors.is_alone() || proxy.as_ref().is_some_and(|it| !it.may_read_services()) {
-            return view;
+
+        if !stack.neighborhood().is_alone() && view.proxy().is_none_or(Proxy::may_read_services) {
+            view.add_linked_neighbors(members, stack);
         }
-        let mut links: Vec<_> = view.entries.iter().flat_map(|it| Link::of(&it.labels)).collect();
-        if let Some(proxy) = &proxy {
-            links.extend(proxy.options.child("entrypoints").into_iter().flat_map(Link::uses));
-            if view.has_own_proxy() {
-                links.extend(proxy.routes.iter().flat_map(Link::uses));
-                let in_files = view.definitions().filter(|it| it.entry.is_none());
-                links.extend(
-                    in_files
-                        .map(|it| Link::Defines(it.object.section, it.object.name().to_owned())),
-                );
+        view
+    }
+
+    /// Returns the links of its entries, of its entry points, and of the files of its own proxy.
+    fn links(&self) -> Vec<Link> {
+        let mut links: Vec<_> = self.entries.iter().flat_map(|it| Link::of(&it.labels)).collect();
+        let Some(proxy) = self.proxy() else { return links };
+
+        links.extend(proxy.options.child("entrypoints").into_iter().flat_map(Link::uses));
+        if self.has_own_proxy() {
+            links.extend(proxy.routes.iter().flat_map(Link::uses));
+            for Definition { object, .. } in self.definitions().filter(|it| it.entry.is_none()) {
+                links.push(Link::Defines(object.section, object.name().to_owned()));
             }
         }
+        links
+    }
+
+    /// Adds the services of other stacks that are linked to the table, and in turn those whose definitions they use.
+    fn add_linked_neighbors(&mut self, members: &[Member], stack: &Stack) {
+        let mut links = self.links();
         let mut taken: FxHashSet<_> =
             members.iter().filter_map(|it| Some((it.stack?, it.service))).collect();
         let mut asked = FxHashSet::default();
+
         while let Some(link) = links.pop() {
             for link in link.counterparts().into_iter().filter(|it| asked.insert(it.clone())) {
                 // Any user of a name is enough.
                 let most = if matches!(link, Link::Uses(..)) { 1 } else { MAX_HOLDERS };
-                for other in neighbors.services(link).take(most) {
+                for other in stack.neighborhood().services(link).take(most) {
                     let name = other.stack.name.as_str();
-                    let service = &other.service.service;
                     // A stack without a name is told apart by its file.
                     let id = if name.is_empty() { other.stack.file.as_str() } else { name };
-                    if taken.insert((id, service.name.as_str())) {
-                        let member = Member {
-                            is_tied: other.tie > Tie::Named,
-                            ..Member::of(service, Some(name))
-                        };
-                        let labels = Labels::of_neighbor(other, view.version(), neighbors);
-                        view.add_decoded(&member, labels, stack);
-                        links.extend(
-                            view.entries
-                                .last()
-                                .into_iter()
-                                .flat_map(|it| Link::uses(&it.labels.tree)),
-                        );
+                    if !taken.insert((id, other.service.service.name.as_str())) {
+                        continue;
+                    }
+
+                    self.add_neighbor(other, stack);
+                    if let Some(added) = self.entries.last() {
+                        links.extend(Link::uses(&added.labels.tree));
                     }
                 }
             }
         }
-        view
+    }
+
+    fn add_neighbor(&mut self, other: Resident, stack: &Stack) {
+        let mut member = Member::of(&other.service.service, Some(&other.stack.name));
+        member.is_tied = other.tie > Tie::Named;
+        let labels = Labels::of_neighbor(other, self.version(), stack.neighborhood());
+        self.add_decoded(&member, labels, stack);
     }
 
     /// Builds the table for the labels of the containers of one stack.
@@ -291,6 +299,7 @@ impl View {
         if labels.is_empty() && !labels.is_open {
             return;
         }
+
         self.index(&labels.tree, false, self.entries.len());
         let mut entry = Entry {
             service: member.service.to_owned(),
@@ -300,6 +309,7 @@ impl View {
             has_tasks: member.has_tasks,
             is_tied: member.is_tied,
         };
+
         let fault: Option<Fault> = match self.level {
             Level::Service => complete::check_ports(&entry, self.version(), stack),
             Level::Container => complete::check_replicas(&entry, stack),
@@ -307,6 +317,7 @@ impl View {
         if let Some(fault) = fault {
             Arc::make_mut(&mut entry.labels).faults.push(fault);
         }
+
         if entry.stack.is_none() {
             self.own.insert(entry.service.clone(), self.entries.len());
         }
@@ -329,7 +340,7 @@ impl View {
         &self,
         Position { is_in_file, owner, protocol, section, index }: Position,
     ) -> Definition<'_> {
-        if let Some(proxy) = self.proxy().filter(|_| is_in_file) {
+        if is_in_file && let Some(proxy) = self.proxy() {
             let node = &section.nodes(protocol, &proxy.routes[owner])[index];
             let is_open = node.children.iter().any(|it| it.key.is_none());
             return Definition { object: Object { protocol, section, node, is_open }, entry: None };

@@ -28,6 +28,7 @@ pub(crate) fn clusters(stack: &Stack) -> Vec<Members<'_>> {
     if by_image.is_empty() {
         return Vec::new();
     }
+
     let mentions = Mentions::of(stack);
     let mut found = Vec::new();
     for alike in by_image.into_values() {
@@ -35,6 +36,7 @@ pub(crate) fn clusters(stack: &Stack) -> Vec<Members<'_>> {
         for service in alike {
             groups.entry(Family::of(service)).or_default().push(service);
         }
+
         for (family, mut members) in groups {
             let is_cluster = match family {
                 Family::ReplicaSet(_) => true,
@@ -76,12 +78,14 @@ impl<'a> Family<'a> {
         if let Some(set) = options.skip_while(|it| *it != "--replSet").nth(1) {
             return Self::ReplicaSet(set);
         }
+
         let name = service.name.value.as_str();
         if let Some((before, letter)) = name.rsplit_once(['-', '_'])
             && letter.len() == 1
         {
             return Self::Numbered { before, after: "" };
         }
+
         let is_digit = |it: char| it.is_ascii_digit();
         name.rsplit_once(is_digit).map_or(Self::Other, |(before, after)| Self::Numbered {
             before: before.trim_end_matches(is_digit).trim_end_matches(['-', '_']),
@@ -142,6 +146,7 @@ impl<'a> Mentions<'a> {
         let prefix = format!("{}_", stack.surroundings.stack_name);
         let key =
             |word: &str| keys.get(word).or_else(|| keys.get(word.strip_prefix(&prefix)?)).copied();
+
         let all = stack.services.iter().flat_map(|it| settings(it).map(move |text| (it, text)));
         let mut found = Self::default();
         for (number, (service, text)) in all.enumerate() {

@@ -31,6 +31,7 @@ impl<'a> DataDirectory<'a> {
         let above =
             lasting(spec).filter(|it| holds(&it.target, path)).max_by_key(|it| it.target.len());
         let mount = above.or_else(|| lasting(spec).find(|it| holds(path, &it.target)));
+
         // An option or a configuration file can name the directory of another mount.
         let may_be_elsewhere = container
             .args

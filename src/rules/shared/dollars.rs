@@ -34,9 +34,11 @@ impl Hash {
         let (from, scheme) =
             HASH_PREFIXES.iter().filter_map(|it| Some((word.find(it)?, *it))).min()?;
         let span = Span::new(at.source, start + from, end);
+
         // `$1` may be an argument of a script.
         let is_short = scheme.as_bytes()[1].is_ascii_digit() && end - span.start() < SHORTEST;
         let is_whole = !is_short && span.start() <= at.start();
+
         // The key is in the same word, or in the one before it.
         let mut words = text[..span.start()].split_whitespace().rev().take(2);
         let is_of_traefik = words.any(|it| it.to_ascii_lowercase().contains(".basicauth.users"));
@@ -78,22 +80,25 @@ pub(crate) fn is_meant_for_container(it: &VariableUse, stack: &Stack, found: &Fi
 fn is_of_container(it: &VariableUse, stack: &Stack, found: &Findings) -> bool {
     let [section, name, rest @ ..] = it.path.as_slice() else { return false };
     let key = rest.first().map(String::as_str);
-    let words = matches!(key, Some("command" | "entrypoint"))
+    let is_command = matches!(key, Some("command" | "entrypoint"))
         || (key == Some("healthcheck") && rest.get(1).is_some_and(|it| it == "test"));
-    let Some(service) = stack.service(name).filter(|_| section == "services" && words) else {
+    if section != "services" || !is_command {
         return false;
-    };
+    }
+    let Some(service) = stack.service(name) else { return false };
+
     // If the container's value is interpolated too, the variable is expected at deploy time.
     let given = |own: &Text| !own.place.is_interpolated();
     let has = |own: &Variable| own.name.value == it.name && own.value.as_ref().is_some_and(given);
-    let text = found.text(it.place.span);
-    let set = |word: &str| {
-        let name = word.trim_start_matches(['(', '"', '\'', ';']);
-        name.strip_prefix(it.name.as_str()).is_some_and(|rest| rest.starts_with('='))
-    };
+    service.environment.iter().any(has) || sets_variable(found.text(it.place.span), &it.name)
+}
+
+/// Whether a script assigns a variable, or fills it with `for` or `read`.
+fn sets_variable(script: &str, name: &str) -> bool {
     let words: Vec<&str> =
-        text.split_whitespace().map(|it| it.trim_start_matches(['(', '"', '\'', ';'])).collect();
-    let loops =
-        words.windows(2).any(|pair| ["for", "read"].contains(&pair[0]) && pair[1] == it.name);
-    service.environment.iter().any(has) || loops || words.iter().any(|word| set(word))
+        script.split_whitespace().map(|it| it.trim_start_matches(['(', '"', '\'', ';'])).collect();
+    let is_assignment = |word: &&str| word.strip_prefix(name).is_some_and(|it| it.starts_with('='));
+
+    words.iter().any(is_assignment)
+        || words.windows(2).any(|pair| matches!(pair, ["for" | "read", own] if *own == name))
 }

@@ -14,7 +14,7 @@ pub(crate) const NEWEST: Version = Version(29, 9, 0);
 
 /// Returns the version of Docker on the nodes of a stack if it is newer than the tables.
 pub(crate) fn beyond_tables(stack: &Stack) -> Option<Version> {
-    stack.surroundings.engine.filter(|it| Version(it.0, it.1, 0) > NEWEST)
+    stack.surroundings.engine.filter(|&Version(major, minor, _)| Version(major, minor, 0) > NEWEST)
 }
 
 /// Returns what a finding assumes if it reports a name that is missing from one of the tables.

@@ -29,8 +29,10 @@ pub(crate) fn declare(
         _ => New::Inline("{}".to_owned()),
     };
     let is_allowed = |it: char| it.is_ascii_alphanumeric() || "._-".contains(it);
-    let is_valid = !name.is_empty() && name.chars().all(is_allowed);
-    found.top(source).filter(|_| is_valid)?.insert(&[section, name], value)
+    if name.is_empty() || !name.chars().all(is_allowed) {
+        return None;
+    }
+    found.top(source)?.insert(&[section, name], value)
 }
 
 /// The maximum number of labels that one fix moves.
@@ -57,16 +59,19 @@ pub(crate) fn labels_to_deploy(
         }
         _ => return None,
     };
+
     let single = meant.iter().all(Site::is_single) && !labels.as_written().contains('#');
     if !single || meant.len() > MOST_LABELS {
         return None;
     }
+
     let value = |it: &Site| New::Inline(it.as_written().to_owned());
     let entry = |it: &Site| Some((it.key()?.text.clone(), value(it)));
     let new = match labels.node().as_list() {
         Some(_) => New::List(meant.iter().map(value).collect()),
         None => New::Map(meant.iter().map(entry).collect::<Option<_>>()?),
     };
+
     let removed = if meant.len() == count {
         labels.remove()?
     } else {

@@ -54,10 +54,12 @@ pub(crate) fn more_managers(count: usize, deployment: &Deployment) -> String {
         .zip(0..)
         .filter(|(node, _)| node.role.value == Role::Worker && node.is_ready());
     let workers: Vec<u32> = workers.map(|(_, index)| index).collect();
+
     let running = cluster.services.iter().flatten().map(|it| &it.spec);
     let services: Vec<_> = deployment.all.services.values().chain(running).collect();
     // Only the running swarm shows the services of the other stacks.
     let knows_all = cluster.running.as_ref().is_some_and(|it| it.is_whole);
+
     let promotion = workers.windows(count).take(MAX_CHOICES).find_map(|nodes| {
         let names = together(nodes.iter().map(|it| cluster.nodes[*it as usize].name.as_str()));
         Action::ChangeNodes {
@@ -68,6 +70,7 @@ pub(crate) fn more_managers(count: usize, deployment: &Deployment) -> String {
         }
         .offer(format!("promote {names}"))
     });
+
     match promotion {
         Some(promotion) if knows_all => promotion,
         _ => format!(

@@ -92,6 +92,7 @@ impl JobRecipe {
         if update(service).is_some() {
             return Self { help: format!("{help}, and remove `update_config`"), fix: None };
         }
+
         let patch = match service.deploy.as_ref().and_then(|it| it.mode.as_ref()) {
             Some(written) => found.site(written.span()).and_then(|it| it.replace(job)),
             None => found

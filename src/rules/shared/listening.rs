@@ -38,6 +38,7 @@ pub(crate) fn lacks_port(service: &Service, program: &Program, port: u32) -> boo
     let mut test = service.healthcheck.iter().flat_map(|it| &it.test);
     // A script, or a variable that a shell expands, can set anything.
     let is_script = |it: &str| it.contains('$') || it.ends_with("sh") || it.contains("sentinel");
+
     has_all_settings
         && program.protocol(port).is_none()
         && !may_name_port(service, port)

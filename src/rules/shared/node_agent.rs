@@ -28,11 +28,16 @@ pub(crate) fn node_mounts(service: &Service) -> impl Iterator<Item = &Text> {
 
 /// Returns the mount because of which the tasks of a global service give different answers on a port.
 pub(crate) fn speaks_for_node(service: &Service, port: Option<u32>) -> Option<&Text> {
+    if mode(service) != "global" {
+        return None;
+    }
+
     // The socket of each manager gives the same answers about the swarm.
     let may_be_on_managers =
         service.constraints().iter().any(|it| it.contains("manager") || Field::of(it).is_unknown());
     let is_of_node = |it: &&Text| !may_be_on_managers || !it.ends_with("/docker.sock");
-    let mount = node_mounts(service).find(is_of_node).filter(|_| mode(service) == "global")?;
+    let mount = node_mounts(service).find(is_of_node)?;
+
     // A reverse proxy uses the socket to find the services of the whole swarm.
     let is_proxy = known(service).is_some_and(|it| it.product.kind == Kind::Proxy)
         || service.ports.iter().flat_map(|it| &it.published).any(|it| matches!(it.value, 80 | 443));

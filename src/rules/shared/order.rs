@@ -283,6 +283,7 @@ impl<'a> Graph<'a> {
                 users[*to].push(from);
             }
         }
+
         let mut seen = vec![false; users.len()];
         let finished: Vec<usize> =
             (0..users.len()).flat_map(|it| visit(&users, it, &mut seen)).collect();

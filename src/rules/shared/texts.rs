@@ -70,7 +70,7 @@ pub(crate) fn each_variable(
     }
     self::each(stack, &mut |_, item| {
         let Item::Text(text, node) = item else { return };
-        if !text.split_once('$').is_some_and(|it| it.1.contains(['-', '?'])) {
+        if !text.split_once('$').is_some_and(|(_, rest)| rest.contains(['-', '?'])) {
             return;
         }
         for it in &substitute(text, &|_| None).uses {
@@ -89,6 +89,7 @@ pub(crate) fn word(word: &Text, found: &Findings) -> Place {
         let (before, rest) = written.split_at(*at);
         is_edge(before.chars().next_back()) && is_edge(rest[text.len()..].chars().next())
     });
+
     match (all.next(), all.next()) {
         (Some((at, it)), None) if !it.is_empty() && written.contains(char::is_whitespace) => {
             Place { span: word.place.span.part(at, at + it.len()), ..word.place }

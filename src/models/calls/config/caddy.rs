@@ -12,69 +12,93 @@ const STICKY: &[&str] = &["client_ip_hash", "cookie", "header", "ip_hash", "quer
 const MAX_ARGUMENTS: usize = 16;
 
 pub(super) fn read(content: &str) -> Reading<'_> {
-    let mut reading = Reading::default();
-    // The first upstream of the current directive, and whether that is sticky.
-    let mut start = 0;
-    let mut is_sticky = false;
+    let mut reader = Reader::default();
+    let directives = directives(content, Syntax::Caddy, &mut reader.reading);
+
     // The words that start each open block.
     let mut blocks: Vec<&[&str]> = Vec::new();
-    // The directives of each snippet that call one of its arguments, with the index of that argument.
-    let mut snippets: FxHashMap<&str, Vec<(&str, usize)>> = FxHashMap::default();
-    let directives = directives(content, Syntax::Caddy, &mut reading);
     for Directive { words, end } in &directives {
-        match words[..] {
-            [
-                name @ ("forward_auth" | "php_fastcgi" | "reverse_proxy" | "to"),
-                ref addresses @ ..,
-            ] => {
-                let first = reading.upstreams.len();
-                if name != "to" {
-                    (start, is_sticky) = (first, false);
-                }
-                let snippet =
-                    blocks.first().and_then(|it| it.first()?.strip_prefix('(')?.strip_suffix(')'));
-                // The others are matchers and sockets.
-                let is_address =
-                    |it: &&&str| !it.starts_with(['@', '/', '*', ':']) && !it.starts_with("unix/");
-                for address in addresses.iter().filter(is_address) {
-                    match snippet.zip(argument(address)) {
-                        Some((snippet, index)) => {
-                            snippets.entry(snippet).or_default().push((name, index));
-                        }
-                        None => reading.add(name, address),
-                    }
-                }
-                if is_sticky {
-                    reading.make_sticky(first);
-                }
-            }
-            ["import", snippet, ref arguments @ ..] => {
-                for (name, index) in snippets.get(snippet).into_iter().flatten().take(MAX_ARGUMENTS)
-                {
-                    arguments.get(*index).into_iter().for_each(|it| reading.add(name, it));
-                }
-            }
-            ["lb_policy", policy, ..] if !is_sticky && STICKY.contains(&policy) => {
-                is_sticky = true;
-                reading.make_sticky(start);
-            }
-            ["dynamic", "a", name, ..] => reading.add("dynamic", name),
-            ["name", name] if matches!(blocks.last(), Some(["dynamic", "a"])) => {
-                reading.add("dynamic", name);
-            }
-            _ => {}
-        }
+        reader.directive(words, &blocks);
         match end {
             End::Open => blocks.push(words),
             End::Close => drop(blocks.pop()),
             End::Plain => {}
         }
     }
-    reading
+    reader.reading
+}
+
+#[derive(Default)]
+struct Reader<'a> {
+    reading: Reading<'a>,
+    /// The index of the first upstream of the current proxy.
+    start: usize,
+    /// Whether that proxy is sticky.
+    is_sticky: bool,
+    /// The directives of each snippet that call one of its arguments, with the index of that argument.
+    snippets: FxHashMap<&'a str, Vec<(&'a str, usize)>>,
+}
+
+impl<'a> Reader<'a> {
+    /// Reads a directive within these `blocks`, of which the outermost comes first.
+    fn directive(&mut self, words: &[&'a str], blocks: &[&[&'a str]]) {
+        let snippet =
+            blocks.first().and_then(|it| it.first()?.strip_prefix('(')?.strip_suffix(')'));
+
+        match words {
+            [name @ ("forward_auth" | "php_fastcgi" | "reverse_proxy"), addresses @ ..] => {
+                self.start = self.reading.upstreams.len();
+                self.is_sticky = false;
+                self.add_upstreams(name, addresses, snippet);
+            }
+            [name @ "to", addresses @ ..] => self.add_upstreams(name, addresses, snippet),
+            ["import", imported, arguments @ ..] => self.import(imported, arguments),
+            ["lb_policy", policy, ..] if !self.is_sticky && STICKY.contains(policy) => {
+                self.is_sticky = true;
+                self.reading.make_sticky(self.start);
+            }
+            ["dynamic", "a", name, ..] => self.reading.add("dynamic", name),
+            ["name", name] if matches!(blocks.last(), Some(["dynamic", "a"])) => {
+                self.reading.add("dynamic", name);
+            }
+            _ => {}
+        }
+    }
+
+    /// Adds the addresses among the `words` of a directive. An argument of its `snippet` waits for the import.
+    fn add_upstreams(&mut self, directive: &'a str, words: &[&'a str], snippet: Option<&'a str>) {
+        let first = self.reading.upstreams.len();
+        for word in words {
+            let is_matcher_or_socket =
+                word.starts_with(['@', '/', '*', ':']) || word.starts_with("unix/");
+            if is_matcher_or_socket {
+                continue;
+            }
+            if let Some((snippet, index)) = snippet.zip(argument(word)) {
+                self.snippets.entry(snippet).or_default().push((directive, index));
+            } else {
+                self.reading.add(directive, word);
+            }
+        }
+
+        if self.is_sticky {
+            self.reading.make_sticky(first);
+        }
+    }
+
+    /// Adds the `arguments` that a snippet calls.
+    fn import(&mut self, snippet: &str, arguments: &[&'a str]) {
+        let Some(calls) = self.snippets.get(snippet) else { return };
+        for (directive, index) in calls.iter().take(MAX_ARGUMENTS) {
+            if let Some(address) = arguments.get(*index) {
+                self.reading.add(directive, address);
+            }
+        }
+    }
 }
 
 /// Returns the index in `{args[0]}`, or in its older form `{args.0}`, if that is a whole address.
 fn argument(address: &str) -> Option<usize> {
-    let address = address.split_once("://").map_or(address, |it| it.1);
+    let address = address.split_once("://").map_or(address, |(_, rest)| rest);
     address.strip_prefix("{args")?.strip_suffix('}')?.trim_matches(['[', ']', '.']).parse().ok()
 }

@@ -49,6 +49,7 @@ fn find(service: &Service, stack: &Stack, list: &dyn Fn(&str) -> Vec<String>) ->
     if mounts.all.iter().all(|it| it.source.is_none()) {
         return found;
     }
+
     let mut add = |target: &str| {
         let Some(program) = Program::of(target, service) else { return };
         let Some(mount) = mounts.holder(target) else { return };
@@ -59,9 +60,11 @@ fn find(service: &Service, stack: &Stack, list: &dyn Fn(&str) -> Vec<String>) ->
             found.push(Mounted { program, path, is_toml, place: mount.place });
         }
     };
+
     let mounted = mounts.all.iter().map(|it| it.target.as_str());
     let named = stack.surroundings.config_targets.iter().map(String::as_str);
     mounted.chain(USUAL_PATHS.iter().copied()).chain(named).for_each(&mut add);
+
     for (directory, ending) in OF_NGINX {
         let source = mounts.holder(directory).and_then(|it| it.source_of(directory));
         let files = source.map(|it| list(&it)).unwrap_or_default();
@@ -100,10 +103,12 @@ pub(crate) fn contents(stack: &Stack, disk: &dyn Files) -> (Contents, Vec<String
             {
                 continue;
             }
+
             match read_bytes(&path, disk) {
                 Some(bytes) => {
-                    let is_marked = bytes.starts_with("\u{feff}".as_bytes());
-                    marked.extend(is_marked.then(|| path.clone()));
+                    if bytes.starts_with("\u{feff}".as_bytes()) {
+                        marked.push(path.clone());
+                    }
                     found.insert(path, decode(&bytes));
                 }
                 None => unread.push(path),
@@ -115,7 +120,9 @@ pub(crate) fn contents(stack: &Stack, disk: &dyn Files) -> (Contents, Vec<String
 
 /// Returns the content of a configuration file. `None` if it is too large or cannot be read.
 pub(crate) fn read_bytes(path: &str, disk: &dyn Files) -> Option<Vec<u8>> {
-    disk.size(Path::new(path)).ok().filter(|it| *it <= LARGEST)?;
+    if disk.size(Path::new(path)).ok()? > LARGEST {
+        return None;
+    }
     disk.read(Path::new(path)).ok()
 }
 

@@ -9,13 +9,16 @@ pub(super) fn read(content: &str) -> Reading<'_> {
     let mut start = 0;
     let mut is_sticky = false;
     let lines = directives(content, Syntax::HaProxy, &mut reading).into_iter().map(|it| it.words);
+
+    // A further section ends the last one.
     for words in lines.chain([vec!["backend"]]) {
         match words[..] {
             ["backend" | "defaults" | "frontend" | "listen" | "peers", ..] => {
                 if is_sticky {
                     reading.make_sticky(start);
                 }
-                (start, is_sticky) = (reading.upstreams.len(), false);
+                start = reading.upstreams.len();
+                is_sticky = false;
             }
             ["cookie", ..] | ["balance", "source", ..] | ["stick", "on" | "match", ..] => {
                 is_sticky = true;

@@ -96,8 +96,9 @@ impl<'a> Reading<'a> {
 /// Reads the configuration files of a service.
 fn readings<'s>(service: &Service, stack: &'s Stack) -> Vec<(Mounted, &'s str, Reading<'s>)> {
     let files = mounted(service, stack);
-    let of_nginx = files.iter().filter(|it| it.0.program == Program::Nginx);
-    let groups = of_nginx.flat_map(|it| nginx::groups(it.1)).collect();
+    let of_nginx = files.iter().filter(|(file, _)| file.program == Program::Nginx);
+    let groups = of_nginx.flat_map(|(_, content)| nginx::groups(content)).collect();
+
     let read = |(file, content): (Mounted, &'s str)| {
         let reading = match file.program {
             Program::Caddy => caddy::read(content),
@@ -133,7 +134,7 @@ pub(crate) fn marked_for_nginx(service: &Service, stack: &Stack) -> Vec<Place> {
     if marked.is_empty() {
         return Vec::new();
     }
-    let files = mounted(service, stack).into_iter().map(|it| it.0);
+    let files = mounted(service, stack).into_iter().map(|(file, _)| file);
     files
         .filter(|it| it.program == Program::Nginx && marked.contains(&it.path))
         .map(|it| it.place)
@@ -148,24 +149,16 @@ pub(super) fn read(caller: Member, stack: &Stack, calls: &mut Vec<Call>) {
             // A variable of nginx can hold anything.
             let expect = if setting == "set" { Expect::Address } else { Expect::Host };
             let Some(address) = addresses(written, expect).into_iter().next() else { continue };
+
             let host = &written[address.host.clone()];
             let part = FilePart {
                 path: file.path.clone(),
                 line: line_of(host),
                 range: range_in(content, host),
             };
-            calls.push(Call {
-                setting: setting.to_owned(),
-                balancing,
-                file: Some(part),
-                ..Call::new(
-                    caller.id(),
-                    Source::Config(file.program),
-                    file.place,
-                    written,
-                    &address,
-                )
-            });
+            let source = Source::Config(file.program);
+            let call = Call::new(caller.id(), source, file.place, written, &address);
+            calls.push(Call { setting: setting.to_owned(), balancing, file: Some(part), ..call });
         }
     }
 }

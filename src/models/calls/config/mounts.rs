@@ -4,7 +4,7 @@ use std::path::Path;
 
 use swarm_plan_core::source::Place;
 use swarm_plan_core::stack::field::known_items;
-use swarm_plan_core::stack::model::{FileReference, is_true, text};
+use swarm_plan_core::stack::model::{self, FileReference, is_true, text};
 use swarm_plan_core::stack::{Service, Stack};
 
 /// The directory of secrets whose target is a bare name.
@@ -23,7 +23,38 @@ pub(crate) struct Mount<'a> {
     pub place: Place,
 }
 
-impl Mount<'_> {
+impl<'a> Mount<'a> {
+    fn of_config(reference: &FileReference, stack: &'a Stack) -> Self {
+        let key = text(reference.source.as_ref());
+        let config = stack.configs.iter().find(|it| it.name.value == key && !is_true(&it.external));
+        Self {
+            target: config_path(reference),
+            source: config.and_then(|it| known_items(&it.file).next()).map(|it| it.as_str()),
+            is_file: true,
+            is_template: config.is_some_and(|it| it.template_driver.is_some()),
+            place: reference.place,
+        }
+    }
+
+    fn of_secret(reference: &FileReference) -> Self {
+        let target = secret_path(reference);
+        Self { target, source: None, is_file: true, is_template: false, place: reference.place }
+    }
+
+    fn of_volume(mount: &'a model::Mount, stack: &Stack) -> Self {
+        let is_in_repository = |path: &Path| {
+            path.starts_with(&stack.working_dir)
+                || stack.unknown.files.repository.as_ref().is_some_and(|it| path.starts_with(it))
+        };
+        let is_bind = text(mount.kind.as_ref()) == "bind";
+        let source = known_items(&mount.source)
+            .map(|it| it.as_str())
+            .find(|it| is_bind && is_in_repository(Path::new(it)));
+
+        let target = text(mount.target.as_ref()).trim_end_matches('/').to_owned();
+        Self { target, source, is_file: false, is_template: false, place: mount.place }
+    }
+
     /// Returns the absolute path in the repository for a path at or below the target.
     pub(crate) fn source_of(&self, path: &str) -> Option<String> {
         Some(format!("{}{}", self.source?, path.get(self.target.len()..)?))
@@ -37,37 +68,9 @@ pub(crate) struct Mounts<'a> {
 
 impl<'a> Mounts<'a> {
     pub(crate) fn of(service: &'a Service, stack: &'a Stack) -> Self {
-        let configs = service.configs.iter().map(|it| {
-            let key = text(it.source.as_ref());
-            let config =
-                stack.configs.iter().find(|it| it.name.value == key && !is_true(&it.external));
-            Mount {
-                target: config_path(it),
-                source: config.and_then(|it| known_items(&it.file).next()).map(|it| it.as_str()),
-                is_file: true,
-                is_template: config.is_some_and(|it| it.template_driver.is_some()),
-                place: it.place,
-            }
-        });
-        let secrets = service.secrets.iter().map(|it| Mount {
-            target: secret_path(it),
-            source: None,
-            is_file: true,
-            is_template: false,
-            place: it.place,
-        });
-        let is_in_repository = |path: &Path| {
-            path.starts_with(&stack.working_dir)
-                || stack.unknown.files.repository.as_ref().is_some_and(|it| path.starts_with(it))
-        };
-        let volumes = service.volumes.iter().map(|it| {
-            let is_bind = text(it.kind.as_ref()) == "bind";
-            let source = known_items(&it.source)
-                .map(|it| it.as_str())
-                .find(|it| is_bind && is_in_repository(Path::new(it)));
-            let target = text(it.target.as_ref()).trim_end_matches('/').to_owned();
-            Mount { target, source, is_file: false, is_template: false, place: it.place }
-        });
+        let configs = service.configs.iter().map(|it| Mount::of_config(it, stack));
+        let secrets = service.secrets.iter().map(Mount::of_secret);
+        let volumes = service.volumes.iter().map(|it| Mount::of_volume(it, stack));
         Self {
             all: configs.chain(secrets).chain(volumes).filter(|it| !it.target.is_empty()).collect(),
         }

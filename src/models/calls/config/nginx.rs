@@ -24,17 +24,15 @@ pub(super) fn groups(content: &str) -> Vec<String> {
 pub(super) fn read<'a>(content: &'a str, groups: &FxHashSet<String>) -> Reading<'a> {
     let mut reading = Reading::default();
     let directives = directives(content, Syntax::Nginx, &mut reading);
+
     let is_pass = |name: &str| name.ends_with("_pass");
-    let variables = |test: &dyn Fn(&str) -> bool| -> FxHashSet<&str> {
-        let all = directives.iter().filter(|it| it.words.first().is_some_and(|it| test(it)));
-        all.filter_map(|it| host(it.words.get(1)?).strip_prefix('$')).collect()
-    };
-    let passed = variables(&is_pass);
-    let set = variables(&|it| it == "set");
+    let passed = variables_after(&directives, is_pass);
+    let set = variables_after(&directives, |name| name == "set");
     let is_host = |address: &str| {
         !address.contains("unix:") && !groups.contains(&host(address).to_ascii_lowercase())
     };
     let is_set = |address: &str| host(address).strip_prefix('$').is_some_and(|it| set.contains(it));
+
     let mut block_start = 0;
     let mut is_sticky = false;
     let mut is_table = false;
@@ -50,8 +48,8 @@ pub(super) fn read<'a>(content: &'a str, groups: &FxHashSet<String>) -> Reading<
             _ if is_table => {}
             (["hash" | "ip_hash" | "sticky", ..], _) => is_sticky = true,
             (["server", address, options @ ..], _) if !address.starts_with("unix:") => {
-                reading
-                    .add(if options.contains(&"resolve") { "resolve" } else { "server" }, address);
+                let setting = if options.contains(&"resolve") { "resolve" } else { "server" };
+                reading.add(setting, address);
             }
             (["set", name, value], _)
                 if passed.contains(name.trim_start_matches('$')) && is_host(value) =>
@@ -67,9 +65,21 @@ pub(super) fn read<'a>(content: &'a str, groups: &FxHashSet<String>) -> Reading<
     reading
 }
 
+/// Returns the variables that are the host in the first argument of a directive whose name `is_wanted`.
+fn variables_after<'a>(
+    directives: &[Directive<'a>],
+    is_wanted: impl Fn(&str) -> bool,
+) -> FxHashSet<&'a str> {
+    let variable = |directive: &Directive<'a>| match directive.words[..] {
+        [name, argument, ..] if is_wanted(name) => host(argument).strip_prefix('$'),
+        _ => None,
+    };
+    directives.iter().filter_map(variable).collect()
+}
+
 /// Returns the host of an address, or the variable that it starts with.
 fn host(address: &str) -> &str {
-    let rest = address.split_once("://").map_or(address, |it| it.1);
+    let rest = address.split_once("://").map_or(address, |(_, rest)| rest);
     let ends = |(at, it): &(usize, char)| matches!(it, ':' | '/') || *it == '$' && *at > 0;
-    &rest[..rest.char_indices().find(ends).map_or(rest.len(), |it| it.0)]
+    &rest[..rest.char_indices().find(ends).map_or(rest.len(), |(at, _)| at)]
 }

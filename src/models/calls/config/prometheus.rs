@@ -9,34 +9,39 @@ use crate::models::calls::config::Reading;
 pub(super) fn read(content: &str) -> Reading<'_> {
     let yaml::Document { root, errors, .. } = yaml::parse(SourceId::default(), content);
     let mut reading = Reading::default();
-    reading
-        .given_up
-        .extend(errors.first().map(|it| content.get(it.span.start()..).unwrap_or(content)));
+    if let Some(error) = errors.first() {
+        reading.given_up.push(content.get(error.span.start()..).unwrap_or(content));
+    }
+
     let mut add = |setting, node: &Node, balancing| {
         let start = reading.upstreams.len();
-        if let Some(address) = node.as_text().and_then(|_| content.get(node.span().range())) {
+        if node.as_text().is_some()
+            && let Some(address) = content.get(node.span().range())
+        {
             reading.add(setting, address);
         }
         reading.upstreams[start..].iter_mut().for_each(|it| it.balancing = balancing);
     };
+
     for job in items(&root, "scrape_configs") {
         let sets_address = |it: &&Node| text(it, "target_label") == Some("__address__");
         // Prometheus then asks an exporter about each target.
         if let Some(rule) = items(job, "relabel_configs").iter().find(sets_address) {
             // A replacement with a group of the pattern is made from the target.
-            let address = rule
-                .get("replacement")
-                .filter(|it| it.as_text().is_some_and(|it| !it.contains('$')));
-            if let Some(address) = address {
+            if let Some(address) = rule.get("replacement")
+                && address.as_text().is_some_and(|it| !it.contains('$'))
+            {
                 add("replacement", address, Balancing::Any);
             }
             continue;
         }
+
         // The replicas of a Prometheus have the same series.
         let is_federation = text(job, "metrics_path") == Some("/federate");
         let balancing = if is_federation { Balancing::Any } else { Balancing::Scrape };
         targets(job).for_each(|(key, it)| add(key, it, balancing));
     }
+
     for manager in root.get("alerting").into_iter().flat_map(|it| items(it, "alertmanagers")) {
         targets(manager).for_each(|(key, it)| add(key, it, Balancing::Any));
     }

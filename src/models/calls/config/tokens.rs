@@ -45,9 +45,9 @@ pub(super) fn directives<'a>(
             b';' if syntax == Syntax::Nginx => (1, Some(End::Plain)),
             b'{' if has_blocks => (1, Some(End::Open)),
             b'}' if has_blocks => (1, Some(End::Close)),
-            b'\\' if rest[1..].starts_with(['\n', '\r']) => {
-                (if rest[1..].starts_with("\r\n") { 3 } else { 2 }, None)
-            }
+            // A backslash continues the line.
+            b'\\' if rest[1..].starts_with("\r\n") => (3, None),
+            b'\\' if rest[1..].starts_with(['\n', '\r']) => (2, None),
             b'#' => (rest.find(['\n', '\r']).unwrap_or(rest.len()), None),
             _ if first.is_ascii_whitespace() => (1, None),
             _ => {
@@ -59,12 +59,16 @@ pub(super) fn directives<'a>(
                 (length, None)
             }
         };
+
         if let Some(end) = end.filter(|it| *it != End::Plain || !words.is_empty()) {
             found.push(Directive { words: std::mem::take(&mut words), end });
         }
         rest = &rest[length..];
     }
-    found.extend((!words.is_empty()).then_some(Directive { words, end: End::Plain }));
+
+    if !words.is_empty() {
+        found.push(Directive { words, end: End::Plain });
+    }
     found
 }
 
@@ -79,9 +83,11 @@ fn word(text: &str, syntax: Syntax) -> Option<(&str, usize)> {
         }
         return Some((&text[1..at], at + 1));
     }
+
     let mut at = 0;
     while let Some(&byte) = bytes.get(at).filter(|it| !it.is_ascii_whitespace()) {
         match (syntax, byte) {
+            // The brace of `${name}` opens no block.
             (Syntax::Nginx, b'{') if at > 0 && bytes[at - 1] == b'$' => {}
             (Syntax::Nginx, b';' | b'{') | (Syntax::HaProxy, b'#') => break,
             (Syntax::Nginx | Syntax::HaProxy, b'\\') => {
@@ -91,9 +97,11 @@ fn word(text: &str, syntax: Syntax) -> Option<(&str, usize)> {
         }
         at += 1;
     }
+
     // A heredoc of Caddy ends where its marker is repeated.
-    if let Some(marker) =
-        text[..at].strip_prefix("<<").filter(|it| syntax == Syntax::Caddy && !it.is_empty())
+    if syntax == Syntax::Caddy
+        && let Some(marker) = text[..at].strip_prefix("<<")
+        && !marker.is_empty()
     {
         let length = text[at..].find(marker)?;
         return Some((&text[at..at + length], at + length + marker.len()));

@@ -28,9 +28,10 @@ pub(crate) struct Directive<'a> {
 /// Returns the configuration files of the proxy that a service runs.
 pub(crate) fn config_files<'a>(service: &Service, stack: &'a Stack) -> Vec<ConfigFile<'a>> {
     let files =
-        mounted(service, stack).into_iter().filter(|it| it.0.program != Program::Prometheus);
+        mounted(service, stack).into_iter().filter(|(file, _)| file.program != Program::Prometheus);
     let name = |path: &str| {
-        let path = stack.surroundings.config_contents.get_key_value(path).map_or("", |it| it.0);
+        let path =
+            stack.surroundings.config_contents.get_key_value(path).map_or("", |(key, _)| key);
         path.rsplit(['/', '\\']).next().unwrap_or(path)
     };
     let files = files.map(|(file, content)| ConfigFile {
@@ -49,6 +50,7 @@ fn directives(content: &str, program: Program) -> Vec<Directive<'_>> {
         // YAML and TOML have the same lines and comments.
         Program::HaProxy | Program::Prometheus | Program::Traefik => Syntax::HaProxy,
     };
+
     let line_of = lines(content);
     let mut found = Vec::new();
     for tokens::Directive { mut words, end } in
@@ -61,8 +63,12 @@ fn directives(content: &str, program: Program) -> Vec<Directive<'_>> {
             words = parts.filter(|it| !it.is_empty()).collect();
         }
         // The block of global options has no name.
-        words.extend((program == Program::Caddy && end == End::Open).then_some("{"));
-        found.extend((!words.is_empty()).then_some(Directive { words, line }));
+        if program == Program::Caddy && end == End::Open {
+            words.push("{");
+        }
+        if !words.is_empty() {
+            found.push(Directive { words, line });
+        }
     }
     found
 }

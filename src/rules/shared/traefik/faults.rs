@@ -7,10 +7,9 @@ use crate::models::calls::config::traefik::tree::{Location, Origin};
 use crate::models::calls::hide::HiddenPlaces;
 use crate::models::calls::route::RouteFault;
 use crate::models::subject::Subject;
-use crate::models::traefik::Version;
 use crate::models::traefik::fault::{Certainty, Effect, Fault, Topic};
 use crate::models::traefik::tables::{faults, table};
-use crate::models::traefik::version::{Version, shown};
+use crate::models::traefik::version::shown;
 use crate::models::words::change_to;
 use crate::rules::advice::{Action, Loss};
 use crate::rules::framework::assumption::Assumption;
@@ -43,6 +42,66 @@ impl Fault {
             ids.extend(repeats.map(Self::id));
         }
         ids
+    }
+
+    /// Reports the fault, which is one of `all`. If its value `is_hidden`, the finding quotes none of it.
+    fn report(&self, all: &[Self], is_hidden: bool, stack: &Stack, found: &mut Findings) {
+        let place = self.at.narrowed(found);
+        // Output masks a secret only as a whole, so no piece of it may be quoted.
+        let (message, help) = if is_hidden {
+            ("Traefik cannot use this setting", "check its value, which is hidden here")
+        } else {
+            (self.message.as_str(), self.help.as_str())
+        };
+        let meant = self.spelling.as_ref().map(|(_, meant)| meant.as_str());
+        let fix = Patch::risky(self.patch(place, found), change_to(meant));
+
+        // All findings about a file are at its mount.
+        let of_file = || self.at.file().map(|_| Subject::named(&self.message));
+        let stops = if self.effect == Effect::DoesNotStart { Stops::Tasks } else { Stops::Nothing };
+        let draft = found
+            .draft()
+            .about(self.subject.clone().or_else(of_file))
+            .of_route_faults(self.id_with_repeats(all))
+            .stopping(stops)
+            .milder_if(matches!(self.effect, Effect::Other(_)), Severity::Warning)
+            .assuming_if(self.certainty == Certainty::Likely, Assumption::Likely)
+            .assuming_if(self.certainty == Certainty::Possible, Assumption::Possible);
+        let finding = if self.is_in_known_part {
+            draft.report_known_part(place, message)
+        } else {
+            draft.report(place, message)
+        };
+
+        finding.service = Some(self.service.clone());
+        self.at.explain(finding).help(self.at.advise(help, stack)).fix(fix);
+        if let Some((span, text)) = &self.related {
+            finding.related(*span, text.as_str());
+        }
+        self.add_notes(finding, stack);
+        if self.is_outage() {
+            finding.at_least(Severity::Error);
+        }
+    }
+
+    /// Adds what Traefik does about the fault, and why that may not be certain.
+    fn add_notes(&self, finding: &mut Diagnostic, stack: &Stack) {
+        let has_proxy = table(stack).proxies().next().is_some();
+        match self.effect {
+            Effect::Other("") => {}
+            Effect::DropsService | Effect::DisablesRouter if !has_proxy => {
+                let start = "If Traefik reads these labels, it";
+                finding.note(self.effect.note().replacen("Traefik", start, 1));
+            }
+            effect => _ = finding.note(self.note.as_deref().unwrap_or(effect.note())),
+        }
+
+        if let Some(release) = self.known_up_to {
+            finding.note(format!(
+                "This is not an error, because swarm-plan knows Traefik only up to {}. A newer one might accept it.",
+                shown(release)
+            ));
+        }
     }
 
     fn patch(&self, place: Place, found: &Findings) -> Option<Patch> {
@@ -93,57 +152,9 @@ pub(crate) fn report(topic: Topic, stack: &Stack, found: &mut Findings) {
 
 /// Like [`report`], for some faults of the stack.
 pub(super) fn report_among(faults: &[Fault], topic: Topic, stack: &Stack, found: &mut Findings) {
-    let table = table(stack);
     let mut hidden = None;
     for fault in faults.iter().filter(|it| it.topic == topic && !it.is_repeat) {
-        let place = fault.at.narrowed(found);
-        // Output masks a secret only as a whole, so no piece of it may be quoted.
         let hidden = hidden.get_or_insert_with(|| HiddenPlaces::new(stack, found.sources()));
-        let (message, help) = if hidden.overlaps(fault.at.place.span) {
-            ("Traefik cannot use this setting", "check its value, which is hidden here")
-        } else {
-            (fault.message.as_str(), fault.help.as_str())
-        };
-        let meant = fault.spelling.as_ref().map(|it| it.1.as_str());
-        let fix = Patch::risky(fault.patch(place, found), change_to(meant));
-        // All findings about a file are at its mount.
-        let of_file = || fault.at.file().map(|_| Subject::named(&fault.message));
-        let stops =
-            if fault.effect == Effect::DoesNotStart { Stops::Tasks } else { Stops::Nothing };
-        let draft = found
-            .draft()
-            .about(fault.subject.clone().or_else(of_file))
-            .of_route_faults(fault.id_with_repeats(faults))
-            .stopping(stops)
-            .milder_if(matches!(fault.effect, Effect::Other(_)), Severity::Warning)
-            .assuming_if(fault.certainty == Certainty::Likely, Assumption::Likely)
-            .assuming_if(fault.certainty == Certainty::Possible, Assumption::Possible);
-        let finding = if fault.is_in_known_part {
-            draft.report_known_part(place, message)
-        } else {
-            draft.report(place, message)
-        };
-        finding.service = Some(fault.service.clone());
-        fault.at.explain(finding).help(fault.at.advise(help, stack)).fix(fix);
-        if let Some((span, text)) = &fault.related {
-            finding.related(*span, text.as_str());
-        }
-        match fault.effect {
-            Effect::Other("") => {}
-            Effect::DropsService | Effect::DisablesRouter if table.proxies().next().is_none() => {
-                let start = "If Traefik reads these labels, it";
-                finding.note(fault.effect.note().replacen("Traefik", start, 1));
-            }
-            effect => _ = finding.note(fault.note.as_deref().unwrap_or(effect.note())),
-        }
-        if let Some(release) = fault.known_up_to {
-            finding.note(format!(
-                "This is not an error, because swarm-plan knows Traefik only up to {}. A newer one might accept it.",
-                shown(release)
-            ));
-        }
-        if fault.is_outage() {
-            finding.at_least(Severity::Error);
-        }
+        fault.report(faults, hidden.overlaps(fault.at.place.span), stack, found);
     }
 }

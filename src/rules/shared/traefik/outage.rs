@@ -98,6 +98,7 @@ impl Finding {
         if !CUT_OFF.contains(&self.rule) || !self.outages.is_empty() {
             return;
         }
+
         let neighbors = stack.neighborhood().all();
         let old =
             Side::of_files(stack, diff.name, &neighbors).before(diff, &stack.surroundings.routing);
@@ -181,12 +182,14 @@ impl RouteChange {
         let Some(service) = self.key_in(diff.name).and_then(|it| stack.service(it)) else {
             return services_key(stack);
         };
+
         let spec = diff.specs.services.get(&service.name.value);
         let old = spec.and_then(|it| diff.running.services.get(&it.name)).map(|it| &it.spec.labels);
         let edited = written(service).iter().filter(|it| {
             is_label(&it.name)
                 && old.and_then(|old| old.get(&it.name.value)) != Some(&it.value.value)
         });
+
         let router = format!(".routers.{}.", self.route.router);
         let place = if self.closed_port.is_some() && self.cause == self.route.proxy {
             service.key("ports")

@@ -99,28 +99,14 @@ struct NewUse<'a> {
 
 /// Reports the new names in the labels of a stack that replace or resemble one that has worked.
 pub(crate) fn report(diff: &Diff, stack: &Stack, found: &mut Findings) {
-    let table = table(stack);
-    let neighbors = stack.neighborhood();
-    let views = || table.views.iter().chain(&table.container_views);
-    let mut new: BTreeMap<Name, Vec<NewUse>> = BTreeMap::new();
-    for entry in views().flat_map(View::own_entries).filter(|it| it.selection.may_be_read()) {
-        for node in entry.labels.tree.all() {
-            for name in Name::used_by(node) {
-                new.entry(name).or_default().push(NewUse { entry, node });
-            }
-        }
-    }
-    new.retain(|name, _| !views().any(|it| name.is_decided(it, stack)));
+    let mut new = undecided_names(stack);
     if new.is_empty() {
         return;
     }
-    let specs = diff.running.services.values().map(|it| &it.spec);
-    let earlier: BTreeMap<&str, [Labels; 2]> = specs
-        .map(|it| {
-            let labels = [&it.labels, &it.task_template.container_spec.labels];
-            (it.name.as_str(), labels.map(Labels::of_spec))
-        })
-        .collect();
+
+    // A name has worked if a running service or another stack has it.
+    let neighbors = stack.neighborhood();
+    let earlier = running_labels(diff);
     let mut known: BTreeSet<_> = earlier.values().flatten().flat_map(Name::all_in).collect();
     new.retain(|name, _| {
         !known.contains(name)
@@ -130,6 +116,7 @@ pub(crate) fn report(diff: &Diff, stack: &Stack, found: &mut Findings) {
     if new.is_empty() {
         return;
     }
+
     let others = neighbors.all();
     known.extend(
         others.services().take(MAX_SEARCHED).flat_map(|it| Name::all_in(&Labels::of(&it.service))),
@@ -139,6 +126,34 @@ pub(crate) fn report(diff: &Diff, stack: &Stack, found: &mut Findings) {
         check(name, uses, old.map_or(&[], |it| &it[..]), &known, stack)
     });
     report_among(&all.collect::<Vec<_>>(), Topic::Unconfirmed, stack, found);
+}
+
+/// Returns the names in the labels of a stack of which no table knows whether Traefik has them, with their uses.
+fn undecided_names(stack: &Stack) -> BTreeMap<Name, Vec<NewUse<'_>>> {
+    let table = table(stack);
+    let views = || table.views.iter().chain(&table.container_views);
+
+    let mut names: BTreeMap<Name, Vec<NewUse>> = BTreeMap::new();
+    for entry in views().flat_map(View::own_entries).filter(|it| it.selection.may_be_read()) {
+        for node in entry.labels.tree.all() {
+            for name in Name::used_by(node) {
+                names.entry(name).or_default().push(NewUse { entry, node });
+            }
+        }
+    }
+
+    names.retain(|name, _| !views().any(|it| name.is_decided(it, stack)));
+    names
+}
+
+/// Returns the labels of each running service and those of its containers, by its name in the swarm.
+fn running_labels<'a>(diff: &Diff<'a>) -> BTreeMap<&'a str, [Labels; 2]> {
+    let mut all = BTreeMap::new();
+    for spec in diff.running.services.values().map(|it| &it.spec) {
+        let labels = [&spec.labels, &spec.task_template.container_spec.labels];
+        all.insert(spec.name.as_str(), labels.map(Labels::of_spec));
+    }
+    all
 }
 
 /// Returns the names that the label of a use had in the `old` labels of its service, and no longer has.
@@ -163,12 +178,16 @@ fn check(
     let first = uses.first()?;
     let text = name.text.as_str();
     let at = &first.node.value_at;
-    let replaced = replaced(first, old);
-    let is_reported = faults(stack).iter().any(|it| {
-        it.at.place.span == at.place.span
-            && it.certainty > Certainty::Possible
-            && it.topic == Topic::Reference
+    let is_reported = faults(stack).iter().any(|fault| {
+        fault.at.place.span == at.place.span
+            && fault.certainty > Certainty::Possible
+            && fault.topic == Topic::Reference
     });
+    if is_reported {
+        return None;
+    }
+
+    let replaced = replaced(first, old);
     let mut others = known.iter().filter(|it| it.kind == name.kind).map(|it| it.text.as_str());
     let meant = if replaced.is_empty() {
         others.find(|it| is_misspelling(it, text) && !CUSTOMARY.contains(&text))
@@ -182,9 +201,10 @@ fn check(
                 || uses.iter().any(|it| it.node.value_at.place.span != at.place.span)
         }
     };
-    if is_reported || is_intended {
+    if is_intended {
         return None;
     }
+
     let (noun, effect) = match name.kind {
         Kind::EntryPoint => ("entry point", "If it does not, requests for this router get 404."),
         Kind::Middleware => {

@@ -66,6 +66,7 @@ pub(crate) fn parse(content: &str, source: Source) -> Parsed {
     if source.is_toml {
         return reader.parse_toml(&text);
     }
+
     let document = yaml::parse(SourceId::default(), &text);
     let error = document.errors.first();
     let find = |is_wanted| {
@@ -170,11 +171,12 @@ fn without_actions(content: &str) -> Cow<'_, str> {
     if !content.contains("{{") {
         return content.into();
     }
+
     let mut text = String::with_capacity(content.len());
     for mut line in content.split_inclusive(['\n', '\r']) {
         let filler = if is_action(line) { " " } else { "x" };
-        while let Some((before, (action, rest))) =
-            line.split_once("{{").and_then(|it| Some((it.0, it.1.split_once("}}")?)))
+        while let Some((before, after)) = line.split_once("{{")
+            && let Some((action, rest)) = after.split_once("}}")
         {
             text.extend([before, &filler.repeat(action.len() + "{{}}".len())]);
             line = rest;

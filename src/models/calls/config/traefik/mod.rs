@@ -13,38 +13,47 @@ pub(super) fn read(content: &str, is_toml: bool) -> Reading<'_> {
     let source = Source { is_toml, is_template: true, ..Source::default() };
     let Parsed { tree, error, .. } = parse(content, source);
     reading.given_up.extend(error.map(|at| content.get(at..).unwrap_or(content)));
-    let written = |node: Option<&Node>| content.get(node?.value_at.file()?.range.clone());
+
     for setting in ["providers.docker.endpoint", "providers.swarm.endpoint"] {
-        if let Some(address) = written(tree.get(setting)) {
+        if let Some(address) = written(tree.get(setting), content) {
             reading.add(setting, address);
         }
     }
-    for address in tree
-        .below("http.middlewares")
-        .iter()
-        .filter_map(|it| written(it.get("forwardauth.address")))
-    {
-        reading.add("address", address);
+    for middleware in tree.below("http.middlewares") {
+        if let Some(address) = written(middleware.get("forwardauth.address"), content) {
+            reading.add("address", address);
+        }
     }
     for service in tree.children.iter().flat_map(|it| it.below("services")) {
-        let start = reading.upstreams.len();
-        let servers = service.get("loadbalancer.servers").into_iter();
-        let servers = servers
-            .flat_map(|it| it.children.iter().filter(|it| it.name.starts_with('[')).chain([it]));
-        for node in servers.chain([service]) {
-            // Traefik expects a table here.
-            if !matches!(node.value, Value::None | Value::Null) {
-                reading.given_up.extend(written(Some(node)));
-            }
-            for setting in ["url", "address"] {
-                if let Some(address) = written(node.child(setting)) {
-                    reading.add(setting, address);
-                }
-            }
-        }
-        if service.has("loadbalancer.sticky") {
-            reading.make_sticky(start);
-        }
+        read_service(service, content, &mut reading);
     }
     reading
+}
+
+/// Adds the servers of a service.
+fn read_service<'a>(service: &Node, content: &'a str, reading: &mut Reading<'a>) {
+    let start = reading.upstreams.len();
+    let servers = service.get("loadbalancer.servers");
+    let items = servers.iter().flat_map(|it| &it.children).filter(|it| it.name.starts_with('['));
+
+    for node in items.chain(servers).chain([service]) {
+        // Traefik expects a table here.
+        if !matches!(node.value, Value::None | Value::Null) {
+            reading.given_up.extend(written(Some(node), content));
+        }
+        for setting in ["url", "address"] {
+            if let Some(address) = written(node.child(setting), content) {
+                reading.add(setting, address);
+            }
+        }
+    }
+
+    if service.has("loadbalancer.sticky") {
+        reading.make_sticky(start);
+    }
+}
+
+/// Returns the slice of a file that has the value of a node.
+fn written<'a>(node: Option<&Node>, content: &'a str) -> Option<&'a str> {
+    content.get(node?.value_at.file()?.range.clone())
 }

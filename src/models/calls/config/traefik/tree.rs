@@ -95,17 +95,20 @@ pub(crate) fn has_unknown_part(text: &str) -> bool {
 
 /// Whether two names are equal for some values of their unknown parts.
 pub(crate) fn may_be_equal(one: &str, other: &str) -> bool {
+    /// Returns the known start and end of a name that has unknown parts.
     fn ends(name: &str) -> Option<(&str, &str)> {
-        Some((name.split_once("${")?.0, name.rsplit_once('}')?.1))
+        let (start, _) = name.split_once("${")?;
+        let (_, end) = name.rsplit_once('}')?;
+        Some((start, end))
     }
-    let fits = |(start, end), name: &str| name.starts_with(start) && name.ends_with(end);
+
     match (ends(one), ends(other)) {
         (None, None) => one == other,
-        (Some(ends), None) => fits(ends, other),
-        (None, Some(ends)) => fits(ends, one),
-        (Some(one), Some(other)) => {
-            (one.0.starts_with(other.0) || other.0.starts_with(one.0))
-                && (one.1.ends_with(other.1) || other.1.ends_with(one.1))
+        (Some((start, end)), None) => other.starts_with(start) && other.ends_with(end),
+        (None, Some((start, end))) => one.starts_with(start) && one.ends_with(end),
+        (Some((start, end)), Some((other_start, other_end))) => {
+            (start.starts_with(other_start) || other_start.starts_with(start))
+                && (end.ends_with(other_end) || other_end.ends_with(end))
         }
     }
 }
@@ -152,8 +155,10 @@ impl Node {
                 *start += offset;
             }
             offset += word.len() + 1;
-            node = match word.ends_with(']').then(|| word.find('[')).flatten() {
-                Some(index @ 1..) => {
+
+            // `domains[0]` is the item `[0]` below the key `domains`.
+            node = match word.find('[') {
+                Some(index @ 1..) if word.ends_with(']') => {
                     node.entry(&word[..index], at.clone()).entry(&word[index..], at)
                 }
                 _ => node.entry(word, at),
@@ -174,6 +179,7 @@ impl Node {
             });
             self.children.len() - 1
         });
+
         let child = &mut self.children[index];
         // Traefik sorts the keys, and keeps the first spelling.
         if name < child.name.as_str() {

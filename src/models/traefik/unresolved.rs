@@ -1,0 +1,419 @@
+//! Finds the faults of names that refer to nothing: entry points, certificate resolvers, middlewares and services.
+
+use swarm_plan_core::image::traefik::Meaning;
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::stack::neighbors::{NeighborService, names};
+
+use crate::models::calls::config::traefik::tree::{Node, has_unknown_part, may_be_equal};
+use crate::models::subject::{Subject, step};
+use crate::models::traefik::fault::{Certainty, Effect, Fault, Topic};
+use crate::models::traefik::labels::{Labels, Protocol, Section};
+use crate::models::traefik::proxy::Proxy;
+use crate::models::traefik::resolve::{INTERNAL, MAX_VISITED, Reference, references};
+use crate::models::traefik::startup::EntryPoint;
+use crate::models::traefik::view::{Definition, Level, Link, OfContainer, View};
+use crate::models::words::{code, listed, nearest};
+
+/// Checks the names in a definition, or in the options of the proxy.
+pub(super) struct Resolver<'a> {
+    pub view: &'a View,
+    pub stack: &'a Stack,
+    /// `None` for the options.
+    pub user: Option<Definition<'a>>,
+}
+
+impl Resolver<'_> {
+    pub(super) fn check(&self, root: &Node) -> Vec<Fault> {
+        let mut faults: Vec<_> =
+            references(root).into_iter().filter_map(|it| self.reference(it)).collect();
+        let Some(proxy) = self.view.proxy().filter(|it| !it.is_open) else { return faults };
+        for node in root.all() {
+            match node.meaning() {
+                Some(Meaning::EntryPoint) => faults.extend(self.entry_points(node, proxy)),
+                Some(Meaning::Resolver) => faults.extend(certificate_resolver(node, proxy)),
+                _ => {}
+            }
+        }
+        faults
+    }
+
+    fn protocol(&self) -> Protocol {
+        self.user.map_or(Protocol::Http, |it| it.object.protocol)
+    }
+
+    /// Returns a fault for each entry point in a node that the proxy lacks, or has only for another transport.
+    fn entry_points(&self, node: &Node, proxy: &Proxy) -> Vec<Fault> {
+        let points = EntryPointNames::new(proxy, self.protocol() == Protocol::Udp);
+        let items = node.items();
+        // A redirection can also name a port.
+        let exists = |name: &str| {
+            name.starts_with(':') && node.is("to")
+                || has_unknown_part(name)
+                || points.usable.iter().any(|it| may_be_equal(it, name))
+        };
+
+        let effect = match self.user {
+            Some(_) if items.iter().any(|it| exists(it)) => {
+                Effect::Other("The router listens only on its other entry points.")
+            }
+            Some(_) => Effect::DisablesRouter,
+            None if node.is("to") => Effect::Other("Requests get 404 in place of the redirection."),
+            None => Effect::Other("Traefik starts, but does not answer these requests."),
+        };
+        let only_choice = match (&items[..], &points.usable[..]) {
+            ([_], [only]) => Some(*only),
+            _ => None,
+        };
+        let holder = self.view.seen.as_ref().and_then(|it| it.stack.as_deref());
+        let holder = holder.unwrap_or(&self.stack.surroundings.stack_name);
+
+        let fault = |name: &&str| {
+            let mut fault =
+                Fault::new(Topic::EntryPoint, effect, &node.value_at, points.message(name));
+            let claim = format!("entry point {:x}", step(0, name));
+            fault.shared_name = Some((*name).to_owned());
+            fault.subject = Some(Subject::shared(claim, [holder]));
+
+            let near = nearest(name, points.usable.iter().copied());
+            let help = points.help(name, near.is_some());
+            fault.meant(name, near.or(only_choice)).help(help).only(Certainty::ForThisProxy)
+        };
+        items.iter().filter(|it| !exists(it)).map(fault).collect()
+    }
+
+    fn is_in_file(&self) -> bool {
+        self.user.is_some_and(|it| it.entry.is_none())
+    }
+
+    /// Whether the table has a definition for a reference, or it needs none.
+    fn is_resolved(&self, Reference { section, name, .. }: Reference) -> bool {
+        let exists = |is_in_file| {
+            self.view.find(self.protocol(), section, name, is_in_file).next().is_some()
+        };
+        let is_default =
+            name == "default" && matches!(section, Section::TlsOptions | Section::Transports);
+        // A name in the options has the provider of each router.
+        exists(self.is_in_file())
+            || is_default
+            || has_unknown_part(name)
+            || self.user.is_none() && exists(true)
+    }
+
+    /// Returns the fault of a name that its provider does not define.
+    fn reference(&self, reference: Reference) -> Option<Fault> {
+        if self.is_resolved(reference) {
+            return None;
+        }
+
+        let Reference { section, name, node } = reference;
+        let fault =
+            |message| Fault::new(Topic::Reference, Effect::DisablesRouter, &node.value_at, message);
+        if name.is_empty() {
+            return Some(
+                fault(format!("Traefik takes a stray comma for the name of a {}", section.noun()))
+                    .help("remove the comma"),
+            );
+        }
+
+        let is_lenient = self.protocol() == Protocol::Tcp
+            || !self.view.proxy().is_some_and(|it| it.version.is_since([2, 11, 0]));
+        let may_be_tolerated =
+            section == Section::TlsOptions && (is_lenient || self.user.is_none());
+        let fault = fault(format!("Traefik has no {} {}", section.noun(), code(name)))
+            .only_if(may_be_tolerated, Certainty::Likely);
+
+        let fault = match name.split_once('@').map(|(_, provider)| provider) {
+            Some("internal") => self.internal(reference, fault),
+            Some("file") => self.in_files(reference, fault),
+            None if self.is_in_file() => self.in_files(reference, fault),
+            Some(provider) if !self.view.is_of_labels(provider) => {
+                self.of_other_provider(reference, provider, fault)
+            }
+            _ => self.in_labels(reference, fault),
+        }?;
+
+        let Some(elsewhere) = self.with_right_provider(reference) else { return Some(fault) };
+        Some(fault.help(format!("write {}", code(&elsewhere))))
+    }
+
+    /// Returns the full name of a definition that differs from a reference only in its provider.
+    fn with_right_provider(&self, reference: Reference) -> Option<String> {
+        let mut all = self.view.named(self.protocol(), reference.section, reference.bare_name());
+        let provider =
+            match all.find(|it| it.entry.is_none_or(|it| it.selection.may_be_read()))?.entry {
+                Some(_) => self.view.provider_name()?,
+                None => "file",
+            };
+        Some(format!("{}@{provider}", reference.bare_name()))
+    }
+
+    /// Completes the fault of a name with `@internal`, or drops it if Traefik may have that name.
+    fn internal(&self, reference: Reference, fault: Fault) -> Option<Fault> {
+        let name = reference.bare_name();
+        if reference.section != Section::Services {
+            let is_own =
+                ["default", "dashboard_", "redirect-"].iter().any(|it| name.starts_with(it));
+            return (!is_own).then(|| fault.help("name the provider that defines it"));
+        }
+
+        let Some((_, option)) = INTERNAL.iter().find(|(own, _)| *own == name) else {
+            let names = listed(INTERNAL.map(|(name, _)| name));
+            return Some(fault.help(format!("before `@internal`, use one of {names}")));
+        };
+
+        let option = (*option)?;
+        let proxy = self.view.proxy()?;
+        let help = format!("give Traefik {}", proxy.option(option, ""));
+        (!proxy.is_open && !proxy.options.has(option))
+            .then(|| fault.help(help).only(Certainty::ForThisProxy))
+    }
+
+    /// Like [`Self::internal`], for a name of the file provider.
+    fn in_files(&self, reference: Reference, fault: Fault) -> Option<Fault> {
+        let proxy = self.view.proxy()?;
+        let name = reference.bare_name();
+        let fault = fault.only(Certainty::ForThisProxy);
+        let nodes = proxy.routes.iter().flat_map(|it| reference.section.nodes(self.protocol(), it));
+        let names = nodes.map(|it| it.name.as_str());
+        if !self.view.is_complete() || names.clone().any(|it| may_be_equal(it, name)) {
+            return None;
+        }
+
+        let help = if proxy.options.has("providers.file") {
+            "define it in Traefik's files of routes".to_owned()
+        } else {
+            format!(
+                "define it in a file, and give Traefik {}",
+                proxy.option("providers.file.filename", "PATH")
+            )
+        };
+        Some(fault.help(help).meant(name, nearest(name, names.take(MAX_VISITED))))
+    }
+
+    /// Like [`Self::internal`], for a provider whose definitions are not in the table.
+    fn of_other_provider(
+        &self,
+        reference: Reference,
+        provider: &str,
+        fault: Fault,
+    ) -> Option<Fault> {
+        let proxy = self.view.proxy()?;
+        let is_impossible = provider == "swarm" && proxy.version.major() == Some(2);
+        let may_provide = |option: &Node| {
+            let name = option.name.to_ascii_lowercase();
+            provider.starts_with(&name) || name.starts_with("kubernetes")
+        };
+        let may_be_on = !is_impossible
+            && (proxy.is_open || proxy.options.below("providers").iter().any(may_provide));
+
+        if may_be_on {
+            // A container may define the name too.
+            let is_of_service =
+                provider == "docker" && self.with_right_provider(reference).is_some();
+            let certainty =
+                if proxy.provider().is_some() { Certainty::Possible } else { Certainty::Likely };
+            return is_of_service.then(|| fault.only(certainty));
+        }
+
+        let help = match (provider, self.view.provider_name()) {
+            ("docker" | "swarm", Some(own)) => {
+                format!("write {}", code(&format!("{}@{own}", reference.bare_name())))
+            }
+            _ => "after `@`, name a provider that Traefik's options turn on".to_owned(),
+        };
+        Some(fault.help(help).only(Certainty::ForThisProxy))
+    }
+
+    /// Like [`Self::internal`], for a name that labels must define.
+    fn in_labels(&self, reference: Reference, mut fault: Fault) -> Option<Fault> {
+        let section = reference.section;
+        let name = reference.bare_name();
+        let protocol = self.protocol();
+        if !Section::OF_LABELS.contains(&section) {
+            return Some(
+                fault.help("labels cannot define it; use a file of routes, and write `NAME@file`"),
+            );
+        }
+
+        // A view of services does not have the labels of containers.
+        let reads_containers = self.view.level == Level::Service
+            && self
+                .view
+                .proxy()
+                .is_some_and(|it| it.provider().is_none() && it.container_provider().is_some());
+        if reads_containers || self.may_be_defined(section, name) {
+            return None;
+        }
+
+        // A stack that we do not see may define the name.
+        fault = fault.only(Certainty::Likely);
+        let hidden =
+            self.view.named(protocol, section, name).find_map(|it| Some((it.object, it.entry?)));
+        if let Some((object, entry)) = hidden {
+            let text = format!("Traefik ignores the labels of {}", code(&entry.service));
+            fault.related = entry.stack.is_none().then_some((object.at().place.span, text));
+            return Some(
+                fault
+                    .help(format!("define the {} on a service that Traefik reads", section.noun())),
+            );
+        }
+
+        if name.contains([';', ' ', '[', '"', '\'']) {
+            return Some(fault.help(
+                "write names without spaces, quotes or brackets, and with commas between them",
+            ));
+        }
+        self.undefined_in_labels(section, name, fault)
+    }
+
+    /// Returns the name in labels that an undefined one was probably meant to be.
+    fn meant_in_labels(&self, section: Section, name: &str) -> Option<&str> {
+        let protocol = self.protocol();
+        let entry = self.user.and_then(|it| it.entry);
+        let own = entry.map_or(&[][..], |it| section.nodes(protocol, &it.labels.tree));
+        let entries = self.view.entries.iter().take(MAX_VISITED);
+        let others = entries.flat_map(|it| section.nodes(protocol, &it.labels.tree));
+        let near =
+            nearest(name, own.iter().chain(others).take(MAX_VISITED).map(|it| it.name.as_str()));
+
+        let is_service_of_router = section == Section::Services
+            && self.user.is_some_and(|it| it.object.section == Section::Routers);
+        if near.is_none() && is_service_of_router {
+            return own.first().map(|it| it.name.as_str());
+        }
+        near
+    }
+
+    /// Completes the fault of a name that no labels in sight define, or drops it if too few are in sight.
+    fn undefined_in_labels(&self, section: Section, name: &str, fault: Fault) -> Option<Fault> {
+        let meant = self.meant_in_labels(section, name);
+        // Without a proxy, most stacks of the swarm are probably elsewhere. Containers need no stack at all.
+        let sees_swarm = self.view.proxy().is_some() && self.view.level == Level::Service;
+        if !sees_swarm && meant.is_none() {
+            return None;
+        }
+
+        let is_login = section == Section::Middlewares && name.contains("auth");
+        let example = if is_login {
+            ", such as `basicauth.usersfile` with a Docker secret of Traefik"
+        } else {
+            ""
+        };
+        let help = format!("define the {} {} with labels{example}", section.noun(), code(name));
+        Some(fault.help(help).meant(name, meant))
+    }
+
+    /// Whether unknown or misspelled labels, or any stack that may share a network, may define a name.
+    fn may_be_defined(&self, section: Section, name: &str) -> bool {
+        let may_define = |labels: &Labels| {
+            let mut nodes = section.nodes(self.protocol(), &labels.tree).iter();
+            labels.is_open
+                || nodes.any(|it| has_unknown_part(&it.name) && may_be_equal(&it.name, name))
+        };
+        let has_wrong_key =
+            self.user.and_then(|it| it.entry).is_some_and(|it| it.labels.has_wrong_key);
+        if has_wrong_key || self.view.own_entries().any(|it| may_define(&it.labels)) {
+            return true;
+        }
+
+        let neighbors = self.stack.neighborhood();
+        let defines = || Link::Defines(section, name.to_owned());
+        if self.view.level == Level::Container
+            && neighbors.services(OfContainer(defines())).next().is_some()
+        {
+            return true;
+        }
+
+        let mut with_unknown_names = neighbors.services(Link::DefinesUnknown).take(MAX_VISITED);
+        with_unknown_names.any(|it| may_define(&Labels::of(&it.service.service)))
+            || neighbors.strangers(&defines()).any(|it| self.may_share_network(it))
+    }
+
+    /// Whether a service of another stack may be on a network of this one. An unknown network has an empty name.
+    fn may_share_network(&self, other: &NeighborService) -> bool {
+        let mut own = self.stack.services.iter().flat_map(|it| names(it, self.stack));
+        own.any(|(own, _)| {
+            other.names.iter().any(|(its, _)| *its == own || its.is_empty() || own.is_empty())
+        })
+    }
+}
+
+/// The entry points that a router or an option can name.
+struct EntryPointNames<'a> {
+    proxy: &'a Proxy,
+    /// Whether it needs one for UDP.
+    is_udp: bool,
+    all: Vec<EntryPoint<'a>>,
+    /// The names of those that may have its transport.
+    usable: Vec<&'a str>,
+}
+
+impl<'a> EntryPointNames<'a> {
+    fn new(proxy: &'a Proxy, is_udp: bool) -> Self {
+        let all = proxy.entry_points();
+        let usable = all.iter().filter(|point| point.address.is_none_or(|it| it.is_udp == is_udp));
+        let usable = usable.map(|it| it.name).collect();
+        Self { proxy, is_udp, all, usable }
+    }
+
+    fn is_defined(&self, name: &str) -> bool {
+        self.all.iter().any(|it| it.name == name)
+    }
+
+    /// Says why a name is not usable.
+    fn message(&self, name: &str) -> String {
+        if name.is_empty() {
+            "Traefik takes a stray comma for the name of an entry point".to_owned()
+        } else if self.is_defined(name) {
+            let transport = if self.is_udp { "UDP" } else { "TCP" };
+            format!("Traefik's entry point {} is not for {transport}", code(name))
+        } else {
+            format!("Traefik does not have the entry point {}", code(name))
+        }
+    }
+
+    /// Says what to do about a name that is not usable.
+    fn help(&self, name: &str, is_misspelled: bool) -> String {
+        let address = if self.is_udp { ":PORT/udp" } else { ":PORT" };
+        if self.usable.is_empty() {
+            return format!("define an entry point with the address `{address}`");
+        }
+
+        let usable = listed(self.usable.iter().copied());
+        if is_misspelled || !is_plain_name(name) || self.is_defined(name) {
+            return format!("use an entry point that its options define: {usable}");
+        }
+
+        // Another entry point can be public, or lack TLS.
+        let option = self.proxy.option(&format!("entryPoints.{name}.address"), address);
+        let tls = if self.is_udp { "" } else { ", without TLS unless you set that" };
+        format!(
+            "give Traefik {option} and publish that port, which opens every router that names it or no entry point{tls}; or use an entry point for the same clients: {usable}"
+        )
+    }
+}
+
+/// Whether a text can be a name in the path of an option.
+fn is_plain_name(name: &str) -> bool {
+    !name.is_empty() && name.chars().all(|it| it.is_ascii_alphanumeric() || "-_".contains(it))
+}
+
+fn certificate_resolver(node: &Node, proxy: &Proxy) -> Option<Fault> {
+    let names: Vec<_> =
+        proxy.options.below("certificatesresolvers").iter().map(|it| it.name.as_str()).collect();
+    let name = node
+        .text()
+        .filter(|name| !name.is_empty() && !names.iter().any(|it| may_be_equal(it, name)))?;
+
+    let help = match names[..] {
+        _ if name.contains(['"', '\'']) => "remove the quotes".to_owned(),
+        [] => format!(
+            "define the resolver with the options {}",
+            proxy.form.name(&format!("certificatesResolvers.{name}.acme"))
+        ),
+        _ => format!("use a resolver that Traefik's options define: {}", listed(names)),
+    };
+    let effect = Effect::Other("Traefik serves its self-signed default certificate instead.");
+    let message = format!("Traefik has no certificate resolver {}", code(name));
+    Some(Fault::new(Topic::Reference, effect, &node.value_at, message).help(help))
+}
