@@ -26,113 +26,78 @@ impl Runner<'_, '_> {
         if !NAMES.contains(&name) {
             return None;
         }
+
         let mut state = state.clone();
         let first = words.first().map_or("", String::as_str);
         match name {
             "cd" | "pushd" => self.enter(&mut state, first),
             "set" => set(&mut state, words),
             "source" | "." => return Some(self.source(state, first)),
-            "exit" | "return" | "continue" | "break" => {
-                state.flow = match name {
-                    "exit" => Flow::Ended,
-                    "return" => Flow::Returned,
-                    _ => Flow::Next,
-                }
-            }
+            "exit" => state.flow = Flow::Ended,
+            "return" => state.flow = Flow::Returned,
+            "continue" | "break" => state.flow = Flow::Next,
             "shift" => shift(&mut state),
-            "unset" if first != "-f" => {
-                for name in words {
-                    state.unset(name);
-                }
-                if !words.iter().all(|it| placeholder::is_known(it)) {
-                    state.forget_literals();
-                }
-            }
-            "echo" | "printf" => {
-                let words: Vec<&str> = words
-                    .iter()
-                    .map(String::as_str)
-                    .filter(|it| !matches!(*it, "-n" | "-e" | "%s" | "%s\\n" | "%s\n" | "--"))
-                    .collect();
-                state
-                    .output
-                    .add(Output { text: Some(words.join(" ") + "\n"), ..Output::default() });
-            }
-            "pwd" => {
-                let folder = path::rooted(state.folders.first().map_or("", |it| it));
-                print(&mut state, folder);
-            }
-            "dirname" => {
-                let folder = first.rsplit_once('/').map_or(".", |it| it.0).to_owned();
-                print(&mut state, folder);
-            }
-            "basename" => {
-                let trimmed = first.trim_end_matches('/');
-                let base = path::name(trimmed);
-                let ending = words.get(1).map_or("", String::as_str);
-                let base = base.strip_suffix(ending).unwrap_or(base).to_owned();
-                print(&mut state, if base == "." { placeholder::unknown() } else { base });
-            }
-            "realpath" | "readlink" => {
-                let path = words.iter().rev().find(|it| !it.starts_with('-')).cloned();
-                print(&mut state, path.unwrap_or_default());
-            }
-            "git" if words.iter().any(|it| it == "--show-toplevel") => {
-                print(&mut state, path::rooted(""));
-            }
-            "ls" => {
-                let found = self.listed(&state, words);
-                print(&mut state, found.join("\n"));
-            }
-            "xargs" => {
-                let text = state.input.text.clone()?;
-                let mut rest = words;
-                let mut mark = "{}".to_owned();
-                while let [option, after @ ..] = rest
-                    && option.starts_with('-')
-                {
-                    rest = after;
-                    if let Some(it) =
-                        option.strip_prefix("-I").or_else(|| option.strip_prefix("-i"))
-                    {
-                        mark = if it.is_empty() { after.first()?.clone() } else { it.to_owned() };
-                        rest = if it.is_empty() { &after[1..] } else { after };
-                    } else if matches!(option.as_str(), "-n" | "-P" | "-L") {
-                        rest = after.get(1..)?;
-                    }
-                }
-                let edits = path::is_yaml(text.trim_end())
-                    && rest.first().is_some_and(|it| !only_reads(it, &rest[1..]));
-                if !edits && !rest.iter().any(|it| it.contains("docker")) {
-                    return None;
-                }
-                let found: Vec<String> = text.split_whitespace().map(str::to_owned).collect();
-                return Some(self.for_each(&state, &found, rest, &mark));
-            }
+            "unset" if first != "-f" => unset(&mut state, words),
+            "xargs" => return self.xargs(&state, words),
             "find" => {
                 let found = self.searched(&state, words);
-                if let Some(at) = words.iter().position(|it| it == "-exec") {
-                    let end = words.iter().rposition(|it| matches!(it.as_str(), ";" | "+"));
-                    let command = &words[at + 1..end.unwrap_or(words.len()).max(at + 1)];
+                if let Some(command) = exec_command(words) {
                     return Some(self.for_each(&state, &found, command, "{}"));
                 }
                 print(&mut state, found.join("\n"));
             }
-            "mktemp" => print(&mut state, path::temporary(self.at)),
             "true" => {}
-            _ => return None,
+            _ => {
+                let text = self.known_output(&state, name, words)?;
+                print(&mut state, text);
+            }
         }
         Some(vec![state])
+    }
+
+    /// Returns the output of a command that only prints, or `None` if it is not one of those.
+    fn known_output(&self, state: &State, name: &str, words: &[String]) -> Option<String> {
+        let first = words.first().map_or("", String::as_str);
+        Some(match name {
+            "echo" | "printf" => echo(words),
+            "pwd" => path::rooted(state.folders.first().map_or("", |it| it)),
+            "dirname" => first.rsplit_once('/').map_or(".", |(folder, _)| folder).to_owned(),
+            "basename" => basename(first, words.get(1).map_or("", String::as_str)),
+            "realpath" | "readlink" => {
+                words.iter().rfind(|it| !it.starts_with('-')).cloned().unwrap_or_default()
+            }
+            "git" if words.iter().any(|it| it == "--show-toplevel") => path::rooted(""),
+            "ls" => self.listed(state, words).join("\n"),
+            "mktemp" => path::temporary(self.at),
+            _ => return None,
+        })
+    }
+
+    /// Interprets `xargs` if its input is known, and its command runs Docker or might edit a YAML file.
+    fn xargs(&mut self, state: &State, words: &[String]) -> Option<Vec<State>> {
+        let text = state.input.text.as_ref()?;
+        let (mark, command) = xargs_arguments(words)?;
+
+        let edits = path::is_yaml(text.trim_end())
+            && command.first().is_some_and(|it| !only_reads(it, &command[1..]));
+        if !edits && !command.iter().any(|it| it.contains("docker")) {
+            return None;
+        }
+
+        let items: Vec<String> = text.split_whitespace().map(str::to_owned).collect();
+        Some(self.for_each(state, &items, command, mark))
     }
 
     fn enter(&mut self, state: &mut State, wanted: &str) {
         if wanted.is_empty() || wanted == "-" || wanted.len() > MAX_PATH {
             return;
         }
+
         let known = placeholder::settled(wanted);
         let joined =
             known.iter().flat_map(|it| state.folders.iter().map(|folder| path::join(folder, it)));
         let there: Vec<String> = joined.filter(|it| self.world.has_folder(it)).collect();
+
         // A directory that is not in the repository is probably on a server. Files in it are later
         // matched by the end of their paths.
         let first = state.folders.first().map_or("", String::as_str);
@@ -144,6 +109,7 @@ impl Runner<'_, '_> {
         let mut found = Vec::new();
         let paths: Vec<&String> = words.iter().filter(|it| !it.starts_with('-')).collect();
         let here = "*".to_owned();
+
         for it in if paths.is_empty() { vec![&here] } else { paths } {
             if has_glob(it) || path::is_yaml(it) {
                 found.extend(self.glob(state, it));
@@ -167,22 +133,74 @@ impl Runner<'_, '_> {
     ) -> Vec<State> {
         let mut states = vec![state.clone()];
         self.nesting += 1;
-        for it in found.iter().take(300) {
+        for item in found.iter().take(300) {
             if self.nesting >= NESTING {
                 self.facts.budget.exceed();
             }
             if self.facts.budget.is_exceeded() {
                 break;
             }
+
             let command: Vec<String> = if words.iter().any(|word| word.contains(mark)) {
-                words.iter().map(|word| self.facts.budget.replace(word, mark, it)).collect()
+                words.iter().map(|word| self.facts.budget.replace(word, mark, item)).collect()
             } else {
-                words.iter().chain([it]).cloned().collect()
+                words.iter().chain([item]).cloned().collect()
             };
             states = states.into_iter().flat_map(|it| self.program(it, &command)).take(8).collect();
         }
         self.nesting -= 1;
         states
+    }
+}
+
+/// Returns the mark that `xargs` replaces, and the command after its options.
+fn xargs_arguments(words: &[String]) -> Option<(&str, &[String])> {
+    let mut rest = words;
+    let mut mark = "{}";
+    while let [option, after @ ..] = rest
+        && option.starts_with('-')
+    {
+        rest = after;
+        match option.strip_prefix("-I").or_else(|| option.strip_prefix("-i")) {
+            Some("") => {
+                mark = after.first()?;
+                rest = &after[1..];
+            }
+            Some(attached) => mark = attached,
+            None if matches!(option.as_str(), "-n" | "-P" | "-L") => rest = after.get(1..)?,
+            None => {}
+        }
+    }
+    Some((mark, rest))
+}
+
+/// Returns the command after the `-exec` of `find`.
+fn exec_command(words: &[String]) -> Option<&[String]> {
+    let start = words.iter().position(|it| it == "-exec")? + 1;
+    let end = words.iter().rposition(|it| matches!(it.as_str(), ";" | "+"));
+    Some(&words[start..end.unwrap_or(words.len()).max(start)])
+}
+
+/// Returns the output of `echo`, or of a `printf` with a trivial format.
+fn echo(words: &[String]) -> String {
+    let is_printed = |it: &&str| !matches!(*it, "-n" | "-e" | "%s" | "%s\\n" | "%s\n" | "--");
+    let printed: Vec<&str> = words.iter().map(String::as_str).filter(is_printed).collect();
+    printed.join(" ") + "\n"
+}
+
+fn basename(file: &str, ending: &str) -> String {
+    let name = path::name(file.trim_end_matches('/'));
+    let name = name.strip_suffix(ending).unwrap_or(name);
+    if name == "." { placeholder::unknown() } else { name.to_owned() }
+}
+
+/// Interprets `unset`. An unknown name can be that of any variable.
+fn unset(state: &mut State, names: &[String]) {
+    for name in names {
+        state.unset(name);
+    }
+    if !names.iter().all(|it| placeholder::is_known(it)) {
+        state.forget_literals();
     }
 }
 
@@ -214,6 +232,6 @@ fn shift(state: &mut State) {
     }
     state.variables.remove(&at.to_string());
     if let Some(all) = before.get("@") {
-        state.variables.insert("@", all.split_once(' ').map_or("", |it| it.1));
+        state.variables.insert("@", all.split_once(' ').map_or("", |(_, rest)| rest));
     }
 }

@@ -31,6 +31,7 @@ impl Runner<'_, '_> {
         {
             return false;
         }
+
         let is_make = path::name(program) == "make";
         let file = if is_make {
             self.makefile(state, arguments)
@@ -43,41 +44,58 @@ impl Runner<'_, '_> {
         else {
             return false;
         };
-        // A script that renders the files in its arguments is a filter like any other.
-        let renders = !is_make
-            && (mentions_renderer(text) || text.contains("stack config"))
-            && !text.contains("sed -i");
-        if renders
-            && (self.captures > 0 || arguments.iter().any(|it| it.contains(".y")))
-            && !mentions_deploy(text)
-        {
+        if !is_make && self.is_used_as_filter(text, arguments) {
             return false;
         }
+
         let call = if is_make { format!("{path} {}", arguments.join(" ")) } else { path.clone() };
-        if call == self.place.path
-            || self.facts.calls.contains(&call)
+        let is_recursive = call == self.place.path || self.facts.calls.contains(&call);
+        if is_recursive
             || self.facts.calls.len() >= MAX_CALL_DEPTH
             || !self.facts.budget.spend(state.size() + 8 * text.len())
         {
             return true;
         }
-        let mut inner = state_of_callee(state, wrappers, command.variables());
+
+        let inner = state_of_callee(state, wrappers, command.variables());
         self.facts.calls.push(call);
         let after = if is_make {
-            let with_value = ["-C", "--directory", "-f", "--file"];
-            let call =
-                make::Call { words: positionals(arguments, &with_value), nesting: self.nesting };
-            let folder = path::folder(path);
-            let is_beside = options(arguments, &with_value[2..]).is_empty();
-            inner.folders.splice(0..0, is_beside.then(|| folder.to_owned()));
-            inner.folders.extend(path::ancestors(folder));
-            vec![make::call(self.world, path, text, inner, &call, self.facts)]
+            vec![self.run_make(inner, path, text, arguments)]
         } else {
             self.run_script(inner, path, text, arguments)
         };
         self.facts.calls.pop();
+
         state.resume(&after);
         true
+    }
+
+    /// Whether a script only renders the files in its arguments. It is then a filter like any other.
+    fn is_used_as_filter(&self, script: &str, arguments: &[String]) -> bool {
+        let renders = (mentions_renderer(script) || script.contains("stack config"))
+            && !script.contains("sed -i");
+        renders
+            && (self.captures > 0 || arguments.iter().any(|it| it.contains(".y")))
+            && !mentions_deploy(script)
+    }
+
+    fn run_make(
+        &mut self,
+        mut state: State,
+        path: &str,
+        text: &str,
+        arguments: &[String],
+    ) -> State {
+        // Without `-f`, Make runs in the directory of the Makefile.
+        let folder = path::folder(path);
+        if options(arguments, &["-f", "--file"]).is_empty() {
+            state.folders.insert(0, folder.to_owned());
+        }
+        state.folders.extend(path::ancestors(folder));
+
+        let words = positionals(arguments, &["-C", "--directory", "-f", "--file"]);
+        let call = make::Call { words, nesting: self.nesting };
+        make::call(self.world, path, text, state, &call, self.facts)
     }
 
     fn run_script(
@@ -91,12 +109,14 @@ impl Runner<'_, '_> {
         for name in ["0", "BASH_SOURCE", "BASH_SOURCE[0]"] {
             state.variables.insert(name, &path::rooted(path));
         }
+
         for (at, it) in arguments.iter().enumerate() {
             state.variables.insert(&(at + 1).to_string(), it);
         }
         if !arguments.is_empty() {
             state.variables.insert("@", &arguments.join(" "));
         }
+
         let place = Place::whole(path, text);
         let mut runner = Runner::new(self.world, &place, self.facts);
         runner.nesting = self.nesting;

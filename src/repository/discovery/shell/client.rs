@@ -19,18 +19,9 @@ pub(super) struct Client<'a> {
 impl<'a> Client<'a> {
     /// Reads the words of a command that precede its arguments.
     pub(super) fn read(state: &'a State, words: &'a [String]) -> Self {
-        // The value of an option can look like the program, as in `--context docker-prod`.
-        let is_value = |at: usize| {
-            let previous = at.checked_sub(1).map_or("", |it| words[it].as_str());
-            words[at].starts_with('-')
-                || matches!(previous, "-H" | "--host" | "-c" | "--context" | "--config")
-        };
-        let candidates =
-            || (0..words.len()).rev().filter(|it| path::name(&words[*it]).starts_with("docker"));
-        // `sudo` has an option `-H` without a value.
-        let at = candidates().find(|it| !is_value(*it)).or_else(|| candidates().next_back());
-        let (wrappers, words) = words.split_at(at.unwrap_or_default());
+        let (wrappers, words) = words.split_at(program_index(words).unwrap_or_default());
         let remote = ssh_destination(wrappers);
+
         let variable = |name: &str| {
             let assigned = wrappers.iter().find_map(|it| it.strip_prefix(name)?.strip_prefix('='));
             let is_exported = remote.is_none() && state.given.contains(name);
@@ -41,6 +32,8 @@ impl<'a> Client<'a> {
             });
             assigned.map(str::to_owned).or(exported).filter(|it| !it.is_empty())
         };
+
+        // Either option overrides both variables.
         let option = |names: [&str; 2]| options(words, &names).pop();
         let (context, host) = match (option(["--context", "-c"]), option(["--host", "-H"])) {
             (None, None) => (variable("DOCKER_CONTEXT"), variable("DOCKER_HOST")),
@@ -53,7 +46,8 @@ impl<'a> Client<'a> {
     pub(super) fn aimed(self) -> State {
         let mut state = self.state.clone();
         if let Some(host) = self.host.filter(|it| !it.starts_with("unix:")).or(self.remote) {
-            (state.trail.host, state.trail.context) = (Some(host), None);
+            state.trail.host = Some(host);
+            state.trail.context = None;
         }
         if self.context.is_some() {
             state.trail.context = self.context;
@@ -67,21 +61,38 @@ impl<'a> Client<'a> {
         if self.remote.is_some() || self.state.trail.host.is_some() {
             return None;
         }
+
         let known =
             |name: &str| options(self.words, &[name]).pop().filter(|it| placeholder::is_known(it));
         let flags = self.words.iter().filter(|it| matches!(it.as_str(), "--tls" | "--tlsverify"));
         let files = ["--tlscacert", "--tlscert", "--tlskey"].into_iter();
         let files = files.filter_map(|name| Some(format!("{name}={}", known(name)?)));
+
         // The client refuses both options together, and prefers `DOCKER_HOST` to any other context.
         let context = self.context.as_ref().or(self.state.trail.context.as_ref());
         Some(SwarmSelection {
             host: self.host.clone(),
-            context: context.filter(|_| self.host.is_none()).cloned(),
+            context: if self.host.is_none() { context.cloned() } else { None },
             config: known("--config"),
             tls: flags.cloned().chain(files).collect(),
             is_read: false,
         })
     }
+}
+
+/// Returns the index of the word that names the Docker client.
+fn program_index(words: &[String]) -> Option<usize> {
+    // The value of an option can look like the program, as in `--context docker-prod`.
+    let is_value = |at: usize| {
+        let previous = at.checked_sub(1).map_or("", |it| words[it].as_str());
+        words[at].starts_with('-')
+            || matches!(previous, "-H" | "--host" | "-c" | "--context" | "--config")
+    };
+    let candidates =
+        || (0..words.len()).rev().filter(|it| path::name(&words[*it]).starts_with("docker"));
+
+    // `sudo` has an option `-H` without a value.
+    candidates().find(|it| !is_value(*it)).or_else(|| candidates().next_back())
 }
 
 /// Gives the variables in a selection their `values`. What stays unknown, or may have a password, becomes a
@@ -93,10 +104,11 @@ pub(in crate::repository::discovery) fn bind_selection(
     let bind = |text: &str, unknown: &str| {
         let text = placeholder::bind(text, values);
         let has_password = text.rsplit_once('@').is_some_and(|(login, _)| {
-            login.split_once("://").map_or(login, |it| it.1).contains(':')
+            login.split_once("://").map_or(login, |(_, credentials)| credentials).contains(':')
         });
         if placeholder::is_known(&text) && !has_password { text } else { unknown.to_owned() }
     };
+
     SwarmSelection {
         host: swarm.host.as_deref().map(|it| bind(it, SwarmSelection::SOME_HOST)),
         context: swarm.context.as_deref().map(|it| bind(it, SwarmSelection::SOME_CONTEXT)),

@@ -13,6 +13,7 @@ impl Runner<'_, '_> {
         let is_negated = words.first().is_some_and(|it| it == "!");
         let words: Vec<&str> =
             words.iter().skip(usize::from(is_negated)).map(String::as_str).collect();
+
         let answer = match words.as_slice() {
             [a, "=" | "==", b] if placeholder::is_known(a) && placeholder::is_known(b) => {
                 if b.contains('*') { None } else { Some(a == b) }

@@ -18,6 +18,12 @@ use crate::repository::discovery::shell::exported::Renderer;
 use crate::repository::discovery::shell::run::Runner;
 use crate::repository::discovery::shell::state::{Output, Source, State};
 
+/// The commands of Compose that end its global options.
+const COMPOSE_COMMANDS: [&str; 12] = [
+    "config", "convert", "up", "run", "build", "start", "pull", "push", "exec", "down", "logs",
+    "ps",
+];
+
 impl Runner<'_, '_> {
     /// Interprets a Docker command, even behind a wrapper such as `sudo`. Returns `None` for other
     /// programs.
@@ -29,15 +35,7 @@ impl Runner<'_, '_> {
             return Some(vec![self.deploy(state, words, at)]);
         }
         if let Some(at) = subcommand(words, &["stack"], &["rm", "remove", "down"]) {
-            let target = Client::read(state, &words[..at]).aimed().trail.target();
-            let mut state = state.clone();
-            self.facts.budget.spend(SEARCH + self.at / 16);
-            self.facts.builds.update(&self.facts.run, "*");
-            let removal = self.place.removal(self.at, false);
-            for name in positionals(&words[at..], &[]) {
-                state.trail.remove(name, target.clone(), removal.clone());
-            }
-            return Some(vec![state]);
+            return Some(vec![self.stack_rm(state, words, at)]);
         }
         if let Some(at) = subcommand(words, &["context"], &["use"]) {
             let mut state = state.clone();
@@ -45,25 +43,57 @@ impl Runner<'_, '_> {
             return Some(vec![state]);
         }
         if let Some(at) = subcommand(words, &["stack"], &["config"]) {
-            let mut state = state.clone();
-            let sources = options(&words[at..], &["-c", "--compose-file"]);
-            state.output = Output::default();
-            for file in &sources {
-                let read = Output { sources: vec![state.source(file)], ..Output::default() };
-                state.output.add(if file == "-" { Output::clone(&state.input) } else { read });
-            }
-            state.output.processing.is_interpolated =
-                !words.iter().any(|it| it.starts_with("--skip-interpolation"));
-            if state.output.processing.is_interpolated {
-                let rendering = self.rendering(&state, Renderer::Docker);
-                state.output.renderings.push(rendering);
-            }
-            return Some(vec![state]);
+            return Some(vec![self.stack_config(state, words, at)]);
         }
         if let Some(at) = subcommand(words, &["docker"], &["login"]) {
             self.facts.logins.push(login(&words[at..], &state.input));
             return Some(vec![state.clone()]);
         }
+
+        self.record_cloud_login(words);
+        self.record_network(words);
+        self.record_images(state, words);
+
+        let is_standalone =
+            |word: &str| path::name(word).trim_end_matches(".exe") == "docker-compose";
+        let at = words.iter().position(|it| is_standalone(it) || path::name(it) == "compose")?;
+        Some(vec![self.compose(state, &words[at + 1..], is_standalone(&words[at]))])
+    }
+
+    /// Interprets `docker stack rm`, whose arguments start at the index `at`.
+    fn stack_rm(&mut self, state: &State, words: &[String], at: usize) -> State {
+        let target = Client::read(state, &words[..at]).aimed().trail.target();
+        self.facts.budget.spend(SEARCH + self.at / 16);
+        self.facts.builds.update(&self.facts.run, "*");
+
+        let mut state = state.clone();
+        let removal = self.place.removal(self.at, false);
+        for name in positionals(&words[at..], &[]) {
+            state.trail.remove(name, target.clone(), removal.clone());
+        }
+        state
+    }
+
+    /// Interprets `docker stack config`, whose arguments start at the index `at`.
+    fn stack_config(&self, state: &State, words: &[String], at: usize) -> State {
+        let mut state = state.clone();
+        state.output = Output::default();
+        for file in &options(&words[at..], &["-c", "--compose-file"]) {
+            let read = Output { sources: vec![state.source(file)], ..Output::default() };
+            state.output.add(if file == "-" { Output::clone(&state.input) } else { read });
+        }
+
+        let interpolates = !words.iter().any(|it| it.starts_with("--skip-interpolation"));
+        state.output.processing.is_interpolated = interpolates;
+        if interpolates {
+            let rendering = self.rendering(&state, Renderer::Docker);
+            state.output.renderings.push(rendering);
+        }
+        state
+    }
+
+    /// Records a login with a temporary password of AWS or Azure.
+    fn record_cloud_login(&mut self, words: &[String]) {
         if subcommand(words, &["ecr"], &["get-login"]).is_some() {
             self.facts.logins.push(Login::of_cloud(Expiry::Ecr));
         } else if let Some(at) = subcommand(words, &["acr"], &["login"])
@@ -71,78 +101,81 @@ impl Runner<'_, '_> {
         {
             self.facts.logins.push(Login::of_cloud(Expiry::Azure));
         }
-        if let Some(at) = subcommand(words, &["network"], &["create"]) {
-            let with_value = [
-                "-d",
-                "--driver",
-                "-o",
-                "--opt",
-                "--subnet",
-                "--gateway",
-                "--ip-range",
-                "--label",
-                "--scope",
-            ];
-            let is_for_swarm = options(&words[at..], &["-d", "--driver", "--scope"])
-                .iter()
-                .any(|it| it == "overlay" || it == "swarm");
-            let name = positionals(&words[at..], &with_value)
-                .pop()
-                .and_then(|it| placeholder::settled(it));
-            self.facts.networks.extend(name.filter(|_| is_for_swarm).map(Into::into));
+    }
+
+    /// Records the network that a command creates for the whole swarm.
+    fn record_network(&mut self, words: &[String]) {
+        const WITH_VALUE: [&str; 9] = [
+            "-d",
+            "--driver",
+            "-o",
+            "--opt",
+            "--subnet",
+            "--gateway",
+            "--ip-range",
+            "--label",
+            "--scope",
+        ];
+
+        let Some(at) = subcommand(words, &["network"], &["create"]) else { return };
+        let kinds = options(&words[at..], &["-d", "--driver", "--scope"]);
+        let is_for_swarm = kinds.iter().any(|it| it == "overlay" || it == "swarm");
+
+        if is_for_swarm && let Some(name) = positionals(&words[at..], &WITH_VALUE).pop() {
+            self.facts.networks.extend(placeholder::settled(name).map(Into::into));
         }
-        self.record_images(state, words);
-        let is_standalone =
-            |word: &str| path::name(word).trim_end_matches(".exe") == "docker-compose";
-        let at = words.iter().position(|it| is_standalone(it) || path::name(it) == "compose")?;
-        Some(vec![self.compose(state, &words[at + 1..], is_standalone(&words[at]))])
     }
 
     /// Interprets `docker stack deploy`, whose arguments start at the index `at`.
     fn deploy(&mut self, state: &State, words: &[String], at: usize) -> State {
-        let (before, words) = words.split_at(at);
-        let files = options(words, &["-c", "--compose-file"]);
-        let files: Vec<Wanted> = files
+        let (before, arguments) = words.split_at(at);
+        let paths = options(arguments, &["-c", "--compose-file"]);
+        if paths.is_empty() {
+            return state.clone();
+        }
+
+        let files = paths
             .iter()
             .flat_map(|it| it.split(','))
-            .map(|it| match placeholder::parts(it).as_slice() {
-                _ if matches!(it, "-" | "/dev/stdin") => {
-                    Wanted::Printed(Output::clone(&state.input))
-                }
-                [Part::Stream(number)] => {
-                    Wanted::Printed(self.streams.get(*number).cloned().unwrap_or_default())
-                }
-                _ => Wanted::File(state.source(it)),
-            })
+            .map(|it| self.deployed_file(state, it))
             .collect();
-        let name = stack_name(words);
-        if !files.is_empty() {
-            let mut flags = deploy_flags(words);
-            // An unknown word that is neither a file nor the name can contain any flag.
-            let unknown = words.iter().filter(|it| !placeholder::is_known(it)).count();
-            let paths = options(words, &["-c", "--compose-file"]);
-            if unknown <= paths.iter().chain(&name).filter(|it| !placeholder::is_known(it)).count()
-            {
-                flags = flags.or(Flags::DOCKER);
-            }
-            // A command in documentation does not rule out that a tool does the real deploy.
-            let tool = (!self.place.is_document).then_some(Tool::Docker);
-            let lost_variables = self.lost_variables(state, before);
-            let detach = words
-                .iter()
-                .rev()
-                .find_map(|it| it.strip_prefix("--detach=").or_else(|| it.strip_prefix("-d=")));
-            let waits_for_tasks =
-                detach.is_some_and(|it| it.eq_ignore_ascii_case("false") || it == "0");
-            let client = Client::read(state, before);
-            // The addresses in a document are examples.
-            let swarm = client.selection().filter(|_| !self.place.is_document).map(Arc::new);
-            let method =
-                Method { tool, flags, swarm, waits_for_tasks, lost_variables, ..Method::default() };
-            let state = behind_wrappers(client.aimed(), before);
-            self.facts.deploy(self.place, self.at, &state, name, files, method);
+        let name = stack_name(arguments);
+        let mut method = Method {
+            flags: deploy_flags(arguments),
+            waits_for_tasks: waits_for_tasks(arguments),
+            lost_variables: self.lost_variables(state, before),
+            ..Method::default()
+        };
+
+        // An unknown word that is neither a file nor the name can contain any flag.
+        let has_hidden_flags = count_unknown(arguments) > count_unknown(paths.iter().chain(&name));
+        if !has_hidden_flags {
+            method.flags = method.flags.or(Flags::DOCKER);
         }
+
+        // The addresses in a document are examples, and a tool might do the real deploy.
+        let client = Client::read(state, before);
+        if !self.place.is_document {
+            method.tool = Some(Tool::Docker);
+            method.swarm = client.selection().map(Arc::new);
+        }
+
+        let inner = behind_wrappers(client.aimed(), before);
+        self.facts.deploy(self.place, self.at, &inner, name, files, method);
         state.clone()
+    }
+
+    /// Interprets one value of `--compose-file`: the standard input, a `<(…)`, or a path.
+    fn deployed_file(&self, state: &State, word: &str) -> Wanted {
+        if matches!(word, "-" | "/dev/stdin") {
+            return Wanted::Printed(Output::clone(&state.input));
+        }
+        match placeholder::parts(word).as_slice() {
+            [Part::Stream(number)] => {
+                Wanted::Printed(self.streams.get(*number).cloned().unwrap_or_default())
+            }
+            _ => Wanted::File(state.source(word)),
+        }
     }
 
     /// Returns the variables that are set but do not reach a Docker command, which starts with `words`.
@@ -155,13 +188,15 @@ impl Runner<'_, '_> {
         };
 
         let is_passed = |name: &str| {
-            words.iter().any(|it| {
-                it.split_once('=').is_some_and(|it| it.0 == name) || !placeholder::is_known(it)
+            words.iter().any(|word| {
+                word.split_once('=').is_some_and(|(assigned, _)| assigned == name)
+                    || !placeholder::is_known(word)
             })
         };
         if names.len() == 0 || !self.facts.budget.spend(self.at / 16 + 128 * names.len()) {
             return Vec::new();
         }
+
         let path = &self.place.path;
         let line = self.place.line(self.at);
         let lost = names.iter().filter(|it| !is_passed(it));
@@ -173,75 +208,72 @@ impl Runner<'_, '_> {
     /// without a swarm.
     fn compose(&mut self, state: &State, words: &[String], is_standalone: bool) -> State {
         let mut state = state.clone();
-        let command = words.iter().position(|word| {
-            matches!(
-                word.as_str(),
-                "config"
-                    | "convert"
-                    | "up"
-                    | "run"
-                    | "build"
-                    | "start"
-                    | "pull"
-                    | "push"
-                    | "exec"
-                    | "down"
-                    | "logs"
-                    | "ps"
-            )
-        });
-        let Some(at) = command else { return state };
-        if !matches!(words[at].as_str(), "config" | "convert") {
-            state.wait();
-        }
-        let before = &words[..at];
+        let Some(at) = words.iter().position(|it| COMPOSE_COMMANDS.contains(&it.as_str())) else {
+            return state;
+        };
+        let global = &words[..at];
         let command = words[at].as_str();
-        let mut files = options(before, &["-f", "--file"]);
+
+        let mut files = options(global, &["-f", "--file"]);
         if files.is_empty() {
             files = self.defaults(&state);
         }
         let sources: Vec<Source> = files.iter().map(|it| state.source(it)).collect();
+
         if !matches!(command, "config" | "convert") {
-            if command == "build" {
-                self.record_compose_build(&state, &files, &words[at + 1..]);
-            }
-            if matches!(command, "up" | "run" | "start") {
-                self.facts.started.extend(sources);
+            state.wait();
+            match command {
+                "build" => self.record_compose_build(&state, &files, &words[at + 1..]),
+                "up" | "run" | "start" => self.facts.started.extend(sources),
+                _ => {}
             }
             return state;
         }
+
         let mut printed = Output { sources, ..Output::default() };
         let mut pipeline = self.pipeline(&state, words, is_standalone);
-        let named = options(before, &["--env-file"]);
-        let folder = options(before, &["--project-directory"]).pop();
-        let folder = folder.unwrap_or_else(|| {
-            files.first().map_or(String::new(), |it| path::folder(it).to_owned())
-        });
-        let default_env_file = path::join(&folder, ".env");
-        let all = if named.is_empty() { vec![default_env_file.clone()] } else { named.clone() };
-        for it in all {
-            let found = self.find(&state, &it);
-            let is_near = |path: &str| {
-                !named.is_empty()
-                    || state.folders.iter().any(|at| path::join(at, &default_env_file) == path)
-            };
-            if let Some(file) = found.into_iter().find(|it| is_near(&it.path)) {
-                printed.env_files.push(file.path);
-            } else {
-                printed.others |= !named.is_empty() || self.has_example(&state, &it);
-                pipeline.absent_env_files.extend(state.absent_env_file(&it));
-            }
-        }
+        self.add_compose_env_files(&state, global, &mut printed, &mut pipeline);
         if !words.iter().any(|it| it == "--no-interpolate") {
             printed.renderings.push(self.rendering(&state, Renderer::Compose));
         }
         printed.processing.compose = Some(Box::new(pipeline));
+
         state.output = printed;
         if let Some(target) = options(words, &["-o", "--output"]).pop() {
             let printed = std::mem::take(&mut state.output);
             self.facts.wrote(self.place, &state, &target, printed);
         }
         state
+    }
+
+    /// Adds the env files that the `global` options of Compose name, or else the `.env` of its project directory.
+    fn add_compose_env_files(
+        &self,
+        state: &State,
+        global: &[String],
+        printed: &mut Output,
+        pipeline: &mut Pipeline,
+    ) {
+        let mut wanted = options(global, &["--env-file"]);
+        let is_named = !wanted.is_empty();
+        if !is_named {
+            let directory = options(global, &["--project-directory"]).pop();
+            let of_first_file = printed.sources.first().map_or("", |it| path::folder(&it.path));
+            wanted.push(path::join(directory.as_deref().unwrap_or(of_first_file), ".env"));
+        }
+
+        for written in &wanted {
+            let is_exact =
+                |file: &str| state.folders.iter().any(|it| path::join(it, written) == file);
+            let found =
+                self.find(state, written).into_iter().find(|it| is_named || is_exact(&it.path));
+            if let Some(file) = found {
+                printed.env_files.push(file.path);
+            } else {
+                printed.others |= is_named || self.has_example(state, written);
+                pipeline.absent_env_files.extend(state.absent_env_file(written));
+            }
+        }
     }
 
     /// Returns the options of `docker compose config` that affect its output.
@@ -253,10 +285,12 @@ impl Runner<'_, '_> {
             let mut candidates = state.folders.iter().map(|it| path::join(it, &directory));
             candidates.find(|it| self.world.has_folder(it))
         });
+
         // The variable is exported with a value that is not known.
         let variable = "COMPOSE_PROJECT_NAME";
         let is_hidden = state.given.contains(variable) && state.known_value(variable).is_none();
         let from_variable = is_hidden.then(|| state.value(variable));
+
         let mut pipeline = Pipeline::default();
         pipeline.project_name =
             options(words, &["-p", "--project-name"]).pop().or(from_variable).map(settled);
@@ -264,6 +298,7 @@ impl Runner<'_, '_> {
         pipeline.profiles = options(words, &["--profile"]).into_iter().map(settled).collect();
         pipeline.normalizes = !has("--no-normalize");
         pipeline.has_unknown_format = is_standalone;
+
         // These options change the forms of all values.
         if has("--no-interpolate") || has("--format") {
             pipeline.add_filter(&[], |_| None);
@@ -276,6 +311,7 @@ impl Runner<'_, '_> {
         if let Some(files) = state.variables.get("COMPOSE_FILE") {
             return files.split(':').map(str::to_owned).collect();
         }
+
         let is_there =
             |name: &str| state.folders.iter().any(|it| self.world.has_file(&path::join(it, name)));
         let Some(base) = DEFAULT_FILES.into_iter().find(|it| is_there(it)) else {
@@ -295,18 +331,32 @@ impl Runner<'_, '_> {
     }
 }
 
+fn count_unknown<'w>(words: impl IntoIterator<Item = &'w String>) -> usize {
+    words.into_iter().filter(|it| !placeholder::is_known(it)).count()
+}
+
+/// Whether the arguments of a deploy have `--detach=false`.
+fn waits_for_tasks(words: &[String]) -> bool {
+    let detach = words
+        .iter()
+        .rev()
+        .find_map(|it| it.strip_prefix("--detach=").or_else(|| it.strip_prefix("-d=")));
+    detach.is_some_and(|it| it.eq_ignore_ascii_case("false") || it == "0")
+}
+
 /// Returns the state of a Docker command that starts with `words`, which can include `sudo`, `ssh` or another wrapper.
 fn behind_wrappers(mut state: State, words: &[String]) -> State {
     let program = words.get(without_wrappers(words).start).map_or("", |it| path::name(it));
     state.is_opaque |= !matches!(Action::of(program), Action::Docker | Action::RunsRemotely);
+
     if ssh_destination(words).is_some() {
         for name in state.given.clone().iter() {
             state.set_literal(name, None);
         }
     }
-    for (name, value) in words.iter().filter_map(|it| it.split_once('=')).filter(|it| is_name(it.0))
-    {
-        if state.known_value(name) != Some(value) {
+
+    for (name, value) in words.iter().filter_map(|it| it.split_once('=')) {
+        if is_name(name) && state.known_value(name) != Some(value) {
             state.forget(name);
         }
     }
@@ -318,6 +368,7 @@ pub(super) fn ssh_destination(words: &[String]) -> Option<String> {
     let at = words.iter().position(|it| path::name(it) == "ssh")?;
     let with_value = ["-b", "-c", "-E", "-F", "-i", "-J", "-L", "-l", "-o", "-p", "-R", "-S"];
     let found = positionals(&words[at + 1..], &with_value);
+
     // A variable in front of the destination holds options.
     let is_host = |it: &str| !placeholder::is_known(it) || it.contains(['@', '.']);
     Some(match found.as_slice() {
@@ -346,6 +397,7 @@ pub(in crate::repository::discovery) fn options(words: &[String], names: &[&str]
             found.extend(rest.next().cloned());
             continue;
         }
+
         let value = names.iter().find_map(|option| {
             let value = word.strip_prefix(option)?;
             if option.starts_with("--") {
@@ -372,6 +424,7 @@ pub(in crate::repository::discovery) fn deploy_flags(words: &[String]) -> Flags 
             _ => Some(true),
         }
     };
+
     let resolve_image = options(&words, &["--resolve-image"]).pop();
     Flags {
         prune: switch("--prune"),
@@ -401,6 +454,7 @@ fn stack_name(words: &[String]) -> Option<String> {
         "--kubeconfig",
         "--bundle-file",
     ];
+
     let mut names = positionals(words, &with_value);
     names.retain(|word| placeholder::settled(word).is_none_or(|it| !it.starts_with('-')));
     names.iter().find(|it| placeholder::is_known(it)).or(names.last()).map(|it| (*it).clone())

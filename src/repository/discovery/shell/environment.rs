@@ -16,71 +16,120 @@ use crate::repository::discovery::{path, placeholder};
 /// The longest path that is looked up, in bytes.
 pub(super) const MAX_PATH: usize = 1024;
 
-impl Runner<'_, '_> {
-    /// Runs `NAME=value`, `NAME+=value` or `NAME=(a b)`. Returns the name, or `None` for any other word.
-    pub(super) fn assign(&mut self, state: &mut State, word: &str) -> Option<String> {
-        let end = word.find('=')?;
-        let left = &word[..end];
-        let right = &word[end + 1..];
-        let adds = left.ends_with('+');
+/// The parts of a word such as `NAME=value`, `NAME+=value` or `NAME[key]=value`, unexpanded.
+#[derive(Clone, Copy)]
+struct Assignment<'w> {
+    name: &'w str,
+    key: Option<&'w str>,
+    appends: bool,
+    right: &'w str,
+}
+
+impl<'w> Assignment<'w> {
+    fn parse(word: &'w str) -> Option<Self> {
+        let (left, right) = word.split_once('=')?;
+        let appends = left.ends_with('+');
         let left = left.trim_end_matches('+');
         let (name, key) = match left.split_once('[') {
             Some((name, key)) => (name, Some(key.trim_end_matches(']'))),
             None => (left, None),
         };
-        if !is_name(name) {
+        is_name(name).then_some(Self { name, key, appends, right })
+    }
+
+    /// Returns the exact new value of the variable, as far as the state has the variables in it.
+    fn formula(self, state: &State, budget: &Budget) -> Option<Formula> {
+        let Self { name, key, appends, right } = self;
+        if key.is_some() {
             return None;
         }
+
+        let formula = if appends {
+            exact(state, &format!("${{{name}}}{right}"))
+        } else {
+            exact(state, right)
+        };
+        formula.filter(|Formula(text)| budget.spend(text.len()))
+    }
+}
+
+impl Runner<'_, '_> {
+    /// Runs `NAME=value`, `NAME+=value` or `NAME=(a b)`. Returns the name, or `None` for any other word.
+    pub(super) fn assign(&mut self, state: &mut State, word: &str) -> Option<String> {
+        let assignment = Assignment::parse(word)?;
+        self.run_assignment(state, assignment);
+        Some(assignment.name.to_owned())
+    }
+
+    fn run_assignment(&mut self, state: &mut State, assignment: Assignment) {
+        let Assignment { name, key, right, .. } = assignment;
+
         // `NAME=${NAME:-value}` expects the variable to be exported already.
-        if !right.contains(name) || !used(right).any(|it| it == name) {
+        let uses_itself = right.contains(name) && used(right).any(|it| it == name);
+        if !uses_itself {
             state.declare(name);
         }
-        let formula =
-            if adds { exact(state, &format!("${{{name}}}{right}")) } else { exact(state, right) };
-        let formula = formula.filter(|it| key.is_none() && self.facts.budget.spend(it.0.len()));
+
+        let formula = assignment.formula(state, &self.facts.budget);
         let literal = formula.as_ref().and_then(Formula::value);
+        let literal = literal.as_deref();
         if state.exports_all {
             state.give(name);
         }
-        // `NAME=${NAME:-value}` leaves the value of an env file as it is.
-        if literal.is_some()
-            && self.env_file.is_none()
-            && state.from_files.get(name).is_some()
-            && state.literal(name) == literal.as_deref()
-        {
-            return Some(name.to_owned());
+
+        if self.env_file.is_none() {
+            // `NAME=${NAME:-value}` leaves the value of an env file as it is.
+            if literal.is_some()
+                && state.from_files.get(name).is_some()
+                && state.literal(name) == literal
+            {
+                return;
+            }
+            // A variable that affects no command only needs its exact value, for the stack file.
+            if !self.relevant.contains(name) {
+                state.set_literal(name, literal);
+                return;
+            }
         }
-        if self.env_file.is_none() && !self.relevant.contains(name) {
-            state.set_literal(name, literal.as_deref());
-            return Some(name.to_owned());
-        }
+
         if let Some(key) = key {
             let key = self.string(state, key);
             let value = self.string(state, right);
             entry(state, name, &key, &value, &self.facts.budget);
-            return Some(name.to_owned());
+            return;
         }
-        let value = if let Some(value) = literal.as_ref().filter(|_| !adds) {
-            value.clone()
-        } else if let Some(list) = right.strip_prefix('(') {
-            let list = list.trim_end_matches(')').to_owned();
-            self.array(state, name, &list)
-        } else {
-            self.string(state, right)
-        };
-        let value = match state.variables.get(name) {
-            Some(old) if adds && right.starts_with('(') => format!("{old} {value}"),
-            Some(old) if adds => format!("{old}{value}"),
-            _ => value,
-        };
+
+        let value = self.assigned_value(state, assignment, literal);
         if self.facts.budget.allocate(value.len()) {
             state.set(name, &value);
             match &self.env_file {
                 Some(path) => state.set_from_file(name, path, formula.as_ref()),
-                None => state.set_literal(name, literal.as_deref()),
+                None => state.set_literal(name, literal),
             }
         }
-        Some(name.to_owned())
+    }
+
+    /// Returns the new value of a variable, with placeholders. `literal` is the exact one, if that is known.
+    fn assigned_value(
+        &mut self,
+        state: &mut State,
+        assignment: Assignment,
+        literal: Option<&str>,
+    ) -> String {
+        let Assignment { name, appends, right, .. } = assignment;
+        if !appends && let Some(value) = literal {
+            return value.to_owned();
+        }
+
+        let value = match right.strip_prefix('(') {
+            Some(list) => self.array(state, name, list.trim_end_matches(')')),
+            None => self.string(state, right),
+        };
+        match state.variables.get(name) {
+            Some(old) if appends && right.starts_with('(') => format!("{old} {value}"),
+            Some(old) if appends => format!("{old}{value}"),
+            _ => value,
+        }
     }
 
     /// Returns the value of a variable. If the script never sets it, it is recorded as an input and
@@ -90,6 +139,7 @@ impl Runner<'_, '_> {
             let fits = self.facts.budget.spend(4 * value.len());
             return if fits { value.to_owned() } else { placeholder::unknown() };
         }
+
         if name.starts_with(|it: char| it.is_ascii_alphabetic() || it == '_') {
             self.inputs.insert(name.to_owned());
             // GitLab passes all variables from the project's settings to every job.
@@ -97,6 +147,7 @@ impl Runner<'_, '_> {
                 || self.facts.calls.is_empty() && self.facts.run.starts_with(gitlab::PIPELINE);
             self.has_more |= is_in_job && !name.starts_with("CI_");
         }
+
         match name {
             "WORKSPACE" | "CI_PROJECT_DIR" | "GITHUB_WORKSPACE" | "CI_WORKSPACE"
             | "DRONE_WORKSPACE" => path::rooted(""),
@@ -116,15 +167,14 @@ impl Runner<'_, '_> {
                 rest = comment.find('\n').map_or("", |it| &comment[it..]);
                 continue;
             }
+
             let length = quote::word(rest);
-            if length == 0 {
-                break;
-            }
-            if self.facts.budget.is_exceeded() {
+            if length == 0 || self.facts.budget.is_exceeded() {
                 break;
             }
             let (word, after) = rest.split_at(length);
             rest = after;
+
             if let Some((key, value)) = word.strip_prefix('[').and_then(|it| it.split_once("]=")) {
                 let key = self.string(state, key);
                 let value = self.string(state, value);
@@ -147,11 +197,13 @@ impl Runner<'_, '_> {
             }
             return vec![state];
         }
+
         let mut states = vec![state];
         let mut assigned: Vec<&str> = Vec::new();
         for word in words.iter().filter(|it| !it.starts_with('-')) {
             states =
                 distinct(states.into_iter().flat_map(|it| self.export_word(it, word)).collect());
+
             let Some((name, value)) = word.split_once('=') else { continue };
             // The shell expands all arguments before it assigns the first.
             if self.facts.budget.spend(assigned.len())
@@ -172,18 +224,20 @@ impl Runner<'_, '_> {
             state.give(&name);
             return vec![state];
         }
-        for it in self.fields(&mut state, word) {
-            if let Some(output) = self.output_in(&state, &it) {
+
+        for field in self.fields(&mut state, word) {
+            if let Some(output) = self.output_in(&state, &field) {
                 return if word.starts_with('"') {
                     self.load(state, &output, Usage::Unknown)
                 } else {
                     self.export_output(state, &output)
                 };
             }
-            match it.split_once('=') {
+
+            match field.split_once('=') {
                 Some((name, _)) if is_name(name) => state.forget(name),
-                None if is_name(&it) => state.give(&it),
-                _ if placeholder::is_known(&it) => {}
+                None if is_name(&field) => state.give(&field),
+                _ if placeholder::is_known(&field) => {}
                 // A loop exports the lines of its input.
                 _ if !state.input.sources.is_empty() => {
                     let input = Output::clone(&std::mem::take(&mut state.input));
@@ -191,7 +245,7 @@ impl Runner<'_, '_> {
                 }
                 _ => {
                     // `export $(command)` can set any variable.
-                    state.others |= it == placeholder::unknown();
+                    state.others |= field == placeholder::unknown();
                     state.forget_literals();
                 }
             }
@@ -205,6 +259,7 @@ impl Runner<'_, '_> {
         if path.len() > MAX_PATH || !self.facts.budget.spend(cost + 64 * path.len()) {
             return Vec::new();
         }
+
         // The script may have copied the file here, and a document or a call can assume another directory.
         let name = path::name(path);
         let is_copy = || {

@@ -39,6 +39,7 @@ impl Fields {
         {
             return self.split(&words);
         }
+
         let mut parts = value.split([' ', '\t', '\n']).peekable();
         while let Some(it) = parts.next() {
             if !it.is_empty() {
@@ -93,23 +94,20 @@ impl Runner<'_, '_> {
         if !self.facts.budget.spend(32 + 16 * word.len()) {
             return;
         }
+
         self.nesting += 1;
         let mut rest = word;
         while let Some(first) = rest.chars().next() {
-            let plain =
-                rest.bytes().take_while(|it| !quote::is_special(*it) && !matches!(it, b'<' | b'>'));
-            let length = match plain.count() {
-                0 => quote::step(rest).max(first.len_utf8()),
-                length => length,
-            };
-            let (piece, after) = rest.split_at(length.min(rest.len()));
+            let (piece, after) = rest.split_at(piece_length(rest, first));
             rest = after;
+
             match first {
                 '\\' => out.push(piece[1..].trim_start_matches('\n')),
                 '\'' => out.push(piece[1..].trim_end_matches('\'')),
                 '"' => {
                     let inner = piece[1..].strip_suffix('"').unwrap_or(&piece[1..]);
                     out.is_open = true;
+                    // These give one field for each element, even in quotes.
                     let is_list = matches!(inner, "$@" | "${@}") || inner.ends_with("[@]}");
                     self.inside(state, inner, !is_list, out);
                 }
@@ -118,18 +116,27 @@ impl Runner<'_, '_> {
                     rest = &rest[skipped..];
                 }
                 '<' | '>' if rest.starts_with('(') => {
-                    let length = 1 + quote::bracket(&rest[1..]);
-                    let inner = rest[1..length].strip_suffix(')').unwrap_or(&rest[1..length]);
-                    let printed = self.printed(state, inner);
-                    self.facts.budget.spend(printed.size());
-                    self.streams.push(printed);
-                    out.push(&placeholder::stream(self.streams.len() - 1));
-                    rest = &rest[length..];
+                    let (script, after) = rest[1..].split_at(quote::bracket(&rest[1..]));
+                    out.push(
+                        &self.process_substitution(
+                            state,
+                            script.strip_suffix(')').unwrap_or(script),
+                        ),
+                    );
+                    rest = after;
                 }
                 _ => out.push(piece),
             }
         }
         self.nesting -= 1;
+    }
+
+    /// Interprets `<(script)`, and returns the placeholder for its output.
+    fn process_substitution(&mut self, state: &State, script: &str) -> String {
+        let printed = self.printed(state, script);
+        self.facts.budget.spend(printed.size());
+        self.streams.push(printed);
+        placeholder::stream(self.streams.len() - 1)
     }
 
     /// Expands the text between double quotes, in which single quotes have no special meaning.
@@ -141,6 +148,7 @@ impl Runner<'_, '_> {
             let length = quote::step(rest).max(1);
             let (piece, after) = rest.split_at(length.min(rest.len()));
             rest = after;
+
             if let Some(escaped) = piece.strip_prefix('\\') {
                 let is_escape = escaped.starts_with(['$', '`', '"', '\\', '\n']);
                 out.push(if is_escape { escaped.trim_start_matches('\n') } else { piece });
@@ -149,6 +157,7 @@ impl Runner<'_, '_> {
                 rest = &rest[skipped..];
             }
         }
+
         out.push(rest);
         if text.is_empty() {
             out.is_open = true;
@@ -175,13 +184,9 @@ impl Runner<'_, '_> {
         } else if let Some(inner) = piece.strip_prefix("${") {
             self.parameter(state, inner.strip_suffix('}').unwrap_or(inner))
         } else {
-            let name = after.len()
-                - after
-                    .trim_start_matches(|it: char| it.is_ascii_alphanumeric() || it == '_')
-                    .len();
             skipped = match after.chars().next() {
                 Some(it) if it.is_ascii_digit() || "@*#?$!-".contains(it) => 1,
-                _ => name,
+                _ => name_length(after),
             };
             if skipped == 0 {
                 out.push("$");
@@ -189,12 +194,14 @@ impl Runner<'_, '_> {
             }
             self.read(state, &after[..skipped])
         };
+
         if value.len() > MAX_VALUE || out.current.len() > MAX_VALUE {
             self.facts.budget.exceed();
         }
         if !self.facts.budget.spend(value.len()) {
             return skipped;
         }
+
         if is_quoted {
             out.push(&value);
         } else {
@@ -214,27 +221,18 @@ impl Runner<'_, '_> {
             let keys = name.strip_suffix("[@]").or_else(|| name.strip_suffix("[*]"));
             return keys.map_or_else(placeholder::unknown, |it| state.value(&format!("!{it}")));
         }
-        let end = text
-            .find(|it: char| !(it.is_ascii_alphanumeric() || it == '_'))
-            .unwrap_or(text.len())
-            .max(usize::from(text.starts_with(['@', '*'])));
-        let (name, mut rest) = text.split_at(end);
-        let mut name = name.to_owned();
-        if let Some((key, after)) = rest.strip_prefix('[').and_then(|it| it.split_once(']')) {
-            rest = after;
-            let key = self.string(state, key);
-            if !matches!(key.as_str(), "@" | "*" | "0") {
-                name = format!("{name}[{key}]");
-            }
-        }
+
+        let (name, rest) = self.parameter_name(state, text);
         if name.is_empty() {
             return placeholder::unknown();
         }
+
         let set = state
             .variables
             .get(&name)
             .filter(|it| self.facts.budget.spend(it.len()))
             .map(str::to_owned);
+
         if let Some(word) = rest.strip_prefix(":-").or_else(|| rest.strip_prefix('-')) {
             return self.or_default(state, &name, set, word);
         }
@@ -249,33 +247,52 @@ impl Runner<'_, '_> {
         if let Some(word) = rest.strip_prefix(":+").or_else(|| rest.strip_prefix('+')) {
             return if set.is_some() { self.string(state, word) } else { String::new() };
         }
+
         let value = self.read(state, &name);
-        let operator = rest.trim_start_matches([':', '?']);
-        if rest.starts_with([':', '?']) || operator.is_empty() {
+        if rest.is_empty() || rest.starts_with([':', '?']) {
             return value;
         }
         if !placeholder::is_known(&value) {
             return trimmed_hole(&value, rest);
         }
-        let doubled = rest.len() > 1 && rest.as_bytes()[0] == rest.as_bytes()[1];
-        let word = rest.get(1 + usize::from(doubled)..).unwrap_or_default().to_owned();
-        match rest.as_bytes()[0] {
-            b'%' => {
-                let word = self.string(state, &word);
-                cut(&value, &word, doubled, true)
-            }
-            b'#' => {
-                let word = self.string(state, &word);
-                cut(&value, &word, doubled, false)
+        self.edited_value(state, value, rest)
+    }
+
+    /// Splits the inside of `${…}` into the name under which its value is stored, and the rest.
+    fn parameter_name<'a>(&mut self, state: &mut State, text: &'a str) -> (String, &'a str) {
+        let end = if text.starts_with(['@', '*']) { 1 } else { name_length(text) };
+        let (name, rest) = text.split_at(end);
+        let Some((key, rest)) = rest.strip_prefix('[').and_then(|it| it.split_once(']')) else {
+            return (name.to_owned(), rest);
+        };
+
+        match self.string(state, key).as_str() {
+            "@" | "*" | "0" => (name.to_owned(), rest),
+            key => (format!("{name}[{key}]"), rest),
+        }
+    }
+
+    /// Applies an `operation` such as `%.yml`, `//a/b` or `,,` to a known value. It must not be empty.
+    fn edited_value(&mut self, state: &mut State, value: String, operation: &str) -> String {
+        let operator = operation.as_bytes()[0];
+        let is_doubled = operation.as_bytes().get(1) == Some(&operator);
+        let word = operation.get(1 + usize::from(is_doubled)..).unwrap_or_default();
+
+        match operator {
+            b'%' | b'#' => {
+                let at_end = operator == b'%';
+                cut(&value, &self.string(state, word), is_doubled, at_end)
             }
             b'/' => {
-                let (from, to) = word.split_once('/').unwrap_or((&word, ""));
+                let (from, to) = word.split_once('/').unwrap_or((word, ""));
                 let from = self.string(state, from);
                 let to = self.string(state, to);
-                match (from.is_empty(), doubled) {
-                    (true, _) => value,
-                    (_, true) => self.facts.budget.replace(&value, &from, &to),
-                    _ => value.replacen(&from, &to, 1),
+                if from.is_empty() {
+                    value
+                } else if is_doubled {
+                    self.facts.budget.replace(&value, &from, &to)
+                } else {
+                    value.replacen(&from, &to, 1)
                 }
             }
             b',' => value.to_lowercase(),
@@ -304,6 +321,7 @@ impl Runner<'_, '_> {
         if let Some(text) = printed.text {
             return text.trim_end_matches('\n').to_owned();
         }
+
         let word = match printed.sources.first() {
             Some(it) if !placeholder::is_known(&it.path) && is_specific(path::name(&it.path)) => {
                 placeholder::excerpt(&placeholder::shown(&it.path).replace('*', "_"))
@@ -333,6 +351,20 @@ impl Runner<'_, '_> {
     }
 }
 
+/// Returns the length in bytes of the plain text, quote or expansion that `text` starts with.
+fn piece_length(text: &str, first: char) -> usize {
+    let plain = text.bytes().take_while(|it| !quote::is_special(*it) && !matches!(it, b'<' | b'>'));
+    match plain.count() {
+        0 => quote::step(text).max(first.len_utf8()).min(text.len()),
+        length => length,
+    }
+}
+
+/// Returns the length of the name of a variable at the start of `text`.
+fn name_length(text: &str) -> usize {
+    text.find(|it: char| !(it.is_ascii_alphanumeric() || it == '_')).unwrap_or(text.len())
+}
+
 /// Returns the placeholder for an unknown value with a prefix or suffix removed, as in
 /// `${file%.yml}`. It is named after the variable and the operator, so equal expressions get equal
 /// placeholders.
@@ -351,6 +383,7 @@ fn cut(value: &str, pattern: &str, is_longest: bool, at_end: bool) -> String {
         let cut = if at_end { value.strip_suffix(pattern) } else { value.strip_prefix(pattern) };
         return cut.unwrap_or(value).to_owned();
     };
+
     let before = &pattern[..star];
     let after = pattern[star + 1..].trim_start_matches('*');
     let kept = match (at_end, before.is_empty(), after.is_empty()) {
@@ -373,19 +406,18 @@ fn braces(word: &str) -> Vec<Cow<'_, str>> {
     if word.len() > MAX_BRACES || !word.contains(',') {
         return found;
     }
+
     // Each iteration expands one pair of braces in every word.
     for _ in 0..4 {
         let mut next = Vec::new();
-        for it in &found {
-            match brace(it) {
+        for word in &found {
+            match brace(word) {
                 Some((start, end)) if next.len() < 1000 => {
-                    let choices = it[start + 1..end].split(',');
-                    next.extend(
-                        choices
-                            .map(|one| format!("{}{one}{}", &it[..start], &it[end + 1..]).into()),
-                    );
+                    for choice in word[start + 1..end].split(',') {
+                        next.push(format!("{}{choice}{}", &word[..start], &word[end + 1..]).into());
+                    }
                 }
-                _ => next.push(it.clone()),
+                _ => next.push(word.clone()),
             }
         }
         if next == found {

@@ -58,6 +58,12 @@ impl Rendering {
         }
     }
 
+    /// Returns the environment that supplies a variable, or `None` if its value changes on the way to Docker.
+    fn source_of(&self, name: &str) -> Option<&Exported> {
+        let value = self.exported.formula(name).and_then(|it| it.value());
+        value.is_none_or(|it| self.keeps(&it)).then_some(&self.exported)
+    }
+
     /// Whether a value is still the same after the deploy has parsed and interpolated the rendered text.
     fn keeps(&self, value: &str) -> bool {
         match self.renderer {
@@ -79,7 +85,9 @@ impl Exported {
         let mut values = if is_document { BTreeMap::new() } else { state.known_values() };
         let mut loaded = Loaded { files: state.loaded_files.to_vec(), ..Loaded::default() };
         let mut env_files = state.env_files.to_vec();
-        for (name, entry) in state.from_files.iter().filter(|it| state.given.contains(it.0)) {
+
+        for (name, entry) in state.from_files.iter().filter(|(name, _)| state.given.contains(name))
+        {
             let Some((path, formula)) = entry.split_once('\0') else { continue };
             values.remove(name);
             loaded.values.insert(name.to_owned(), (path.to_owned(), Formula(formula.to_owned())));
@@ -87,6 +95,7 @@ impl Exported {
                 env_files.push(path.to_owned());
             }
         }
+
         Self {
             values,
             loaded: Arc::new(loaded),
@@ -99,7 +108,7 @@ impl Exported {
 
     fn formula(&self, name: &str) -> Option<Formula> {
         let own = self.values.get(name).map(|it| Formula::literal(it));
-        own.or_else(|| Some(self.loaded.values.get(name)?.1.clone()))
+        own.or_else(|| self.loaded.values.get(name).map(|(_, formula)| formula.clone()))
     }
 
     /// Gives a variable the value that it has in `source`, or none.
@@ -107,11 +116,14 @@ impl Exported {
         let loaded = &mut Arc::make_mut(&mut self.loaded).values;
         self.values.remove(name);
         loaded.remove(name);
-        self.values
-            .extend(source.and_then(|it| Some((name.to_owned(), it.values.get(name)?.clone()))));
-        loaded.extend(
-            source.and_then(|it| Some((name.to_owned(), it.loaded.values.get(name)?.clone()))),
-        );
+
+        let Some(source) = source else { return };
+        if let Some(value) = source.values.get(name) {
+            self.values.insert(name.to_owned(), value.clone());
+        }
+        if let Some(value) = source.loaded.values.get(name) {
+            loaded.insert(name.to_owned(), value.clone());
+        }
     }
 
     /// Returns the variables of a stack that a command with this environment deploys. `files` has the text of each stack
@@ -121,28 +133,16 @@ impl Exported {
         files: &[(Arc<str>, Vec<&Rendering>)],
     ) -> Self {
         let mut all = self.clone();
-        for Rendering { exported, renderer } in files.iter().flat_map(|it| &it.1).rev() {
-            all.given.extend(exported.given.iter().cloned());
-            all.others |= exported.others;
-            all.env_files.extend_from_slice(&exported.env_files);
-            all.absent_env_files.retain(|it| !exported.absent_env_files.contains(it));
-            all.absent_env_files.extend_from_slice(&exported.absent_env_files);
-            Arc::make_mut(&mut all.loaded).add_files(&exported.loaded.files);
-            // These also fill in the names without a value under `environment`.
-            if matches!(renderer, Renderer::Docker | Renderer::Compose) {
-                for name in &exported.given {
-                    all.take(name, Some(exported));
-                }
-            }
+        for rendering in files.iter().flat_map(|(_, renderings)| renderings).rev() {
+            all.add_rendering(rendering);
         }
+
+        // The first program that replaces a use of a variable supplies its value.
         let mut sources: BTreeMap<String, Option<&Self>> = BTreeMap::new();
         for (text, renderings) in files {
             for (name, has_operator) in references(text) {
                 let source = match renderings.iter().find(|it| it.replaces(&name, has_operator)) {
-                    Some(it) => {
-                        let value = it.exported.formula(&name).and_then(|it| it.value());
-                        value.is_none_or(|value| it.keeps(&value)).then_some(&it.exported)
-                    }
+                    Some(rendering) => rendering.source_of(&name),
                     None => Some(self),
                 };
                 let formula = |it: Option<&Self>| it?.formula(&name);
@@ -152,10 +152,28 @@ impl Exported {
                 }
             }
         }
+
         for (name, source) in sources {
             all.take(&name, source);
         }
         all
+    }
+
+    /// Adds the names and the env files of a program that renders the stack.
+    fn add_rendering(&mut self, Rendering { exported, renderer }: &Rendering) {
+        self.given.extend(exported.given.iter().cloned());
+        self.others |= exported.others;
+        self.env_files.extend_from_slice(&exported.env_files);
+        self.absent_env_files.retain(|it| !exported.absent_env_files.contains(it));
+        self.absent_env_files.extend_from_slice(&exported.absent_env_files);
+        Arc::make_mut(&mut self.loaded).add_files(&exported.loaded.files);
+
+        // These also fill in the names without a value under `environment`.
+        if matches!(renderer, Renderer::Docker | Renderer::Compose) {
+            for name in &exported.given {
+                self.take(name, Some(exported));
+            }
+        }
     }
 }
 

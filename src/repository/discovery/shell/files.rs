@@ -10,7 +10,7 @@ use crate::repository::discovery::shell::exported::Renderer;
 use crate::repository::discovery::shell::filter::filtered;
 use crate::repository::discovery::shell::relevant::used;
 use crate::repository::discovery::shell::run::Runner;
-use crate::repository::discovery::shell::state::{Output, Source, State};
+use crate::repository::discovery::shell::state::{Output, State};
 use crate::repository::discovery::steps::is_understood;
 
 impl Runner<'_, '_> {
@@ -20,22 +20,18 @@ impl Runner<'_, '_> {
         if let Action::Copies(with_value) = action {
             return self.copy(state, &positionals(words, with_value));
         }
+
         let mut printed = std::mem::take(&mut *state.input);
         self.record_edits(state, program, words);
-        if printed.text.is_some() && matches!(program, "sed" | "grep" | "egrep") {
-            self.facts.budget.spend(words.iter().map(|it| SEARCH / 2 + 256 * it.len()).sum());
-        }
-        let text = printed.text.as_ref().filter(|it| self.facts.budget.spend(16 * it.len()));
-        // The unknown parts of a text may match a pattern.
-        let selects = program.ends_with("grep")
-            && !words.iter().any(|it| it.starts_with('-') && it.contains('v'));
-        let known = text
-            .filter(|it| !selects || placeholder::is_known(it))
-            .and_then(|it| filtered(program, words, it));
-        if let Some(text) = known.filter(|_| program != "tee") {
+
+        // `tee` prints its input, but also writes files.
+        if let Some(text) = self.filtered_text(program, words, &printed)
+            && program != "tee"
+        {
             state.output = Output { text: Some(text), ..printed };
             return;
         }
+
         let leaves_out = program == "grep" && words.iter().any(|it| it.starts_with("-v"));
         let is_plain = leaves_out || matches!(action, Action::Passes | Action::SplitsWords);
         if !is_plain {
@@ -44,54 +40,64 @@ impl Runner<'_, '_> {
         }
         if action == Action::Renders {
             let format = words.iter().find(|it| it.contains('$') && placeholder::is_known(it));
-            printed.renderings.push(
-                self.rendering(state, Renderer::Envsubst(format.map(|it| used(it).collect()))),
-            );
+            let names = format.map(|it| used(it).collect());
+            printed.renderings.push(self.rendering(state, Renderer::Envsubst(names)));
         }
-        let mut targets = written_files(program, words);
-        // A script of the repository that gets a new temporary file writes it.
-        let is_new = |it: &&String| {
-            path::is_temporary(it) && self.facts.made.iter().all(|made| made.file.path != **it)
-        };
-        targets.extend(words.last().filter(|_| is_own_program(program)).filter(is_new).cloned());
-        let is_file = |it: &&String| {
-            !it.starts_with('-')
-                && !it.contains([' ', '\n'])
-                && (it.contains(['.', '/']) || program == "cat")
-                && !it.starts_with("s/")
-        };
-        let mut inputs: Vec<&String> = words.iter().filter(is_file).collect();
-        for target in &targets {
-            if let Some(at) = inputs.iter().rposition(|it| *it == target) {
-                inputs.remove(at);
-            }
-        }
-        // An address is not a file of the repository.
-        inputs.retain(|_| !matches!(program, "curl" | "wget"));
-        let sources: Vec<Source> = inputs.into_iter().map(|it| state.source(it)).collect();
         if !matches!(program, "cat" | "tee") {
             let arguments = words.iter().filter(|it| !is_yaml(it)).cloned();
-            printed
-                .processing
-                .filters
-                .push([program.to_owned()].into_iter().chain(arguments).collect());
+            let command = [program.to_owned()].into_iter().chain(arguments).collect();
+            printed.processing.filters.push(command);
         }
-        if !sources.is_empty() {
+
+        let targets = self.targets(program, words);
+        for file in input_files(program, words, &targets) {
             printed.text = None;
-            printed.sources.extend(sources);
+            printed.sources.push(state.source(file));
         }
-        for it in targets {
-            self.facts.wrote(self.place, state, &it, printed.clone());
+        for target in targets {
+            self.facts.wrote(self.place, state, &target, printed.clone());
         }
         state.output = printed;
+    }
+
+    /// Returns the text that a filter prints for an input, if both are known.
+    fn filtered_text(&self, program: &str, words: &[String], input: &Output) -> Option<String> {
+        let text = input.text.as_ref()?;
+        if matches!(program, "sed" | "grep" | "egrep") {
+            self.facts.budget.spend(words.iter().map(|it| SEARCH / 2 + 256 * it.len()).sum());
+        }
+        if !self.facts.budget.spend(16 * text.len()) {
+            return None;
+        }
+
+        // The unknown parts of a text may match a pattern.
+        let selects = program.ends_with("grep")
+            && !words.iter().any(|it| it.starts_with('-') && it.contains('v'));
+        if selects && !placeholder::is_known(text) {
+            return None;
+        }
+        filtered(program, words, text)
+    }
+
+    /// Like [`written_files`], but a script of the repository also writes a new temporary file that it gets.
+    fn targets(&self, program: &str, words: &[String]) -> Vec<String> {
+        let mut targets = written_files(program, words);
+        if let Some(last) = words.last()
+            && is_own_program(program)
+            && path::is_temporary(last)
+            && self.facts.made.iter().all(|made| made.file.path != *last)
+        {
+            targets.push(last.clone());
+        }
+        targets
     }
 
     /// Records the copies of all `paths` but the last, which is the target.
     fn copy(&mut self, state: &State, paths: &[&String]) {
         let Some((target, sources)) = paths.split_last() else { return };
         // Strip the `host:` prefix of a remote target.
-        let (is_local, target) =
-            target.split_once(':').map_or((true, target.as_str()), |it| (false, it.1));
+        let is_local = !target.contains(':');
+        let target = target.split_once(':').map_or(target.as_str(), |(_, path)| path);
         let is_here = || {
             self.world.has_folder(&path::join(state.folders.first().map_or("", |it| it), target))
         };
@@ -99,13 +105,16 @@ impl Runner<'_, '_> {
             || sources.len() > 1
             || matches!(target, "" | "." | "~")
             || is_local && is_here();
-        for it in sources {
-            let from = Output { sources: vec![state.source(it)], ..Output::default() };
-            let own = path::name(it.rsplit(':').next().unwrap_or_default());
-            let name = if is_folder && !target.is_empty() {
-                format!("{}/{own}", target.trim_end_matches('/'))
+
+        for source in sources {
+            let from = Output { sources: vec![state.source(source)], ..Output::default() };
+            let own = path::name(source.rsplit(':').next().unwrap_or_default());
+            let name = if !is_folder {
+                target.to_owned()
+            } else if target.is_empty() {
+                own.to_owned()
             } else {
-                (if is_folder { own } else { target }).to_owned()
+                format!("{}/{own}", target.trim_end_matches('/'))
             };
             self.facts.made(self.place, state.source(&name), from);
         }
@@ -143,36 +152,23 @@ impl Runner<'_, '_> {
 
     /// Records a command that can edit the YAML files among its arguments.
     fn record_edits(&mut self, state: &State, program: &str, words: &[String]) {
-        let is_option = |it: &String| {
-            let letters = it.strip_prefix('-').unwrap_or_default();
-            letters.starts_with("-in")
-                || letters.trim_start_matches(['E', 'r', 'p', '0']).starts_with('i')
-        };
-        let is_in_place = matches!(program, "sed" | "yq" | "perl") && words.iter().any(is_option);
+        let has_option = || words.iter().any(|it| is_in_place_option(it));
+        let is_in_place = matches!(program, "sed" | "yq" | "perl") && has_option();
         let only_prints =
             matches!(Action::of(program), Action::Edits | Action::Queries | Action::Renders)
-                && !words.iter().any(is_option);
+                && !has_option();
         if !is_in_place && !only_prints && !only_reads(program, words) {
             self.record_unread_step(state, program, words);
         }
         if !is_in_place && !is_own_program(program) {
             return;
         }
+
         for word in words {
             self.facts.builds.rewrite(word);
         }
-        // The last word of an edit in place is a file, even if its name is not known.
-        let last = words
-            .last()
-            .filter(|it| is_in_place && (!placeholder::is_known(it) || path::is_temporary(it)));
-        let (files, mut arguments): (Vec<_>, Vec<_>) =
-            words.iter().partition(|it| is_yaml(it) || Some(*it) == last);
-        let is_extended = words
-            .iter()
-            .any(|it| is_option(it) && !it.starts_with("--") && it.contains(['E', 'r']));
-        arguments.retain(|it| !is_option(it));
-        let start = [program].into_iter().chain(is_extended.then_some("-E")).map(str::to_owned);
-        let words: Vec<String> = start.chain(arguments.into_iter().cloned()).collect();
+
+        let (files, words) = split_edit(program, words, is_in_place);
         for file in files {
             if self.facts.budget.spend(words.iter().map(|it| SEARCH / 4 + it.len()).sum()) {
                 if is_in_place && !is_understood(&words) {
@@ -184,6 +180,60 @@ impl Runner<'_, '_> {
             }
         }
     }
+}
+
+/// Whether a word is an option such as `-i`, `-Ei`, `-pi` or `--in-place`.
+fn is_in_place_option(word: &str) -> bool {
+    let letters = word.strip_prefix('-').unwrap_or_default();
+    letters.starts_with("-in") || letters.trim_start_matches(['E', 'r', 'p', '0']).starts_with('i')
+}
+
+/// Returns the files that a command edits, and the command as it would be written in a pipeline.
+fn split_edit<'w>(
+    program: &str,
+    words: &'w [String],
+    is_in_place: bool,
+) -> (Vec<&'w String>, Vec<String>) {
+    // The last word of an edit in place is a file, even if its name is not known.
+    let last = words
+        .last()
+        .filter(|it| is_in_place && (!placeholder::is_known(it) || path::is_temporary(it)));
+    let (files, arguments): (Vec<_>, Vec<_>) =
+        words.iter().partition(|it| is_yaml(it) || Some(*it) == last);
+
+    // Of a group such as `-Ei`, the option for extended patterns stays.
+    let mut command = vec![program.to_owned()];
+    if words
+        .iter()
+        .any(|it| is_in_place_option(it) && !it.starts_with("--") && it.contains(['E', 'r']))
+    {
+        command.push("-E".to_owned());
+    }
+    command.extend(arguments.into_iter().filter(|it| !is_in_place_option(it)).cloned());
+    (files, command)
+}
+
+/// Returns the arguments that look like files, without the `targets` that the program writes.
+fn input_files<'w>(program: &str, words: &'w [String], targets: &[String]) -> Vec<&'w String> {
+    // An address is not a file of the repository.
+    if matches!(program, "curl" | "wget") {
+        return Vec::new();
+    }
+
+    let is_file = |word: &&String| {
+        !word.starts_with('-')
+            && !word.contains([' ', '\n'])
+            && (word.contains(['.', '/']) || program == "cat")
+            && !word.starts_with("s/")
+    };
+    let mut inputs: Vec<&String> = words.iter().filter(is_file).collect();
+
+    for target in targets {
+        if let Some(at) = inputs.iter().rposition(|it| *it == target) {
+            inputs.remove(at);
+        }
+    }
+    inputs
 }
 
 /// Returns the files and directories that a program writes according to its arguments.
@@ -202,6 +252,7 @@ fn written_files(program: &str, words: &[String]) -> Vec<String> {
         let addresses = plain.iter().filter(|it| it.contains('/'));
         addresses.map(|it| path::name(it).trim_end_matches(".git").to_owned()).collect()
     };
+
     let named =
         options(words, &["-o", "--output", "--out", "-out", "-keyout", "--output-document"]);
     match (program, plain.as_slice()) {

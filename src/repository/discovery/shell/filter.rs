@@ -17,37 +17,21 @@ pub(super) fn filtered(program: &str, words: &[String], text: &str) -> Option<St
         words.iter().map(String::as_str).partition(|it| it.starts_with('-'));
     // The letters of the short options. A long option yields a dash.
     let letters: String = options.iter().map(|it| &it[1..]).collect();
+
     match program {
         "cat" | "sort" | "tee" | "uniq" | "xargs" => Some(text.to_owned()),
         "sed" if letters.chars().all(|it| "Ere".contains(it)) => {
             sed(&arguments.join("\n"), letters.contains(['E', 'r']), text)
         }
-        "grep" | "egrep"
-            if !arguments.is_empty() && letters.chars().all(|it| "vEehs".contains(it)) =>
-        {
-            let is_extended = program == "egrep" || letters.contains('E');
-            let count = if letters.contains('e') { MAX_COMMANDS } else { 1 };
-            let patterns = arguments.iter().map(|it| regex(it, is_extended));
-            let patterns: Vec<Arc<Regex>> =
-                (arguments.len() <= count).then(|| patterns.collect::<Option<_>>())??;
-            Some(keep_lines(text, |_, line| {
-                patterns.iter().any(|it| it.is_match(line)) != letters.contains('v')
-            }))
+        "grep" | "egrep" if letters.chars().all(|it| "vEehs".contains(it)) => {
+            grep(program, &letters, &arguments, text)
         }
         "tail" => {
             let first: usize =
                 words.concat().trim_start_matches("-n").strip_prefix('+')?.parse().ok()?;
             Some(keep_lines(text, |number, _| number >= first))
         }
-        // `yq 'del(.name)'` deletes a top-level key.
-        "yq" => {
-            let script =
-                arguments.into_iter().filter(|it| !matches!(*it, "e" | "eval")).collect::<Vec<_>>();
-            let [script] = script[..] else { return None };
-            let key = script.trim().strip_prefix("del(.")?.strip_suffix(')')?;
-            let is_scalar = matches!(key, "name" | "version");
-            is_scalar.then(|| keep_lines(text, |_, line| line.split(':').next() != Some(key)))
-        }
+        "yq" => yq(arguments, text),
         "tr" if options == ["-d"] => {
             let [characters] = arguments[..] else { return None };
             let is_plain = characters.len() < 16 && !characters.contains(['\\', '[', '-']);
@@ -55,26 +39,56 @@ pub(super) fn filtered(program: &str, words: &[String], text: &str) -> Option<St
         }
         "tr" => {
             let [from, to] = words else { return None };
-            let sign = |it: &str| match it {
-                "\\n" => Some('\n'),
-                _ => it.chars().next().filter(|_| it.chars().count() == 1),
-            };
-            Some(text.replace(sign(from)?, &sign(to)?.to_string()))
+            Some(text.replace(single_character(from)?, &single_character(to)?.to_string()))
         }
-        "cut" => {
-            let option = |name: &str| {
-                let at = words.iter().position(|it| it.starts_with(name))?;
-                Some(&words[at][name.len()..])
-                    .filter(|it| !it.is_empty())
-                    .or_else(|| words.get(at + 1).map(String::as_str))
-            };
-            let sign = option("-d")?;
-            let field = option("-f")?.parse::<usize>().ok()?;
-            let line = |it: &str| it.split(sign).nth(field.checked_sub(1)?).map(str::to_owned);
-            text.lines().map(line).collect::<Option<Vec<_>>>().map(|it| it.join("\n"))
-        }
+        "cut" => cut(words, text),
         _ => None,
     }
+}
+
+/// Runs `grep` with the `letters` of its options.
+fn grep(program: &str, letters: &str, patterns: &[&str], text: &str) -> Option<String> {
+    // Without `-e`, a second argument is a file.
+    let most = if letters.contains('e') { MAX_COMMANDS } else { 1 };
+    if patterns.is_empty() || patterns.len() > most {
+        return None;
+    }
+
+    let is_extended = program == "egrep" || letters.contains('E');
+    let is_inverted = letters.contains('v');
+    let patterns: Vec<_> =
+        patterns.iter().map(|it| regex(it, is_extended)).collect::<Option<_>>()?;
+    Some(keep_lines(text, |_, line| patterns.iter().any(|it| it.is_match(line)) != is_inverted))
+}
+
+/// Runs `yq 'del(.name)'` or `yq 'del(.version)'`, which delete one line.
+fn yq(mut arguments: Vec<&str>, text: &str) -> Option<String> {
+    arguments.retain(|it| !matches!(*it, "e" | "eval"));
+    let [script] = arguments[..] else { return None };
+    let key = script.trim().strip_prefix("del(.")?.strip_suffix(')')?;
+    let is_scalar = matches!(key, "name" | "version");
+    is_scalar.then(|| keep_lines(text, |_, line| line.split(':').next() != Some(key)))
+}
+
+/// Parses an argument of `tr` that stands for one character.
+fn single_character(argument: &str) -> Option<char> {
+    if argument == "\\n" { Some('\n') } else { argument.parse().ok() }
+}
+
+/// Runs `cut` with a delimiter and one field.
+fn cut(words: &[String], text: &str) -> Option<String> {
+    let option = |name: &str| {
+        let at = words.iter().position(|it| it.starts_with(name))?;
+        match &words[at][name.len()..] {
+            "" => words.get(at + 1).map(String::as_str),
+            attached => Some(attached),
+        }
+    };
+    let delimiter = option("-d")?;
+    let field = option("-f")?.parse::<usize>().ok()?;
+
+    let fields = text.lines().map(|line| line.split(delimiter).nth(field.checked_sub(1)?));
+    Some(fields.collect::<Option<Vec<_>>>()?.join("\n"))
 }
 
 /// Returns what `xargs` prints without a command: the words of its input, without their quotes.
@@ -86,13 +100,16 @@ pub(super) fn xargs(arguments: &[String], text: &str) -> Option<String> {
         "" | "-L1" | "-n1" => {}
         _ => return None,
     }
+
     let mut words = String::new();
     let mut rest = text.chars();
     while let Some(character) = rest.next() {
         match character {
             '"' | '\'' => {
-                let (inner, after) =
-                    rest.as_str().split_once(character).filter(|it| !it.0.contains('\n'))?;
+                let (inner, after) = rest
+                    .as_str()
+                    .split_once(character)
+                    .filter(|(inner, _)| !inner.contains('\n'))?;
                 words.push_str(inner);
                 rest = after.chars();
             }
@@ -134,6 +151,7 @@ fn sed(mut script: &str, is_extended: bool, text: &str) -> Option<String> {
         if script.is_empty() {
             return Some(text);
         }
+
         let command = script.trim_start_matches(|it: char| it.is_ascii_digit());
         let number: Option<usize> = script[..script.len() - command.len()].parse().ok();
         let (pattern, command) = match command.strip_prefix('/') {
@@ -147,8 +165,10 @@ fn sed(mut script: &str, is_extended: bool, text: &str) -> Option<String> {
             number.is_none_or(|it| it == line_number)
                 && pattern.as_ref().is_none_or(|it| it.is_match(line))
         };
+
         if let Some(rest) = command.strip_prefix('d') {
-            (text, script) = (keep_lines(&text, |number, line| !applies(number, line)), rest);
+            text = keep_lines(&text, |number, line| !applies(number, line));
+            script = rest;
         } else {
             (text, script) = substitute(command.strip_prefix('s')?, is_extended, &text, applies)?;
         }
@@ -167,10 +187,13 @@ fn substitute<'s>(
     let (from, rest) = split_at_delimiter(&script[delimiter.len_utf8()..], delimiter)?;
     let (to, rest) = split_at_delimiter(rest, delimiter)?;
     let pattern = regex(from, is_extended)?;
+
+    // `sed` writes the match and its groups as `&` and `\1`.
     let mut replacement = to.replace('$', "$$").replace('&', "${0}").replace("\\/", "/");
     for group in 1..10 {
         replacement = replacement.replace(&format!("\\{group}"), &format!("${{{group}}}"));
     }
+
     let is_global = rest.starts_with('g');
     let mut result = Vec::new();
     let mut size = 0;
@@ -179,6 +202,8 @@ fn substitute<'s>(
         if size + (line.len() + 1).saturating_mul(to.len() + 1) > MAX_VALUE {
             return None;
         }
+
+        // A count of zero replaces all matches.
         let count = usize::from(!is_global);
         let line = if applies(index + 1, line) {
             pattern.replacen(line, count, &replacement)
@@ -188,6 +213,7 @@ fn substitute<'s>(
         size += line.len() + 1;
         result.push(line);
     }
+
     Some((result.join("\n"), &rest[usize::from(is_global)..]))
 }
 
@@ -204,59 +230,81 @@ pub(in crate::repository::discovery) fn substitutions(
     program: &str,
     words: &[String],
 ) -> Option<Vec<Substitution>> {
+    if !matches!(program, "sed" | "perl") {
+        return None;
+    }
+
     let (options, scripts): (Vec<&String>, Vec<&String>) =
         words.iter().partition(|it| it.starts_with('-'));
     let is_extended = program == "perl" || options.iter().any(|it| it.contains(['E', 'r']));
-    let compile = |pattern: &str| {
-        let parts = placeholder::parts(pattern);
-        parts.iter().find(|it| matches!(it, Part::Known(_)))?;
-        let pieces = parts.into_iter().map(|it| match it {
-            Part::Known(text) if is_extended => text.to_owned(),
-            Part::Known(text) => extended(text),
-            _ => r"[[:word:]]+".to_owned(),
-        });
-        regex(&pieces.collect::<String>(), true)
-    };
+
     let mut found = Vec::new();
-    let commands = scripts.iter().flat_map(|it| it.lines()).take(MAX_COMMANDS);
-    for mut rest in commands.filter(|_| matches!(program, "sed" | "perl")) {
-        while !rest.is_empty() && found.len() < 8 * MAX_COMMANDS {
-            rest = rest.trim_start_matches(|it: char| it.is_ascii_digit() || "; ,{}".contains(it));
-            if let Some((_, after)) =
-                rest.strip_prefix('/').and_then(|it| split_at_delimiter(it, '/'))
-                && after.starts_with(',')
-            {
-                // The end of a range says nothing about the lines in it.
-                rest = after[1..]
-                    .strip_prefix('/')
-                    .and_then(|it| split_at_delimiter(it, '/'))
-                    .map_or("", |it| it.1);
-                continue;
-            }
-            let addressed = rest.strip_prefix('/').and_then(|it| split_at_delimiter(it, '/'));
-            let address = addressed.and_then(|it| compile(it.0));
-            let mut command = addressed.map_or(rest, |it| it.1).trim_start().chars();
-            match (command.next(), command.next()) {
-                (Some('s'), Some(delimiter)) if delimiter.is_ascii_punctuation() => {
-                    let Some((from, after)) = split_at_delimiter(command.as_str(), delimiter)
-                    else {
-                        break;
-                    };
-                    let Some((_, after)) = split_at_delimiter(after, delimiter) else { break };
-                    let from =
-                        if delimiter == '|' { from.replace("\\|", "[|]") } else { from.to_owned() };
-                    found.push(Substitution { address, pattern: compile(&from)? });
-                    rest = after.split_once(';').map_or("", |it| it.1);
-                }
-                (Some('c'), _) if address.is_some() => {
-                    found.push(Substitution { address, pattern: regex(".+", true)? });
+    for line in scripts.iter().flat_map(|it| it.lines()).take(MAX_COMMANDS) {
+        add_substitutions(line, is_extended, &mut found)?;
+    }
+    (!found.is_empty()).then_some(found)
+}
+
+/// Adds the substitutions in one line of a script. Returns `None` if a pattern is unknown or invalid.
+fn add_substitutions(line: &str, is_extended: bool, found: &mut Vec<Substitution>) -> Option<()> {
+    let mut rest = line;
+    while !rest.is_empty() && found.len() < 8 * MAX_COMMANDS {
+        rest = rest.trim_start_matches(|it: char| it.is_ascii_digit() || "; ,{}".contains(it));
+        let addressed = split_address(rest);
+
+        // The ends of a range say nothing about the lines in it.
+        if let Some((_, after)) = addressed
+            && let Some(range_end) = after.strip_prefix(',')
+        {
+            rest = split_address(range_end).map_or("", |(_, command)| command);
+            continue;
+        }
+
+        let address = addressed.and_then(|(pattern, _)| partial_regex(pattern, is_extended));
+        let mut command = addressed.map_or(rest, |(_, command)| command).trim_start().chars();
+        match (command.next(), command.next()) {
+            (Some('s'), Some(delimiter)) if delimiter.is_ascii_punctuation() => {
+                let Some((from, after)) = split_at_delimiter(command.as_str(), delimiter) else {
                     break;
-                }
-                _ => rest = rest.split_once(';').map_or("", |it| it.1),
+                };
+                let Some((_, after)) = split_at_delimiter(after, delimiter) else { break };
+                let from =
+                    if delimiter == '|' { from.replace("\\|", "[|]") } else { from.to_owned() };
+                found.push(Substitution { address, pattern: partial_regex(&from, is_extended)? });
+                rest = next_command(after);
             }
+            (Some('c'), _) if address.is_some() => {
+                found.push(Substitution { address, pattern: regex(".+", true)? });
+                break;
+            }
+            _ => rest = next_command(rest),
         }
     }
-    Some(found).filter(|it| !it.is_empty())
+    Some(())
+}
+
+/// Splits `/pattern/rest` into the pattern and the rest.
+fn split_address(command: &str) -> Option<(&str, &str)> {
+    split_at_delimiter(command.strip_prefix('/')?, '/')
+}
+
+fn next_command(script: &str) -> &str {
+    script.split_once(';').map_or("", |(_, rest)| rest)
+}
+
+/// Compiles a pattern whose unknown parts match any word. Returns `None` if no part is known.
+fn partial_regex(pattern: &str, is_extended: bool) -> Option<Arc<Regex>> {
+    let parts = placeholder::parts(pattern);
+    if !parts.iter().any(|it| matches!(it, Part::Known(_))) {
+        return None;
+    }
+
+    let pieces = parts.into_iter().map(|part| match part {
+        Part::Known(text) if is_extended => text.to_owned(),
+        Part::Known(text) => extended(text),
+        _ => r"[[:word:]]+".to_owned(),
+    });
+    regex(&pieces.collect::<String>(), true)
 }
 
 /// Converts a basic regular expression to an extended one, in which brackets need no backslash.

@@ -14,11 +14,13 @@ impl Runner<'_, '_> {
         let folder = words.first().filter(|it| !it.starts_with('-')).map_or(".", |it| it);
         let folder = folder.trim_end_matches('/');
         let wants_folders = words.windows(2).any(|it| it[0] == "-type" && it[1] == "d");
+
         let size: usize = words.iter().map(String::len).sum();
         let cost = words.len() * (SEARCH / 4 + self.world.search_cost()) + 64 * size;
         if !self.facts.budget.spend(cost) {
             return Vec::new();
         }
+
         let conditions = Conditions::new(folder, words);
         for at in &*state.folders {
             let top = path::join(at, folder);
@@ -45,29 +47,16 @@ struct Conditions<'w> {
 
 impl<'w> Conditions<'w> {
     fn new(folder: &'w str, words: &'w [String]) -> Self {
-        let depth = move |path: &str| path[folder.len()..].matches('/').count();
         // As an approximation, any `-o` makes all name and path tests alternatives.
         let has_choice = words.iter().any(|it| matches!(it.as_str(), "-o" | "-or"));
+
         let mut found = Self { all: Vec::new(), any: Vec::new() };
         for (at, pair) in words.windows(2).enumerate() {
-            let value = pair[1].as_str();
-            let (holds, is_name): (Condition, bool) = match pair[0].as_str() {
-                "-name" | "-iname" => {
-                    let fits = fits(value);
-                    (Box::new(move |path| fits(path::name(path))), true)
-                }
-                "-path" | "-wholename" => (Box::new(fits(value)), true),
-                "-maxdepth" => {
-                    let most = value.parse::<usize>();
-                    (Box::new(move |path| most.as_ref().is_ok_and(|it| depth(path) <= *it)), false)
-                }
-                "-mindepth" => {
-                    let least = value.parse::<usize>();
-                    (Box::new(move |path| least.as_ref().is_ok_and(|it| depth(path) >= *it)), false)
-                }
-                _ => continue,
-            };
-            if at > 0 && matches!(words[at - 1].as_str(), "!" | "-not") {
+            let Some(holds) = condition(folder, &pair[0], &pair[1]) else { continue };
+            let is_name = !matches!(pair[0].as_str(), "-maxdepth" | "-mindepth");
+            let is_negated = at > 0 && matches!(words[at - 1].as_str(), "!" | "-not");
+
+            if is_negated {
                 found.all.push(Box::new(move |path| !holds(path)));
             } else if is_name && has_choice {
                 found.any.push(holds);
@@ -81,6 +70,23 @@ impl<'w> Conditions<'w> {
     fn hold(&self, path: &str) -> bool {
         self.all.iter().all(|it| it(path))
             && (self.any.is_empty() || self.any.iter().any(|it| it(path)))
+    }
+}
+
+/// Compiles one test for the paths below `folder`. Returns `None` for any other option.
+fn condition<'w>(folder: &'w str, option: &str, value: &str) -> Option<Condition<'w>> {
+    let depth = move |path: &str| path[folder.len()..].matches('/').count();
+    let limit = value.parse::<usize>().ok();
+
+    match option {
+        "-name" | "-iname" => {
+            let fits = fits(value);
+            Some(Box::new(move |path| fits(path::name(path))))
+        }
+        "-path" | "-wholename" => Some(Box::new(fits(value))),
+        "-maxdepth" => Some(Box::new(move |path| limit.is_some_and(|it| depth(path) <= it))),
+        "-mindepth" => Some(Box::new(move |path| limit.is_some_and(|it| depth(path) >= it))),
+        _ => None,
     }
 }
 

@@ -2,13 +2,13 @@
 
 use swarm_plan_core::source::SourceId;
 use swarm_plan_core::stack::Object;
-use swarm_plan_core::yaml::{self, Node};
+use swarm_plan_core::yaml::{self, Entry, Node};
 
 use crate::repository::discovery::builds::BuildCommand;
 use crate::repository::discovery::shell::docker::{options, positionals, subcommand};
 use crate::repository::discovery::shell::run::Runner;
 use crate::repository::discovery::shell::state::State;
-use crate::repository::discovery::{path, placeholder};
+use crate::repository::discovery::{path, placeholder, script};
 
 /// The options of `docker build` that take no value.
 const SWITCHES: &[&str] = &[
@@ -38,6 +38,7 @@ impl Runner<'_, '_> {
         {
             return;
         }
+
         let wanted = positionals(
             words,
             &["--build-arg", "--builder", "--progress", "--ssh", "-m", "--memory"],
@@ -45,17 +46,16 @@ impl Runner<'_, '_> {
         for file in files {
             let text = self.text(state, file).filter(|it| it.contains("build")).unwrap_or_default();
             let root = yaml::parse(SourceId::default(), &text).root;
-            let services =
-                root.get("services").and_then(Node::as_map).into_iter().flat_map(|it| &it.entries);
-            let built = services.filter(|it| {
-                it.node.get("build").is_some()
-                    && (wanted.is_empty() || wanted.contains(&&it.key.text))
-            });
-            for image in built
-                .filter_map(|it| it.node.get("image")?.as_text())
-                .filter(|it| !it.contains('$'))
-            {
-                self.facts.builds.build_locally(&self.facts.run, image);
+
+            for Entry { key, node } in script::entries(root.get("services")) {
+                let is_built = node.get("build").is_some()
+                    && (wanted.is_empty() || wanted.contains(&&key.text));
+                if is_built
+                    && let Some(image) = node.get("image").and_then(Node::as_text)
+                    && !image.contains('$')
+                {
+                    self.facts.builds.build_locally(&self.facts.run, image);
+                }
             }
         }
     }
@@ -70,6 +70,7 @@ impl Runner<'_, '_> {
                 facts.builds.create(object.word(), name);
             }
         }
+
         if let Some(at) = subcommand(words, &["docker", "buildx", "image"], &["build"]) {
             let run = (!facts.is_example).then_some(facts.run.as_str());
             facts.builds.build(&build_command(&words[at..]), self.world, &state.folders, run);
@@ -93,10 +94,12 @@ fn build_command(words: &[String]) -> BuildCommand {
     let takes_value =
         |it: &&str| it.starts_with('-') && !it.contains('=') && !SWITCHES.contains(it);
     let with_value: Vec<&str> = words.iter().map(String::as_str).filter(takes_value).collect();
+
     // Next to a known context, a variable holds options.
     let mut paths = positionals(words, &with_value);
     let has_unknown_options = paths.len() > 1;
     paths.retain(|it| placeholder::settled(it).is_some());
+
     BuildCommand {
         images: options(words, &["-t", "--tag"]),
         context: paths.pop().map_or_else(placeholder::unknown, Clone::clone),

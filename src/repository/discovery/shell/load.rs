@@ -53,6 +53,7 @@ impl Runner<'_, '_> {
             state.forget_literals();
             return vec![state];
         }
+
         let all = found.iter().take(MAX_FILES).flat_map(|file| {
             let state = state.bound(&file.values, &self.facts.budget);
             load(self, state, file)
@@ -74,16 +75,13 @@ impl Runner<'_, '_> {
             let output = self.streams.get(number).cloned().unwrap_or_default();
             return self.load(state, &output, Usage::Run);
         }
+
         let exports = state.exports_all;
         self.with_each_file(state, path, exports, &|runner, state, found| {
             let text = read_script(runner.world.tree, &found.path).unwrap_or_default();
             let file = LoadedFile { keeps_cr: true, ..LoadedFile::new(&found.path, Syntax::Shell) };
-            runner.run_file(
-                state,
-                file,
-                &text,
-                !found.values.is_empty() || !is_library(&found.path),
-            )
+            let is_env_file = !found.values.is_empty() || !is_library(&found.path);
+            runner.run_file(state, file, &text, is_env_file)
         })
     }
 
@@ -102,43 +100,58 @@ impl Runner<'_, '_> {
             state.doubt_assignments(text, state.exports_all);
             return vec![state];
         }
+
         let (readable, rest) = text.split_at(first_syntax_error(text).unwrap_or(text.len()));
         let parsed = self.facts.parsed.get(readable);
         parsed.mentions.add_to(&mut self.relevant);
-        let outer = std::mem::replace(&mut self.env_file, is_env_file.then(|| file.path.clone()));
-        (self.depth, self.inner) = (self.depth + 1, self.inner + 1);
+
         let exports = state.exports_all;
         let was_opaque = std::mem::take(&mut state.is_opaque);
         let own = state.value("BASH_SOURCE");
         state.variables.insert("BASH_SOURCE", &path::rooted(&file.path));
-        let mut states = vec![state];
-        for command in &parsed.commands {
-            states = self.list(states, std::slice::from_ref(command));
-            if let Command::Simple(it) = command
-                && is_env_file
-                && states.iter().any(|it| it.is_opaque)
-            {
-                file.unread_line.get_or_insert_with(|| readable[..it.at].matches('\n').count() + 1);
-            }
+
+        let outer = std::mem::replace(&mut self.env_file, is_env_file.then(|| file.path.clone()));
+        let (mut states, unread_at) = self.run_sourced(state, &parsed.commands);
+        self.env_file = outer;
+        if is_env_file && let Some(at) = unread_at {
+            file.unread_line.get_or_insert_with(|| readable[..at].matches('\n').count() + 1);
         }
-        (self.depth, self.inner, self.env_file) = (self.depth - 1, self.inner - 1, outer);
+
         for state in &mut states {
             state.flow = Flow::On;
             state.is_opaque |= was_opaque;
             state.variables.insert("BASH_SOURCE", &own);
-            if let Some(at) = parsed.skipped.filter(|_| is_env_file) {
-                // A shell may have stopped there.
+
+            // A shell may have stopped at a word that the parser skipped.
+            if is_env_file && let Some(at) = parsed.skipped {
                 let start = readable[..at].rfind('\n').unwrap_or_default();
-                for (name, _) in
-                    readable[start..].split_whitespace().filter_map(|it| it.split_once('='))
-                {
-                    state.set_literal(name, None);
-                }
+                state.forget_literals_in(&readable[start..]);
             }
             state.doubt_assignments(rest, exports || rest.contains("export "));
             state.note_file(file.clone(), is_env_file && exports && !text.is_empty());
         }
         distinct(states)
+    }
+
+    /// Runs the commands of a sourced file. Also returns the offset of the first after which any variable may be set.
+    fn run_sourced(&mut self, state: State, commands: &[Command]) -> (Vec<State>, Option<usize>) {
+        self.depth += 1;
+        self.inner += 1;
+
+        let mut states = vec![state];
+        let mut unread_at = None;
+        for command in commands {
+            states = self.list(states, std::slice::from_ref(command));
+            if let Command::Simple(simple) = command
+                && states.iter().any(|it| it.is_opaque)
+            {
+                unread_at.get_or_insert(simple.at);
+            }
+        }
+
+        self.depth -= 1;
+        self.inner -= 1;
+        (states, unread_at)
     }
 
     /// Returns the output that a word stands for, if it is a command substitution that reads files.
@@ -156,6 +169,8 @@ impl Runner<'_, '_> {
     /// Sets the variables in the output of a command that reads files.
     pub(super) fn load(&mut self, mut state: State, output: &Output, usage: Usage) -> Vec<State> {
         let exports = usage == Usage::Export || state.exports_all;
+
+        // The pattern of a filter can look like a path.
         let paths = output.sources.iter().map(|it| &it.path);
         let paths: Vec<_> =
             paths.filter(|it| !it.contains(['^', '#', '\\', '$', '=', '['])).collect();
@@ -163,56 +178,63 @@ impl Runner<'_, '_> {
             state.others |= exports;
             state.forget_literals();
         }
-        let filters = &output.processing.filters;
-        let keeps_cr = filters.iter().flatten().all(|it| !it.contains("\\r") && it != "dos2unix");
-        let load = |runner: &mut Self, mut state: State, found: &Match| {
-            let whole = read_script(runner.world.tree, &found.path).unwrap_or_default();
-            let is_followed = runner.facts.budget.spend(4 * (1 + filters.len()) * whole.len())
-                && usage != Usage::Unknown
-                && !is_encrypted(&whole);
-            let Some(text) = is_followed.then(|| apply(filters, &paths, &whole)).flatten() else {
-                state.forget_literals();
-                state.doubt_assignments(&whole, true);
-                return vec![state];
-            };
-            let is_split = usage != Usage::Run || filters.iter().flatten().any(|it| it == "xargs");
-            let syntax = if is_split {
-                Syntax::Words
-            } else if filters.iter().flatten().any(|it| it == "sed") {
-                Syntax::Dotenv
-            } else {
-                Syntax::Shell
-            };
-            let file = LoadedFile { keeps_cr, ..LoadedFile::new(&found.path, syntax) };
-            match usage {
-                Usage::Run => runner.run_file(state, file, &text, true),
-                Usage::RunWords => runner.run_file(
-                    state,
-                    file,
-                    &text.split_ascii_whitespace().collect::<Vec<_>>().join(" "),
-                    true,
-                ),
-                Usage::Export | Usage::Unknown => {
-                    state.export_words(file, &text);
-                    vec![state]
-                }
-            }
+
+        let load = |runner: &mut Self, state: State, found: &Match| {
+            runner.load_file(state, &found.path, &output.processing.filters, &paths, usage)
         };
         let mut states = vec![state];
         for path in paths.iter().take(MAX_FILES) {
-            // A glob stands for all its files, and not for one of them.
-            let first = states.first().filter(|_| has_glob(path) && placeholder::is_known(path));
-            let files = first.map(|it| self.glob(it, path)).filter(|it| !it.is_empty());
-            for path in files.unwrap_or_else(|| vec![(*path).clone()]) {
-                states = distinct(
-                    states
-                        .into_iter()
-                        .flat_map(|it| self.with_each_file(it, &path, exports, &load))
-                        .collect(),
-                );
+            for path in self.expanded_glob(&states, path) {
+                let next = states
+                    .into_iter()
+                    .flat_map(|it| self.with_each_file(it, &path, exports, &load));
+                states = distinct(next.collect());
             }
         }
         states
+    }
+
+    /// Returns the files that a glob matches, or else the path itself. A glob stands for all its files, and not for one of them.
+    fn expanded_glob(&self, states: &[State], path: &str) -> Vec<String> {
+        let files = match states.first() {
+            Some(state) if has_glob(path) && placeholder::is_known(path) => self.glob(state, path),
+            _ => Vec::new(),
+        };
+        if files.is_empty() { vec![path.to_owned()] } else { files }
+    }
+
+    /// Sets the variables that `filters` print for one file. Their arguments can include the `paths` that they read.
+    fn load_file(
+        &mut self,
+        mut state: State,
+        path: &str,
+        filters: &[Vec<String>],
+        paths: &[&String],
+        usage: Usage,
+    ) -> Vec<State> {
+        let whole = read_script(self.world.tree, path).unwrap_or_default();
+        let is_followed = self.facts.budget.spend(4 * (1 + filters.len()) * whole.len())
+            && usage != Usage::Unknown
+            && !is_encrypted(&whole);
+        let text = if is_followed { apply(filters, paths, &whole) } else { None };
+        let Some(text) = text else {
+            state.forget_literals();
+            state.doubt_assignments(&whole, true);
+            return vec![state];
+        };
+
+        let file = filtered_file(path, filters, usage);
+        match usage {
+            Usage::Run => self.run_file(state, file, &text, true),
+            Usage::RunWords => {
+                let line = text.split_ascii_whitespace().collect::<Vec<_>>().join(" ");
+                self.run_file(state, file, &line, true)
+            }
+            Usage::Export | Usage::Unknown => {
+                state.export_words(file, &text);
+                vec![state]
+            }
+        }
     }
 
     /// Interprets `eval` with its unexpanded arguments.
@@ -225,6 +247,7 @@ impl Runner<'_, '_> {
             let usage = if argument.starts_with('"') { Usage::Run } else { Usage::RunWords };
             return self.load(state, &output, usage);
         }
+
         if !words.iter().all(|it| placeholder::is_known(it)) {
             state.forget_literals();
         }
@@ -242,6 +265,12 @@ impl Runner<'_, '_> {
             self.evals > 0 && texts.any(|it| it.contains(|it| "\"'\\$`&;|<>()".contains(it)));
         self.load(state, output, if is_parsed { Usage::Unknown } else { Usage::Export })
     }
+}
+
+/// One line of an env file, as Compose or as a shell reads it.
+struct Reading<'a> {
+    assignment: &'a env_file::Assignment,
+    is_of_compose: bool,
 }
 
 impl State {
@@ -299,33 +328,49 @@ impl State {
         if is_encrypted(&text) {
             return self.doubt_assignments(&text, true);
         }
+
         if syntax == Syntax::Lines {
             for (name, value) in text.lines().filter_map(|it| it.split_once('=')) {
                 self.export_from_file(name, path, Some(&Formula::literal(value)));
             }
         } else {
-            let of_compose = env_file::parse(&text).assignments;
-            let of_shell = shell_file::as_meant(&text).assignments;
-            let mut lines: Vec<_> = of_compose
-                .iter()
-                .map(|it| (it, true))
-                .chain(of_shell.iter().map(|it| (it, false)))
-                .collect();
-            lines.retain(|it| it.0.text.is_some());
-            lines.sort_by_key(|it| it.0.line);
-            for readings in lines.chunk_by(|a, b| a.0.line == b.0.line) {
-                let mut values =
-                    readings.iter().map(|it| self.evaluate(&Formula(it.0.text.clone()?)));
-                let value = values.next().flatten().filter(|first| {
-                    readings[0].1
-                        && budget.spend(first.0.len())
-                        && !first.0.contains("$(")
-                        && values.all(|it| it.as_ref() == Some(first))
-                });
-                self.export_from_file(&readings[0].0.name, path, value.as_ref());
-            }
+            self.export_agreed_values(path, &text, budget);
         }
         self.note_file(LoadedFile::new(path, syntax), true);
+    }
+
+    /// Exports the assignments of an env file. A value is known only if Compose reads it, and a shell does not disagree.
+    fn export_agreed_values(&mut self, path: &str, text: &str, budget: &Budget) {
+        let of_compose = env_file::parse(text).assignments;
+        let of_shell = shell_file::as_meant(text).assignments;
+        let mut readings: Vec<_> = of_compose
+            .iter()
+            .map(|assignment| Reading { assignment, is_of_compose: true })
+            .chain(of_shell.iter().map(|assignment| Reading { assignment, is_of_compose: false }))
+            .filter(|it| it.assignment.text.is_some())
+            .collect();
+
+        // The sort is stable, so Compose comes first for each line.
+        readings.sort_by_key(|it| it.assignment.line);
+        for of_line in readings.chunk_by(|a, b| a.assignment.line == b.assignment.line) {
+            let value = self.agreed_value(of_line, budget);
+            self.export_from_file(&of_line[0].assignment.name, path, value.as_ref());
+        }
+    }
+
+    /// Returns the value that Compose reads in a line, if the other readings have it too.
+    fn agreed_value(&self, readings: &[Reading], budget: &Budget) -> Option<Formula> {
+        let value_of =
+            |reading: &Reading| self.evaluate(&Formula(reading.assignment.text.clone()?));
+        let (first, others) = readings.split_first()?;
+        let value = value_of(first)?;
+
+        let Formula(text) = &value;
+        let is_agreed = first.is_of_compose
+            && budget.spend(text.len())
+            && !text.contains("$(")
+            && others.iter().all(|it| value_of(it).as_ref() == Some(&value));
+        is_agreed.then_some(value)
     }
 
     /// Exports a variable with a value from a file, or with an unknown one.
@@ -358,8 +403,16 @@ impl State {
                 None => {}
             }
         }
+
         if text.contains('=') {
             self.note_file(file, true);
+        }
+    }
+
+    /// Forgets the exact value for each word `NAME=…` of a text.
+    fn forget_literals_in(&mut self, text: &str) {
+        for (name, _) in text.split_whitespace().filter_map(|it| it.split_once('=')) {
+            self.set_literal(name, None);
         }
     }
 
@@ -375,14 +428,32 @@ impl State {
     }
 }
 
+/// Describes how a file is read if it passes through `filters`.
+fn filtered_file(path: &str, filters: &[Vec<String>], usage: Usage) -> LoadedFile {
+    let has = |program: &str| filters.iter().flatten().any(|it| it == program);
+    let syntax = if usage != Usage::Run || has("xargs") {
+        Syntax::Words
+    } else if has("sed") {
+        Syntax::Dotenv
+    } else {
+        Syntax::Shell
+    };
+
+    let keeps_cr = filters.iter().flatten().all(|it| !it.contains("\\r") && it != "dos2unix");
+    LoadedFile { keeps_cr, ..LoadedFile::new(path, syntax) }
+}
+
 /// Returns what a pipeline of filters prints for a text. Their arguments can include the `paths` that they read.
 fn apply(filters: &[Vec<String>], paths: &[&String], text: &str) -> Option<String> {
     filters.iter().try_fold(text.to_owned(), |text, words| {
         let (program, arguments) = words.split_first()?;
         let arguments: Vec<String> =
             arguments.iter().filter(|it| !paths.contains(it)).cloned().collect();
+        if !arguments.iter().all(|it| placeholder::is_known(it)) {
+            return None;
+        }
+
         match program.as_str() {
-            _ if !arguments.iter().all(|it| placeholder::is_known(it)) => None,
             "xargs" => xargs(&arguments, &text),
             "dos2unix" => Some(text),
             "tr" if arguments == ["-d", "\\r"] => Some(text),
@@ -390,12 +461,8 @@ fn apply(filters: &[Vec<String>], paths: &[&String], text: &str) -> Option<Strin
             // This is the idiom that prints the lines with an assignment.
             "awk" if arguments.concat().replace(' ', "") == "/=/{print$1}" => {
                 let lines = text.lines().filter(|it| it.contains('='));
-                Some(
-                    lines
-                        .filter_map(|it| it.split_whitespace().next())
-                        .collect::<Vec<_>>()
-                        .join("\n"),
-                )
+                let words: Vec<_> = lines.filter_map(|it| it.split_whitespace().next()).collect();
+                Some(words.join("\n"))
             }
             _ => filtered(program, &arguments, &text),
         }

@@ -36,6 +36,7 @@ impl ParsedScripts {
         if self.bytes > MAX_KEPT {
             *self = Self::default();
         }
+
         let Script { commands, skipped, .. } = parse(text);
         let parsed = Rc::new(Parsed { commands, skipped, mentions: Mentions::of(text) });
         self.by_text.insert(text.to_owned(), Rc::clone(&parsed));

@@ -60,6 +60,7 @@ impl Processing {
                 ..method.clone()
             };
         };
+
         pipeline.is_saved = !self.saved_as.is_empty();
         let edits = edits
             .iter()
@@ -70,6 +71,7 @@ impl Processing {
                 (program, arguments) => filtered(program, arguments, sample),
             });
         }
+
         let tool = method.tool.filter(|it| *it != Tool::Docker).or(Some(Tool::ComposeConfig));
         Method { tool, pipeline: Some(pipeline), ..method.clone() }
     }

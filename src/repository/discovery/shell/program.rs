@@ -20,10 +20,12 @@ impl Runner<'_, '_> {
             }
             return vec![state];
         }
+
         let input = state.input.clone();
         let (mut state, made) = self.redirected(state, &command.redirects);
         let assigned = command.words.iter().take_while(|it| is_assignment(it)).count();
         let (before, rest) = command.words.split_at(assigned);
+
         let mut states = match rest.first().map(String::as_str) {
             None => {
                 for it in before {
@@ -41,8 +43,11 @@ impl Runner<'_, '_> {
             }
             Some(_) => self.invoke(&state, before, rest, made.as_deref()),
         };
-        for it in states.iter_mut().filter(|_| !command.redirects.is_empty()) {
-            it.input.clone_from(&input);
+
+        if !command.redirects.is_empty() {
+            for state in &mut states {
+                state.input.clone_from(&input);
+            }
         }
         states
     }
@@ -53,6 +58,7 @@ impl Runner<'_, '_> {
         // The value of a local variable ends with its function, and options such as `-i` change it.
         let is_exact = words[0] != "local"
             && options.clone().all(|it| it.chars().all(|it| "-xrg".contains(it)));
+
         let mut states = if words[0] == "export" || options.any(|it| it.contains('x')) {
             self.export(state, &words[1..])
         } else {
@@ -61,7 +67,11 @@ impl Runner<'_, '_> {
             }
             vec![state]
         };
-        for (name, _) in words.iter().filter(|_| !is_exact).filter_map(|it| it.split_once('=')) {
+        if is_exact {
+            return states;
+        }
+
+        for (name, _) in words.iter().filter_map(|it| it.split_once('=')) {
             for state in &mut states {
                 state.set_literal(name, None);
             }
@@ -87,6 +97,7 @@ impl Runner<'_, '_> {
         }
         self.facts.budget.spend(inner.copied_size(state.addresses()) / 4);
         let (ways, command) = self.env(inner, words);
+
         self.captures += usize::from(made.is_some());
         let mut after = Vec::new();
         for mut way in ways {
@@ -101,6 +112,7 @@ impl Runner<'_, '_> {
             }
         }
         self.captures -= usize::from(made.is_some());
+
         // A function or a sourced file can set other variables for good.
         let is_in_shell = matches!(words[0].as_str(), "." | "source" | "eval")
             || self.functions.contains_key(&words[0]);
@@ -121,9 +133,11 @@ impl Runner<'_, '_> {
 
     /// Applies the arguments of a leading `env`. Returns the states in which its command runs, and that command.
     fn env<'c>(&mut self, mut state: State, words: &'c [String]) -> (Vec<State>, &'c [String]) {
-        let Some((_, mut rest)) = words.split_first().filter(|it| path::name(it.0) == "env") else {
-            return (vec![state], words);
+        let mut rest = match words {
+            [program, rest @ ..] if path::name(program) == "env" => rest,
+            _ => return (vec![state], words),
         };
+
         loop {
             rest = match rest {
                 [option, name, rest @ ..] if option == "-u" => {
@@ -137,22 +151,24 @@ impl Runner<'_, '_> {
                 _ => break,
             };
         }
-        let sets = |it: &&String| {
-            it.contains('=')
-                || it.starts_with('`')
-                || it.starts_with("$(")
-                || **it == placeholder::unknown()
+
+        let is_setting = |word: &&String| {
+            word.contains('=')
+                || word.starts_with('`')
+                || word.starts_with("$(")
+                || **word == placeholder::unknown()
         };
-        let (settings, command) = rest.split_at(rest.iter().take_while(sets).count());
+        let (settings, command) = rest.split_at(rest.iter().take_while(is_setting).count());
         (self.export(state, settings), command)
     }
 
     /// Interprets a program, and stores what it prints in the `output` of the returned states.
     pub(super) fn program(&mut self, mut state: State, words: &[String]) -> Vec<State> {
+        let Some(first) = words.first() else { return vec![state] };
         let size: usize = words.iter().map(String::len).sum();
-        let Some(first) = words.first().filter(|_| self.facts.budget.spend(COMMAND + size)) else {
+        if !self.facts.budget.spend(COMMAND + size) {
             return vec![state];
-        };
+        }
 
         // Of all wrappers, only `time` can start a function.
         if let [name, arguments @ ..] = &words[usize::from(first == "time")..]
@@ -277,11 +293,15 @@ impl Runner<'_, '_> {
         command: &[String],
     ) -> Vec<State> {
         let mut files = options(loader, &["-e", "-f", "--env-file", "--file"]);
-        files.extend(files.is_empty().then(|| ".env".to_owned()));
+        if files.is_empty() {
+            files.push(".env".to_owned());
+        }
+
         let mut ways = vec![state.clone()];
         for file in &files {
             ways = distinct(ways.into_iter().flat_map(|it| self.env_file(it, file)).collect());
         }
+
         // These tools differ in whether a file replaces a variable that is already set.
         for way in &mut ways {
             for name in state.given.iter() {
@@ -317,16 +337,19 @@ impl Runner<'_, '_> {
     fn within(&mut self, mut state: State, words: &[String], script: &str) -> Vec<State> {
         let mut ways = vec![state.clone()];
         ways[0].start_process();
+
         if let Some(host) = ssh_destination(words) {
             let remote = &mut ways[0];
             remote.clear_environment();
             remote.trail.host = Some(host);
             remote.trail.context = None;
         } else if let [program, command, file, ..] = words
-            && (path::name(program), command.as_str()) == ("sops", "exec-env")
+            && path::name(program) == "sops"
+            && command == "exec-env"
         {
             ways = self.env_file(State { others: false, ..state.clone() }, file);
         }
+
         let after = self.nested(ways, script);
         state.resume(&after);
         state.output = after.into_iter().next().map(|it| it.output).unwrap_or_default();

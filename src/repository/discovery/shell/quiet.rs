@@ -10,9 +10,9 @@ const MAX_DEPTH: usize = 3;
 impl Runner<'_, '_> {
     /// Whether the program of a command has no effect here. Expanding its arguments can still have one.
     pub(super) fn is_quiet_program(&self, command: &Simple) -> bool {
-        let is_quiet = |it: &String| {
-            matches!(it.as_str(), "echo" | "printf" | "true" | ":" | "[" | "[[" | "test")
-                && !self.functions.contains_key(it)
+        let is_quiet = |program: &String| {
+            matches!(program.as_str(), "echo" | "printf" | "true" | ":" | "[" | "[[" | "test")
+                && !self.functions.contains_key(program)
         };
         self.captures == 0 && command.words.first().is_some_and(is_quiet) && is_direct(command)
     }
@@ -24,21 +24,26 @@ impl Runner<'_, '_> {
 
     fn are_quiet(&self, commands: &[Command], depth: usize) -> bool {
         commands.iter().all(|command| match command {
-            Command::Simple(it) => {
-                let Some(program) = it.words.first().filter(|_| is_direct(it)) else {
-                    return false;
-                };
-                let is_quiet = match self.functions.get(program) {
-                    Some(body) => {
-                        depth > 0 && self.facts.budget.spend(64) && self.are_quiet(body, depth - 1)
-                    }
-                    None => program == "local" || self.is_quiet_program(it),
-                };
-                is_quiet && self.facts.budget.spend(16) && it.words.iter().all(|it| only_reads(it))
-            }
+            Command::Simple(simple) => self.is_quiet_command(simple, depth),
             Command::Group { body, .. } => self.are_quiet(body, depth),
             _ => false,
         })
+    }
+
+    /// Whether neither a command nor its arguments have an effect. It may call functions up to this `depth`.
+    fn is_quiet_command(&self, command: &Simple, depth: usize) -> bool {
+        let Some(program) = command.words.first() else { return false };
+        if !is_direct(command) {
+            return false;
+        }
+
+        let is_quiet = match self.functions.get(program) {
+            Some(body) => {
+                depth > 0 && self.facts.budget.spend(64) && self.are_quiet(body, depth - 1)
+            }
+            None => program == "local" || self.is_quiet_program(command),
+        };
+        is_quiet && self.facts.budget.spend(16) && command.words.iter().all(|it| only_reads(it))
     }
 }
 
@@ -49,6 +54,6 @@ fn is_direct(command: &Simple) -> bool {
 
 /// Whether expanding a word runs no command and assigns no variable.
 fn only_reads(word: &str) -> bool {
-    let assigns = word.split_once("${").is_some_and(|it| it.1.contains('='));
+    let assigns = word.split_once("${").is_some_and(|(_, rest)| rest.contains('='));
     !assigns && !word.contains('`') && !word.contains("$(") && !word.contains("<(")
 }

@@ -32,6 +32,7 @@ impl Mentions {
         static MARK: LazyLock<Option<AhoCorasick>> =
             LazyLock::new(|| AhoCorasick::new(MARKS.into_iter().chain(renderers())).ok());
         let has_mark = |line: &str| MARK.as_ref().is_none_or(|it| it.is_match(line));
+
         let mut found = Self::default();
         let mut functions = BTreeSet::new();
         let mut is_open = false;
@@ -39,24 +40,29 @@ impl Mentions {
             if let Some((name, _)) = line.split_once("()") {
                 functions.insert(name.trim_start_matches("function ").trim());
             }
+
             let first = line.split_whitespace().next().unwrap_or_default();
             let is_marked = is_open || has_mark(line) || functions.contains(&first);
             if is_marked {
                 found.marked.extend(used(line));
             }
             is_open = is_marked && line.ends_with('\\');
-            for (at, _) in line.match_indices('=').take(MAX_PER_LINE) {
-                let left = line[..at].trim_end_matches('+');
-                let value = &line[at + 1..];
-                let before =
-                    left.trim_end_matches(|it: char| it.is_ascii_alphanumeric() || it == '_');
-                let name = &left[before.len()..];
-                if !name.is_empty() && value.contains('$') && found.assignments.len() < 5000 {
-                    found.assignments.push((name.to_owned(), used(value).collect()));
-                }
-            }
+            found.add_assignments(line);
         }
         found
+    }
+
+    /// Adds the assignments of a line whose values can use other variables.
+    fn add_assignments(&mut self, line: &str) {
+        for (at, _) in line.match_indices('=').take(MAX_PER_LINE) {
+            let left = line[..at].trim_end_matches('+');
+            let value = &line[at + 1..];
+            let before = left.trim_end_matches(|it: char| it.is_ascii_alphanumeric() || it == '_');
+            let name = &left[before.len()..];
+            if !name.is_empty() && value.contains('$') && self.assignments.len() < 5000 {
+                self.assignments.push((name.to_owned(), used(value).collect()));
+            }
+        }
     }
 
     /// Adds the relevant variables of the script to `names`.
@@ -69,12 +75,15 @@ impl Mentions {
         for name in &self.marked {
             add(names, name);
         }
+
         // A variable that is assigned to a relevant one is relevant too.
         for _ in 0..6 {
             let before = names.len();
             for (name, sources) in &self.assignments {
-                for source in if names.contains(name) { &sources[..] } else { &[] } {
-                    add(names, source);
+                if names.contains(name) {
+                    for source in sources {
+                        add(names, source);
+                    }
                 }
             }
             if names.len() == before {

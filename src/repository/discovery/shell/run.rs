@@ -10,8 +10,9 @@ use swarm_plan_core::shell::command::{Command, Redirect};
 
 use crate::repository::discovery::script::budget::{COMMAND, FOR_ALL_PATHS, FOR_ONE_PATH};
 use crate::repository::discovery::script_facts::{Place, ScriptFacts};
+use crate::repository::discovery::shell::Trail;
 use crate::repository::discovery::shell::condition::asks_for_stack;
-use crate::repository::discovery::shell::state::{Flow, Output, State};
+use crate::repository::discovery::shell::state::{Flow, Output, Shared, State};
 use crate::repository::discovery::shell::table::Table;
 use crate::repository::discovery::steps::is_understood;
 use crate::repository::discovery::world::{World, has_glob};
@@ -94,33 +95,48 @@ impl<'w, 't> Runner<'w, 't> {
         if !self.facts.budget.spend(COMMAND + 8 * text.len()) {
             return vec![state];
         }
+
         let parsed = self.facts.parsed.get(text);
         parsed.mentions.add_to(&mut self.relevant);
+
         let first = self.facts.deploys.len();
         let trail = state.trail.clone();
         let states = self.list(vec![state], &parsed.commands);
-        let idle: Vec<_> = self.functions.iter().filter(|it| !self.called.contains(it.0)).collect();
-        let idle: Vec<_> = idle.into_iter().map(|it| (it.0.clone(), it.1.clone())).collect();
-        for (name, body) in idle {
-            if self.facts.calls.is_empty() && self.called.insert(name.clone()) {
-                let run = self.facts.run.clone();
-                self.facts.run = format!("{run} {name}");
-                let mut ways: Vec<_> = states.iter().take(2).cloned().collect();
-                for it in &mut ways {
-                    it.flow = Flow::On;
-                    it.trail.clone_from(&trail);
-                }
-                self.list(ways, &body);
-                self.facts.run = run;
-            }
-        }
-        for it in &mut self.facts.deploys[first..] {
+        self.run_uncalled_functions(&states, &trail);
+
+        // Only now is it known which variables the script expects from its environment.
+        for deploy in &mut self.facts.deploys[first..] {
             if self.facts.budget.spend(64 * self.inputs.len()) {
-                it.given.extend(self.inputs.iter().cloned());
+                deploy.given.extend(self.inputs.iter().cloned());
             }
-            it.others |= self.has_more;
+            deploy.others |= self.has_more;
         }
         states
+    }
+
+    /// Runs each function that was never called, with the variables of the final `states` and the initial `trail`.
+    fn run_uncalled_functions(&mut self, states: &[State], trail: &Shared<Trail>) {
+        let uncalled = self.functions.iter().filter(|(name, _)| !self.called.contains(*name));
+        let uncalled: Vec<_> =
+            uncalled.map(|(name, body)| (name.clone(), Rc::clone(body))).collect();
+
+        for (name, body) in uncalled {
+            // One of these functions can call another.
+            if !self.facts.calls.is_empty() || !self.called.insert(name.clone()) {
+                continue;
+            }
+
+            let mut ways: Vec<_> = states.iter().take(2).cloned().collect();
+            for way in &mut ways {
+                way.flow = Flow::On;
+                way.trail.clone_from(trail);
+            }
+
+            let run = self.facts.run.clone();
+            self.facts.run = format!("{run} {name}");
+            self.list(ways, &body);
+            self.facts.run = run;
+        }
     }
 
     /// Interprets an embedded script, such as the argument of `eval` or `bash -c`.
@@ -128,6 +144,7 @@ impl<'w, 't> Runner<'w, 't> {
         if self.depth >= DEPTH || !self.facts.budget.spend(COMMAND + 8 * text.len()) {
             return states;
         }
+
         self.depth += 1;
         self.inner += 1;
         let parsed = self.facts.parsed.get(text);
@@ -138,15 +155,18 @@ impl<'w, 't> Runner<'w, 't> {
         states
     }
 
+    /// Runs commands one after the other, each in all states that the previous one leaves.
     pub(super) fn list(&mut self, mut states: Vec<State>, commands: &[Command]) -> Vec<State> {
         if self.nesting >= NESTING {
             self.facts.budget.exceed();
         }
+
         self.nesting += 1;
         for command in commands {
             if !self.facts.budget.spend(states.len()) {
                 break;
             }
+
             let others = states.len().saturating_sub(1);
             let mut next = Vec::with_capacity(states.len());
             for state in states {
@@ -157,8 +177,11 @@ impl<'w, 't> Runner<'w, 't> {
                     next.push(state);
                     continue;
                 }
-                if let (0, Command::Simple(it)) = (self.inner, command) {
-                    self.at = it.at;
+
+                if self.inner == 0
+                    && let Command::Simple(simple) = command
+                {
+                    self.at = simple.at;
                 }
                 let before = state.addresses();
                 for after in self.command(state, command) {
@@ -207,21 +230,31 @@ impl<'w, 't> Runner<'w, 't> {
                 let output = after.into_iter().next().map(|it| it.output).unwrap_or_default();
                 vec![State { output, ..state }]
             }
-            Command::Redirected(inner, redirects) => {
-                let input = state.input.clone();
-                let (mut state, made) = self.redirected(state, redirects);
-                let before = std::mem::take(&mut state.output);
-                self.captures += usize::from(made.is_some());
-                let mut states = self.command(state, inner);
-                self.captures -= usize::from(made.is_some());
-                for it in &mut states {
-                    let printed = std::mem::replace(&mut it.output, before.clone());
-                    self.deliver(it, printed, made.as_deref());
-                    it.input.clone_from(&input);
-                }
-                states
-            }
+            Command::Redirected(inner, redirects) => self.run_redirected(state, inner, redirects),
         }
+    }
+
+    /// Runs a compound command with its own input or output.
+    fn run_redirected(
+        &mut self,
+        state: State,
+        command: &Command,
+        redirects: &[Redirect],
+    ) -> Vec<State> {
+        let outer_input = state.input.clone();
+        let (mut state, made) = self.redirected(state, redirects);
+        let outer_output = std::mem::take(&mut state.output);
+
+        self.captures += usize::from(made.is_some());
+        let mut states = self.command(state, command);
+        self.captures -= usize::from(made.is_some());
+
+        for state in &mut states {
+            let printed = std::mem::replace(&mut state.output, outer_output.clone());
+            self.deliver(state, printed, made.as_deref());
+            state.input.clone_from(&outer_input);
+        }
+        states
     }
 
     /// Applies input redirections to the state, and returns it with the path of the output file, if
@@ -232,31 +265,11 @@ impl<'w, 't> Runner<'w, 't> {
         redirects: &[Redirect],
     ) -> (State, Option<String>) {
         let mut made = None;
-        for it in redirects {
-            match it {
-                Redirect::From(word) => {
-                    let path = self.string(&mut state, word);
-                    let known = placeholder::parts(&path);
-                    let input = if let [placeholder::Part::Stream(number)] = known.as_slice() {
-                        self.streams.get(*number).cloned().unwrap_or_default()
-                    } else {
-                        Output { sources: vec![state.source(&path)], ..Output::default() }
-                    };
-                    state.input = input.into();
-                }
+        for redirect in redirects {
+            match redirect {
+                Redirect::From(word) => state.input = self.input_from(&mut state, word).into(),
                 Redirect::To(word) => made = Some(self.string(&mut state, word)),
-                Redirect::Append(word) => {
-                    let file = self.string(&mut state, word);
-                    // A stack file stays what is deployed, with lines that are not known.
-                    let is_stack = state
-                        .folders
-                        .iter()
-                        .any(|it| self.world.stack_files.contains_key(&path::join(it, &file)));
-                    if is_stack {
-                        self.facts.unread_step(&state, ">>", &file);
-                    }
-                    made = Some(if is_stack { "/dev/null".to_owned() } else { file });
-                }
+                Redirect::Append(word) => made = Some(self.append_target(&mut state, word)),
                 Redirect::Other => {}
                 Redirect::Here { text, .. } => {
                     self.facts.budget.spend(text.len());
@@ -267,18 +280,38 @@ impl<'w, 't> Runner<'w, 't> {
         (state, made)
     }
 
+    /// Returns the input that `< word` gives a command.
+    fn input_from(&mut self, state: &mut State, word: &str) -> Output {
+        let path = self.string(state, word);
+        if let [placeholder::Part::Stream(number)] = placeholder::parts(&path).as_slice() {
+            return self.streams.get(*number).cloned().unwrap_or_default();
+        }
+        Output { sources: vec![state.source(&path)], ..Output::default() }
+    }
+
+    /// Returns the file that `>> word` generates.
+    fn append_target(&mut self, state: &mut State, word: &str) -> String {
+        let file = self.string(state, word);
+        let mut paths = state.folders.iter().map(|it| path::join(it, &file));
+        if !paths.any(|it| self.world.stack_files.contains_key(&it)) {
+            return file;
+        }
+
+        // A stack file stays what is deployed, with lines that are not known.
+        self.facts.unread_step(state, ">>", &file);
+        "/dev/null".to_owned()
+    }
+
     /// Records a command's output as the file `made`, or else appends it to the state's output.
     pub(super) fn deliver(&mut self, state: &mut State, printed: Output, made: Option<&str>) {
         match made {
             Some(path) => {
                 let filter = printed.processing.filters.last();
-                if path.contains(".y")
+                let may_be_yaml = |file: &str| file.contains(".y") || !placeholder::is_known(file);
+                let is_unexplained_yaml = path.contains(".y")
                     && !filter.is_some_and(|it| is_understood(it))
-                    && !printed
-                        .sources
-                        .iter()
-                        .any(|it| it.path.contains(".y") || !placeholder::is_known(&it.path))
-                {
+                    && !printed.sources.iter().any(|it| may_be_yaml(&it.path));
+                if is_unexplained_yaml {
                     let program = filter.and_then(|it| it.first());
                     self.facts.unread_step(state, program.map_or(">", |it| it), path);
                 }
@@ -290,6 +323,7 @@ impl<'w, 't> Runner<'w, 't> {
         }
     }
 
+    /// Runs a pipeline. Returns a state for each different output that it can have.
     fn pipe(&mut self, state: &State, stages: &[Command]) -> Vec<State> {
         let mut ways = vec![State { output: Output::default(), ..state.clone() }];
         for (at, stage) in stages.iter().enumerate() {
@@ -298,14 +332,17 @@ impl<'w, 't> Runner<'w, 't> {
                     it.input = std::mem::take(&mut it.output).into();
                 }
             }
+
             let is_piped = usize::from(at + 1 < stages.len());
             self.captures += is_piped;
             ways = self.list(ways, std::slice::from_ref(stage));
             self.captures -= is_piped;
         }
+
         // Each stage runs in a subshell, so its variables do not survive.
         let mut state = state.clone();
         state.resume(&ways);
+
         let mut outputs: Vec<Output> = Vec::new();
         for it in ways {
             if !outputs.contains(&it.output) {
@@ -320,6 +357,7 @@ impl<'w, 't> Runner<'w, 't> {
         all.collect()
     }
 
+    /// Runs an `if`. Each of its `arms` has a condition and a body.
     fn branches(
         &mut self,
         state: State,
@@ -330,44 +368,52 @@ impl<'w, 't> Runner<'w, 't> {
         let mut ends = Vec::new();
         for (head, body) in arms {
             self.facts.budget.spend(ways.iter().map(|it| it.copied_size(it.addresses())).sum());
-            let mut taken = Vec::new();
-            let mut passed = Vec::new();
-            for mut it in ways {
-                match self.holds(&mut it, head) {
-                    Some(true) => taken.push(it),
-                    Some(false) => passed.push(it),
-                    None => {
-                        let values = self.condition(&mut it, head);
-                        let mut way = it.bound(&values, &self.facts.budget);
-                        let condition = self.facts.next_condition();
-                        way.trail.take(condition, true);
-                        it.trail.take(condition, false);
-                        taken.push(way);
-                        passed.push(it);
-                    }
-                }
-            }
+            let (taken, passed) = self.split_by_condition(ways, head);
             let taken = if head.is_empty() { taken } else { self.list(taken, head) };
             ends.push(self.list(taken, body));
+
             ways = passed;
             if ways.is_empty() {
                 break;
             }
         }
         ends.push(self.list(ways, otherwise));
+
         // A stack that is removed if it exists is gone in either case.
-        let is_guard = matches!(arms, [(head, _)] if asks_for_stack(head));
-        let removing = ends.iter().filter(|it| is_guard && it.iter().any(|it| it.flow == Flow::On));
-        let trails: Vec<_> = removing.filter_map(|it| State::common_trail(it)).collect();
-        let mut done: Vec<State> = ends.into_iter().flatten().collect();
-        for state in &mut done {
-            for trail in trails.iter().filter(|it| it.has_removals()) {
-                state.trail.add_removals(trail);
-            }
+        if matches!(arms, [(head, _)] if asks_for_stack(head)) {
+            share_removals(&mut ends);
         }
-        distinct(done)
+        distinct(ends.into_iter().flatten().collect())
     }
 
+    /// Returns the states in which a condition holds, and those in which it does not. An undecided one is in both.
+    fn split_by_condition(
+        &mut self,
+        states: Vec<State>,
+        head: &[Command],
+    ) -> (Vec<State>, Vec<State>) {
+        let mut taken = Vec::new();
+        let mut passed = Vec::new();
+
+        for mut state in states {
+            match self.holds(&mut state, head) {
+                Some(true) => taken.push(state),
+                Some(false) => passed.push(state),
+                None => {
+                    let values = self.condition(&mut state, head);
+                    let mut if_true = state.bound(&values, &self.facts.budget);
+                    let condition = self.facts.next_condition();
+                    if_true.trail.take(condition, true);
+                    state.trail.take(condition, false);
+                    taken.push(if_true);
+                    passed.push(state);
+                }
+            }
+        }
+        (taken, passed)
+    }
+
+    /// Runs each arm of a `case` that can match, up to the first that certainly does.
     fn case(
         &mut self,
         mut state: State,
@@ -376,38 +422,44 @@ impl<'w, 't> Runner<'w, 't> {
     ) -> Vec<State> {
         let word = self.string(&mut state, word);
         let mut done = Vec::new();
-        let mut is_open = true;
+        let mut has_matched = false;
         let condition = self.facts.next_condition();
+
         for (patterns, body) in arms {
             for pattern in patterns {
                 let pattern = self.string(&mut state, pattern);
                 if !self.facts.budget.spend(word.len() + state.copied_size(state.addresses())) {
                     return vec![state];
                 }
+
                 let is_decided =
                     placeholder::is_known(&word) && (!has_glob(&pattern) || pattern == "*");
                 if is_decided && pattern != word && pattern != "*" {
                     continue;
                 }
+
                 let mut way = state.clone();
                 if is_decided {
-                    is_open = false;
+                    has_matched = true;
                 } else if let [placeholder::Part::Variable(name, _)] =
                     placeholder::parts(&word).as_slice()
                     && !has_glob(&pattern)
                 {
+                    // Within the arm, the unknown variable has the value of the pattern.
                     way = way.bound(&[((*name).to_owned(), pattern.clone())], &self.facts.budget);
                 }
-                if is_open {
+                if !has_matched {
                     way.trail.take(condition, &pattern);
                 }
                 done.extend(self.list(vec![way], body));
             }
-            if !is_open {
+            if has_matched {
                 return distinct(done);
             }
         }
-        if done.is_empty() || !arms.iter().any(|it| it.0.iter().any(|it| it == "*")) {
+
+        let has_default = arms.iter().flat_map(|(patterns, _)| patterns).any(|it| it == "*");
+        if done.is_empty() || !has_default {
             state.trail.take(condition, "*");
             done.push(state);
         }
@@ -416,13 +468,16 @@ impl<'w, 't> Runner<'w, 't> {
 
     /// Runs a function of the script.
     pub(super) fn call(&mut self, state: State, name: &str, arguments: &[String]) -> Vec<State> {
-        let Some(body) = self.functions.get(name).cloned().filter(|_| self.depth < DEPTH) else {
+        if self.depth >= DEPTH {
             return vec![state];
-        };
+        }
+        let Some(body) = self.functions.get(name).cloned() else { return vec![state] };
+
         let is_first = !self.called.contains(name) && self.called.insert(name.to_owned());
         if !self.is_quiet_function(&body) {
             return self.run_function(state, &body, arguments);
         }
+
         // One call shows which variables it expects from the environment.
         if is_first {
             self.run_function(state.clone(), &body, arguments);
@@ -434,16 +489,21 @@ impl<'w, 't> Runner<'w, 't> {
         self.depth += 1;
         let at = self.at;
         let outer = state.variables.clone();
+
         let mut inner = state;
         let all = arguments.join(" ");
         let numbers: Vec<String> = (1..=arguments.len()).map(|it| it.to_string()).collect();
-        let own = numbers.iter().zip(arguments).map(|it| (it.0.as_str(), it.1.as_str()));
+        let own =
+            numbers.iter().zip(arguments).map(|(name, value)| (name.as_str(), value.as_str()));
         set_arguments(&mut inner.variables, &own.chain([("@", all.as_str())]).collect());
         let mut states = self.list(vec![inner], body);
+
         let outer = self::arguments(&outer);
-        for it in &mut states {
-            set_arguments(&mut it.variables, &outer);
-            it.flow = if it.flow == Flow::Returned { Flow::On } else { it.flow };
+        for state in &mut states {
+            set_arguments(&mut state.variables, &outer);
+            if state.flow == Flow::Returned {
+                state.flow = Flow::On;
+            }
         }
         self.depth -= 1;
         self.at = at;
@@ -451,10 +511,22 @@ impl<'w, 't> Runner<'w, 't> {
     }
 }
 
+/// Gives the final states of all branches the removals of each branch that continues.
+fn share_removals(ends: &mut [Vec<State>]) {
+    let continuing = ends.iter().filter(|states| states.iter().any(|it| it.flow == Flow::On));
+    let trails: Vec<_> = continuing.filter_map(|states| State::common_trail(states)).collect();
+
+    for state in ends.iter_mut().flatten() {
+        for trail in trails.iter().filter(|it| it.has_removals()) {
+            state.trail.add_removals(trail);
+        }
+    }
+}
+
 /// Returns the variables that are arguments of a script or a function.
 fn arguments(variables: &Table) -> BTreeMap<&str, &str> {
     let is_position = |name: &str| name.bytes().all(|it| it.is_ascii_digit()) && name != "0";
-    let numbered = variables.numbered().filter(|it| is_position(it.0));
+    let numbered = variables.numbered().filter(|(name, _)| is_position(name));
     numbered.chain(variables.get("@").map(|it| ("@", it))).collect()
 }
 
@@ -479,6 +551,7 @@ fn merged(states: Vec<State>, is_same: fn(&State, &State) -> bool) -> Vec<State>
     if states.len() < 2 {
         return states;
     }
+
     let mut kept: Vec<State> = Vec::with_capacity(states.len());
     for state in states {
         if let Some(same) = kept.iter_mut().find(|it| is_same(it, &state)) {
@@ -486,6 +559,7 @@ fn merged(states: Vec<State>, is_same: fn(&State, &State) -> bool) -> Vec<State>
         } else if kept.len() < MAX_STATES {
             kept.push(state);
         } else {
+            // A value is certain only if the dropped path has it too.
             for other in &mut kept {
                 other.intersect(&state);
             }

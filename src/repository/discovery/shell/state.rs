@@ -208,7 +208,8 @@ impl State {
     /// Fills in the values that a pipeline has set before it chose a row of its matrix.
     pub(in crate::repository::discovery) fn settle(&mut self, budget: &Budget) {
         let before = self.clone();
-        for (name, text) in before.literals.iter().filter(|it| !placeholder::is_known(it.1)) {
+        for (name, text) in before.literals.iter().filter(|(_, text)| !placeholder::is_known(text))
+        {
             let value = before.resolve_exactly(text);
             self.set_literal(name, Some(value.as_str()).filter(|it| placeholder::is_known(it)));
             let written = before.variables.get(name).unwrap_or(text);
@@ -264,8 +265,12 @@ impl State {
     pub(super) fn restore_environment(&mut self, outer: &Self) {
         let Self { folders, exports_all, input, output, flow, trail, .. } =
             std::mem::replace(self, outer.clone());
-        (self.folders, self.exports_all, self.flow) = (folders, exports_all, flow);
-        (self.input, self.output, self.trail) = (input, output, trail);
+        self.folders = folders;
+        self.exports_all = exports_all;
+        self.flow = flow;
+        self.input = input;
+        self.output = output;
+        self.trail = trail;
     }
 
     /// Exports a variable whose value is not known.
@@ -283,7 +288,7 @@ impl State {
 
     /// Returns the exact value that programs see for a variable.
     pub(in crate::repository::discovery) fn known_value(&self, name: &str) -> Option<&str> {
-        self.literal(name).filter(|_| self.given.contains(name))
+        if self.given.contains(name) { self.literal(name) } else { None }
     }
 
     /// Returns all variables that have a [`Self::known_value`].
@@ -294,18 +299,23 @@ impl State {
 
     /// Returns whether two states differ at most in their literals and their past, which affect no command.
     pub(super) fn is_equivalent(&self, other: &Self) -> bool {
-        (self.flow, self.others, self.exports_all) == (other.flow, other.others, other.exports_all)
+        self.flow == other.flow
+            && self.others == other.others
+            && self.exports_all == other.exports_all
             && self.variables == other.variables
             && self.given == other.given
             && self.trail.context == other.trail.context
-            && (&self.env_files, &self.folders) == (&other.env_files, &other.folders)
-            && (&self.input, &self.output) == (&other.input, &other.output)
+            && self.env_files == other.env_files
+            && self.folders == other.folders
+            && self.input == other.input
+            && self.output == other.output
     }
 
     /// Keeps only the literals and the past that another state has too.
     pub(super) fn intersect(&mut self, other: &Self) {
         self.unexported.0.intersect(&other.unexported.0);
         self.is_opaque |= other.is_opaque;
+
         // A path with other env files is another deploy.
         if self.env_files == other.env_files {
             self.from_files.intersect(&other.from_files);
@@ -380,13 +390,17 @@ impl State {
         if values.is_empty() || is_long || !budget.spend(self.size()) {
             return state;
         }
-        for (name, value) in self.variables.iter().filter(|it| !placeholder::is_known(it.1)) {
+
+        for (name, value) in
+            self.variables.iter().filter(|(_, value)| !placeholder::is_known(value))
+        {
             state.variables.insert(name, &placeholder::bind(value, values));
         }
         if !self.folders.iter().all(|it| placeholder::is_known(it)) {
             let folders = self.folders.iter().map(|it| placeholder::bind(it, values));
             state.folders = folders.collect::<Vec<_>>().into();
         }
+
         for (name, value) in values {
             if !name.is_empty() && state.variables.get(name).is_none() {
                 state.variables.insert(name, value);
@@ -420,6 +434,7 @@ impl Output {
             *self = more;
             return;
         }
+
         self.text = match (self.text.take(), more.text) {
             (Some(a), Some(b)) => Some(a + &b),
             _ => None,

@@ -79,8 +79,8 @@ impl Table {
 
     /// Keeps the entries for whose name and value `keep` returns true.
     pub(super) fn retain(&mut self, keep: impl Fn(&str, &str) -> bool) {
-        let dropped = self.0.entries.iter().filter(|it| !keep(it.0, it.1));
-        for name in dropped.map(|it| Rc::clone(it.0)).collect::<Vec<_>>() {
+        let dropped = self.0.entries.iter().filter(|(name, value)| !keep(name, value));
+        for name in dropped.map(|(name, _)| Rc::clone(name)).collect::<Vec<_>>() {
             self.remove(&name);
         }
     }
@@ -99,7 +99,8 @@ impl Table {
 
     /// Returns the entries whose names start with a digit.
     pub(super) fn numbered(&self) -> impl Iterator<Item = (&str, &str)> {
-        self.iter().skip_while(|it| it.0 < "0").take_while(|it| it.0 < ":")
+        // `:` follows `9` in ASCII.
+        self.iter().skip_while(|(name, _)| *name < "0").take_while(|(name, _)| *name < ":")
     }
 
     pub(super) fn len(&self) -> usize {
@@ -137,7 +138,7 @@ impl Names {
 
     /// Returns the names in order.
     pub(in crate::repository::discovery) fn iter(&self) -> impl Iterator<Item = &str> {
-        self.0.iter().map(|it| it.0)
+        self.0.iter().map(|(name, _)| name)
     }
 
     pub(super) fn len(&self) -> usize {

@@ -48,21 +48,17 @@ impl Trail {
     pub(in crate::repository::discovery) fn target(&self) -> Target {
         let context = self.context.as_deref().filter(|it| *it != "default");
         let host = self.host.as_deref().map(host_name);
+
         // A secret or a variable can have another value in each environment.
         let mut address = host.as_deref().into_iter().chain(context).peekable();
         let is_known = address.peek().is_some() && address.all(placeholder::is_known);
-        let named = |text: &str| {
-            let parts = placeholder::parts(text).into_iter().map(|it| match it {
-                Part::Known(text) => text.to_owned(),
-                Part::Variable(name, _) | Part::Content(name) | Part::Excerpt(name) => {
-                    format!("${{{name}}}")
-                }
-                Part::Stream(_) => "${}".to_owned(),
-            });
-            parts.collect()
-        };
-        let environment = self.environment.as_deref().filter(|_| !is_known).map(named);
-        Target { environment, host: host.as_deref().map(named), context: context.map(named) }
+        let environment = if is_known { None } else { self.environment.as_deref() };
+
+        Target {
+            environment: environment.map(with_names),
+            host: host.as_deref().map(with_names),
+            context: context.map(with_names),
+        }
     }
 
     /// Records that a stack is removed from `target`.
@@ -136,10 +132,22 @@ impl Trail {
     }
 }
 
+/// Writes each unknown part of a text as `${NAME}`.
+fn with_names(text: &str) -> String {
+    let parts = placeholder::parts(text).into_iter().map(|part| match part {
+        Part::Known(text) => text.to_owned(),
+        Part::Variable(name, _) | Part::Content(name) | Part::Excerpt(name) => {
+            format!("${{{name}}}")
+        }
+        Part::Stream(_) => "${}".to_owned(),
+    });
+    parts.collect()
+}
+
 /// Reduces an address such as `ssh://deploy@Example.org:22` to the name of the machine.
 fn host_name(address: &str) -> String {
-    let rest = address.split_once("://").map_or(address, |it| it.1);
-    let rest = rest.rsplit_once('@').map_or(rest, |it| it.1).trim_end_matches('/');
+    let rest = address.split_once("://").map_or(address, |(_, rest)| rest);
+    let rest = rest.rsplit_once('@').map_or(rest, |(_, host)| host).trim_end_matches('/');
     let rest =
         [":22", ":2375", ":2376"].iter().find_map(|it| rest.strip_suffix(it)).unwrap_or(rest);
     if placeholder::is_known(rest) { rest.to_lowercase() } else { rest.to_owned() }

@@ -44,12 +44,14 @@ impl Runner<'_, '_> {
             for it in &mut states {
                 it.set(name, value);
             }
+
             let is_unread = placeholder::settled(path::name(value)).is_none() && !has_glob(value);
             self.facts.unread_loops += usize::from(is_unread);
             states = self.list(states, body);
             self.facts.unread_loops -= usize::from(is_unread);
-            for it in &mut states {
-                it.flow = if it.flow == Flow::Next { Flow::On } else { it.flow };
+
+            for state in states.iter_mut().filter(|it| it.flow == Flow::Next) {
+                state.flow = Flow::On;
             }
             states = distinct(states);
         }
@@ -66,6 +68,7 @@ impl Runner<'_, '_> {
             found.extend(lines.flat_map(str::split_whitespace).map(str::to_owned));
             return;
         }
+
         if has_glob(word) && placeholder::is_known(word) {
             let found_here = self.glob(state, word);
             if !found_here.is_empty() {
@@ -86,6 +89,7 @@ impl Runner<'_, '_> {
             if pattern.len() > MAX_PATH || !self.facts.budget.spend(cost) {
                 break;
             }
+
             let mut found = Vec::new();
             if !wants_folders {
                 found = self.world.matching(&pattern, Among::Files);
@@ -98,19 +102,9 @@ impl Runner<'_, '_> {
             if found.is_empty() {
                 continue;
             }
+
             self.facts.budget.spend(128 * found.len());
-            // Make each match relative to the working directory again.
-            let steps = word.split('/').filter(|it| !it.is_empty() && *it != ".").count();
-            let up: String = word.split_inclusive('/').take_while(|it| *it == "../").collect();
-            let written = found.into_iter().map(|file| {
-                if word.starts_with('/') || !up.is_empty() {
-                    return path::rooted(&file.path);
-                }
-                let parts: Vec<&str> = file.path.split('/').collect();
-                let tail = parts[parts.len().saturating_sub(steps)..].join("/");
-                if wants_folders { tail + "/" } else { tail }
-            });
-            return written.collect();
+            return found.iter().map(|it| as_printed(word, &it.path)).collect();
         }
         Vec::new()
     }
@@ -129,32 +123,55 @@ impl Runner<'_, '_> {
         head: &[Command],
         body: &[Command],
     ) -> Vec<State> {
-        let name = head.iter().find_map(|it| match it {
-            Command::Simple(Simple { words, .. }) => {
-                let at = words.iter().position(|it| it == "read")?;
-                words[at + 1..].iter().rev().find(|it| !it.starts_with('-')).cloned()
-            }
-            _ => None,
-        });
-        let Some(name) = name else {
+        let Some(name) = head.iter().find_map(variable_of_read) else {
             let states = self.list(vec![state], head);
             return self.list(states, body);
         };
-        let text = state.input.text.clone().or_else(|| {
-            let source = state.input.sources.first()?;
-            // The lines of a stack file are no list of stacks or of variables.
-            let is_stack = |it: &Match| self.world.stack_files.contains_key(&it.path);
-            let is_list = !self.find(&state, &source.path).first().is_some_and(is_stack);
-            is_list.then(|| self.text(&state, &source.path))?
-        });
-        if let Some(text) = text {
-            let lines = text.lines().map(|it| it.trim().to_owned());
-            let lines: Vec<String> =
-                lines.filter(|it| !it.is_empty() && !it.starts_with('#')).collect();
-            self.turns(state, &name, &lines, body)
-        } else {
-            let unknown = placeholder::variable(&name, None);
-            self.turns(state, &name, &[unknown], body)
-        }
+
+        let values = match self.input_list(&state) {
+            Some(text) => {
+                let lines = text.lines().map(str::trim);
+                lines
+                    .filter(|it| !it.is_empty() && !it.starts_with('#'))
+                    .map(str::to_owned)
+                    .collect()
+            }
+            None => vec![placeholder::variable(name, None)],
+        };
+        self.turns(state, name, &values, body)
     }
+
+    /// Returns the text that a loop reads from its input, if it is known.
+    fn input_list(&self, state: &State) -> Option<String> {
+        if let Some(text) = &state.input.text {
+            return Some(text.clone());
+        }
+
+        // The lines of a stack file are no list of stacks or of variables.
+        let source = state.input.sources.first()?;
+        let is_stack = |it: &Match| self.world.stack_files.contains_key(&it.path);
+        if self.find(state, &source.path).first().is_some_and(is_stack) {
+            return None;
+        }
+        self.text(state, &source.path)
+    }
+}
+
+/// Returns the last variable that a `read` command sets.
+fn variable_of_read(command: &Command) -> Option<&String> {
+    let Command::Simple(Simple { words, .. }) = command else { return None };
+    let at = words.iter().position(|it| it == "read")?;
+    words[at + 1..].iter().rfind(|it| !it.starts_with('-'))
+}
+
+/// Makes the path of a match relative to the working directory again, if the glob is below that.
+fn as_printed(glob: &str, file: &str) -> String {
+    if glob.starts_with('/') || glob.starts_with("../") {
+        return path::rooted(file);
+    }
+
+    let depth = glob.split('/').filter(|it| !it.is_empty() && *it != ".").count();
+    let parts: Vec<&str> = file.split('/').collect();
+    let tail = parts[parts.len().saturating_sub(depth)..].join("/");
+    if glob.ends_with('/') { tail + "/" } else { tail }
 }
