@@ -1,7 +1,7 @@
 //! The files that deploy commands name, and that the repository does not have.
 
 use crate::repository::discovery::facts::Discovered;
-use crate::repository::discovery::script_facts::{ScriptFacts, Wanted};
+use crate::repository::discovery::script_facts::{DeployCommand, ScriptFacts, Wanted};
 use crate::repository::discovery::shell::Source;
 use crate::repository::discovery::world::{World, has_glob};
 use crate::repository::discovery::{Evidence, Route, path, placeholder};
@@ -38,55 +38,80 @@ impl AbsentFile {
 pub(super) fn find(world: &World, facts: &ScriptFacts, stacks: &[Discovered]) -> Vec<AbsentFile> {
     let mut absent = Vec::new();
     for deploy in &facts.deploys {
-        let paths = |source: &Source| {
-            let written = placeholder::settled(&source.path)?;
-            let folders = source
-                .folders
-                .iter()
-                .map(String::as_str)
-                .chain(source.folders.is_empty().then_some(""));
-            Some(folders.map(|it| path::join(it, &written)).collect::<Vec<_>>())
+        let is_explained = |file: &String| {
+            !placeholder::is_known(file)
+                || has_glob(file)
+                || is_name_generated(facts, file)
+                || is_found_elsewhere(stacks, deploy, file)
         };
-        let own = deploy.files.iter().flat_map(|it| match it {
-            Wanted::File(source) => vec![paths(source)],
-            Wanted::Printed(output) => output.sources.iter().map(paths).collect(),
-            Wanted::Exact(path) => vec![Some(vec![path.clone()])],
-        });
-        let is_deployed = |name: &str| deploy.paths().any(|it| path::name(it) == name);
-        let made = facts
-            .made
-            .iter()
-            .filter(|it| it.by == deploy.path && is_deployed(path::name(&it.file.path)));
-        let all = own.chain(made.flat_map(|it| &it.from.sources).map(paths)).flatten();
-        let missing = all.filter(|paths| !paths.iter().any(|it| world.has_file(it)));
-        let is_made = |file: &String| {
-            facts.made.iter().any(|it| path::name(&it.file.path) == path::name(file))
-        };
-        let is_found = |file: &String| {
-            let is_same = |it: &Route| it.run == deploy.run && it.position == deploy.position;
-            let mut own = stacks.iter().filter(|it| it.facts.routes.iter().any(is_same));
-            own.any(|it| it.stack.files.iter().any(|it| path::name(it) == path::name(file)))
-        };
-        let is_explained =
-            |it: &String| !placeholder::is_known(it) || has_glob(it) || is_made(it) || is_found(it);
-        let is_generated = |file: &String| {
-            let is_it = |source: &Source| paths(source).is_some_and(|it| it.contains(file));
-            let mut own = facts.made.iter().filter(|made| made.by == deploy.path);
-            own.any(|made| {
-                is_it(&made.file)
-                    && !made.from.sources.is_empty()
-                    && !made.from.sources.iter().any(is_it)
-            })
-        };
-        absent.extend(missing.map(|paths| AbsentFile {
-            script: deploy.path.clone(),
-            line: deploy.line,
-            is_needed: deploy.evidence == Evidence::Deployed && !paths.iter().any(is_explained),
-            is_generated: paths.iter().any(is_generated),
-            paths,
-        }));
+
+        for paths in inputs(facts, deploy) {
+            if paths.iter().any(|it| world.has_file(it)) {
+                continue;
+            }
+            absent.push(AbsentFile {
+                script: deploy.path.clone(),
+                line: deploy.line,
+                is_needed: deploy.evidence == Evidence::Deployed && !paths.iter().any(is_explained),
+                is_generated: paths.iter().any(|it| is_generated_by(facts, &deploy.path, it)),
+                paths,
+            });
+        }
     }
+
     absent.sort();
     absent.dedup();
     absent
+}
+
+/// Returns the possible paths of each file that a command deploys, or from which its script generates one.
+fn inputs(facts: &ScriptFacts, deploy: &DeployCommand) -> Vec<Vec<String>> {
+    let mut inputs = Vec::new();
+    for wanted in &deploy.files {
+        match wanted {
+            Wanted::File(source) => inputs.extend(possible_paths(source)),
+            Wanted::Printed(output) => {
+                inputs.extend(output.sources.iter().filter_map(possible_paths));
+            }
+            Wanted::Exact(path) => inputs.push(vec![path.clone()]),
+        }
+    }
+
+    for made in facts.made.iter().filter(|it| it.by == deploy.path) {
+        let name = path::name(&made.file.path);
+        if deploy.paths().any(|it| path::name(it) == name) {
+            inputs.extend(made.from.sources.iter().filter_map(possible_paths));
+        }
+    }
+    inputs
+}
+
+/// Returns the path of a file from each directory in which its command may run, or `None` if it is unknown.
+fn possible_paths(source: &Source) -> Option<Vec<String>> {
+    let written = placeholder::settled(&source.path)?;
+    if source.folders.is_empty() {
+        return Some(vec![path::join("", &written)]);
+    }
+    Some(source.folders.iter().map(|it| path::join(it, &written)).collect())
+}
+
+/// Whether any script generates a file of this name.
+fn is_name_generated(facts: &ScriptFacts, file: &str) -> bool {
+    facts.made.iter().any(|it| path::name(&it.file.path) == path::name(file))
+}
+
+/// Whether a stack of this command has a file of this name.
+fn is_found_elsewhere(stacks: &[Discovered], deploy: &DeployCommand, file: &str) -> bool {
+    let is_same = |it: &Route| it.run == deploy.run && it.position == deploy.position;
+    let own = stacks.iter().filter(|it| it.facts.routes.iter().any(is_same));
+    own.flat_map(|it| &it.stack.files).any(|it| path::name(it) == path::name(file))
+}
+
+/// Whether a script writes this very file, from others.
+fn is_generated_by(facts: &ScriptFacts, script: &str, file: &String) -> bool {
+    let is_file = |source: &Source| possible_paths(source).is_some_and(|it| it.contains(file));
+    facts.made.iter().filter(|made| made.by == script).any(|made| {
+        let sources = &made.from.sources;
+        is_file(&made.file) && !sources.is_empty() && !sources.iter().any(is_file)
+    })
 }

@@ -48,9 +48,11 @@ pub(super) fn mentions_build(text: &str) -> bool {
     const DOCKER: &str = "docker ";
     let starts = memchr::memmem::find_iter(text.as_bytes(), DOCKER);
     let mut commands = starts.map(|at| &text[at + DOCKER.len()..]);
-    commands.any(|it| {
-        let it = it.trim_start_matches("image ");
-        ["build", "config create", "push", "secret create"].iter().any(|word| it.starts_with(word))
+    commands.any(|command| {
+        let command = command.trim_start_matches("image ");
+        ["build", "config create", "push", "secret create"]
+            .iter()
+            .any(|word| command.starts_with(word))
     })
 }
 
@@ -65,6 +67,7 @@ impl BuildCommand {
         if paths.any(|it| it != first) {
             return None;
         }
+
         let target = match &self.target {
             Some(target) => Some(placeholder::settled(target)?.into_owned()),
             None => None,
@@ -73,6 +76,7 @@ impl BuildCommand {
             Some((name, value)) => (name.to_owned(), placeholder::settled(value).map(Into::into)),
             None => (it.clone(), None),
         });
+
         Some(Recipe { dockerfile: world.tree.path(&first), target, arguments: arguments.collect() })
     }
 }
@@ -104,7 +108,9 @@ impl BuildFacts {
         for image in command.images.iter().map(|it| placeholder::shown(it)) {
             if command.pushes {
                 self.push(&image);
-            } else if let Some(run) = run.filter(|_| !image.contains('*')) {
+            } else if let Some(run) = run
+                && !image.contains('*')
+            {
                 add(&mut self.local, (run.to_owned(), image.clone()));
             }
             add(Arc::make_mut(&mut self.all), ImageBuild { image, recipe: recipe.clone() });
@@ -159,10 +165,11 @@ impl BuildFacts {
     pub(super) fn of_stack(&self, stack: &DeployFacts) -> Builds {
         let of_deploy = |all: &[(String, String)]| -> Vec<String> {
             let own = all.iter().filter(|(run, _)| stack.routes.iter().any(|it| it.run == *run));
-            own.map(|it| it.1.clone()).collect()
+            own.map(|(_, name)| name.clone()).collect()
         };
         let mut unpushed = of_deploy(&self.local);
         unpushed.retain(|image| !self.pushed.iter().any(|it| may_equal(it, repository(image))));
+
         Builds {
             all: Arc::clone(&self.all),
             unpushed,

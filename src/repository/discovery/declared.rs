@@ -151,7 +151,9 @@ impl Declarations {
                 continue;
             };
             is_kept[index] = true;
-            if let (Some(old), Some(new)) = (&mut entries[index].facts.entry, entry.facts.entry) {
+            if let Some(old) = &mut entries[index].facts.entry
+                && let Some(new) = entry.facts.entry
+            {
                 old.deploy.rewritten_by =
                     old.deploy.rewritten_by.take().or(new.deploy.rewritten_by);
             }

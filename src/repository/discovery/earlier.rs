@@ -17,14 +17,13 @@ impl Project {
     /// Finds the earlier version of the stack that now has this name and these files. `among` lists
     /// the indexes of the candidates in `self.stacks`, and the result is an index into `among`.
     pub fn earlier(&self, among: &[usize], name: Option<&str>, files: &[String]) -> Option<usize> {
-        let was = |at: &usize| {
-            let it = &self.stacks[*at];
-            // Compare names and files separately. Files alone match only a stack that has no
-            // explicit name.
-            (name_of(&self.root, it).as_deref() == name, it.files == files)
-        };
-        let best = among.iter().position(|it| was(it) == (true, true));
-        let best = best.or_else(|| among.iter().position(|it| was(it).0));
-        best.or_else(|| among.iter().position(|it| was(it).1 && self.stacks[*it].name.is_none()))
+        let candidates = || among.iter().map(|at| &self.stacks[*at]);
+        let has_name = |stack: &Deployment| name_of(&self.root, stack).as_deref() == name;
+
+        // Files alone match only a stack that has no explicit name.
+        candidates()
+            .position(|it| has_name(it) && it.files == files)
+            .or_else(|| candidates().position(has_name))
+            .or_else(|| candidates().position(|it| it.files == files && it.name.is_none()))
     }
 }

@@ -1,4 +1,4 @@
-//! How sure it is that a stack exists, and the one function that chooses the stacks from all candidates.
+//! How sure it is that a stack exists, and how the stacks are chosen from all candidates.
 
 use rustc_hash::FxHashSet;
 
@@ -40,24 +40,11 @@ impl Explained {
     }
 }
 
-/// Chooses the stacks, sorted by their files.
-///
-/// Candidates for the same stack are merged. Weaker evidence adds no second stack for a file or a name that
-/// stronger evidence explains, but it can supply a name or variables. `resembling` returns the candidates
-/// among the files that the stacks of the `commands` leave.
-pub(super) fn choose(
-    world: &mut World,
-    mut commands: Vec<Discovered>,
-    resembling: impl FnOnce(&mut World, &mut Vec<Discovered>) -> Vec<Discovered>,
-) -> Vec<Discovered> {
+/// Chooses the stacks among the candidates from deploy `commands`.
+pub(super) fn choose(world: &World, mut commands: Vec<Discovered>) -> Vec<Discovered> {
     let mut chosen = Vec::new();
     drop_failing_alternatives(world, &mut commands);
     add(world, &mut chosen, commands);
-    let candidates = resembling(world, &mut chosen);
-    add(world, &mut chosen, candidates);
-    chosen.sort_by(|Discovered { stack: a, .. }, Discovered { stack: b, .. }| {
-        (&a.files, &a.name, &a.env_files).cmp(&(&b.files, &b.name, &b.env_files))
-    });
     chosen
 }
 
@@ -69,37 +56,53 @@ const COMPOSE_KEYS: [&str; 4] = ["extends:", "\ninclude:", "profiles:", "conditi
 fn drop_failing_alternatives(world: &World, commands: &mut Vec<Discovered>) {
     let is_described = |it: &Discovered| it.facts.evidence == Evidence::Described;
     let is_rendered = |it: &Discovered| it.facts.method.pipeline.is_some();
-    let lacks_images = |it: &Discovered| {
-        let mut files = it.stack.files.iter().map(|it| world.stack_files.get(it));
-        files.all(|it| it.is_some_and(|it| it.lacks_images))
-    };
+
     let mut ways = FxHashSet::default();
-    let mut whole = FxHashSet::default();
-    for it in commands.iter().filter(|it| is_described(it) && !lacks_images(it)) {
-        ways.insert((it.stack.files.clone(), is_rendered(it)));
-        whole.extend(it.stack.files.iter().cloned());
+    let mut in_whole_stack = FxHashSet::default();
+    for command in commands.iter().filter(|it| is_described(it) && !lacks_images(world, &it.stack))
+    {
+        ways.insert((command.stack.files.clone(), is_rendered(command)));
+        in_whole_stack.extend(command.stack.files.iter().cloned());
     }
-    let needs_compose = |file: &String| {
-        let text = world.stack_text(file);
-        COMPOSE_KEYS.iter().any(|it| text.contains(it))
-    };
-    commands.retain(|it| {
-        let files = &it.stack.files;
-        let is_part = || lacks_images(it) && files.iter().all(|it| whole.contains(it));
-        let is_worse = || {
-            ways.contains(&(files.clone(), !is_rendered(it)))
-                && is_rendered(it) != files.iter().any(needs_compose)
-        };
-        !(is_described(it) && (is_part() || is_worse()))
+
+    commands.retain(|command| {
+        if !is_described(command) {
+            return true;
+        }
+
+        let files = &command.stack.files;
+        let is_only_a_part = lacks_images(world, &command.stack)
+            && files.iter().all(|it| in_whole_stack.contains(it));
+        if is_only_a_part {
+            return false;
+        }
+
+        // Of a command with Compose and one without it, keep the one that suits the files.
+        let has_alternative = ways.contains(&(files.clone(), !is_rendered(command)));
+        !has_alternative || is_rendered(command) == files.iter().any(|it| needs_compose(world, it))
     });
 }
 
-fn add(world: &World, chosen: &mut Vec<Discovered>, mut candidates: Vec<Discovered>) {
+fn lacks_images(world: &World, stack: &Deployment) -> bool {
+    stack.files.iter().all(|file| world.stack_files.get(file).is_some_and(|it| it.lacks_images))
+}
+
+fn needs_compose(world: &World, file: &str) -> bool {
+    let text = world.stack_text(file);
+    COMPOSE_KEYS.iter().any(|it| text.contains(it))
+}
+
+/// Adds candidates to the `chosen` stacks, the strongest evidence first.
+///
+/// Candidates for the same stack are merged. Weaker evidence adds no second stack for a file or a name that
+/// stronger evidence explains, but it can supply a name or variables.
+pub(super) fn add(world: &World, chosen: &mut Vec<Discovered>, mut candidates: Vec<Discovered>) {
     let mut explained = Explained::default();
     for evidence in [Evidence::Deployed, Evidence::Described, Evidence::Resembles] {
         for it in &*chosen {
             explained.add(&it.stack);
         }
+
         let first = chosen.len();
         for mut new in candidates.extract_if(.., |it| it.facts.evidence == evidence) {
             let has_command = !new.facts.routes.is_empty();
@@ -111,6 +114,7 @@ fn add(world: &World, chosen: &mut Vec<Discovered>, mut candidates: Vec<Discover
                 supply(&mut chosen[..first], &new.stack, &mut explained);
                 continue;
             }
+
             let peers = if has_command { &mut chosen[first..] } else { &mut [] };
             match peers.iter_mut().find(|old| is_same(world, old, &new)) {
                 Some(old) => merge(old, new),
@@ -138,17 +142,19 @@ fn is_same(world: &World, one: &Discovered, other: &Discovered) -> bool {
     let a = &one.stack;
     let b = &other.stack;
     let is_subset = |a: &[String], b: &[String]| a.iter().all(|it| b.contains(it));
-    let target = |it: &Discovered| {
-        let mut targets = it.facts.routes.iter().map(|it| &it.target);
+    let target = |command: &Discovered| {
+        let mut targets = command.facts.routes.iter().map(|it| &it.target);
         targets.find(|it| it.is_given()).cloned().unwrap_or_default()
     };
+
     let is_used = |name: &String| {
         let mut files = a.files.iter().map(|it| world.stack_files.get(it));
-        files.any(|it| it.is_none_or(|it| it.is_unread || it.variables.contains(name)))
+        files.any(|summary| summary.is_none_or(|it| it.is_unread || it.variables.contains(name)))
     };
     let differs = |(name, value): (&String, &String)| {
         other.facts.method.variables.get(name).is_some_and(|it| it != value) && is_used(name)
     };
+
     a.files == b.files
         && (a.name == b.name || a.name.is_none() || b.name.is_none())
         && (is_subset(&a.env_files, &b.env_files) || is_subset(&b.env_files, &a.env_files))
@@ -161,11 +167,13 @@ fn merge(kept: &mut Discovered, other: Discovered) {
     commands.retain(|it| !kept.commands.contains(it));
     kept.commands.append(&mut commands);
     kept.processing.then(&processing);
+
     let old = &mut kept.stack;
     // A command that gets the files as they are is refused for certain.
     if (old.from == new.from) != facts.unknown.steps.is_empty() {
         kept.facts.unknown.steps = facts.unknown.steps;
     }
+
     old.given.names.extend(new.given.names);
     old.given.others |= new.given.others;
     if old.name.is_none() {
@@ -175,6 +183,7 @@ fn merge(kept: &mut Discovered, other: Discovered) {
     if old.env_files.len() < new.env_files.len() {
         old.env_files = new.env_files;
     }
+
     kept.facts.method.merge(facts.method);
     kept.facts.routes.extend(facts.routes);
     // If one command deploys just these files, they are a whole stack.

@@ -48,39 +48,66 @@ impl Search {
     /// Returns the scripts that would find the same in `world`, by their paths, and drops the outdated answers.
     fn unaffected(&mut self, world: &World) -> FxHashMap<String, Rc<Followed>> {
         let tree = Tree::new(self.root.clone(), std::mem::take(&mut self.files), world.tree.texts);
-        let stack_files = &mut self.stack_files;
-        let callable = &mut self.callable;
-        let old = World::new(&tree, std::mem::take(stack_files), std::mem::take(callable));
-        let without_files = |(path, it): (&'_ String, &StackFile)| {
-            (path.clone(), StackFile { files: Vec::new(), ..it.clone() })
-        };
-        if tree.root != world.tree.root
-            || old.search_cost() != world.search_cost()
-            || !old
-                .stack_files
-                .iter()
-                .map(without_files)
-                .eq(world.stack_files.iter().map(without_files))
-        {
+        let old = World::new(
+            &tree,
+            std::mem::take(&mut self.stack_files),
+            std::mem::take(&mut self.callable),
+        );
+        if !are_comparable(&old, world) {
             self.answers = Record::default();
             return FxHashMap::default();
         }
         self.answers.keep_those_of(world.tree.texts);
+
+        // With the same files, only the text of a script can make a lookup differ.
         let has_same_files = tree.files == world.tree.files
             && old.stack_files == world.stack_files
             && old.scripts.keys().eq(world.scripts.keys());
-        let agrees = |it: &Lookup| {
-            has_same_files && !matches!(it, Lookup::Script(_)) || old.agrees_with(world, it)
+        let agrees = |lookup: &Lookup| {
+            has_same_files && !matches!(lookup, Lookup::Script(_)) || old.agrees_with(world, lookup)
         };
-        let holds = |it: &&Rc<Followed>| {
-            self.answers.covers(&it.questions) && it.lookups.iter().all(agrees)
-        };
+
         self.scripts
             .iter()
-            .filter(holds)
+            .filter(|it| self.answers.covers(&it.questions) && it.lookups.iter().all(agrees))
             .map(|it| (it.script.path.clone(), Rc::clone(it)))
             .collect()
     }
+}
+
+impl Followed {
+    /// Whether this is the result for the same script, followed with the same limits.
+    fn is_for(&self, script: &Script, share: usize, is_auxiliary: bool) -> bool {
+        self.script == *script && self.share == share && self.is_auxiliary == is_auxiliary
+    }
+}
+
+/// Whether two worlds have the same root, search cost and stack files, apart from the files that those name.
+fn are_comparable(old: &World, new: &World) -> bool {
+    let without_files = |(path, summary): (&String, &StackFile)| {
+        (path.clone(), StackFile { files: Vec::new(), ..summary.clone() })
+    };
+
+    old.tree.root == new.tree.root
+        && old.search_cost() == new.search_cost()
+        && old.stack_files.iter().map(without_files).eq(new.stack_files.iter().map(without_files))
+}
+
+/// Interprets a script after others have `spent` some of the budget. All scripts share the cache `parsed`.
+fn interpret(
+    world: &World,
+    script: &Script,
+    is_auxiliary: bool,
+    spent: usize,
+    parsed: &mut ParsedScripts,
+) -> ScriptFacts {
+    let mut facts = ScriptFacts::with_budget(Rc::new(Budget::after(spent)));
+    facts.is_auxiliary = is_auxiliary;
+
+    std::mem::swap(&mut facts.parsed, parsed);
+    script::find_deploys(world, script, &mut facts);
+    std::mem::swap(&mut facts.parsed, parsed);
+    facts
 }
 
 /// Returns the stack files without the details that scripts do not need, and that most edits change.
@@ -107,9 +134,12 @@ pub(super) fn follow(
     if scripts.is_empty() {
         return Rc::default();
     }
+
     let mut last = LAST.take();
     let unaffected =
         last.unaffected(&World::new(world.tree, outlines(world), world.scripts.clone()));
+
+    // This copy of the world records what each script reads, for the next search.
     let recording = Recorded::new(world.tree.texts, last.answers);
     let tree = Tree::new(world.tree.root.clone(), world.tree.files.clone(), &recording);
     let mut own = World::new(&tree, outlines(world), world.scripts.clone());
@@ -120,19 +150,12 @@ pub(super) fn follow(
     for &script in scripts {
         let share = Budget::share_after(spent);
         let is_auxiliary = !may_deploy(script);
-        let known = unaffected.get(&script.path);
-        let known = known
-            .filter(|it| {
-                it.script == *script && it.share == share && it.is_auxiliary == is_auxiliary
-            })
-            .cloned();
-        let followed = known.unwrap_or_else(|| {
+        let known =
+            unaffected.get(&script.path).filter(|it| it.is_for(script, share, is_auxiliary));
+
+        let followed = known.cloned().unwrap_or_else(|| {
             own.lookups = Some(Mutex::default());
-            let mut facts = ScriptFacts::with_budget(Rc::new(Budget::after(spent)));
-            facts.is_auxiliary = is_auxiliary;
-            std::mem::swap(&mut facts.parsed, &mut parsed);
-            script::find_deploys(&own, script, &mut facts);
-            std::mem::swap(&mut facts.parsed, &mut parsed);
+            let facts = interpret(&own, script, is_auxiliary, spent, &mut parsed);
             Rc::new(Followed {
                 script: script.clone(),
                 is_auxiliary,
@@ -153,6 +176,7 @@ pub(super) fn follow(
     } else {
         Rc::new(ScriptFacts::of_all(all.iter().map(|it| &it.facts)))
     };
+
     let World { stack_files, scripts: callable, .. } = own;
     let Tree { root, files, .. } = tree;
     let answers = recording.into_known();

@@ -29,6 +29,15 @@ pub(super) struct CommandVariables {
     pub(super) is_opaque: bool,
 }
 
+impl CommandVariables {
+    /// Whether the command might get a variable. `env_file` is the file that assigns it, if one does.
+    fn may_have(&self, name: &str, env_file: Option<&String>) -> bool {
+        self.is_opaque
+            || self.given.holds(name)
+            || env_file.is_some_and(|it| self.env_files.contains(it))
+    }
+}
+
 /// Records what each command for a stack loses by not loading the env file that another one loads.
 pub(super) fn record_commands(world: &World, stacks: &mut [Discovered]) {
     for found in stacks.iter_mut().filter(|it| (2..=MAX_COMPARED).contains(&it.commands.len())) {
@@ -38,25 +47,24 @@ pub(super) fn record_commands(world: &World, stacks: &mut [Discovered]) {
         let loaded = assignments(world.tree, commands.iter().flat_map(|it| &it.env_files));
         let has_hidden_file = commands.iter().any(|it| it.given.others);
         let is_set_by_hand = |name: &str| commands.iter().any(|it| it.given.names.contains(name));
+
         let places: BTreeSet<_> = commands.iter().map(|it| (&it.path, it.line)).collect();
         for (path, line) in places {
-            // A command has a variable if any way to it does, as after `[ -f .env ] && . .env`.
-            let ways = commands.iter().filter(|it| (&it.path, it.line) == (path, line));
-            let is_loaded = |way: &CommandVariables, name: &str| {
-                loaded.get(name).is_some_and(|it| way.env_files.contains(&it.0))
-            };
-            let lost = used.iter().filter_map(|name| {
-                let is_certain = loaded.contains_key(*name);
-                let has_it = is_always_set(name, path)
-                    || ways
-                        .clone()
-                        .any(|it| it.is_opaque || it.given.holds(name) || is_loaded(it, name));
-                (!has_it && (is_certain || has_hidden_file && !is_set_by_hand(name))).then(|| {
+            let ways = commands.iter().filter(|it| it.path == *path && it.line == line);
+            for &name in &used {
+                let env_file = loaded.get(name).map(|(file, _)| file);
+                // A command has a variable if any way to it does, as after `[ -f .env ] && . .env`.
+                if is_always_set(name, path) || ways.clone().any(|it| it.may_have(name, env_file)) {
+                    continue;
+                }
+
+                let is_certain = env_file.is_some();
+                if is_certain || has_hidden_file && !is_set_by_hand(name) {
                     let cause = Loss::NotLoaded { is_certain };
-                    LostVariable { name: (*name).clone(), path: path.clone(), line, cause }
-                })
-            });
-            facts.method.lost_variables.extend(lost);
+                    let lost = LostVariable { name: name.clone(), path: path.clone(), line, cause };
+                    facts.method.lost_variables.push(lost);
+                }
+            }
         }
     }
 }
@@ -73,38 +81,52 @@ pub(super) fn record_environments(tree: &Tree, stacks: &[Deployment], facts: &mu
         }
     }
     groups.remove(&(None, None));
-    for ((file, _), group) in groups.iter().filter(|it| (2..=MAX_COMPARED).contains(&it.1.len())) {
-        let of =
+    groups.retain(|_, group| (2..=MAX_COMPARED).contains(&group.len()));
+
+    for ((file, _), group) in &groups {
+        let assigned_by =
             |at: &usize| assignments(tree, facts[*at].sourced.iter().chain(&stacks[*at].env_files));
-        let set: Vec<_> = group.iter().map(of).collect();
-        let mut all: BTreeMap<_, _> = set.iter().flatten().collect();
+        let assigned: Vec<_> = group.iter().map(assigned_by).collect();
+        let mut all: BTreeMap<_, _> = assigned.iter().flatten().collect();
+
         // Different programs can share a base file. Only its own variables are common to them.
         if group.iter().any(|at| stacks[*at].files != stacks[group[0]].files)
             && let Some(text) = file.and_then(|it| tree.text_to_guess(it))
         {
             all.retain(|name, _| text.contains(name.as_str()));
         }
-        for (at, own) in group.iter().zip(&set) {
-            // If all variables of a deploy are known, one that is not set is reported anyway.
-            if !facts[*at].unknown.variables {
-                continue;
-            }
-            if facts[*at].method.loaded.files.iter().any(|it| it.unread_line.is_some()) {
-                continue;
-            }
-            let lost = &mut facts[*at].method.lost_variables;
-            let known: BTreeSet<String> = lost.iter().map(|it| it.name.clone()).collect();
-            let forgotten = all.iter().filter(|(name, _)| {
-                !own.contains_key(**name)
-                    && !stacks[*at].given.holds(name)
-                    && !known.contains(**name)
-            });
-            lost.extend(forgotten.map(|(name, (path, line))| LostVariable {
-                name: (*name).clone(),
+
+        for (at, own) in group.iter().zip(&assigned) {
+            record_forgotten(&stacks[*at], &mut facts[*at], own, &all);
+        }
+    }
+}
+
+/// Records the variables of `all` environments that a deploy gets neither from its `own` env files nor otherwise.
+fn record_forgotten(
+    stack: &Deployment,
+    facts: &mut DeployFacts,
+    own: &Assignments,
+    all: &BTreeMap<&String, &(String, usize)>,
+) {
+    // If all variables of a deploy are known, one that is not set is reported anyway.
+    if !facts.unknown.variables {
+        return;
+    }
+    if facts.method.loaded.files.iter().any(|it| it.unread_line.is_some()) {
+        return;
+    }
+
+    let lost = &mut facts.method.lost_variables;
+    let known: BTreeSet<String> = lost.iter().map(|it| it.name.clone()).collect();
+    for (&name, (path, line)) in all {
+        if !own.contains_key(name) && !stack.given.holds(name) && !known.contains(name) {
+            lost.push(LostVariable {
+                name: name.clone(),
                 path: path.clone(),
                 line: *line,
                 cause: Loss::Forgotten,
-            }));
+            });
         }
     }
 }

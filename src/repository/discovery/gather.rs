@@ -32,29 +32,39 @@ pub(super) fn complete(
     facts: &ScriptFacts,
     method: &Method,
     with_examples: &BTreeSet<&str>,
-    it: &mut Deployment,
+    stack: &mut Deployment,
 ) {
-    let folder = path::folder(&it.files[0]).to_owned();
-    for folder in [folder.as_str(), ""] {
-        let own = path::join(folder, ".env");
-        if world.tree.has(&own) {
-            if it.from == Origin::Look && it.env_files.is_empty() {
-                it.env_files.push(own);
-            }
-            continue;
+    add_dot_env(world.tree, with_examples, stack);
+    settle_given_variables(world, stack);
+
+    let missing = missing_files(world, stack, method).into_iter();
+    stack.made = missing.filter(|it| writes::is_written(world, facts, it)).collect();
+}
+
+/// Gives a guessed stack the `.env` of its directory or of the root. An example without a `.env` means that
+/// there are unknown variables.
+fn add_dot_env(tree: &Tree, with_examples: &BTreeSet<&str>, stack: &mut Deployment) {
+    for folder in [path::folder(&stack.files[0]), ""] {
+        let dot_env = path::join(folder, ".env");
+        if !tree.has(&dot_env) {
+            stack.given.others |= with_examples.contains(folder);
+        } else if stack.from == Origin::Look && stack.env_files.is_empty() {
+            stack.env_files.push(dot_env);
         }
-        it.given.others |= with_examples.contains(folder);
     }
-    let stack_files: Option<Vec<_>> = it.files.iter().map(|it| world.stack_files.get(it)).collect();
-    if let Some(stack_files) = stack_files {
-        let used: BTreeSet<&String> = stack_files.iter().flat_map(|it| &it.variables).collect();
-        it.given.names.retain(|it| used.contains(it));
-        let from = if let Origin::Deployed { path, .. } = &it.from { path.as_str() } else { "" };
-        let always = used.into_iter().filter(|it| is_always_set(it, from));
-        it.given.names.extend(always.cloned());
-    }
-    let missing = missing_files(world, it, method).into_iter();
-    it.made = missing.filter(|it| writes::is_written(world, facts, it)).collect();
+}
+
+/// Limits the given variables to those that the files use, and adds those that are always set.
+fn settle_given_variables(world: &World, stack: &mut Deployment) {
+    let summaries: Option<Vec<_>> =
+        stack.files.iter().map(|it| world.stack_files.get(it)).collect();
+    let Some(summaries) = summaries else { return };
+    let used: BTreeSet<&String> = summaries.iter().flat_map(|it| &it.variables).collect();
+    stack.given.names.retain(|it| used.contains(it));
+
+    let from = if let Origin::Deployed { path, .. } = &stack.from { path.as_str() } else { "" };
+    let always = used.into_iter().filter(|it| is_always_set(it, from));
+    stack.given.names.extend(always.cloned());
 }
 
 /// Returns the paths of the stack's configs, secrets and env files that the repository lacks, relative to its root.

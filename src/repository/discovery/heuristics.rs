@@ -42,8 +42,6 @@ pub(super) fn skip_reason(
     stack_file: &StackFile,
     context: &RepositoryContext,
 ) -> Option<Reason> {
-    let folder = path::folder(file);
-    let is_near = context.folders.contains(folder);
     // A template that nothing deploys is checked only if it is clearly a stack.
     let is_unclear = || {
         !(stack_file.is_for_swarm || is_called_stack(file)) || is_sample(file, stack_file, context)
@@ -53,8 +51,7 @@ pub(super) fn skip_reason(
     {
         return Some(Reason::Template);
     }
-    let name = path::name(file).to_ascii_lowercase();
-    let words: Vec<&str> = name.split(|it: char| !it.is_alphanumeric()).collect();
+
     if is_sample(file, stack_file, context) {
         return Some(Reason::Sample);
     }
@@ -63,10 +60,16 @@ pub(super) fn skip_reason(
         Role::Compose => return Some(Reason::Development),
         Role::Deployed | Role::Development => {}
     }
-    if stack_file.is_partial || words.contains(&"override") {
+
+    let name = path::name(file).to_ascii_lowercase();
+    let is_named_override = name.split(|it: char| !it.is_alphanumeric()).any(|it| it == "override");
+    if stack_file.is_partial || is_named_override {
         return Some(Reason::Override);
     }
+
     // Require more evidence if the repository has deployed stacks but none in this directory.
+    let folder = path::folder(file);
+    let is_near = context.folders.contains(folder);
     let enough =
         if is_near || context.folders.is_empty() || path::name(folder) == "stacks" { 1 } else { 2 };
     if stack_file.is_for_swarm
@@ -76,18 +79,22 @@ pub(super) fn skip_reason(
     {
         return None;
     }
+
     Some(if stack_file.is_unreadable { Reason::Unreadable } else { Reason::NoSign })
 }
 
 /// Returns the directories for [`RepositoryContext::collections`].
 pub(super) fn collections(world: &World) -> BTreeSet<String> {
     let mut balances: BTreeMap<&str, isize> = BTreeMap::new();
-    for (file, it) in world.stack_files.iter().filter(|it| it.1.has_services) {
-        if path::name(path::folder(file)) == "stacks" {
-            *balances.entry(path::folder(file)).or_default() += if it.signs > 0 { 1 } else { -1 };
+    for (file, summary) in &world.stack_files {
+        let folder = path::folder(file);
+        if summary.has_services && path::name(folder) == "stacks" {
+            *balances.entry(folder).or_default() += if summary.signs > 0 { 1 } else { -1 };
         }
     }
-    balances.into_iter().filter(|it| it.1 > 0).map(|it| it.0.to_owned()).collect()
+
+    balances.retain(|_, balance| *balance > 0);
+    balances.into_keys().map(str::to_owned).collect()
 }
 
 /// Returns whether the path of a file shows that it is a sample, a test or a copy.
@@ -96,17 +103,19 @@ pub(super) fn is_sample(file: &str, stack_file: &StackFile, context: &Repository
     let name = path::name(file).to_ascii_lowercase();
     let is_near = context.folders.contains(folder);
     let is_among_stacks = folder.split('/').any(|it| it == "stacks");
+
     // Under `stacks`, these are names of stacks.
     let is_stack_name = |it: &str| is_among_stacks && matches!(it, "docs" | "backup");
-    let is_sample = |it: &str| {
-        context.purposes.shows(it, Meaning::SampleDirectory) && !is_stack_name(it)
-            || it.starts_with("legacy")
+    let is_sample = |word: &str| {
+        context.purposes.shows(word, Meaning::SampleDirectory) && !is_stack_name(word)
+            || word.starts_with("legacy")
     };
     // A hidden directory such as `.deploy` can have real stacks, but not one such as `.stack_tests`.
-    let is_hidden = |it: &str| {
-        it.starts_with('.')
-            && (!stack_file.is_for_swarm || it.split(['.', '_', '-']).any(is_sample))
+    let is_hidden = |part: &str| {
+        part.starts_with('.')
+            && (!stack_file.is_for_swarm || part.split(['.', '_', '-']).any(is_sample))
     };
+
     is_vendored(file)
         || file.split('/').any(is_hidden)
         || !is_near && folder.split('/').any(|it| is_sample(&it.to_ascii_lowercase()))
@@ -146,59 +155,91 @@ pub(super) fn stacks(
     files: Vec<(&String, Option<Reason>)>,
     context: &RepositoryContext,
 ) -> (Vec<Deployment>, Vec<LeftOut>) {
+    let certain: Vec<&String> =
+        files.iter().filter(|(_, reason)| reason.is_none()).map(|(file, _)| *file).collect();
+    let is_last_resort =
+        context.nothing_deployed && context.instructed.is_empty() && certain.is_empty();
+    let guesser = Guesser { world, context, certain, is_last_resort, networks: OnceCell::new() };
+
     let mut found = Vec::new();
     let mut left_out = Vec::new();
-    let is_last_resort = context.nothing_deployed
-        && context.instructed.is_empty()
-        && files.iter().all(|it| it.1.is_some());
-    let certain: Vec<&String> = files.iter().filter(|it| it.1.is_none()).map(|it| it.0).collect();
-    let networks = OnceCell::new();
-    let joins_a_stack = |file: &str| {
-        let all =
-            || certain.iter().flat_map(|it| external_networks(world, it)).collect::<BTreeSet<_>>();
-        external_networks(world, file).iter().any(|it| networks.get_or_init(all).contains(it))
-    };
     for (file, reason) in files {
-        let stack_file = world.stack_files.get(file);
-        let sibling = base(world, file);
-        // A file that is named like a stack and has no base is a stack with a missing image, not an
-        // overlay.
-        let is_alone = sibling.is_none() && is_called_stack(file);
-        let base = sibling.filter(|_| stack_file.is_some_and(|it| it.lacks_images));
-        let is_override = path::name(file).contains(".override.");
-        let extends_compose = context.nothing_deployed
-            && base
-                .as_ref()
-                .is_some_and(|it| context.instructed.contains(it) && !certain.contains(&it))
-            && !stack_file.is_some_and(|it| needs_swarm(file, it));
-        let reason = if extends_compose { Some(Reason::Development) } else { reason };
-        let is_stack = match &reason {
-            None => true,
-            Some(Reason::Override) => {
-                let adds = stack_file.is_some_and(|it| {
-                    it.signs > 0 && is_last_resort
-                        || (it.signs > 0 || it.has_deploy) && base.is_some()
-                });
-                !is_override && (adds || is_alone)
-            }
-            Some(Reason::NoSign) => {
-                stack_file.is_some_and(|it| it.has_deploy)
-                    && (is_last_resort || joins_a_stack(file))
-            }
-            _ => false,
-        };
-        if is_stack {
-            found.push(base.into_iter().chain([file.clone()]).collect::<Vec<_>>());
-        } else if let Some(reason) = reason {
-            left_out.push(LeftOut { path: file.clone(), reason });
+        match guesser.stack_of(file, reason) {
+            Ok(files) => found.push(files),
+            Err(reason) => left_out.push(LeftOut { path: file.clone(), reason }),
         }
     }
+
+    // A base is checked together with its overlays, so it is neither a stack of its own nor skipped.
     let bases: FxHashSet<String> =
         found.iter().filter(|it| it.len() > 1).map(|it| it[0].clone()).collect();
     found.retain(|it| it.len() > 1 || !bases.contains(&it[0]));
     left_out.retain(|it| !bases.contains(&it.path));
+
     let all = found.into_iter().map(|files| Deployment { files, ..Deployment::default() });
     (all.collect(), left_out)
+}
+
+/// Reconsiders the reason to skip a file, with the knowledge of all other files.
+struct Guesser<'a, 't> {
+    world: &'a World<'t>,
+    context: &'a RepositoryContext,
+    /// The files for which there is no reason to skip them.
+    certain: Vec<&'a String>,
+    /// Whether the repository would have no stack without weaker evidence.
+    is_last_resort: bool,
+    /// The external networks of the `certain` files.
+    networks: OnceCell<BTreeSet<String>>,
+}
+
+impl Guesser<'_, '_> {
+    /// Returns the files of the stack that ends with `file`, or the reason why there is none.
+    fn stack_of(&self, file: &str, reason: Option<Reason>) -> Result<Vec<String>, Reason> {
+        let summary = self.world.stack_files.get(file);
+        let sibling = base(self.world, file);
+        // A file that is named like a stack and has no base is a stack with a missing image, not an
+        // overlay.
+        let is_alone = sibling.is_none() && is_called_stack(file);
+        let base = if summary.is_some_and(|it| it.lacks_images) { sibling } else { None };
+
+        let extends_compose = base.as_ref().is_some_and(|it| self.is_for_compose(it));
+        if extends_compose && !summary.is_some_and(|it| needs_swarm(file, it)) {
+            return Err(Reason::Development);
+        }
+
+        if let Some(reason) = reason {
+            let has_signs = summary.is_some_and(|it| it.signs > 0);
+            let has_deploy = summary.is_some_and(|it| it.has_deploy);
+            let is_stack_anyway = match reason {
+                Reason::Override if !path::name(file).contains(".override.") => {
+                    let adapts_base = base.is_some() && (has_signs || has_deploy);
+                    is_alone || adapts_base || has_signs && self.is_last_resort
+                }
+                Reason::NoSign => has_deploy && (self.is_last_resort || self.joins_a_stack(file)),
+                _ => false,
+            };
+            if !is_stack_anyway {
+                return Err(reason);
+            }
+        }
+
+        Ok(base.into_iter().chain([file.to_owned()]).collect())
+    }
+
+    /// Whether the instructions start a file with Compose, and nothing suggests that it is a stack.
+    fn is_for_compose(&self, file: &String) -> bool {
+        self.context.nothing_deployed
+            && self.context.instructed.contains(file)
+            && !self.certain.contains(&file)
+    }
+
+    /// Whether a file shares an external network with one of the certain stacks.
+    fn joins_a_stack(&self, file: &str) -> bool {
+        let all = || self.certain.iter().flat_map(|it| external_networks(self.world, it)).collect();
+        external_networks(self.world, file)
+            .iter()
+            .any(|it| self.networks.get_or_init(all).contains(it))
+    }
 }
 
 /// Returns the names of the external networks that a file declares.

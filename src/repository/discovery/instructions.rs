@@ -22,9 +22,11 @@ pub(super) fn started_with_compose(
         text.contains("compose ")
             && !(no_deploy_command && text.to_ascii_lowercase().contains("swarm"))
     };
+
     let documents = scripts.iter().filter(|it| it.kind == Kind::Document && counts(&it.text));
     let mut found: BTreeSet<_> =
         documents.flat_map(|it| started_by(world, &it.path, &it.text)).collect();
+
     #[expect(clippy::iter_over_hash_type, reason = "the result is sorted")]
     for (file, text) in &world.stack_texts {
         let lines = text.trim_start_matches('\u{feff}').split_inclusive('\n');
@@ -42,17 +44,20 @@ fn started_by(world: &World, document: &str, text: &str) -> Vec<String> {
     let own = path::folder(document);
     let mut folder = own.to_owned();
     let mut found = Vec::new();
+
     for command in text.split(['\n', '`', ';', '&']) {
         if let Some(entered) = command.trim().trim_start_matches("$ ").strip_prefix("cd ") {
             // After `git clone`, the path starts with the name of the repository.
-            let inside = entered.split_once('/').map_or("", |it| it.1);
+            let inside = entered.split_once('/').map_or("", |(_, inside)| inside);
             let all = [path::join(own, entered), path::join("", entered), path::join(own, inside)];
             folder =
                 all.into_iter().find(|it| world.has_folder(it)).unwrap_or_else(|| own.to_owned());
         }
+
         let Some((_, arguments)) = command.split_once("compose ") else { continue };
         let words: Vec<String> = arguments.split_whitespace().map(str::to_owned).collect();
         let Some(end) = words.iter().position(|it| it == "up") else { continue };
+
         let existing = |name: &str| {
             let mut all = [&folder, own, ""].into_iter().map(|it| path::join(it, name));
             all.find(|it| world.stack_files.contains_key(it))

@@ -80,7 +80,7 @@ impl Inventories {
         let mut inventories = Vec::new();
         for word in words {
             let is_data = is_yaml(word) || word.extension().is_some_and(|it| it == "json");
-            let path = is_data.then(|| absolute(word).ok()).flatten();
+            let path = if is_data { absolute(word).ok() } else { None };
             match path.and_then(|it| among_stacks(&it, files)) {
                 None => stacks.push(word.clone()),
                 Some(found) => inventories.extend(found.is_ok().then(|| word.clone())),
@@ -118,12 +118,14 @@ impl Inventories {
         if let Some(known) = self.0.get(folder.as_os_str()) {
             return known.clone();
         }
+
         let own = NAMES.iter().filter_map(|it| classify(folder.join(it), files));
         let mut found = own.min_by_key(Result::is_err);
         if !matches!(found, Some(Ok(_))) && !is_repository(folder, files) {
             let above = folder.parent().and_then(|it| self.nearest(it, files));
             found = found.into_iter().chain(above).min_by_key(Result::is_err);
         }
+
         self.0.insert(folder.into(), found.clone());
         found
     }
@@ -140,6 +142,7 @@ fn among_stacks(path: &Path, files: &dyn Files) -> Nearest {
     {
         return None;
     }
+
     let (cluster, _) = inventory::read(SourceId::default(), &decode(bytes).ok()?);
     classify(path.to_owned(), files)
         .filter(|it| is_named_inventory(path) || it.is_ok() && !cluster.nodes.is_empty())
@@ -149,6 +152,7 @@ fn among_stacks(path: &Path, files: &dyn Files) -> Nearest {
 fn classify(path: PathBuf, files: &dyn Files) -> Nearest {
     let bytes = files.size(&path).and_then(|_| files.read(&path)).ok()?;
     let Ok(mut text) = decode(bytes) else { return Some(Err(SkippedInventory::Foreign(path))) };
+
     let mark = text.lines().find_map(|it| it.trim_start_matches('\u{feff}').strip_prefix(ASSUMED));
     let is_unchanged = mark.is_some_and(|it| it.trim() == checksum(&text));
     let (mut cluster, mut problems) = inventory::read(SourceId::default(), &text);
@@ -156,14 +160,19 @@ fn classify(path: PathBuf, files: &dyn Files) -> Nearest {
     if is_unchanged || nodes.eq(EXAMPLE) {
         return Some(Err(SkippedInventory::Assumed(path)));
     }
+
     // With a typo in `nodes`, the file is ours if it is once the key is right.
-    let typo = problems.iter().find(|it| {
-        matches!(&it.kind, Kind::UnknownKey { key, known } if near(key, known.iter().copied()) == Some("nodes"))
-    });
-    if let Some(range) = typo.filter(|_| cluster.nodes.is_empty()).map(|it| it.span.range()) {
-        text.replace_range(range, "nodes");
+    let is_misspelled_nodes = |problem: &&Problem| match &problem.kind {
+        Kind::UnknownKey { key, known } => near(key, known.iter().copied()) == Some("nodes"),
+        _ => false,
+    };
+    if cluster.nodes.is_empty()
+        && let Some(typo) = problems.iter().find(is_misspelled_nodes)
+    {
+        text.replace_range(typo.span.range(), "nodes");
         (cluster, problems) = inventory::read(SourceId::default(), &text);
     }
+
     let is_ours = describes_swarm(&text, &cluster, &problems);
     Some(if is_ours { Ok(path) } else { Err(SkippedInventory::Foreign(path)) })
 }
@@ -171,39 +180,41 @@ fn classify(path: PathBuf, files: &dyn Files) -> Nearest {
 /// Returns whether a file is meant to describe a swarm, whatever mistakes it has. Other programs also
 /// use the name `nodes.yml`.
 fn describes_swarm(text: &str, cluster: &Cluster, problems: &[Problem]) -> bool {
-    let foreign = problems.iter().filter(|it| match &it.kind {
-        // A short key can resemble a known key by chance, so do not treat it as a typo.
-        Kind::UnknownKey { key, known } => {
-            key.len() < 4 || near(key, known.iter().copied()).is_none()
-        }
-        _ => false,
-    });
-    let facts = cluster.nodes.iter().map(|it| {
-        let has = [it.nano_cpus.is_some(), it.memory_bytes.is_some(), !it.labels.is_empty()];
+    let foreign = problems.iter().filter(|it| is_foreign_key(it)).count();
+    let facts = cluster.nodes.iter().map(|node| {
+        let has = [node.nano_cpus.is_some(), node.memory_bytes.is_some(), !node.labels.is_empty()];
         has.into_iter().filter(|it| *it).count().max(1)
     });
-    let lines = text.lines().map(|it| it.split('#').next().unwrap_or_default());
-    let words = lines.flat_map(|it| it.split(|it: char| !it.is_alphanumeric() && it != '_'));
-    let words: Vec<&str> = words.filter(|it| !it.is_empty()).collect();
-    let is_role = |word: &&str| matches!(word.trim_end_matches('s'), "leader" | "manager");
-    // Ansible lists `hosts`, and Prometheus lists `targets`.
-    let is_of_other =
-        words.iter().any(|it| ["hosts", "targets"].contains(it) || it.starts_with("ansible_"));
-
-    let foreign = foreign.count();
     if foreign < facts.sum() {
         return true;
     }
     if problems.is_empty() && inventory::has_section(text) {
         return true;
     }
-    if is_of_other {
+
+    // Ansible lists `hosts`, and Prometheus lists `targets`.
+    let words = words_outside_comments(text);
+    if words.iter().any(|it| ["hosts", "targets"].contains(it) || it.starts_with("ansible_")) {
         return false;
     }
 
     let has_our_keys =
         foreign == 0 && (words.first() == Some(&"nodes") || inventory::has_section(text));
+    let is_role = |word: &&str| matches!(word.trim_end_matches('s'), "leader" | "manager");
     has_our_keys || words.iter().any(is_role)
+}
+
+/// Whether a problem is an unknown key that is not a typo.
+fn is_foreign_key(problem: &Problem) -> bool {
+    let Kind::UnknownKey { key, known } = &problem.kind else { return false };
+    // A short key can resemble a known key by chance.
+    key.len() < 4 || near(key, known.iter().copied()).is_none()
+}
+
+fn words_outside_comments(text: &str) -> Vec<&str> {
+    let lines = text.lines().map(|it| it.split('#').next().unwrap_or_default());
+    let words = lines.flat_map(|line| line.split(|it: char| !it.is_alphanumeric() && it != '_'));
+    words.filter(|it| !it.is_empty()).collect()
 }
 
 #[cfg(test)]

@@ -71,6 +71,7 @@ pub(crate) fn kind(path: &str) -> Option<Kind> {
         Some(("", _)) | None => (name, ""),
         Some(it) => it,
     };
+
     let kind = match ending.to_ascii_lowercase().as_str() {
         // It is often the largest YAML file of a repository.
         "yaml" if stem == "pnpm-lock" => return None,
@@ -105,6 +106,7 @@ pub(crate) fn kind(path: &str) -> Option<Kind> {
         },
         _ => return None,
     };
+
     let is_named = ["compose", "stack", "swarm"].iter().any(|it| name.contains(it));
     (!is_vendored(path) || kind == Kind::Yaml && is_named).then_some(kind)
 }
@@ -119,9 +121,9 @@ fn is_history(stem: &str) -> bool {
 
 fn may_deploy(path: &str, name: &str) -> bool {
     let name = name.to_ascii_lowercase();
-    let is_tool = |it: &str| {
+    let is_tool = |directory: &str| {
         matches!(
-            it,
+            directory,
             "scripts"
                 | "script"
                 | "bin"
@@ -135,5 +137,6 @@ fn may_deploy(path: &str, name: &str) -> bool {
                 | ".ci"
         )
     };
+
     DEPLOYS.iter().any(|it| name.contains(it)) || path::folder(path).split('/').any(is_tool)
 }

@@ -52,7 +52,11 @@ pub(super) fn telling_words<'a>(paths: impl IntoIterator<Item = &'a String>) -> 
 /// Returns the words of the script, target or job that deploys a stack. The place of a command in a document says
 /// nothing about the deploy.
 fn run_words(stack: &Deployment, facts: &DeployFacts) -> Vec<String> {
-    let route = facts.routes.first().filter(|_| facts.evidence == Evidence::Deployed);
+    if facts.evidence != Evidence::Deployed {
+        return Vec::new();
+    }
+
+    let route = facts.routes.first();
     let own: Vec<_> = stack.name.iter().flat_map(|it| words(it)).collect();
     let mut found = telling_words(route.map(|it| &it.run));
     found.retain(|it| !own.contains(it));
@@ -69,16 +73,21 @@ pub(super) fn identify(root: &Path, stacks: &[Deployment], facts: &mut [DeployFa
         *count += 1;
         by_name.entry(name_of(root, stack)).or_default().push(at);
     }
+
     for namesakes in by_name.values().filter(|it| it.len() > 1) {
         let mut parts = BTreeMap::new();
         let describe = |property: Property, at: usize| property(&stacks[at], &facts[at]);
         tell_apart(namesakes, namesakes, &PROPERTIES, &describe, &mut parts);
+
+        // Deploys that differ in no property get numbers.
         let mut seen: FxHashMap<String, usize> = FxHashMap::default();
         for at in namesakes {
             let mut parts = parts.remove(at).unwrap_or_default();
             let count = seen.entry(parts.join(", ")).or_default();
             *count += 1;
-            parts.extend((*count > 1 || parts.is_empty()).then(|| count.to_string()));
+            if *count > 1 || parts.is_empty() {
+                parts.push(count.to_string());
+            }
             facts[*at].qualifier = Some(parts.join(", "));
         }
     }
@@ -92,24 +101,33 @@ fn tell_apart(
     describe: &dyn Fn(Property, usize) -> Vec<String>,
     parts: &mut BTreeMap<usize, Vec<String>>,
 ) {
-    let Some((property, rest)) = properties.split_first().filter(|_| rivals.len() > 1) else {
+    let Some((property, rest)) = properties.split_first() else { return };
+    if rivals.len() <= 1 {
         return;
-    };
+    }
+
     let mut counts: FxHashMap<String, usize> = FxHashMap::default();
     for word in rivals.iter().flat_map(|at| describe(*property, *at)) {
         *counts.entry(word).or_default() += 1;
     }
+
+    // A word that all rivals have sets none of them apart.
     let mut groups: BTreeMap<String, Vec<usize>> = BTreeMap::new();
     for at in open {
         let mut own = describe(*property, *at);
-        own.retain(|it| counts.get(it).is_some_and(|it| *it < rivals.len()));
+        own.retain(|word| counts.get(word).is_some_and(|count| *count < rivals.len()));
         groups.entry(own.join(" ")).or_default().push(*at);
     }
+
     for (text, group) in groups {
-        for at in group.iter().filter(|_| !text.is_empty()) {
+        if text.is_empty() {
+            tell_apart(&group, rivals, rest, describe, parts);
+            continue;
+        }
+        for at in &group {
             parts.entry(*at).or_default().push(text.clone());
         }
-        tell_apart(&group, if text.is_empty() { rivals } else { &group }, rest, describe, parts);
+        tell_apart(&group, &group, rest, describe, parts);
     }
 }
 

@@ -46,14 +46,19 @@ pub(super) fn describe(
     entries: &[Discovered],
     found: &[Discovered],
 ) -> (Vec<Discovered>, BTreeSet<usize>) {
+    if entries.is_empty() {
+        return (Vec::new(), BTreeSet::new());
+    }
+
     let mut by_files: FxHashMap<&[String], Vec<usize>> = FxHashMap::default();
-    for (at, it) in found.iter().enumerate().filter(|_| !entries.is_empty()) {
-        by_files.entry(&it.stack.files).or_default().push(at);
+    for (at, deploy) in found.iter().enumerate() {
+        by_files.entry(&deploy.stack.files).or_default().push(at);
     }
     let mut counts: FxHashMap<_, usize> = FxHashMap::default();
     for Discovered { stack, .. } in entries {
         *counts.entry((&stack.name, &stack.files)).or_default() += 1;
     }
+
     let mut deploys = Vec::new();
     let mut namesakes = BTreeSet::new();
     let mut meant = BTreeSet::new();
@@ -65,18 +70,30 @@ pub(super) fn describe(
         let named: Vec<usize> = of_files.iter().copied().filter(has_name).collect();
         namesakes
             .extend(named.iter().filter(|at| found[**at].facts.evidence == Evidence::Deployed));
+
         let mut best = best_matches(tree, entry, found, &named);
         if counts[&(&entry.stack.name, &entry.stack.files)] > 1 {
+            // Several entries for one stack get one deploy each, if possible a different one.
             best.sort_by_key(|at| meant.contains(at));
             best.truncate(1);
         }
+
         if best.is_empty() {
             deploys.push(like_others(tree, entry, of_files.iter().map(|at| &found[*at])));
         }
         deploys.extend(best.iter().map(|at| with_command(entry, &found[*at])));
         meant.extend(best);
     }
+
     (deploys, &namesakes - &meant)
+}
+
+/// How much a command has in common with an entry. Earlier fields weigh more.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct Score {
+    has_name: bool,
+    env_files: usize,
+    words_and_values: usize,
 }
 
 /// Returns those of the `candidates`, which are indexes into `found`, that have the most in common with an entry.
@@ -88,20 +105,30 @@ fn best_matches(
 ) -> Vec<usize> {
     let own = surroundings(entry);
     let variables = entry.facts.entry.iter().flat_map(|it| &it.deploy.variables);
-    let scores = candidates.iter().filter_map(|at| {
-        let command = &found[*at];
-        let words = surroundings(&found[*at]);
+
+    let mut scores = Vec::new();
+    for &at in candidates {
+        let command = &found[at];
+        let words = surroundings(command);
         let is_other = command.facts.evidence == Evidence::Deployed
             && (name_other_environments(&own, &words) || has_rival_env_file(tree, entry, command));
+        if is_other {
+            continue;
+        }
+
         let known = &command.facts.method.variables;
         let agreeing = variables.clone().filter(|(name, value)| known.get(*name) == Some(*value));
         let shared = entry.stack.env_files.iter().filter(|it| command.stack.env_files.contains(it));
-        let common = own.intersection(&words).count() + agreeing.count();
-        (!is_other).then_some(((command.stack.name.is_some(), shared.count(), common), *at))
-    });
-    let scores: Vec<_> = scores.collect();
-    let most = scores.iter().map(|it| it.0).max();
-    scores.into_iter().filter(|it| Some(it.0) == most).map(|it| it.1).collect()
+        let score = Score {
+            has_name: command.stack.name.is_some(),
+            env_files: shared.count(),
+            words_and_values: own.intersection(&words).count() + agreeing.count(),
+        };
+        scores.push((at, score));
+    }
+
+    let best = scores.iter().map(|(_, score)| *score).max();
+    scores.into_iter().filter(|(_, score)| Some(*score) == best).map(|(at, _)| at).collect()
 }
 
 /// Returns the words in the names of a deploy's env files, inventory and targets.
@@ -143,6 +170,7 @@ fn like_others<'a>(
         // The env files of another deploy set nothing in this one.
         let foreign = assignments(tree, &other.stack.env_files);
         deploy.stack.given.names.retain(|it| !foreign.contains_key(it));
+
         if deploy.facts.method.tool.is_none() {
             let Method { variables, loaded, lost_variables, .. } = Method::default();
             deploy.facts.method =

@@ -43,16 +43,10 @@ pub(super) fn find(
     if found.iter().all(|it| it.path == literal) {
         return found;
     }
+
     let is_local = !deploy.is_document && deploy.trail.host.is_none();
     let script = world.tree.text(&deploy.path).unwrap_or_default();
-    // Other scripts may be meant to run in any directory.
-    let has_own_directory = match kind(&deploy.path) {
-        Some(Kind::Shell) => !deploy.path.contains('/') || script.contains("dirname"),
-        Some(Kind::Make | Kind::Just) => true,
-        Some(Kind::Yaml) => deploy.path.starts_with(".git") && !script.contains("ssh"),
-        _ => false,
-    };
-    let is_fixed = has_own_directory
+    let is_fixed = has_own_directory(&deploy.path, &script)
         && placeholder::is_known(wanted)
         && source.folders.iter().all(|it| world.has_folder(it));
     let is_absent =
@@ -68,20 +62,33 @@ pub(super) fn find(
     let relative = path::join("", &placeholder::settled(wanted).unwrap_or_default());
     let directory = path::folder(&deploy.path);
     let is_tooling = directory.split('/').any(|it| it.starts_with('.') || TOOLING.contains(&it));
+
     found.retain(|file| {
         let own = path::folder(&file.path);
         let is_copied = script.lines().any(|line| copies(line, &file.path, own));
-        let is_near = directory.is_empty() || file.path.starts_with(&format!("{directory}/"));
-        let has_whole_path = file.path.ends_with(&format!("/{relative}"));
-        let is_literal = literal_paths(source, wanted).contains(&file.path);
         // An installer can download the file from this repository.
         let is_downloaded = !own.is_empty()
             && script.lines().any(|it| downloads(it) && it.contains(&format!("/{}", file.path)));
-        is_copied
-            || is_downloaded
-            || !is_made_here && (is_literal || has_whole_path && (is_near || is_tooling))
+        if is_copied || is_downloaded {
+            return true;
+        }
+
+        let is_near = directory.is_empty() || file.path.starts_with(&format!("{directory}/"));
+        let has_whole_path = file.path.ends_with(&format!("/{relative}"));
+        let is_literal = literal_paths(source, wanted).contains(&file.path);
+        !is_made_here && (is_literal || has_whole_path && (is_near || is_tooling))
     });
     found
+}
+
+/// Whether it is known in which directory a script runs. Others may be meant to run in any directory.
+fn has_own_directory(script: &str, text: &str) -> bool {
+    match kind(script) {
+        Some(Kind::Shell) => !script.contains('/') || text.contains("dirname"),
+        Some(Kind::Make | Kind::Just) => true,
+        Some(Kind::Yaml) => script.starts_with(".git") && !text.contains("ssh"),
+        _ => false,
+    }
 }
 
 /// Returns the file at exactly the path `wanted`, whatever it contains. It may be a link or a large file,
@@ -126,8 +133,11 @@ fn copies(line: &str, file: &str, directory: &str) -> bool {
 pub(super) fn copied_paths(line: &str) -> impl Iterator<Item = &str> {
     let words = line.split(|it: char| it.is_whitespace() || "\"',=".contains(it));
     let is_copy = |it| matches!(it, "cp" | "scp" | "rsync" | "ln" | "mv" | "src:" | "source:");
-    let paths = words.clone().any(is_copy).then_some(words).into_iter().flatten();
+    let paths = if words.clone().any(is_copy) { Some(words) } else { None };
+
     paths
+        .into_iter()
+        .flatten()
         .map(|it| it.trim_end_matches(['/', '*', '.']).trim_start_matches(['.', '/']))
         .filter(|it| !it.is_empty())
 }

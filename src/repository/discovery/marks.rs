@@ -37,20 +37,12 @@ const MAX_MARKS: usize = 200;
 /// A program that is not understood may replace everything that is spelled like a mark.
 pub(super) fn replaced_by(words: &[String], text: &str) -> BTreeSet<String> {
     let Some((program, arguments)) = words.split_first() else { return BTreeSet::new() };
-    if Action::of(program) == Action::Renders {
-        let names: Vec<String> = arguments.iter().flat_map(|it| used(it)).collect();
-        let is_replaced = |key: &&str| {
-            !key.contains(':') && (names.is_empty() || used(key).all(|it| names.contains(&it)))
-        };
-        return variable_keys(text)
-            .filter(is_replaced)
-            .take(MAX_MARKS)
-            .map(str::to_owned)
-            .collect();
+    match Action::of(program) {
+        Action::Renders => return rendered_keys(arguments, text),
+        Action::Selects | Action::Recodes => return BTreeSet::new(),
+        _ => {}
     }
-    if matches!(Action::of(program), Action::Selects | Action::Recodes) {
-        return BTreeSet::new();
-    }
+
     let lines: Vec<&str> = text.lines().filter(|it| !it.trim_start().starts_with('#')).collect();
     let Some(substitutions) = substitutions(program, arguments) else {
         let found = lines
@@ -58,21 +50,33 @@ pub(super) fn replaced_by(words: &[String], text: &str) -> BTreeSet<String> {
             .flat_map(|line| marks(line).take(MAX_MARKS).filter(|it| !is_section(it, line)));
         return found.take(MAX_MARKS).map(str::to_owned).collect();
     };
-    let mut found = BTreeSet::new();
-    for Substitution { address, pattern } in substitutions {
-        let applies = |line: &str| address.as_ref().is_none_or(|it| it.is_match(line));
-        let (matched, others): (Vec<&str>, Vec<&str>) =
-            lines.iter().partition(|it| applies(it) && pattern.is_match(it));
-        let values = matched
-            .into_iter()
-            .flat_map(|line| pattern.find_iter(line).map(move |it| within_value(line, it.range())));
-        // A mark stands for all its occurrences. One that also occurs where it stays, such as `1`, is a real value.
-        let is_mark = |it: &&str| {
-            it.contains(char::is_alphanumeric) && !others.iter().any(|line| line.contains(it))
-        };
-        found.extend(values.take(MAX_MARKS).filter(is_mark).map(str::to_owned));
-    }
-    found
+
+    substitutions.iter().flat_map(|it| substituted(it, &lines)).collect()
+}
+
+/// Returns the keys with variables that a program such as `envsubst` replaces. Its `arguments` can limit the names.
+fn rendered_keys(arguments: &[String], text: &str) -> BTreeSet<String> {
+    let names: Vec<String> = arguments.iter().flat_map(|it| used(it)).collect();
+    let is_replaced = |key: &&str| {
+        !key.contains(':') && (names.is_empty() || used(key).all(|it| names.contains(&it)))
+    };
+    variable_keys(text).filter(is_replaced).take(MAX_MARKS).map(str::to_owned).collect()
+}
+
+/// Returns the marks that one substitution replaces in the lines of a stack file.
+fn substituted(Substitution { address, pattern }: &Substitution, lines: &[&str]) -> Vec<String> {
+    let applies = |line: &str| address.as_ref().is_none_or(|it| it.is_match(line));
+    let (matched, others): (Vec<&str>, Vec<&str>) =
+        lines.iter().partition(|it| applies(it) && pattern.is_match(it));
+    let values = matched
+        .into_iter()
+        .flat_map(|line| pattern.find_iter(line).map(move |it| within_value(line, it.range())));
+
+    // A mark stands for all its occurrences. One that also occurs where it stays, such as `1`, is a real value.
+    let is_mark = |value: &&str| {
+        value.contains(char::is_alphanumeric) && !others.iter().any(|line| line.contains(value))
+    };
+    values.take(MAX_MARKS).filter(is_mark).map(str::to_owned).collect()
 }
 
 /// Returns a part of a line without the indentation, the key and the quotes that it may span.
@@ -82,6 +86,7 @@ fn within_value(line: &str, part: Range<usize>) -> &str {
     let value = key.map_or(item, |it| item[it + 1..].trim_start());
     let start = line.len() - value.len();
     let end = line.find(" #").unwrap_or(line.len());
+
     let is_in_key = part.start >= line.len() - item.len()
         && marks(&line[part.clone()]).next().is_some()
         && part.end < start;
@@ -93,7 +98,7 @@ fn within_value(line: &str, part: Range<usize>) -> &str {
 pub(super) fn replaced_in_code<'c>(code: &'c str, text: &'c str) -> impl Iterator<Item = String> {
     let literals = code.split("eplace(").skip(1).filter_map(|arguments| {
         let quote = arguments.chars().next().filter(|it| matches!(it, '"' | '\''))?;
-        Some(arguments[1..].split_once(quote)?.0)
+        arguments[1..].split_once(quote).map(|(literal, _)| literal)
     });
     literals.filter(move |it| looks_like_mark(it) && text.contains(it)).map(str::to_owned)
 }
@@ -121,6 +126,7 @@ fn resembles_swarm(expression: &str) -> bool {
         && expression.ends_with(" }}")
         && expression.starts_with(char::is_lowercase)
         && !lower.ends_with("slot");
+
     !is_jinja
         && words.next().is_some_and(|it| is_near(it, &["service", "node", "task"]))
         && words.next().is_some_and(|it| {
@@ -130,7 +136,10 @@ fn resembles_swarm(expression: &str) -> bool {
 
 /// Returns a path without an ending such as `.j2`.
 pub(super) fn without_template_ending(path: &str) -> &str {
-    path.rsplit_once('.').filter(|it| TEMPLATES.contains(&it.1)).map_or(path, |it| it.0)
+    match path.rsplit_once('.') {
+        Some((stem, ending)) if TEMPLATES.contains(&ending) => stem,
+        _ => path,
+    }
 }
 
 /// Returns the expressions in double braces of a file that is known to be a template.
@@ -162,9 +171,10 @@ fn is_meant_as_written(mark: &str, line: &str) -> bool {
             ) && !inner.starts_with("env }");
         return !is_value && is_go || resembles_swarm(inner);
     }
+
     // These are the keys of .NET, the groups of a regular expression, HTML, dates, and the labels of Prometheus.
     is_inside_word(mark, line)
-        || line.split_once(mark).is_some_and(|it| it.0.ends_with(['?', 'P']))
+        || line.split_once(mark).is_some_and(|(before, _)| before.ends_with(['?', 'P']))
         || line.contains("</")
         || mark.starts_with('%') && mark.len() == "%FT%".len()
         || matches!(mark, "__name__" | "__address__" | "__main__" | "__path__" | "<br>")
@@ -172,30 +182,16 @@ fn is_meant_as_written(mark: &str, line: &str) -> bool {
 
 /// Returns the placeholders of a stack file that no command of the repository deploys.
 pub(super) fn suspected_marks(text: &str) -> BTreeSet<&str> {
-    let lines = marks(text).next().map(|_| text.lines()).into_iter().flatten();
-    let lines = lines.filter_map(|it| it.split(" #").next()).filter(|it| !it.starts_with('#'));
-    let all = lines.flat_map(|line| {
-        marks(line).take(MAX_MARKS).filter(move |it| !is_meant_as_written(it, line))
-    });
-    let mut found: BTreeSet<_> = all.take(8 * MAX_MARKS).collect();
-    let signs = ["((", "image: "].into_iter().flat_map(|it| memmem::find_iter(text.as_bytes(), it));
-    // One long line can have many signs.
-    let mut seen = 0..0;
-    let lines = signs.filter_map(|at| {
-        if seen.contains(&at) {
-            return None;
-        }
-        let start = text[..at].rfind('\n').map_or(0, |it| it + 1);
-        seen = start..text[at..].find('\n').map_or(text.len(), |it| at + it);
-        Some(&text[seen.clone()])
-    });
-    for (key, value) in lines.filter_map(|it| it.split_once(": ")) {
-        let value = value.split(" #").next().unwrap_or_default().trim().trim_matches(['"', '\'']);
-        // Tools that merge YAML files write their operators as `(( name ))`.
-        let is_operator = value.starts_with("((") && value.ends_with("))");
+    let mut found = spelled_marks(text);
+
+    for (key, value) in lines_with_operator_or_image(text).filter_map(|it| it.split_once(": ")) {
         if found.len() > 8 * MAX_MARKS {
             break;
         }
+
+        let value = value.split(" #").next().unwrap_or_default().trim().trim_matches(['"', '\'']);
+        // Tools that merge YAML files write their operators as `(( name ))`.
+        let is_operator = value.starts_with("((") && value.ends_with("))");
         if is_operator {
             found.insert(value);
         } else if key.trim_start() == "image" && marks(value).next().is_none() {
@@ -205,12 +201,44 @@ pub(super) fn suspected_marks(text: &str) -> BTreeSet<&str> {
                     || text.lines().all(|it| !it.contains(word) || it.contains("image: "))
             };
             let words: Vec<_> = placeholder_names(value)
-                .map(|it| Some(it).filter(is_only_in_images).unwrap_or(value))
+                .map(|word| if is_only_in_images(&word) { word } else { value })
                 .collect();
             found.extend(words);
         }
     }
     found
+}
+
+/// Returns the strings outside comments that are spelled like a mark, and mean nothing as they are.
+fn spelled_marks(text: &str) -> BTreeSet<&str> {
+    // One search of the whole text is faster than one for each line.
+    if marks(text).next().is_none() {
+        return BTreeSet::new();
+    }
+
+    let lines =
+        text.lines().filter_map(|it| it.split(" #").next()).filter(|it| !it.starts_with('#'));
+    let all = lines.flat_map(|line| {
+        marks(line).take(MAX_MARKS).filter(move |it| !is_meant_as_written(it, line))
+    });
+    all.take(8 * MAX_MARKS).collect()
+}
+
+/// Returns the lines that have `((`, and then those that have `image: `.
+fn lines_with_operator_or_image(text: &str) -> impl Iterator<Item = &str> {
+    let signs =
+        ["((", "image: "].into_iter().flat_map(move |it| memmem::find_iter(text.as_bytes(), it));
+
+    // One long line can have many signs.
+    let mut seen = 0..0;
+    signs.filter_map(move |at| {
+        if seen.contains(&at) {
+            return None;
+        }
+        let start = text[..at].rfind('\n').map_or(0, |it| it + 1);
+        seen = start..text[at..].find('\n').map_or(text.len(), |it| at + it);
+        Some(&text[seen.clone()])
+    })
 }
 
 /// Returns the parts of an image's name that are all in upper case, as in `REGISTRY/web:1`.
@@ -222,8 +250,9 @@ fn placeholder_names(image: &str) -> impl Iterator<Item = &str> {
 /// Returns the keys that contain a variable, which only a template can replace.
 pub(super) fn variable_keys(text: &str) -> impl Iterator<Item = &str> {
     let lines = text.lines().filter(|it| it.contains('$')).map(str::trim);
-    let keys =
-        lines.filter_map(|it| it.split_once(": ").map(|it| it.0).or_else(|| it.strip_suffix(':')));
+    let keys = lines.filter_map(|line| {
+        line.split_once(": ").map(|(key, _)| key).or_else(|| line.strip_suffix(':'))
+    });
     keys.filter(|it| it.contains('$') && !it.contains([' ', '#']))
         .map(|it| it.trim_matches(['"', '\'']))
 }

@@ -17,6 +17,7 @@
 mod absent;
 mod builds;
 mod conflicts;
+mod debug_log;
 mod declared;
 mod deployment;
 mod doubt;
@@ -78,6 +79,7 @@ pub(crate) use overview::{DeployGap, Overview};
 pub(crate) use purpose::is_retired;
 pub(crate) use resolve::is_template;
 pub(crate) use route::{Route, Site};
+pub(crate) use script::make::Rule as Recipe;
 pub(crate) use script::{mentions_deploy, mentions_rollout, recipes};
 pub(crate) use settings::Configuration;
 pub use settings::{NAME, SettingsCache, SettingsFile, Unreadable, is_repository};
@@ -126,39 +128,31 @@ struct Discovery {
 
 /// Finds the stacks of a tree. Where the `declarations` are complete, the `declared` stacks replace all others.
 fn discover(tree: &Tree, declarations: &Declarations, declared: Vec<Discovered>) -> Discovery {
+    let needs_scripts = !declarations.are_complete_at("");
     let ClassifiedFiles { stack_files, stack_texts, scripts, possible_callers, set_aside, tools } =
-        read::read(tree, !declarations.are_complete_at(""));
+        read::read(tree, needs_scripts);
+    let all_scripts: Vec<&Script> = scripts.iter().chain(&possible_callers).collect();
     let mut world = World::new(tree, stack_files, callable_scripts(&scripts, &possible_callers));
     world.stack_texts = stack_texts;
 
     let facts = interpret_scripts(&world, &scripts, &possible_callers);
 
     let steps = steps::UnreadSteps::of(&world, &facts);
-    let (commands, missing_bases, mut given_up, mut unresolved) =
-        resolve_deploys(&world, &facts, &steps);
-    given_up.extend(facts.given_up.iter().cloned());
-    given_up.retain(|it| !declarations.are_complete_at(&it.path));
-    unresolved.retain(|it| !declarations.are_complete_at(&it.path));
+    let Resolution { candidates, missing_bases, given_up, unresolved } =
+        resolve_deploys(&world, &facts, &steps, declarations);
 
-    let all_scripts: Vec<&Script> = scripts.iter().chain(&possible_callers).collect();
-    let (mut context, mut left_out) = Default::default();
-    let mut stacks = evidence::choose(&mut world, commands, |world, chosen| {
-        // The context covers the whole repository, so that the guess for a file does not depend on
-        // which directories were requested.
-        context = repository_context(world, &facts, &all_scripts, chosen);
-        keep_requested(world, chosen);
-        let guessed;
-        (guessed, left_out) = guess_stacks(world, &context, chosen, &missing_bases, set_aside);
-        guessed.into_iter().map(|it| with_comment(world, it)).collect()
-    });
-
+    let Choice { mut stacks, mut left_out, context } =
+        choose_stacks(&mut world, &facts, &all_scripts, candidates, &missing_bases, set_aside);
     steps.add_to_guesses(&unresolved, &mut stacks);
     left_out.extend(refuted::take(&world, &context, &mut stacks));
+
+    // The declared files can be outside the requested directories, where files were only skimmed.
     if !tree.asked.is_empty() {
         world.read_all(declared.iter().flat_map(|it| &it.stack.files));
     }
     listed::replace_discovered(declarations, declared, &mut stacks, &mut left_out);
     left_out.sort_by(|a, b| a.path.cmp(&b.path));
+
     complete_stacks(&world, &facts, &tools, &context, &mut stacks);
 
     conflicts::record(tree, &all_scripts, &mut stacks);
@@ -179,13 +173,17 @@ fn discover(tree: &Tree, declarations: &Declarations, declared: Vec<Discovered>)
     let possibly_deployed = surroundings.possibly_deployed(&left_out);
 
     let nodes = role::NodesByEnvironment::new(&world, &all_scripts, &context);
-    let scripts =
-        scripts.into_iter().chain(possible_callers).filter(|it| it.kind != Kind::Document);
-    let scripts = scripts.map(|it| (it.path, it.text)).collect();
+    let scripts = script_texts(scripts.into_iter().chain(possible_callers)).collect();
     let overview =
         Overview { files: tree.files.clone(), scripts, purposes: context.purposes, gaps };
     let absent = absent::find(&world, &facts, &stacks);
+
     Discovery { stacks, left_out, possibly_deployed, nodes, given_up, absent, overview }
+}
+
+/// Returns the path and the text of each script that is not a document.
+fn script_texts(scripts: impl Iterator<Item = Script>) -> impl Iterator<Item = (String, String)> {
+    scripts.filter(|it| it.kind != Kind::Document).map(|it| (it.path, it.text))
 }
 
 /// Returns the contents of the shell scripts and Makefiles that deploy, remove or edit a stack, build an image,
@@ -206,11 +204,15 @@ fn with_callers<'a>(
     all: impl Iterator<Item = &'a Script>,
     is_wanted: fn(&str) -> bool,
 ) -> Vec<&'a Script> {
+    /// The longest chain of calls, in scripts.
+    const MAX_CHAIN: usize = 3;
+
     let (mut added, mut rest): (Vec<_>, Vec<_>) = all
         .filter(|it| matches!(it.kind, Kind::Shell | Kind::Make))
         .partition(|it| is_wanted(&it.text));
+
     let mut found = Vec::new();
-    for _ in 0..3 {
+    for _ in 0..MAX_CHAIN {
         found.extend(&added);
         let names: BTreeSet<&str> = added.iter().map(|it| script::command_name(&it.path)).collect();
         (added, rest) =
@@ -226,63 +228,121 @@ fn interpret_scripts(
     scripts: &[Script],
     possible_callers: &[Script],
 ) -> std::rc::Rc<ScriptFacts> {
-    let is_caller = |it: &&Script| {
-        script::starts(world, &it.text)
-            || script::may_write(world, &it.text)
-            || it.path == script::gitlab::PIPELINE && it.text.contains("include")
+    let is_caller = |script: &&Script| {
+        script::starts(world, &script.text)
+            || script::may_write(world, &script.text)
+            || script.path == script::gitlab::PIPELINE && script.text.contains("include")
     };
     let all = scripts.iter().chain(possible_callers.iter().filter(is_caller));
+
     // A file that a pipeline includes is read as a part of it.
     let included = script::gitlab::included_files(world);
     let all = all.filter(|it| !purpose::is_test(&it.path) && !included.contains(&it.path));
+
     let callable =
         scripts.iter().chain(possible_callers).filter(|it| world.scripts.contains_key(&it.path));
     let deploying = with_callers(callable, script::mentions_deploy);
     let commands: BTreeSet<&str> =
         deploying.iter().map(|it| script::command_name(&it.path)).collect();
-    followed::follow(world, &all.collect::<Vec<_>>(), |it| {
-        script::mentions_deploy(&it.text)
-            || commands.iter().any(|command| script::calls(&it.text, command))
+    let may_deploy = |script: &Script| {
+        script::mentions_deploy(&script.text)
+            || commands.iter().any(|command| script::calls(&script.text, command))
             // A pipeline can also deploy through an action or a file that it includes.
-            || it.kind == Kind::Yaml
-    })
+            || script.kind == Kind::Yaml
+    };
+
+    followed::follow(world, &all.collect::<Vec<_>>(), may_deploy)
 }
 
 /// Maps each file that cannot be checked to the missing or generated file that it is deployed with.
 type MissingBases = BTreeMap<String, String>;
 
-/// Resolves the deploy commands to candidates for stacks. Also returns the commands that lead to no file, and all
-/// that lead to no stack.
+/// The result of looking for the files of all deploy commands.
+struct Resolution<'f> {
+    candidates: Vec<Discovered>,
+    missing_bases: MissingBases,
+    /// The commands that lead to no file, and the scripts that were not followed.
+    given_up: Vec<GivenUp>,
+    /// The commands that lead to no stack.
+    unresolved: Vec<&'f DeployCommand>,
+}
+
+/// Resolves the deploy commands to candidates for stacks.
 fn resolve_deploys<'f>(
     world: &World,
     facts: &'f ScriptFacts,
     steps: &steps::UnreadSteps,
-) -> (Vec<Discovered>, MissingBases, Vec<GivenUp>, Vec<&'f DeployCommand>) {
-    let mut gaps = Vec::new();
-    let mut stacks = Vec::new();
+    declarations: &Declarations,
+) -> Resolution<'f> {
+    let mut candidates = Vec::new();
     let mut missing_bases = MissingBases::new();
-    // A command can be reached in several ways.
+    let mut unresolved = Vec::new();
     let mut is_lost = BTreeMap::new();
+
     for deploy in &facts.deploys {
         let resolved = resolve::resolve(world, facts, steps, deploy);
-        let has_files = !resolved.deployments.is_empty()
-            || resolved.incomplete.iter().any(|it| !it.0.is_empty());
-        *is_lost.entry((&deploy.path, deploy.line)).or_insert(true) &=
-            !has_files && deploy.evidence == Evidence::Deployed;
-        if deploy.evidence == Evidence::Deployed && resolved.deployments.is_empty() {
-            gaps.push(deploy);
+        let is_unresolved =
+            deploy.evidence == Evidence::Deployed && resolved.deployments.is_empty();
+        if is_unresolved {
+            unresolved.push(deploy);
         }
-        stacks.extend(resolved.deployments);
+
+        // A command can be reached in several ways. It is lost only if none leads to a file.
+        let has_no_file = resolved.incomplete.iter().all(|(files, _)| files.is_empty());
+        *is_lost.entry((&deploy.path, deploy.line)).or_insert(true) &= is_unresolved && has_no_file;
+
+        candidates.extend(resolved.deployments);
         for (files, missing) in resolved.incomplete {
             missing_bases.extend(files.into_iter().map(|it| (it, missing.clone())));
         }
     }
-    let given_up = is_lost.into_iter().filter(|it| it.1).map(|((path, line), _)| GivenUp {
+
+    is_lost.retain(|_, is_lost| *is_lost);
+    let lost = is_lost.into_keys().map(|(path, line)| GivenUp {
         path: path.clone(),
         line: Some(line),
         reason: "the file that it deploys was not found",
     });
-    (stacks, missing_bases, given_up.collect(), gaps)
+    let mut given_up: Vec<_> = lost.chain(facts.given_up.iter().cloned()).collect();
+
+    // If the settings list all stacks, a command that was not followed cannot hide one.
+    given_up.retain(|it| !declarations.are_complete_at(&it.path));
+    unresolved.retain(|it| !declarations.are_complete_at(&it.path));
+
+    Resolution { candidates, missing_bases, given_up, unresolved }
+}
+
+/// The stacks, the files that belong to none, and the facts that decided between them.
+struct Choice {
+    stacks: Vec<Discovered>,
+    left_out: Vec<LeftOut>,
+    context: RepositoryContext,
+}
+
+/// Chooses among the `candidates` from deploy commands, and judges the other files by their looks.
+fn choose_stacks(
+    world: &mut World,
+    facts: &ScriptFacts,
+    scripts: &[&Script],
+    candidates: Vec<Discovered>,
+    missing_bases: &MissingBases,
+    set_aside: Vec<LeftOut>,
+) -> Choice {
+    let mut stacks = evidence::choose(world, candidates);
+
+    // The context covers the whole repository, so that the guess for a file does not depend on
+    // which directories were requested.
+    let context = repository_context(world, facts, scripts, &stacks);
+    keep_requested(world, &mut stacks);
+
+    let (guessed, left_out) = guess_stacks(world, &context, &stacks, missing_bases, set_aside);
+    let guessed = guessed.into_iter().map(|it| with_comment(world, it)).collect();
+    evidence::add(world, &mut stacks, guessed);
+
+    stacks.sort_by(|Discovered { stack: a, .. }, Discovered { stack: b, .. }| {
+        (&a.files, &a.name, &a.env_files).cmp(&(&b.files, &b.name, &b.env_files))
+    });
+    Choice { stacks, left_out, context }
 }
 
 /// Collects the facts about the repository that the heuristics need.
@@ -367,22 +427,25 @@ fn guess_stacks(
         .filter(|(path, file)| !file.has_services && heuristics::is_called_stack(path))
         .map(|(path, _)| LeftOut { path: path.clone(), reason: Reason::NoServices });
     left_out.extend(only_resources);
+
     (stacks, left_out)
 }
 
 /// Returns the candidate for files that resemble a stack. A comment in them may describe their deploy.
 fn with_comment(world: &World, stack: Deployment) -> Discovered {
     let mut found = Discovered::from(stack);
-    let last = found.stack.files.last().and_then(|it| Some((it, world.stack_files.get(it)?)));
-    let comments = last.iter().flat_map(|(file, it)| it.comments.iter().map(move |it| (file, it)));
-    let mut own =
-        comments.filter(|(file, it)| it.files.iter().any(|it| path::name(it) == path::name(file)));
-    if let Some((_, comment)) = own.next() {
-        (found.facts.evidence, found.facts.comment) = (Evidence::Described, Some(comment.line));
+    let Some(file) = found.stack.files.last() else { return found };
+    let Some(summary) = world.stack_files.get(file) else { return found };
+
+    let is_this_file = |named: &String| path::name(named) == path::name(file);
+    if let Some(comment) = summary.comments.iter().find(|it| it.files.iter().any(is_this_file)) {
+        found.facts.evidence = Evidence::Described;
+        found.facts.comment = Some(comment.line);
+
         // A name that Docker would refuse is a slip in the comment, and no fault of the stack.
         let is_valid =
-            |it: &String| it.chars().all(|it| it.is_ascii_alphanumeric() || "-_".contains(it));
-        found.stack.name = Some(comment.name.clone()).filter(is_valid);
+            comment.name.chars().all(|it| it.is_ascii_alphanumeric() || "-_".contains(it));
+        found.stack.name = is_valid.then(|| comment.name.clone());
     }
     found
 }
@@ -399,11 +462,13 @@ fn complete_stacks(
     let with_examples = gather::with_examples(world.tree);
     let source_code = (!facts.builds.is_empty())
         .then(|| Arc::new(SourceCode::among(&world.tree.root, &world.tree.files)));
+
     for Discovered { stack, facts: own, .. } in stacks {
         own.method.source_code.clone_from(&source_code);
         own.method.builds = facts.builds.of_stack(own);
         gather::complete(world, facts, &own.method, &with_examples, stack);
         own.method.compose_use = heuristics::compose_use(stack, context);
+
         let from_contents = || stack.files.iter().find_map(|file| tools.get(file).copied());
         own.method.tool = own.method.tool.or_else(from_contents);
     }

@@ -21,10 +21,11 @@ use crate::repository::discovery::settings::{
 };
 use crate::repository::discovery::words::GENERIC;
 use crate::repository::discovery::{
-    DeployFacts, DeployId, Deployment, Evidence, LeftOut, Overview, Reason, Tree, discover,
-    forgotten, label, listed, name_of,
+    DeployFacts, DeployId, Deployment, Evidence, LeftOut, Overview, Reason, Tree, debug_log,
+    discover, forgotten, label, listed, name_of, path,
 };
 use crate::repository::disk::{base, below, clean, is_tidy, stack_name};
+use crate::repository::phase::Phase;
 
 /// The stacks of a repository, both discovered and listed in the settings.
 #[derive(Debug, Default)]
@@ -73,24 +74,26 @@ pub(super) fn relative_to(root: &Path, path: &Path) -> String {
 /// Names unnamed stacks after their files if several share a directory. They would otherwise all
 /// get the directory's name.
 fn name_siblings(stacks: &mut [Deployment]) {
-    let folder = |it: &Deployment| {
-        let first = it.files.first();
-        first.map(|it| it.rsplit_once('/').map_or("", |it| it.0).to_owned()).unwrap_or_default()
-    };
+    let folder =
+        |stack: &Deployment| stack.files.first().map_or("", |it| path::folder(it)).to_owned();
     let mut counts: FxHashMap<String, usize> = FxHashMap::default();
-    for it in stacks.iter().filter(|it| it.name.is_none()) {
-        *counts.entry(folder(it)).or_default() += 1;
+    for stack in stacks.iter().filter(|it| it.name.is_none()) {
+        *counts.entry(folder(stack)).or_default() += 1;
     }
-    let nameless = stacks.iter_mut().filter(|it| it.name.is_none());
-    for it in nameless.filter(|it| counts.get(&folder(it)).is_some_and(|it| *it > 1)) {
-        let file = it.files.last().and_then(|it| it.rsplit('/').next()).unwrap_or_default();
-        let stem = file.rsplit_once('.').map_or(file, |it| it.0);
-        let part = |it: &&str| !GENERIC.contains(it);
-        let words: Vec<_> = stem.split(['.', '-']).filter(part).collect();
-        if !words.is_empty() {
-            it.name = Some(stack_name(Path::new(&words.join("-"))));
+
+    for stack in stacks.iter_mut().filter(|it| it.name.is_none()) {
+        if counts.get(&folder(stack)).is_some_and(|count| *count > 1) {
+            stack.name = stack.files.last().and_then(|it| name_after_file(it));
         }
     }
+}
+
+/// Returns a stack name from the name of a file, or `None` if that has only generic words.
+fn name_after_file(file: &str) -> Option<String> {
+    let name = path::name(file);
+    let stem = name.rsplit_once('.').map_or(name, |(stem, _)| stem);
+    let words: Vec<_> = stem.split(['.', '-']).filter(|it| !GENERIC.contains(it)).collect();
+    (!words.is_empty()).then(|| stack_name(Path::new(&words.join("-"))))
 }
 
 impl Project {
@@ -117,6 +120,9 @@ impl Project {
         mut settings: SettingsCache,
         later: Option<&Self>,
     ) -> Result<Self, Failure> {
+        let _phase = Phase::start("discovery");
+
+        // The entries of a complete list replace discovery. The others describe stacks that it finds.
         let declarations =
             Declarations::read(tree, &mut settings, later.map(|it| &it.declarations))?;
         let (declared, entries): (Vec<_>, Vec<_>) = declarations
@@ -143,29 +149,26 @@ impl Project {
 
         let (mut named, unlisted) = listed::describe(tree, &entries, &found);
         named.extend(declared);
-        project.add_discovered(found, &named, &unlisted, tree);
-        project.facts.splice(0..0, named.iter().map(|it| it.facts.clone()));
-        project.stacks.splice(0..0, named.into_iter().map(|it| it.stack));
+        project.add_discovered(found, &named, &unlisted);
+        project.prepend_listed(named);
+        project.add_included(tree);
 
         name_siblings(&mut project.stacks);
         forgotten::record_environments(tree, &project.stacks, &mut project.facts);
         label::identify(&project.root, &project.stacks, &mut project.facts);
-        for (at, stack) in project.stacks.iter().enumerate() {
-            for file in stack.files.iter().collect::<BTreeSet<_>>() {
-                project.by_file.entry(file.clone()).or_default().push(at);
-            }
-        }
+        project.index_by_file();
+
+        debug_log::decisions(tree, &project, &project.facts);
         Ok(project)
     }
 
-    /// Adds the discovered stacks that the settings neither list nor exclude, and then the files
-    /// that the settings include. `unlisted` has the indexes of deploys that only resemble an entry.
+    /// Adds the discovered stacks that the settings neither list nor exclude. `unlisted` has the
+    /// indexes of deploys that only resemble an entry.
     fn add_discovered(
         &mut self,
         found: Vec<Discovered>,
         named: &[Discovered],
         unlisted: &BTreeSet<usize>,
-        tree: &Tree,
     ) {
         let taken: BTreeSet<&String> = named.iter().flat_map(|it| &it.stack.files).collect();
         self.left_out.retain(|it| !taken.contains(&it.path));
@@ -174,17 +177,19 @@ impl Project {
                 file.reason = Reason::Excluded;
             }
         }
+
         for (at, Discovered { stack, facts, .. }) in found.into_iter().enumerate() {
             // An entry hides no deploy of its files under another name.
             let is_other = facts.evidence == Evidence::Deployed
                 && stack.name.is_some()
                 && named.iter().all(|it| it.stack.name != stack.name);
-            if !is_other
+            let is_listed = !is_other
                 && !unlisted.contains(&at)
-                && stack.files.iter().all(|file| taken.contains(file))
-            {
+                && stack.files.iter().all(|file| taken.contains(file));
+            if is_listed {
                 continue;
             }
+
             if stack.files.iter().any(|file| self.declarations.exclude(file)) {
                 let left = |path: &String| LeftOut { path: path.clone(), reason: Reason::Excluded };
                 self.left_out.extend(stack.files.iter().map(left));
@@ -193,16 +198,33 @@ impl Project {
                 self.facts.push(facts);
             }
         }
+    }
 
-        let known: FxHashSet<&String> =
-            taken.into_iter().chain(self.stacks.iter().flat_map(|it| &it.files)).collect();
+    /// Puts the stacks that the settings list before all others.
+    fn prepend_listed(&mut self, named: Vec<Discovered>) {
+        self.facts.splice(0..0, named.iter().map(|it| it.facts.clone()));
+        self.stacks.splice(0..0, named.into_iter().map(|it| it.stack));
+    }
+
+    /// Adds a stack for each file that the settings include, and that no stack has yet.
+    fn add_included(&mut self, tree: &Tree) {
+        let known: FxHashSet<&String> = self.stacks.iter().flat_map(|it| &it.files).collect();
         let wanted =
             tree.files.iter().filter(|it| self.declarations.include(it) && !known.contains(it));
         let wanted: Vec<String> = wanted.cloned().collect();
+
         self.left_out.retain(|it| !wanted.contains(&it.path));
         let alone = |it: String| Deployment { files: vec![it], ..Deployment::default() };
         self.stacks.extend(wanted.into_iter().map(alone));
         self.facts.resize_with(self.stacks.len(), DeployFacts::default);
+    }
+
+    fn index_by_file(&mut self) {
+        for (at, stack) in self.stacks.iter().enumerate() {
+            for file in stack.files.iter().collect::<BTreeSet<_>>() {
+                self.by_file.entry(file.clone()).or_default().push(at);
+            }
+        }
     }
 
     /// Returns the index of one of [`Self::stacks`]. For a copy, it is that of the first equal stack.

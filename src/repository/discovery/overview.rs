@@ -48,6 +48,7 @@ impl DeployGap {
         for it in &facts.made {
             made.entry(path::name(&it.file.path)).or_default().push(it);
         }
+
         for deploy in deploys {
             let gap = gaps.entry((&deploy.path, deploy.line, &deploy.files));
             gap.or_insert_with(|| Self::of(world, &made, deploy)).runs.insert(deploy.run.clone());
@@ -67,6 +68,7 @@ impl DeployGap {
                 Wanted::Exact(file) => reads.extend([file.clone()]),
             }
         }
+
         let mut seen = FxHashSet::default();
         while let Some(source) = pending.pop() {
             let written = placeholder::settled(&source.path).unwrap_or(source.path.as_str().into());
@@ -76,12 +78,14 @@ impl DeployGap {
                 let found = world.find(&source.folders, &source.path, Among::Files);
                 reads.extend(found.into_iter().map(|it| it.path));
             }
+
             if products.insert(name.to_owned()) {
                 let made = made.get(path::name(&source.path)).into_iter().flatten();
                 let made = made.filter(|it| is_specific || it.by == deploy.path);
                 pending.extend(made.flat_map(|it| &it.from.sources).filter(|it| seen.insert(*it)));
             }
         }
+
         products.retain(|name| is_specific(name) && reads.iter().all(|it| path::name(it) != name));
         Self {
             script: deploy.path.clone(),

@@ -28,6 +28,7 @@ pub(crate) fn join(folder: &str, path: &str) -> String {
     let start = if path.starts_with(['/', '~']) && !path.starts_with("~~") { "" } else { folder };
     let is_absolute = if start.is_empty() { path } else { start };
     let is_absolute = is_absolute.starts_with('/') && !is_absolute.starts_with(ROOT);
+
     let mut parts: Vec<&str> = Vec::new();
     for part in start.split('/').chain(path.split('/')) {
         match part {
@@ -38,6 +39,7 @@ pub(crate) fn join(folder: &str, path: &str) -> String {
             _ => parts.push(part),
         }
     }
+
     let joined = parts.join("/");
     if is_absolute { format!("/{joined}") } else { joined }
 }

@@ -12,10 +12,12 @@ const MAX_KEPT: usize = 256;
 pub(super) fn compiled(pattern: String, max_bytes: usize) -> Option<Arc<Regex>> {
     type Kept = FxHashMap<(String, usize), Option<Arc<Regex>>>;
     static KEPT: LazyLock<Mutex<Kept>> = LazyLock::new(Mutex::default);
+
     let mut kept = KEPT.lock().unwrap_or_else(PoisonError::into_inner);
     if kept.len() >= MAX_KEPT {
         kept.clear();
     }
+
     let compile = |(pattern, max_bytes): &(String, usize)| {
         RegexBuilder::new(pattern).size_limit(*max_bytes).build().ok().map(Arc::new)
     };

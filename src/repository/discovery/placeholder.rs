@@ -70,6 +70,7 @@ pub(super) fn parts(text: &str) -> Vec<Part<'_>> {
         if start > 0 {
             parts.push(Part::Known(&rest[..start]));
         }
+
         let kind = rest[start..].chars().next();
         let inner = &rest[start + VARIABLE.len_utf8()..];
         let end = inner.find(END).unwrap_or(inner.len());
@@ -87,6 +88,7 @@ pub(super) fn parts(text: &str) -> Vec<Part<'_>> {
         });
         rest = inner.get(end + END.len_utf8()..).unwrap_or_default();
     }
+
     if !rest.is_empty() {
         parts.push(Part::Known(rest));
     }
@@ -116,7 +118,7 @@ pub(super) fn bind(text: &str, values: &[(String, String)]) -> String {
     if values.is_empty() {
         return text.to_owned();
     }
-    resolve(text, |name| values.iter().find(|it| it.0 == name).map(|it| it.1.clone()))
+    resolve(text, |name| values.iter().find(|(key, _)| key == name).map(|(_, value)| value.clone()))
 }
 
 /// Replaces each variable for which `value` returns a result.
@@ -124,6 +126,7 @@ pub(super) fn resolve(text: &str, value: impl Fn(&str) -> Option<String>) -> Str
     if is_known(text) {
         return text.to_owned();
     }
+
     let pieces = parts(text).into_iter().map(|it| match it {
         Part::Known(it) => it.to_owned(),
         Part::Variable(name, default) => {

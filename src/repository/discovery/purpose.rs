@@ -122,6 +122,7 @@ impl Purposes {
             if facts.evidence != Evidence::Deployed || is_fixture {
                 continue;
             }
+
             let destinations: Vec<_> = facts.routes.iter().filter_map(Route::destination).collect();
             for name in
                 stack.name.iter().chain(&destinations).chain(&stack.files).chain(&stack.env_files)
@@ -140,10 +141,10 @@ impl Purposes {
     /// Notes the environments in the name of a deployed stack, or of one of its files or destinations.
     fn add_name(&mut self, name: &str) {
         // `example` is in too many addresses, and `tests` is always a suite.
-        let is_environment = |it: &String| {
-            (stage(it).is_some() || means(it, Meaning::Local))
-                && !means(it, Meaning::SampleFile)
-                && it != "tests"
+        let is_environment = |word: &String| {
+            (stage(word).is_some() || means(word, Meaning::Local))
+                && !means(word, Meaning::SampleFile)
+                && word != "tests"
         };
         self.deployed.extend(words(name).into_iter().filter(is_environment));
     }
@@ -156,6 +157,7 @@ impl Purposes {
         let lines = text.lines().filter(|it| !it.trim_start().starts_with('#'));
         let words = lines
             .flat_map(|line| line.split(|it: char| it.is_whitespace() || ":=\"'[".contains(it)));
+
         let mut is_selected = false;
         // GitHub and GitLab can have the key `name` below `environment`.
         for word in words.filter(|it| !matches!(*it, "" | "name")) {

@@ -13,16 +13,19 @@ use crate::deployers::{DOKPLOY_NETWORK, Tool};
 use crate::repository::discovery::builds::mentions_build;
 use crate::repository::discovery::deployment::{LeftOut, Reason};
 use crate::repository::discovery::kind::{Kind, kind};
-use crate::repository::discovery::path;
 use crate::repository::discovery::purpose::Purposes;
 use crate::repository::discovery::script::budget::MAX_SCRIPT;
 use crate::repository::discovery::script::{self, Script, read_script};
 use crate::repository::discovery::skipped::{is_stack_template, may_be_template};
 use crate::repository::discovery::stack_file::{StackFile, resembles_stack};
 use crate::repository::discovery::tree::Tree;
+use crate::repository::discovery::{debug_log, path};
 use crate::repository::disk::discover;
 
 const THREADS: usize = 4;
+
+/// The number of files that make a thread worth starting.
+const MIN_FILES_PER_THREAD: usize = 200;
 
 #[derive(Debug, Default)]
 pub(super) struct ClassifiedFiles {
@@ -45,34 +48,23 @@ pub(super) fn read(tree: &Tree, needs_scripts: bool) -> ClassifiedFiles {
     let mut wanted: Vec<(&String, Kind)> = Vec::new();
     for path in &tree.files {
         match kind(path) {
-            Some(kind) if needs_scripts || kind == Kind::Yaml => wanted.push((path, kind)),
+            Some(kind) if needs_scripts || kind == Kind::Yaml => {
+                debug_log::reads(path);
+                wanted.push((path, kind));
+            }
             Some(_) => {}
             None => files.set_aside.extend(template(tree, path)),
         }
     }
 
-    let size = wanted.len().div_ceil(THREADS).max(200);
-    let all = |part: &[(&String, Kind)]| -> Vec<_> {
-        part.iter().map(|it| classify(tree, it.0, it.1)).collect()
-    };
-    let parts: Vec<_> = if wanted.len() <= size {
-        vec![all(&wanted)]
-    } else {
-        thread::scope(|scope| {
-            let parts: Vec<_> =
-                wanted.chunks(size).map(|part| scope.spawn(move || all(part))).collect();
-            parts.into_iter().filter_map(|it| it.join().ok()).collect()
-        })
-    };
-
-    for (path, class) in parts.into_iter().flatten().flatten() {
+    for (path, class) in classify_all(tree, &wanted) {
         match class {
-            FileClass::StackFile(it, text) => {
-                files
-                    .tools
-                    .extend(text.as_deref().and_then(deploy_tool).map(|it| (path.clone(), it)));
-                files.stack_texts.extend(text.map(|it| (path.clone(), it)));
-                files.stack_files.insert(path, it);
+            FileClass::StackFile(summary, text) => {
+                if let Some(text) = text {
+                    files.tools.extend(deploy_tool(&text).map(|tool| (path.clone(), tool)));
+                    files.stack_texts.insert(path.clone(), text);
+                }
+                files.stack_files.insert(path, summary);
             }
             FileClass::Script(_) | FileClass::PossibleCaller(_) if !needs_scripts => {}
             FileClass::Script(it) => files.scripts.push(it),
@@ -83,6 +75,26 @@ pub(super) fn read(tree: &Tree, needs_scripts: bool) -> ClassifiedFiles {
         }
     }
     files
+}
+
+/// Returns the path and the class of each relevant file, in the given order.
+fn classify_all(tree: &Tree, files: &[(&String, Kind)]) -> Vec<(String, FileClass)> {
+    let classify_part = |part: &[(&String, Kind)]| -> Vec<_> {
+        part.iter()
+            .filter_map(|&(path, kind)| classify(tree, path, kind).map(|it| (path.clone(), it)))
+            .collect()
+    };
+
+    let size = files.len().div_ceil(THREADS).max(MIN_FILES_PER_THREAD);
+    if files.len() <= size {
+        return classify_part(files);
+    }
+
+    thread::scope(|scope| {
+        let threads: Vec<_> =
+            files.chunks(size).map(|part| scope.spawn(move || classify_part(part))).collect();
+        threads.into_iter().filter_map(|it| it.join().ok()).flatten().collect()
+    })
 }
 
 /// Returns a file of no known kind as skipped, if it is the template of a stack.
@@ -100,61 +112,85 @@ enum FileClass {
     NoServices,
 }
 
-fn classify(tree: &Tree, path: &str, kind: Kind) -> Option<(String, FileClass)> {
+/// Reads a file. Returns `None` if it is unreadable, or has nothing to do with a deploy.
+fn classify(tree: &Tree, path: &str, kind: Kind) -> Option<FileClass> {
+    let named = discover::kind_of(path::name(path).as_ref());
+    let is_called_stack = named == Some(discover::Kind::Stack);
+
     // A large file is read only if its name shows that it is a script or a stack file.
     let is_script = matches!(kind, Kind::Make | Kind::Just)
         || kind == Kind::Shell && path::name(path).contains('.');
-    let named = discover::kind_of(path::name(path).as_ref());
-    let size = if is_script { 0 } else { tree.texts.size(&tree.path(path)).unwrap_or(0) };
-    if size > MAX_SCRIPT as u64 {
-        let stack_file = named.and_then(|_| StackFile::read(&tree.text_to_guess(path)?));
-        let is_stack = named == Some(discover::Kind::Stack);
-        let stack_file = stack_file.or_else(|| is_stack.then(StackFile::broken))?;
-        return Some((path.to_owned(), FileClass::StackFile(stack_file, None)));
+    if !is_script && tree.texts.size(&tree.path(path)).is_ok_and(|it| it > MAX_SCRIPT as u64) {
+        return large_stack_file(tree, path, named?).map(|it| FileClass::StackFile(it, None));
     }
-    let exact = (kind == Kind::Yaml).then(|| tree.text(path)).flatten();
+
+    let exact = if kind == Kind::Yaml { tree.text(path) } else { None };
     let text = exact.or_else(|| read_script(tree, path))?;
-    if kind == Kind::Yaml {
-        let glanced = (!tree.is_asked(path)).then(|| StackFile::glance(&text)).flatten();
-        let read = glanced
-            .map(|it| (it, text.as_str().into()))
-            .or_else(|| summary(tree.path(path), &text));
-        if let Some((stack_file, text)) = read {
-            return Some((path.to_owned(), FileClass::StackFile(stack_file, Some(text))));
-        }
-        if (resembles_stack(path, &text) || named.is_some() && text.contains("deploy:"))
-            && !script::lists(path, kind, &text)
-            && StackFile::hides_services(&text)
-        {
-            return Some((path.to_owned(), FileClass::StackFile(StackFile::broken(), None)));
-        }
+    if kind == Kind::Yaml
+        && let Some(class) = as_stack_file(tree, path, &text, named.is_some())
+    {
+        return Some(class);
     }
-    let mentions_deploy = script::mentions_deploy(&text)
-        || script::lists(path, kind, &text)
-        || matches!(kind, Kind::Shell | Kind::Make | Kind::Yaml) && mentions_build(&text)
-        || kind != Kind::Document && memmem::find(text.as_bytes(), b"swarm join").is_some()
-        // Compose commands matter too: a file that Compose starts is not a stack, but one that it
-        // renders may be.
-        || !matches!(kind, Kind::Document | Kind::Data) && memmem::find(text.as_bytes(), b"compose").is_some();
-    let is_called_stack = named == Some(discover::Kind::Stack);
-    let may_start = match kind {
+
+    let script = Script { path: path.to_owned(), kind, text };
+    let is_relevant = has_relevant_command(&script);
+    if !is_relevant && may_be_caller(&script, is_called_stack) {
+        Some(FileClass::PossibleCaller(script))
+    } else if is_called_stack && StackFile::is_meant(&script.text) {
+        Some(FileClass::StackFile(StackFile::broken(), None))
+    } else if is_relevant {
+        Some(FileClass::Script(script))
+    } else {
+        is_called_stack.then_some(FileClass::NoServices)
+    }
+}
+
+/// Summarizes a large file. One that is `named` like a stack counts even if it cannot be read.
+fn large_stack_file(tree: &Tree, path: &str, named: discover::Kind) -> Option<StackFile> {
+    let summary = tree.text_to_guess(path).and_then(|text| StackFile::read(&text));
+    summary.or_else(|| (named == discover::Kind::Stack).then(StackFile::broken))
+}
+
+/// Classifies a YAML file that has services, even if a mistake hides them.
+fn as_stack_file(tree: &Tree, path: &str, text: &str, has_usual_name: bool) -> Option<FileClass> {
+    if !tree.is_asked(path)
+        && let Some(skimmed) = StackFile::glance(text)
+    {
+        return Some(FileClass::StackFile(skimmed, Some(text.into())));
+    }
+    if let Some((stack_file, text)) = summary(tree.path(path), text) {
+        return Some(FileClass::StackFile(stack_file, Some(text)));
+    }
+
+    let looks_like_stack =
+        resembles_stack(path, text) || has_usual_name && text.contains("deploy:");
+    let is_broken = looks_like_stack
+        && !script::lists(path, Kind::Yaml, text)
+        && StackFile::hides_services(text);
+    is_broken.then(|| FileClass::StackFile(StackFile::broken(), None))
+}
+
+/// Whether a script mentions a deploy, a build, a node that joins, or Compose.
+///
+/// A file that Compose starts is not a stack, but one that it renders might be.
+fn has_relevant_command(Script { path, kind, text }: &Script) -> bool {
+    let has = |word: &str| memmem::find(text.as_bytes(), word.as_bytes()).is_some();
+
+    script::mentions_deploy(text)
+        || script::lists(path, *kind, text)
+        || matches!(kind, Kind::Shell | Kind::Make | Kind::Yaml) && mentions_build(text)
+        || *kind != Kind::Document && has("swarm join")
+        || !matches!(kind, Kind::Document | Kind::Data) && has("compose")
+}
+
+/// Whether a file might call a script that deploys, or write one of its files.
+fn may_be_caller(Script { path, kind, text }: &Script, is_called_stack: bool) -> bool {
+    match kind {
         Kind::Yaml => path.starts_with('.') || text.contains(" dest:") && !is_called_stack,
         Kind::Document => path::name(path).to_lowercase().starts_with("readme"),
         Kind::Shell | Kind::Make | Kind::Just => true,
         Kind::Terraform | Kind::Code | Kind::Data => false,
-    };
-    if !mentions_deploy && may_start {
-        let script = Script { path: path.to_owned(), kind, text };
-        return Some((path.to_owned(), FileClass::PossibleCaller(script)));
     }
-    if is_called_stack && StackFile::is_meant(&text) {
-        return Some((path.to_owned(), FileClass::StackFile(StackFile::broken(), None)));
-    }
-    if !mentions_deploy {
-        return is_called_stack.then(|| (path.to_owned(), FileClass::NoServices));
-    }
-    let script = Script { path: path.to_owned(), kind, text };
-    Some((path.to_owned(), FileClass::Script(script)))
 }
 
 /// The most stack files whose summaries are kept.
@@ -166,9 +202,11 @@ fn summary(path: PathBuf, text: &str) -> Option<(StackFile, Arc<str>)> {
     type Kept = FxHashMap<OsString, (StackFile, Arc<str>)>;
     static KEPT: LazyLock<Mutex<Kept>> = LazyLock::new(Mutex::default);
     let kept = || KEPT.lock().unwrap_or_else(PoisonError::into_inner);
-    if let Some(known) = kept().get(path.as_os_str()).filter(|it| *it.1 == *text) {
+
+    if let Some(known) = kept().get(path.as_os_str()).filter(|(_, old)| **old == *text) {
         return Some(known.clone());
     }
+
     let read = (StackFile::read(text)?, text.into());
     let mut kept = kept();
     if kept.len() >= MAX_KEPT {

@@ -1,7 +1,6 @@
 //! Resolves the paths in a deploy command to files in the repository.
 
 use rustc_hash::FxHashSet;
-use std::collections::BTreeSet;
 use std::rc::Rc;
 use std::sync::Arc;
 use swarm_plan_core::stack::environment::Given;
@@ -80,13 +79,14 @@ pub(super) fn resolve(
         readings = reader.wanted(readings, wanted, 0);
         readings.truncate(MAX_COMBINATIONS);
     }
+
     let mut resolved = Resolved::default();
-    for it in readings {
-        let lacks_base = it.is_unusable || reader.lacks_images(&it.files);
-        if let Some(missing) = it.missing.clone().filter(|_| lacks_base) {
-            resolved.incomplete.push((it.files, missing));
-        } else if let Some(evidence) = reader.evidence(&it) {
-            resolved.deployments.push(reader.deployment(it, evidence, steps));
+    for reading in readings {
+        let lacks_base = reading.is_unusable || reader.lacks_images(&reading.files);
+        if lacks_base && let Some(missing) = reading.missing.clone() {
+            resolved.incomplete.push((reading.files, missing));
+        } else if let Some(evidence) = reader.evidence(&reading) {
+            resolved.deployments.push(reader.deployment(reading, evidence, steps));
         }
     }
     resolved
@@ -99,55 +99,64 @@ struct Resolver<'r, 't> {
 }
 
 impl Resolver<'_, '_> {
+    /// Extends each of the `readings` with one file argument of the command.
     fn wanted(&self, readings: Vec<Reading>, wanted: &Wanted, depth: usize) -> Vec<Reading> {
-        let all = readings.into_iter().flat_map(|it| match wanted {
-            Wanted::File(source) => self.file(it, source, depth),
-            Wanted::Printed(output) => self.printed(it, output, depth),
+        let all = readings.into_iter().flat_map(|reading| match wanted {
+            Wanted::File(source) => self.file(reading, source, depth),
+            Wanted::Printed(output) => self.printed(reading, output, depth),
             Wanted::Exact(path) => {
-                let files = it.files.iter().chain([path]).cloned().collect();
-                vec![Reading { files, ..it }]
+                let files = reading.files.iter().chain([path]).cloned().collect();
+                vec![Reading { files, ..reading }]
             }
         });
         all.collect()
     }
 
+    /// Extends `reading` with each file that a path can mean, or records that the file is missing.
     fn file(&self, mut reading: Reading, source: &Source, depth: usize) -> Vec<Reading> {
         let wanted = placeholder::bind(&source.path, &reading.values);
+
         // A script can replace a file with one that it made from it.
         let is_new = depth < MAX_DEPTH && !reading.followed.contains(&wanted);
-        if let Some(made) = self.made(source, &wanted, true).filter(|_| is_new) {
+        if is_new && let Some(made) = self.made_by_own_script(source, &wanted) {
             reading.followed.push(wanted);
             return self.generated(&reading, made, depth + 1);
         }
+
         let found = self.stack_files(source, &wanted);
-        reading.is_elsewhere |= !found.is_empty()
-            && source
-                .folders
-                .first()
-                .is_some_and(|it| path::is_temporary(&path::join(it, &wanted)));
         if !found.is_empty() {
-            let all = found.into_iter().map(|file| {
-                let mut reading = reading.clone();
-                if self.world.stack_files.get(&file.path).is_some_and(|it| it.is_template) {
-                    reading.missing.get_or_insert_with(|| file.path.clone());
-                    reading.is_unusable = true;
-                }
-                reading.files.push(file.path);
-                reading.values.extend(file.values);
-                reading
-            });
-            return all.collect();
+            if let Some(folder) = source.folders.first() {
+                reading.is_elsewhere |= path::is_temporary(&path::join(folder, &wanted));
+            }
+            return found.into_iter().map(|file| self.with_file(reading.clone(), file)).collect();
         }
-        if let Some(made) = self.made(source, &wanted, false).filter(|_| depth < MAX_DEPTH) {
+
+        if depth < MAX_DEPTH
+            && let Some(made) = self.made_by_any_script(source, &wanted)
+        {
             let readings = self.generated(&reading, made, depth + 1);
-            // Treat the file as missing if none of its sources is known.
-            if readings.iter().any(|it| it.files != reading.files || it.missing != reading.missing)
-            {
+            let has_known_source = readings
+                .iter()
+                .any(|it| it.files != reading.files || it.missing != reading.missing);
+            if has_known_source {
                 return readings;
             }
         }
-        let is_unusable = reading.is_unusable || reading.files.is_empty();
-        vec![Reading { missing: reading.missing.clone().or(Some(wanted)), is_unusable, ..reading }]
+
+        reading.is_unusable |= reading.files.is_empty();
+        reading.missing.get_or_insert(wanted);
+        vec![reading]
+    }
+
+    /// Adds a file to a reading. A template counts as missing, because Docker gets another text.
+    fn with_file(&self, mut reading: Reading, file: Match) -> Reading {
+        if self.world.stack_files.get(&file.path).is_some_and(|it| it.is_template) {
+            reading.missing.get_or_insert_with(|| file.path.clone());
+            reading.is_unusable = true;
+        }
+        reading.files.push(file.path);
+        reading.values.extend(file.values);
+        reading
     }
 
     /// Returns the stack files that a path can refer to. A file at exactly this path counts even if
@@ -161,32 +170,36 @@ impl Resolver<'_, '_> {
         if is_arbitrary(wanted) {
             return Vec::new();
         }
+
         let mut found = self.find(source, wanted, Among::StackFiles);
         if let [only] = &found[..]
             && self.is_of_other_stack(source, wanted, &only.path)
         {
             return Vec::new();
         }
+
         // A path that is all unknown matches any file, so it is no evidence for one that Swarm
         // could not run.
         if placeholder::settled(wanted).is_none() && !is_specific(wanted) {
             found.retain(|it| !self.world.stack_files.get(&it.path).is_some_and(|it| it.builds));
         }
+
         // A variable in the path is unlikely to select a file that is retired, or only for development.
-        let is_deployable = |it: &Match| {
-            !heuristics::is_only_local(self.world, &it.path)
-                && (it.values.is_empty() || !is_retired(&it.path))
+        let is_deployable = |file: &Match| {
+            !heuristics::is_only_local(self.world, &file.path)
+                && (file.values.is_empty() || !is_retired(&file.path))
         };
         if found.iter().any(is_deployable) {
             found.retain(is_deployable);
         }
+
         if found.is_empty() { self.other(source, wanted) } else { found }
     }
 
     /// Returns whether a file only has the name of the one that a command deploys: it is retired, or is in a
     /// sibling of the directory that the command names, and the script does not copy it there.
     fn is_of_other_stack(&self, source: &Source, wanted: &str, file: &str) -> bool {
-        let full = path::join(source.folders.first().map_or("", |it| it), wanted);
+        let full = likely_path(source, wanted);
         let named = path::folder(&full);
         let own = path::folder(file);
         let is_literal = source.folders.iter().any(|it| path::join(it, wanted) == file);
@@ -197,6 +210,7 @@ impl Resolver<'_, '_> {
         {
             return false;
         }
+
         let parent = path::name(path::folder(own));
         let is_sibling = !parent.is_empty()
             && path::name(named) != path::name(own)
@@ -205,6 +219,7 @@ impl Resolver<'_, '_> {
             let script = self.world.tree.text(&self.deploy.path).unwrap_or_default();
             script.lines().flat_map(locate::copied_paths).any(|it| it.contains(path::name(own)))
         };
+
         (is_sibling || is_retired(file) && !is_retired(&full))
             && !self.deploy.path.starts_with(own)
             && !is_copied()
@@ -243,63 +258,63 @@ impl Resolver<'_, '_> {
         found
     }
 
-    /// Returns the command that writes a generated file. Searches the deploying
-    /// script if `is_same` is set, and otherwise all scripts by file name.
-    fn made(&self, source: &Source, wanted: &str, is_same: bool) -> Option<&Made> {
-        let from =
-            |it: &Source, path: &str| path::join(it.folders.first().map_or("", |it| it), path);
-        let target = from(source, wanted);
+    /// Returns the last command of the deploying script that generates a file from others.
+    fn made_by_own_script(&self, source: &Source, wanted: &str) -> Option<&Made> {
+        let target = likely_path(source, wanted);
+
+        // Joining paths is slow, and changes the last component only if that is empty, `.` or `..`.
+        let name = path::name(&target);
+        let may_be_target =
+            |it: &str| it.ends_with(name) || it.is_empty() || it.ends_with(['/', '.']);
+
+        let last = self.facts.made.iter().rfind(|Made { by, file, .. }| {
+            *by == self.deploy.path
+                && may_be_target(&file.path)
+                && likely_path(file, &file.path) == target
+        });
+        last.filter(|made| has_other_sources(made, &target))
+    }
+
+    /// Like [`Self::made_by_own_script`], but searches all scripts, by the name of the file.
+    fn made_by_any_script(&self, source: &Source, wanted: &str) -> Option<&Made> {
+        let target = likely_path(source, wanted);
+        let folder = path::folder(&target);
         let name = path::name(wanted);
-        let mut all = self.facts.made.iter().rev();
-        let found = if is_same {
-            // Joining paths is slow, and changes the last component only if that is empty, `.` or `..`.
-            let own = path::name(&target);
-            let may_be_target =
-                |it: &str| it.ends_with(own) || it.is_empty() || it.ends_with(['/', '.']);
-            all.find(|Made { by, file, .. }| {
-                *by == self.deploy.path
-                    && may_be_target(&file.path)
-                    && from(file, &file.path) == target
-            })
-        } else {
-            // Ignore a file of the same name that another script generates in its own directory.
-            let is_foreign = |made: &Made| {
-                let own = path::folder(&made.by);
-                own != path::folder(&self.deploy.path)
-                    && self.world.has_folder(path::folder(&target))
-                    && ![own, ""].contains(&path::folder(&target))
-                    && !own.is_empty()
-                    && path::folder(&from(&made.file, &made.file.path)) == own
-            };
-            // Several files have this name, so a copy counts only if it goes to the directory of the deploy.
-            let is_other_copy = |made: &Made| {
-                let folder = path::name(path::folder(&target));
-                made.by != self.deploy.path
-                    && placeholder::is_known(folder)
-                    && !self.world.has_folder(path::folder(&target))
-                    && made.from.sources.iter().any(|it| path::name(&it.path) == name)
-                    && !self.world.tree.text(&made.by).unwrap_or_default().contains(folder)
-            };
-            all.find(|it| {
-                it.file.path.ends_with(name)
-                    && name.contains('.')
-                    && path::name(&it.file.path) == name
-                    && !is_foreign(it)
-                    && !is_other_copy(it)
-            })
-        }?;
-        // A file without sources is written inline or fetched, so there is nothing to follow.
-        let is_itself = found.from.sources.iter().any(|it| from(it, &it.path) == target);
-        (!is_itself && !found.from.sources.is_empty()).then_some(found)
+
+        let last = self.facts.made.iter().rfind(|made| {
+            made.file.path.ends_with(name)
+                && name.contains('.')
+                && path::name(&made.file.path) == name
+                && !self.is_made_elsewhere(made, folder)
+                && !self.is_copied_elsewhere(made, folder, name)
+        });
+        last.filter(|made| has_other_sources(made, &target))
+    }
+
+    /// Whether another script generates its file in its own directory, and not in `folder`.
+    fn is_made_elsewhere(&self, made: &Made, folder: &str) -> bool {
+        let own = path::folder(&made.by);
+        own != path::folder(&self.deploy.path)
+            && self.world.has_folder(folder)
+            && ![own, ""].contains(&folder)
+            && !own.is_empty()
+            && path::folder(&likely_path(&made.file, &made.file.path)) == own
+    }
+
+    /// Whether another script copies a file of this `name`, but never mentions the `folder` of the deploy.
+    fn is_copied_elsewhere(&self, made: &Made, folder: &str, name: &str) -> bool {
+        let folder_name = path::name(folder);
+        made.by != self.deploy.path
+            && placeholder::is_known(folder_name)
+            && !self.world.has_folder(folder)
+            && made.from.sources.iter().any(|it| path::name(&it.path) == name)
+            && !self.world.tree.text(&made.by).unwrap_or_default().contains(folder_name)
     }
 
     /// Extends `reading` with each version of a generated file.
     fn generated(&self, reading: &Reading, made: &Made, depth: usize) -> Vec<Reading> {
-        let versions = self.facts.versions(made, self.deploy).into_iter().take(if depth > 2 {
-            1
-        } else {
-            usize::MAX
-        });
+        let limit = if depth > 2 { 1 } else { usize::MAX };
+        let versions = self.facts.versions(made, self.deploy).into_iter().take(limit);
         versions.flat_map(|it| self.printed(reading.clone(), it, depth)).collect()
     }
 
@@ -308,7 +323,8 @@ impl Resolver<'_, '_> {
         let mut exported = self.deploy.exported();
         if !reading.renderings.is_empty() {
             let of_file = |index| {
-                reading.renderings.iter().filter(|it| it.0 == index).map(|it| &*it.1).collect()
+                let own = reading.renderings.iter().filter(|(file, _)| *file == index);
+                own.map(|(_, rendering)| &**rendering).collect()
             };
             let files = reading
                 .files
@@ -317,6 +333,7 @@ impl Resolver<'_, '_> {
                 .map(|(index, it)| (self.world.stack_text(it), of_file(index)));
             exported = exported.after(&files.collect::<Vec<_>>());
         }
+
         for file in &reading.env_files {
             Arc::make_mut(&mut exported.loaded)
                 .add_files(&[LoadedFile::new(file, Syntax::Compose)]);
@@ -330,34 +347,45 @@ impl Resolver<'_, '_> {
         let first = reading.files.len();
         let mut readings = vec![reading];
         for source in &output.sources {
-            let next = readings.into_iter().flat_map(|reading| {
-                let wanted = placeholder::bind(&source.path, &reading.values);
-                let is_stack = !self.find(source, &wanted, Among::StackFiles).is_empty()
-                    || self.is_unlisted_stack(output, source, &wanted);
-                let is_made = self.made(source, &wanted, true).is_some();
-                if is_stack || is_made || is_yaml(&wanted) && self.is_absent(source, &wanted) {
-                    return self.file(reading, source, depth + 1);
-                }
-                let mut reading = reading;
-                if is_template(&wanted) {
-                    reading.missing.get_or_insert(wanted);
-                    reading.is_unusable = true;
-                }
-                vec![reading]
-            });
+            let next =
+                readings.into_iter().flat_map(|it| self.program_input(it, output, source, depth));
             readings = next.take(MAX_COMBINATIONS).collect();
         }
-        for it in &mut readings {
-            it.env_files.extend(output.env_files.iter().cloned());
-            it.others |= output.others;
-            it.processing.then(&output.processing);
-            it.is_printed = true;
+
+        for reading in &mut readings {
+            reading.env_files.extend(output.env_files.iter().cloned());
+            reading.others |= output.others;
+            reading.processing.then(&output.processing);
+            reading.is_printed = true;
             for rendering in &output.renderings {
-                it.renderings
-                    .extend((first..it.files.len()).map(|index| (index, Rc::clone(rendering))));
+                let added = first..reading.files.len();
+                reading.renderings.extend(added.map(|index| (index, Rc::clone(rendering))));
             }
         }
         readings
+    }
+
+    /// Extends `reading` with one input of a program, if that is a stack file or a template.
+    fn program_input(
+        &self,
+        mut reading: Reading,
+        output: &Output,
+        source: &Source,
+        depth: usize,
+    ) -> Vec<Reading> {
+        let wanted = placeholder::bind(&source.path, &reading.values);
+        let is_stack = !self.find(source, &wanted, Among::StackFiles).is_empty()
+            || self.is_unlisted_stack(output, source, &wanted);
+        let is_made = self.made_by_own_script(source, &wanted).is_some();
+        if is_stack || is_made || is_yaml(&wanted) && self.is_absent(source, &wanted) {
+            return self.file(reading, source, depth + 1);
+        }
+
+        if is_template(&wanted) {
+            reading.missing.get_or_insert(wanted);
+            reading.is_unusable = true;
+        }
+        vec![reading]
     }
 
     fn is_absent(&self, source: &Source, wanted: &str) -> bool {
@@ -383,6 +411,7 @@ impl Resolver<'_, '_> {
         if let Some(missing) = &reading.missing {
             return Some(Partial::MissingFile(placeholder::shown(missing)));
         }
+
         if !reading.values.is_empty() && self.lacks_images(&reading.files) {
             let reason = format!("a variable in `{}` selects the file", self.deploy.path);
             return Some(Partial::Unread(reason));
@@ -397,9 +426,9 @@ impl Resolver<'_, '_> {
     fn is_env_file(&self, file: &str) -> bool {
         let Some(text) = self.world.tree.text(file) else { return true };
         let file = env_file::parse(&text);
-        let assigns = |it: &env_file::Assignment| {
-            is_name(&it.name)
-                && text[it.range.end..].trim_start_matches([' ', '\t']).starts_with('=')
+        let assigns = |assignment: &env_file::Assignment| {
+            is_name(&assignment.name)
+                && text[assignment.range.end..].trim_start_matches([' ', '\t']).starts_with('=')
         };
         file.assignments.is_empty() && file.given_up.is_empty()
             || file.assignments.iter().any(assigns)
@@ -408,104 +437,169 @@ impl Resolver<'_, '_> {
 
     /// Returns what the command shows about the files of a reading, or `None` if it shows nothing.
     fn evidence(&self, reading: &Reading) -> Option<Evidence> {
+        if reading.files.is_empty() {
+            return None;
+        }
+
         let deploy = self.deploy;
-        let has_signs = |it: &String| self.world.stack_files.get(it).is_some_and(|it| it.signs > 0);
         let is_literal =
             |text: &String| placeholder::settled(text).is_some_and(|it| !has_glob(&it));
-        match deploy.evidence {
-            _ if reading.files.is_empty() => None,
-            Evidence::Deployed if deploy.has_unread_list && !deploy.paths().all(is_literal) => {
-                Some(Evidence::Resembles)
+        if deploy.evidence == Evidence::Deployed {
+            if deploy.has_unread_list && !deploy.paths().all(is_literal) {
+                return Some(Evidence::Resembles);
             }
-            Evidence::Deployed if !reading.is_elsewhere => Some(Evidence::Deployed),
-            _ if !deploy.paths().all(|it| {
-                is_literal(it) || placeholder::is_known(path::name(it)) && !deploy.is_document
-            }) =>
-            {
-                None
+            if !reading.is_elsewhere {
+                return Some(Evidence::Deployed);
             }
-            Evidence::Described if !reading.is_elsewhere && deploy.name.iter().all(is_literal) => {
-                Some(Evidence::Described)
-            }
-            // The command still shows how files are combined that resemble a stack anyway.
-            _ => reading.files.iter().any(has_signs).then_some(Evidence::Resembles),
         }
+
+        let names_a_file = |file: &String| {
+            is_literal(file) || placeholder::is_known(path::name(file)) && !deploy.is_document
+        };
+        if !deploy.paths().all(names_a_file) {
+            return None;
+        }
+        if deploy.evidence == Evidence::Described
+            && !reading.is_elsewhere
+            && deploy.name.iter().all(is_literal)
+        {
+            return Some(Evidence::Described);
+        }
+
+        // The command still shows how files are combined that resemble a stack anyway.
+        let has_signs =
+            |file: &String| self.world.stack_files.get(file).is_some_and(|it| it.signs > 0);
+        reading.files.iter().any(has_signs).then_some(Evidence::Resembles)
     }
 
+    /// Turns a reading into a candidate for a stack.
     fn deployment(&self, reading: Reading, evidence: Evidence, steps: &UnreadSteps) -> Discovered {
         let deploy = self.deploy;
-        let mut facts = DeployFacts { evidence, ..DeployFacts::default() };
-        facts.unknown.partial = self.partial(&reading);
-        // The filters after Compose have a model of their own.
-        let none = Processing::default();
-        let processing =
-            if reading.processing.compose.is_some() { &none } else { &reading.processing };
-        facts.unknown.steps = steps.before(deploy, &reading.files, processing);
-        facts.saved_as.clone_from(&reading.processing.saved_as);
-        let mut trail = deploy.trail.clone();
-        for (name, value) in &reading.values {
-            trail.take(format_args!("${name}"), value);
-        }
-        for it in [&mut trail.host, &mut trail.environment].into_iter().flatten() {
-            *it = placeholder::bind(it, &reading.values);
-        }
-        let target = trail.target();
-        let run = deploy.run.clone();
-        let position = deploy.position;
-        facts.routes.push(Route {
-            target,
-            environment: trail.environment.clone().filter(|it| placeholder::is_known(it)),
-            run,
-            position,
-            branches: trail.branches.iter().map(|it| (**it).clone()).collect(),
-        });
-        let is_filtered = !reading.processing.filters.is_empty();
-        let name = deploy.name.as_ref().map(|it| placeholder::bind(it, &reading.values));
-        let name = name.as_deref().and_then(placeholder::settled).filter(|it| {
-            is_stack_name(it) && (evidence > Evidence::Resembles || deploy.has_unread_list)
-        });
+        let mut facts = self.deploy_facts(&reading, evidence, steps);
+
         let Exported { values, loaded, given, others, mut env_files, absent_env_files } =
             self.exported(&reading);
-        let mut seen = BTreeSet::new();
-        env_files.retain(|it| seen.insert(it.clone()) && self.is_env_file(it));
-        let mut files = reading.files;
-        let mut seen = FxHashSet::default();
-        files.retain(|it| seen.insert(it.clone()));
-        let stack = Deployment {
-            name: name.map(std::borrow::Cow::into_owned),
-            files,
+        let given = Given { names: given, others: others || reading.others };
+        facts.method.variables = values;
+        facts.method.loaded = loaded;
+        facts.method.absent_env_files = absent_env_files;
+        facts.method.lost_variables = self.lost_variables(&reading, &facts, &given);
+
+        remove_repeated(&mut env_files);
+        env_files.retain(|it| self.is_env_file(it));
+        let mut stack = Deployment {
+            name: self.stack_name(&reading, evidence),
+            files: reading.files,
             env_files,
-            given: Given { names: given, others: others || reading.others },
+            given,
             made: Vec::new(),
             from: Origin::Deployed { path: deploy.path.clone(), line: deploy.line },
         };
-        facts.method = reading.processing.apply(&deploy.method, &self.facts.edits);
-        (facts.method.variables, facts.method.loaded) = (values, loaded);
-        facts.method.absent_env_files = absent_env_files;
-        let swarm = deploy.method.swarm.as_ref();
-        facts.method.swarm = swarm.map(|it| bind_selection(it, &reading.values).into());
-        // A program in front of Docker may have its own source for the variables.
-        let is_passed = |it: &LostVariable| {
-            is_filtered
-                || facts.method.pipeline.is_some()
-                || it.cause == Loss::Sudo && !reading.renderings.is_empty()
-                || it.cause == Loss::NotExported && stack.given.holds(&it.name)
-        };
-        let lost = deploy.method.lost_variables.iter();
-        let lost = lost.filter(|it| !is_passed(it)).cloned().collect();
-        facts.method.lost_variables = lost;
-        let is_direct = facts.method.tool == Some(Tool::Docker) && !is_filtered;
-        let commands = (is_direct && evidence == Evidence::Deployed && shows_variables(deploy))
-            .then(|| CommandVariables {
+        remove_repeated(&mut stack.files);
+
+        let mut commands = Vec::new();
+        let is_direct =
+            facts.method.tool == Some(Tool::Docker) && reading.processing.filters.is_empty();
+        if is_direct && evidence == Evidence::Deployed && shows_variables(deploy) {
+            commands.push(CommandVariables {
                 path: deploy.path.clone(),
                 line: deploy.line,
                 env_files: stack.env_files.clone(),
                 given: stack.given.clone(),
                 is_opaque: deploy.is_opaque,
             });
-        let commands = commands.into_iter().collect();
+        }
+
         Discovered { stack, facts, processing: reading.processing, commands }
     }
+
+    /// Returns how the files of a reading reach Docker, without their variables.
+    fn deploy_facts(
+        &self,
+        reading: &Reading,
+        evidence: Evidence,
+        steps: &UnreadSteps,
+    ) -> DeployFacts {
+        let deploy = self.deploy;
+        let mut facts = DeployFacts { evidence, ..DeployFacts::default() };
+        facts.unknown.partial = self.partial(reading);
+
+        // The filters after Compose have a model of their own.
+        let none = Processing::default();
+        let processing =
+            if reading.processing.compose.is_some() { &none } else { &reading.processing };
+        facts.unknown.steps = steps.before(deploy, &reading.files, processing);
+        facts.saved_as.clone_from(&reading.processing.saved_as);
+        facts.routes.push(self.route(reading));
+
+        facts.method = reading.processing.apply(&deploy.method, &self.facts.edits);
+        let swarm = deploy.method.swarm.as_ref();
+        facts.method.swarm = swarm.map(|it| bind_selection(it, &reading.values).into());
+        facts
+    }
+
+    /// Returns the way to the command, with the values that select the files of a reading.
+    fn route(&self, reading: &Reading) -> Route {
+        let mut trail = self.deploy.trail.clone();
+        for (name, value) in &reading.values {
+            trail.take(format_args!("${name}"), value);
+        }
+        for text in [&mut trail.host, &mut trail.environment].into_iter().flatten() {
+            *text = placeholder::bind(text, &reading.values);
+        }
+
+        Route {
+            target: trail.target(),
+            environment: trail.environment.clone().filter(|it| placeholder::is_known(it)),
+            run: self.deploy.run.clone(),
+            position: self.deploy.position,
+            branches: trail.branches.iter().map(|it| (**it).clone()).collect(),
+        }
+    }
+
+    /// Returns the name in the command, if it is known and valid, and the evidence is strong enough.
+    fn stack_name(&self, reading: &Reading, evidence: Evidence) -> Option<String> {
+        let written = placeholder::bind(self.deploy.name.as_ref()?, &reading.values);
+        let name = placeholder::settled(&written)?;
+        let is_reliable = evidence > Evidence::Resembles || self.deploy.has_unread_list;
+        (is_reliable && is_stack_name(&name)).then(|| name.into_owned())
+    }
+
+    /// Returns the variables that the script sets, but that do not reach the files of a reading.
+    fn lost_variables(
+        &self,
+        reading: &Reading,
+        facts: &DeployFacts,
+        given: &Given,
+    ) -> Vec<LostVariable> {
+        // A program in front of Docker may have its own source for the variables.
+        if !reading.processing.filters.is_empty() || facts.method.pipeline.is_some() {
+            return Vec::new();
+        }
+
+        let is_passed = |variable: &LostVariable| {
+            variable.cause == Loss::Sudo && !reading.renderings.is_empty()
+                || variable.cause == Loss::NotExported && given.holds(&variable.name)
+        };
+        self.deploy.method.lost_variables.iter().filter(|it| !is_passed(it)).cloned().collect()
+    }
+}
+
+/// Joins a path to the most likely working directory of a `source`.
+fn likely_path(source: &Source, written: &str) -> String {
+    path::join(source.folders.first().map_or("", |it| it), written)
+}
+
+/// Whether `target` is generated from other files. One without sources is written inline or fetched.
+fn has_other_sources(made: &Made, target: &str) -> bool {
+    let sources = &made.from.sources;
+    !sources.is_empty() && sources.iter().all(|it| likely_path(it, &it.path) != target)
+}
+
+/// Keeps only the first occurrence of each path.
+fn remove_repeated(paths: &mut Vec<String>) {
+    let mut seen = FxHashSet::default();
+    paths.retain(|it| seen.insert(it.clone()));
 }
 
 /// Returns whether the run of a command has no variables that its files do not name. Unlike GitHub, most CI

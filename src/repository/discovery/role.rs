@@ -47,18 +47,18 @@ impl Role {
     /// Returns the role of a stack that is checked. One that a pipeline or a tool deploys, or that goes to
     /// another machine, is deployed whatever its name.
     fn of_stack(stack: &Deployment, facts: &DeployFacts, has_production: bool) -> Self {
-        let is_remote = |it: &Route| {
-            let script = it.run.split([' ', ':']).next().unwrap_or_default();
+        let is_remote = |route: &Route| {
+            let script = route.run.split([' ', ':']).next().unwrap_or_default();
             let is_task = path::name(script).to_ascii_lowercase().starts_with("taskfile");
-            it.target.is_given() || kind(script) == Some(Kind::Yaml) && !is_task
+            route.target.is_given() || kind(script) == Some(Kind::Yaml) && !is_task
         };
         let is_local = facts.method.tool.is_none_or(|it| it == Tool::Docker)
             && !facts.routes.iter().any(is_remote);
-        let last = stack
-            .files
-            .last()
-            .filter(|_| is_local && !stack.files.iter().any(|it| is_for_production(it)));
-        last.map_or(Self::Deployed, |it| Self::of_path(it, has_production))
+        if !is_local || stack.files.iter().any(|it| is_for_production(it)) {
+            return Self::Deployed;
+        }
+
+        stack.files.last().map_or(Self::Deployed, |it| Self::of_path(it, has_production))
     }
 
     /// Returns the role that the path of a stack file shows. Only in a repository that `has_production` is
@@ -109,6 +109,7 @@ fn is_for_compose(
         && summary.comments.is_empty()
         && !is_named_for_swarm(file);
     let has_sign = || context.instructed.contains(file) || reserves_gpu(&world.stack_text(file));
+
     context.started.contains(file)
         || is_private
         || is_local && !summary.is_for_swarm && !(is_named_for_swarm(file) && summary.signs > 1)
@@ -117,17 +118,20 @@ fn is_for_compose(
 
 /// Whether a service asks for a GPU in one of the ways that only Compose has.
 fn reserves_gpu(text: &str) -> bool {
-    (text.contains("gpu") || text.contains("nvidia"))
-        && text.lines().any(|line| {
-            let line = words(line.split('#').next().unwrap_or_default());
-            let is_pair = |it: &[String]| {
-                matches!(
-                    (&*it[0], &*it[1]),
-                    ("driver" | "runtime", "nvidia") | ("capabilities", "gpu") | ("gpus", "all")
-                )
-            };
-            line.windows(2).any(is_pair) || line == ["gpu"] && text.contains("capabilities:")
-        })
+    if !text.contains("gpu") && !text.contains("nvidia") {
+        return false;
+    }
+
+    let is_request = |pair: &[String]| {
+        matches!(
+            (&*pair[0], &*pair[1]),
+            ("driver" | "runtime", "nvidia") | ("capabilities", "gpu") | ("gpus", "all")
+        )
+    };
+    text.lines().any(|line| {
+        let line = words(line.split('#').next().unwrap_or_default());
+        line.windows(2).any(is_request) || line == ["gpu"] && text.contains("capabilities:")
+    })
 }
 
 /// What a repository shows about the nodes of each of its environments.
@@ -142,16 +146,19 @@ impl NodesByEnvironment {
     /// Collects the signs in the stack files and in the scripts that join nodes.
     pub(super) fn new(world: &World, scripts: &[&Script], context: &RepositoryContext) -> Self {
         let has_production = context.has_production;
-        let stacks = world.stack_files.iter().filter(|(file, it)| {
-            it.shows_second_node
-                && !is_sample(file, it, context)
+        let stacks = world.stack_files.iter().filter(|(file, summary)| {
+            summary.shows_second_node
+                && !is_sample(file, summary, context)
                 && (!is_retired(file) || context.folders.contains(path::folder(file)))
                 && Role::of_path(file, has_production) == Role::Deployed
         });
-        let joining = scripts.iter().filter(|it| {
-            it.kind != Kind::Document && it.text.contains("swarm join") && !is_test(&it.path)
+        let joining = scripts.iter().filter(|script| {
+            script.kind != Kind::Document
+                && script.text.contains("swarm join")
+                && !is_test(&script.path)
         });
-        let files = stacks.map(|it| it.0).chain(joining.map(|it| &it.path));
+
+        let files = stacks.map(|(file, _)| file).chain(joining.map(|it| &it.path));
         Self {
             with_second_node: files.map(|it| EnvironmentSet::named_in([it])).collect(),
             has_production,
@@ -164,6 +171,7 @@ impl NodesByEnvironment {
             Role::of_stack(stack, facts, self.has_production) == Role::Development;
         let targets: Vec<_> = facts.routes.iter().filter_map(Route::destination).collect();
         let own = EnvironmentSet::named_in(stack.files.iter().chain(&stack.name).chain(&targets));
+
         NodeSigns {
             has_second_node: !is_for_development
                 && self.with_second_node.iter().any(|it| !it.differs_from(own)),

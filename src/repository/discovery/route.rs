@@ -52,11 +52,12 @@ impl Target {
     /// host, a context, a tool's name and a variable can all stand for the same swarm.
     pub(crate) fn differs_from(&self, other: &Self) -> bool {
         fn kind(name: &str) -> (bool, Option<&str>) {
-            (name.starts_with("${"), name.split_once('/').map(|it| it.0))
+            (name.starts_with("${"), name.split_once('/').map(|(tool, _)| tool))
         }
         let differ = |one: &Option<String>, other: &Option<String>| {
             one.as_ref().zip(other.as_ref()).is_some_and(|(a, b)| a != b && kind(a) == kind(b))
         };
+
         differ(&self.environment, &other.environment)
             || differ(&self.host, &other.host)
             || differ(&self.context, &other.context)
@@ -80,8 +81,8 @@ impl Route {
 
     /// Returns the values of arguments and matrices that lead to the deploy, each once.
     pub(super) fn choices(&self) -> Vec<String> {
-        let is_name = |it: &&String| {
-            it.starts_with(char::is_alphabetic) && !matches!(it.as_str(), "true" | "false")
+        let is_name = |arm: &&String| {
+            arm.starts_with(char::is_alphabetic) && !matches!(arm.as_str(), "true" | "false")
         };
         let arms = self.branches.iter().map(|it| &it.arm).filter(is_name);
         let known = arms.filter(|it| placeholder::is_known(it)).cloned();

@@ -20,9 +20,11 @@ struct Service {
 pub(super) fn scan(text: &str) -> Option<StackFile> {
     let mut found = Scan::default();
     // The keys that enclose the current line, and their columns.
-    let (mut path, mut columns): (Vec<&str>, Vec<usize>) = (Vec::new(), Vec::new());
+    let mut path: Vec<&str> = Vec::new();
+    let mut columns: Vec<usize> = Vec::new();
     // The column of a key whose contents are skipped. They can include block scalars.
     let mut block: Option<usize> = None;
+
     for line in lines(text) {
         let column = line.bytes().position(|it| it != b' ').unwrap_or(line.len());
         let rest = &line[column..];
@@ -33,15 +35,19 @@ pub(super) fn scan(text: &str) -> Option<StackFile> {
         if rest.starts_with('#') || column == 0 && rest.trim_end() == "---" && path.is_empty() {
             continue;
         }
+
+        // The items of a list can start in the column of their key.
         let item = rest.strip_prefix("- ").map(str::trim_start);
         let is_within = |it: &usize| *it < column || item.is_some() && *it == column;
         let depth = columns.iter().rposition(is_within).map_or(0, |it| it + 1);
         path.truncate(depth);
         columns.truncate(depth);
+
         let content = item.unwrap_or(rest);
         let Some((key, value)) = pair(content) else {
-            found.item(&path, item?)?;
-            block = item.filter(|it| it.starts_with(['|', '>'])).map(|_| column);
+            let item = item?;
+            found.item(&path, item)?;
+            block = item.starts_with(['|', '>']).then_some(column);
             continue;
         };
         let value = plain(value)?;
@@ -49,6 +55,7 @@ pub(super) fn scan(text: &str) -> Option<StackFile> {
             found.item(&path, "")?;
         }
         found.pair(&path, key, value)?;
+
         let column = line.len() - content.len();
         if !matters(&path, key) {
             block = Some(column);
@@ -56,6 +63,7 @@ pub(super) fn scan(text: &str) -> Option<StackFile> {
         path.push(key);
         columns.push(column);
     }
+
     found.stack_file()
 }
 
@@ -99,6 +107,7 @@ fn plain(value: &str) -> Option<&str> {
     if matches!(value, "~" | "null" | "Null" | "NULL") {
         return Some("");
     }
+
     let ends = match value.chars().next() {
         Some('#') => return Some(""),
         Some('{') => value.ends_with('}'),
@@ -132,32 +141,8 @@ impl Scan {
                 self.services.push(Service::default());
                 return value.is_empty().then_some(());
             }
-            ["services", _] => {
-                let service = self.services.last_mut()?;
-                service.has_image |= key == "image";
-                service.has_build |= key == "build";
-                service.is_known |= KEYS.contains(&key);
-                let is_read = matches!(key, "deploy" | "configs" | "env_file" | "extends");
-                let is_number = key == "env_file" && value.parse::<f64>().is_ok();
-                if is_flow && is_read || key == "extends" || is_number {
-                    return None;
-                }
-                if key == "deploy" {
-                    service.deploy = value.is_empty().then_some(0);
-                    self.stack_file.has_deploy = true;
-                }
-                if key == "env_file" && !value.is_empty() {
-                    self.env_files.push(unquoted(value));
-                }
-            }
-            ["services", _, "deploy"] => {
-                *self.services.last_mut()?.deploy.as_mut()? += 1;
-                let is_shared = is_default_mode(key, value);
-                self.stack_file.is_for_swarm |= SWARM.contains(&key) && !is_shared;
-                self.stack_file.signs += usize::from(is_shared);
-                let scales = key == "replicas" && !matches!(value, "1" | "");
-                self.stack_file.signs += usize::from(SWARM.contains(&key) || scales);
-            }
+            ["services", _] => self.service_key(key, value)?,
+            ["services", _, "deploy"] => self.deploy_key(key, value)?,
             ["services", _, "env_file"] if key == "path" => self.env_files.push(unquoted(value)),
             ["secrets" | "configs" | "networks"] => {
                 self.is_overlay = false;
@@ -174,16 +159,51 @@ impl Scan {
                 "file" => self.configs.push(unquoted(value)),
                 _ => {}
             },
-            ["networks", _] => {
-                let is_sign =
-                    key == "attachable" || key == "driver" && unquoted(value) == "overlay";
-                self.stack_file.signs += usize::from(is_sign && !self.is_overlay);
-                self.is_overlay |= is_sign;
-                self.stack_file.has_swarm_object |= is_sign && key == "driver";
+            ["networks", _] => self.network_key(key, value),
+            _ => {}
+        }
+        Some(())
+    }
+
+    /// Records a key of the current service. Returns `None` if the value needs the YAML parser.
+    fn service_key(&mut self, key: &str, value: &str) -> Option<()> {
+        let service = self.services.last_mut()?;
+        service.has_image |= key == "image";
+        service.has_build |= key == "build";
+        service.is_known |= KEYS.contains(&key);
+
+        match key {
+            "extends" => return None,
+            "deploy" | "configs" | "env_file" if value.starts_with(['{', '[']) => return None,
+            "env_file" if value.parse::<f64>().is_ok() => return None,
+            "env_file" if !value.is_empty() => self.env_files.push(unquoted(value)),
+            "deploy" => {
+                service.deploy = value.is_empty().then_some(0);
+                self.stack_file.has_deploy = true;
             }
             _ => {}
         }
         Some(())
+    }
+
+    /// Records a key under `deploy`. Returns `None` if that section is not a plain mapping.
+    fn deploy_key(&mut self, key: &str, value: &str) -> Option<()> {
+        *self.services.last_mut()?.deploy.as_mut()? += 1;
+
+        let is_shared = is_default_mode(key, value);
+        let scales = key == "replicas" && !matches!(value, "1" | "");
+        self.stack_file.is_for_swarm |= SWARM.contains(&key) && !is_shared;
+        self.stack_file.signs += usize::from(is_shared);
+        self.stack_file.signs += usize::from(SWARM.contains(&key) || scales);
+        Some(())
+    }
+
+    /// Records a key of the current network, which counts as at most one sign of Swarm.
+    fn network_key(&mut self, key: &str, value: &str) {
+        let is_sign = key == "attachable" || key == "driver" && unquoted(value) == "overlay";
+        self.stack_file.signs += usize::from(is_sign && !self.is_overlay);
+        self.is_overlay |= is_sign;
+        self.stack_file.has_swarm_object |= is_sign && key == "driver";
     }
 
     /// Records a list item at `path`. Returns `None` if it needs the YAML parser.
@@ -207,6 +227,7 @@ impl Scan {
         if !services.iter().any(|it| it.is_known) {
             return None;
         }
+
         stack_file.has_services = true;
         stack_file.signs += services.iter().filter(|it| it.deploy == Some(0)).count();
         stack_file.lacks_images = services.iter().all(|it| !it.has_image && !it.has_build);

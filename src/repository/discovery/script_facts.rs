@@ -145,17 +145,13 @@ pub(super) struct Moment {
 impl Moment {
     /// Returns the number of earlier deploys, if a run can pass this point and then reach `deploy`.
     pub(super) fn before(&self, deploy: &DeployCommand) -> Option<usize> {
+        let taken = &deploy.trail.branches;
         let differs = |own: &Rc<Branch>| {
-            deploy
-                .trail
-                .branches
-                .iter()
-                .any(|it| it.condition == own.condition && it.arm != own.arm)
+            taken.iter().any(|it| it.condition == own.condition && it.arm != own.arm)
         };
-        (self.run == deploy.run
-            && self.position <= deploy.position
-            && !self.branches.iter().any(differs))
-        .then_some(self.position)
+        let is_earlier = self.run == deploy.run && self.position <= deploy.position;
+
+        (is_earlier && !self.branches.iter().any(differs)).then_some(self.position)
     }
 }
 
@@ -240,13 +236,17 @@ impl ScriptFacts {
             all.unreadable.extend_from_slice(&it.unreadable);
             all.given_up.extend_from_slice(&it.given_up);
         }
+
         all.drop_uncalled();
         all
     }
 
     /// Starts a run. The deploys that follow belong to it.
     pub(super) fn begin_run(&mut self, run: String) {
-        (self.run, self.first_of_run, self.conditions) = (run, self.deploys.len(), 0);
+        self.run = run;
+        self.first_of_run = self.deploys.len();
+        self.conditions = 0;
+
         // The logins of other jobs show that a registry is private, but not which password this run sends.
         for login in &mut self.logins {
             login.expiry = None;
@@ -262,30 +262,35 @@ impl ScriptFacts {
     /// Drops what a script or target would deploy without its parameters, if a caller supplies them.
     fn drop_uncalled(&mut self) {
         let (mut called, mut rest): (Vec<_>, Vec<_>) =
-            self.deploys.drain(..).enumerate().partition(|it| it.1.reached == Reached::ByCall);
+            self.deploys.drain(..).enumerate().partition(|(_, it)| it.reached == Reached::ByCall);
         let mut by_place: FxHashMap<(String, usize), Vec<usize>> = FxHashMap::default();
-        for (index, (_, it)) in called.iter().enumerate() {
-            by_place.entry((it.path.clone(), it.line)).or_default().push(index);
+        for (index, (_, call)) in called.iter().enumerate() {
+            by_place.entry((call.path.clone(), call.line)).or_default().push(index);
         }
+
         rest.retain(|(_, own)| {
-            let indexes = by_place.get(&(own.path.clone(), own.line));
-            let mut is_kept = true;
-            for &index in indexes.into_iter().flatten().filter(|_| own.reached == Reached::Directly)
-            {
-                let call = &mut called[index].1;
-                if call.name == own.name && call.paths().eq(own.paths()) || !own.is_known() {
-                    is_kept = false;
+            if own.reached != Reached::Directly {
+                return true;
+            }
+
+            let mut is_replaced = false;
+            for &index in by_place.get(&(own.path.clone(), own.line)).into_iter().flatten() {
+                let (_, call) = &mut called[index];
+                let is_same_stack = call.name == own.name && call.paths().eq(own.paths());
+                if is_same_stack || !own.is_known() {
+                    is_replaced = true;
                     // Every target of a Makefile can also be run by itself.
                     if call.run.starts_with(&own.path) && own.method.removal.is_none() {
                         call.method.removal = None;
                     }
                 }
             }
-            is_kept
+            !is_replaced
         });
+
         rest.append(&mut called);
-        rest.sort_by_key(|it| it.0);
-        self.deploys.extend(rest.into_iter().map(|it| it.1));
+        rest.sort_by_key(|(original_index, _)| *original_index);
+        self.deploys.extend(rest.into_iter().map(|(_, deploy)| deploy));
     }
 
     /// Returns what a generated file can contain when `deploy` reads it. Several commands can render it, each with
@@ -298,23 +303,30 @@ impl ScriptFacts {
         if last.moment.is_none() {
             return vec![&last.from];
         }
-        let is_same = |it: &&Made| {
-            it.file.path == last.file.path && it.moment.is_some() && !it.from.sources.is_empty()
+
+        let is_same = |made: &&Made| {
+            made.file.path == last.file.path
+                && made.moment.is_some()
+                && !made.from.sources.is_empty()
         };
         let mut all: Vec<&Made> = self.made.iter().filter(is_same).collect();
+
+        // The latest writes before the deploy replace earlier ones. If none precedes it, all stay.
         let position = |it: &Made| it.moment.as_ref()?.before(deploy);
         let latest = all.iter().filter_map(|it| position(it)).max();
         all.retain(|it| position(it) == latest);
-        let model = latest.and(all.last().copied()).unwrap_or(last);
-        let has_own_files = |it: &&Made| {
+
+        let has_own_files = |made: &&Made| {
             !deploy.env_files.is_empty()
-                && it.from.renderings.iter().all(|it| it.exported.env_files == deploy.env_files)
+                && made.from.renderings.iter().all(|it| it.exported.env_files == deploy.env_files)
         };
         if all.iter().any(has_own_files) {
             all.retain(has_own_files);
         } else {
+            let model = latest.and(all.last().copied()).unwrap_or(last);
             all.retain(|it| it.from.sources == model.from.sources);
         }
+
         all.into_iter().rev().take(MAX_VERSIONS).rev().map(|it| &it.from).collect()
     }
 
@@ -336,6 +348,7 @@ impl ScriptFacts {
     pub(super) fn unread_step(&mut self, state: &State, program: &str, word: &str) {
         let path = word.rsplit('=').next().unwrap_or(word).trim_end_matches('/');
         self.builds.rewrite(path);
+
         let is_path = word.contains(".y") || word.contains('/') || !placeholder::is_known(word);
         // A script that leads to no deploy has no step before one.
         let counts = !self.is_example && !self.is_auxiliary;
@@ -351,10 +364,12 @@ impl ScriptFacts {
         if !self.budget.spend(256 + file.path.len() + from.size()) {
             return;
         }
+
         let is_copy = from.sources.iter().any(|it| path::name(&it.path) == path::name(&file.path));
         if from.is_changed || !is_copy {
             self.builds.rewrite(&file.path);
         }
+
         from.processing.saved_as.push(path::name(&file.path).to_owned());
         if file.path == placeholder::variable("GITHUB_ENV", None) {
             self.handed_on.push(from);
@@ -373,49 +388,36 @@ impl ScriptFacts {
         files: Vec<Wanted>,
         mut method: Method,
     ) -> Option<&mut DeployCommand> {
-        let file_costs = files.iter().map(|file| match file {
-            Wanted::File(Source { path, .. }) | Wanted::Exact(path) => SEARCH / 4 + 64 * path.len(),
-            Wanted::Printed(output) => SEARCH / 4 + 64 * output.size(),
-        });
-        let cost = SEARCH / 2
-            + state.size() / 2
-            + at / 16
-            + 64 * (self.logins.len() + self.networks.len());
-        if !self.budget.spend(cost + file_costs.sum::<usize>()) {
+        if !self.budget.spend(self.cost_of_deploy(at, state, &files)) {
             return None;
         }
+
         let Exported { values, loaded, given, others, env_files, absent_env_files } =
             Exported::of(state, place.is_document);
-        (method.variables, method.loaded, method.absent_env_files) =
-            (values, loaded, absent_env_files);
+        method.variables = values;
+        method.loaded = loaded;
+        method.absent_env_files = absent_env_files;
         method.created_networks.clone_from(&self.networks);
         method.logins.clone_from(&self.logins);
         if !self.is_example {
             method.removal = method.removal.or_else(|| state.trail.removal(name.as_deref()?));
         }
+
         let line = place.line(at);
+        // The commands of a document can be alternatives.
+        let run =
+            if place.is_document { format!("{}:{line}", place.path) } else { self.run.clone() };
+        let is_described = place.is_document || self.is_example;
+
         self.deploys.push(DeployCommand {
-            // The commands of a document can be alternatives.
-            run: if place.is_document {
-                format!("{}:{line}", place.path)
-            } else {
-                self.run.clone()
-            },
+            run,
             position: self.deploys.len() - self.first_of_run,
             trail: Trail::clone(&state.trail),
-            reached: match (self.calls.is_empty(), self.is_example) {
-                (true, _) => Reached::Directly,
-                (false, false) => Reached::ByCall,
-                (false, true) => Reached::ByExample,
-            },
+            reached: self.reached(),
             path: place.path.clone(),
             line,
             is_document: place.is_document,
-            evidence: if place.is_document || self.is_example {
-                Evidence::Described
-            } else {
-                Evidence::Deployed
-            },
+            evidence: if is_described { Evidence::Described } else { Evidence::Deployed },
             name,
             files,
             env_files,
@@ -427,6 +429,27 @@ impl ScriptFacts {
             partial: None,
         });
         self.deploys.last_mut()
+    }
+
+    /// Returns the units of the budget that a deploy at the byte offset `at` costs.
+    fn cost_of_deploy(&self, at: usize, state: &State, files: &[Wanted]) -> usize {
+        let file_costs = files.iter().map(|file| match file {
+            Wanted::File(Source { path, .. }) | Wanted::Exact(path) => SEARCH / 4 + 64 * path.len(),
+            Wanted::Printed(output) => SEARCH / 4 + 64 * output.size(),
+        });
+        let copies = state.size() / 2 + 64 * (self.logins.len() + self.networks.len());
+        SEARCH / 2 + at / 16 + copies + file_costs.sum::<usize>()
+    }
+
+    /// Returns how the run has reached the current command.
+    fn reached(&self) -> Reached {
+        if self.calls.is_empty() {
+            Reached::Directly
+        } else if self.is_example {
+            Reached::ByExample
+        } else {
+            Reached::ByCall
+        }
     }
 }
 

@@ -61,13 +61,13 @@ impl Configuration {
 impl SettingsFile {
     /// Returns whether `other` was read from the same files, with the same content.
     pub(crate) fn is_same_as(&self, other: &Self) -> bool {
-        let [own, others] = [self, other].map(|it| it.sources.all().map(|it| &it.1.text));
+        let [own, others] = [self, other].map(|it| it.sources.all().map(|(_, file)| &file.text));
         self.path == other.path && own.eq(others)
     }
 
     /// Reads the settings file at the absolute `path`.
     pub fn read(path: PathBuf, files: &dyn Files) -> Result<Self, Unreadable> {
-        Ok(Self::read_all(path, files)?.0)
+        Self::read_all(path, files).map(|(file, _)| file)
     }
 
     fn read_all(path: PathBuf, files: &dyn Files) -> Result<(Self, DeploySettings), Unreadable> {
@@ -76,10 +76,12 @@ impl SettingsFile {
             let text = format!("larger than the {} MiB that are read", MAX_SIZE >> 20);
             return Err(io::Error::new(ErrorKind::FileTooLarge, text).into());
         }
+
         let text = decode(bytes)?;
         let mut sources = Sources::default();
         let id = sources.add(path.display().to_string(), text);
         let (settings, deploys, mut mistakes) = settings::parse_all(id, &sources.get(id).text);
+
         let folder = path.parent().unwrap_or(&path).to_owned();
         if mistakes.is_empty() {
             let errors = policy::read_schemas(&mut sources, &folder, files);
@@ -208,6 +210,7 @@ impl SettingsCache {
         if let Some(known) = self.by_folder.get(folder.as_os_str()) {
             return Ok(known.clone());
         }
+
         let own = folder.join(NAME);
         let found = if files.size(&own).is_ok() {
             Some(self.read(own, files)?)
@@ -216,6 +219,7 @@ impl SettingsCache {
         } else {
             folder.parent().map_or(Ok(None), |it| self.configuration(it, files))?
         };
+
         self.by_folder.insert(folder.into(), found.clone());
         Ok(found)
     }
@@ -228,6 +232,7 @@ impl SettingsCache {
         if let Some(known) = self.by_path.get(&path) {
             return Ok(known.clone());
         }
+
         let (file, deploys) =
             SettingsFile::read_all(path.clone(), files).map_err(|it| (path.clone(), it))?;
         let configuration = Arc::new(Configuration { file: Arc::new(file), deploys });

@@ -83,6 +83,7 @@ impl Surroundings<'_, '_> {
                 }
             }
         };
+
         let mut files: BTreeSet<_> =
             left_out.iter().filter(may_be_deployed).map(|it| it.path.clone()).collect();
         self.remove_included(&mut files);

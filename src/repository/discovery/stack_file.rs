@@ -63,7 +63,7 @@ pub(super) struct CommentedDeploy {
 }
 
 impl CommentedDeploy {
-    fn read((text, line): (&str, usize)) -> Option<Self> {
+    fn read(text: &str, line: usize) -> Option<Self> {
         let (_, arguments) = text.trim_start().strip_prefix('#')?.split_once("stack deploy ")?;
         let arguments = arguments.split(['`', '#']).next()?.split_whitespace();
         let words: Vec<String> = arguments.map(str::to_owned).collect();
@@ -120,26 +120,30 @@ impl StackFile {
             let stack_file = Self { has_services, is_template: true, ..Self::default() };
             return has_services.then_some(stack_file);
         }
+
         // The scanner would take a placeholder for a flow mapping.
         let has_placeholder = text.contains("{{") && !template_marks(text).is_empty();
-        (!has_placeholder).then(|| scan(text)).flatten().or_else(|| Self::parsed(text)).map(
-            |mut stack_file| {
-                // A deploy command in a comment is strong evidence.
-                if script::mentions_deploy(text) {
-                    stack_file.signs += 2;
-                    stack_file.comments =
-                        text.lines().zip(1..).filter_map(CommentedDeploy::read).collect();
-                }
-                stack_file.shows_second_node = shows_second_node(text);
-                stack_file.variables = used(text).collect();
-                stack_file
-            },
-        )
+        let scanned = if has_placeholder { None } else { scan(text) };
+        let mut stack_file = scanned.or_else(|| Self::parsed(text))?;
+
+        // A deploy command in a comment is strong evidence.
+        if script::mentions_deploy(text) {
+            let lines = text.lines().zip(1..);
+            stack_file.comments =
+                lines.filter_map(|(text, line)| CommentedDeploy::read(text, line)).collect();
+            stack_file.signs += 2;
+        }
+
+        stack_file.shows_second_node = shows_second_node(text);
+        stack_file.variables = used(text).collect();
+        Some(stack_file)
     }
 
     /// Like [`Self::read`], but always uses the YAML parser, and ignores comments and variables.
     pub(super) fn parsed(text: &str) -> Option<Self> {
         let has_services = has_key(text, "services");
+
+        // A template can become valid YAML if its placeholders are taken for words.
         let mut document = yaml::parse(SourceId::default(), text);
         let placeholders =
             if document.errors.is_empty() { Vec::new() } else { template_marks(text) };
@@ -148,6 +152,7 @@ impl StackFile {
             document =
                 swarm_plan_core::stack::marks::parse(SourceId::default(), text, &placeholders);
         }
+
         let is_unreadable = !document.errors.is_empty();
         if is_unreadable && needs_marks {
             let stack_file = Self { has_services, is_template: true, ..Self::default() };
@@ -160,18 +165,22 @@ impl StackFile {
         if !has_services {
             return root.entries.iter().all(|it| is_top_level(&it.key.text)).then(Self::default);
         }
+
         let services = root.get("services")?.as_map()?;
         let is_compose = services.entries.iter().any(|entry| {
             entry.node.as_map().is_some_and(|it| KEYS.iter().any(|key| it.get(key).is_some()))
         });
-        is_compose.then(|| {
-            let mut stack_file = Self { needs_marks, is_unreadable, ..Self::of(root, services) };
-            if is_unreadable {
-                // A missing key may be in the part that could not be parsed.
-                (stack_file.is_partial, stack_file.builds) = (false, false);
-            }
-            stack_file
-        })
+        if !is_compose {
+            return None;
+        }
+
+        let mut stack_file = Self { needs_marks, is_unreadable, ..Self::of(root, services) };
+        if is_unreadable {
+            // A missing key may be in the part that could not be parsed.
+            stack_file.is_partial = false;
+            stack_file.builds = false;
+        }
+        Some(stack_file)
     }
 
     /// Recognizes an obvious stack file without parsing it. Returns `None` if the file needs a
@@ -201,28 +210,14 @@ impl StackFile {
 
     /// Returns whether `text` has services that a slip hides, and is not the file of another program.
     pub(super) fn hides_services(text: &str) -> bool {
-        if !Self::names_images(text)
-            || ["apiVersion", "jobs", "stages", "- name", "- hosts"]
-                .iter()
-                .any(|it| has_key(text, it))
-        {
+        const FOREIGN_KEYS: [&str; 5] = ["apiVersion", "jobs", "stages", "- name", "- hosts"];
+
+        if !Self::names_images(text) || FOREIGN_KEYS.iter().any(|it| has_key(text, it)) {
             return false;
         }
+
         let document = yaml::parse(SourceId::default(), text);
-        let is_service = |it: &Node| {
-            it.get("image").and_then(Node::as_text).is_some()
-                && script::entries(Some(it)).iter().all(|it| SERVICE.key(&it.key.text).is_some())
-        };
-        let has_services = |it: &Entry| {
-            it.key.text == "services"
-                || nearest(&it.key.text, ["services"]).is_some()
-                || is_service(&it.node)
-                || it
-                    .node
-                    .as_map()
-                    .is_some_and(|it| it.entries.iter().all(|it| is_service(&it.node)))
-        };
-        let fits = |it: &Entry| is_top_level(&it.key.text) || has_services(it);
+        let fits = |it: &Entry| is_top_level(&it.key.text) || is_meant_as_services(it);
         !document.errors.is_empty()
             || document.root.as_map().is_some_and(|it| it.entries.iter().all(fits))
     }
@@ -237,38 +232,59 @@ impl StackFile {
 
     fn of(root: &Map, services: &Map) -> Self {
         let mut stack_file = Self { has_services: true, lacks_images: true, ..Self::default() };
-        for it in services.entries.iter().filter_map(|it| it.node.as_map()) {
-            let image = it.get("image").is_some();
-            let build = it.get("build").is_some();
-            stack_file.builds |= build && !image;
-            stack_file.is_partial |= !image && !build && it.get("extends").is_none();
-            stack_file.lacks_images &= !image && !build;
-            stack_file.has_deploy |= it.get("deploy").is_some();
-            stack_file.signs += signs(it);
-            let deploy = it.get("deploy");
-            for (key, value) in SWARM.iter().filter_map(|key| Some((key, deploy?.get(key)?))) {
-                let is_shared = is_default_mode(key, value.as_text().unwrap_or_default());
-                stack_file.is_for_swarm |= !is_shared;
-                stack_file.signs += usize::from(is_shared);
-            }
-            if let Some(files) = it.get("env_file") {
-                texts(files, &mut stack_file.files);
-            }
+        for service in services.entries.iter().filter_map(|it| it.node.as_map()) {
+            stack_file.add_service(service);
         }
-        for kind in ["secrets", "configs"] {
-            for it in entries(root, kind) {
-                stack_file.signs += usize::from(is_true(it.get("external")));
-                stack_file.has_swarm_object |= is_true(it.get("external"));
-                stack_file.files.extend(it.get("file").and_then(Node::as_text).map(str::to_owned));
-            }
+
+        for object in entries(root, "secrets").chain(entries(root, "configs")) {
+            let is_external = is_true(object.get("external"));
+            stack_file.signs += usize::from(is_external);
+            stack_file.has_swarm_object |= is_external;
+            stack_file.files.extend(object.get("file").and_then(Node::as_text).map(str::to_owned));
         }
-        for it in entries(root, "networks") {
-            let is_overlay = it.get("driver").and_then(Node::as_text) == Some("overlay");
+
+        for network in entries(root, "networks") {
+            let is_overlay = network.get("driver").and_then(Node::as_text) == Some("overlay");
             stack_file.has_swarm_object |= is_overlay;
-            stack_file.signs += usize::from(is_overlay || it.get("attachable").is_some());
+            stack_file.signs += usize::from(is_overlay || network.get("attachable").is_some());
         }
         stack_file
     }
+
+    fn add_service(&mut self, service: &Map) {
+        let has_image = service.get("image").is_some();
+        let has_build = service.get("build").is_some();
+        self.builds |= has_build && !has_image;
+        self.is_partial |= !has_image && !has_build && service.get("extends").is_none();
+        self.lacks_images &= !has_image && !has_build;
+
+        let deploy = service.get("deploy");
+        self.has_deploy |= deploy.is_some();
+        self.signs += signs(service);
+        for (key, value) in SWARM.iter().filter_map(|key| Some((key, deploy?.get(key)?))) {
+            let is_shared = is_default_mode(key, value.as_text().unwrap_or_default());
+            self.is_for_swarm |= !is_shared;
+            self.signs += usize::from(is_shared);
+        }
+
+        if let Some(files) = service.get("env_file") {
+            texts(files, &mut self.files);
+        }
+    }
+}
+
+/// Whether a top-level entry is `services`, possibly misspelled, or has services that belong there.
+fn is_meant_as_services(Entry { key, node }: &Entry) -> bool {
+    key.text == "services"
+        || nearest(&key.text, ["services"]).is_some()
+        || is_service(node)
+        || node.as_map().is_some_and(|map| map.entries.iter().all(|it| is_service(&it.node)))
+}
+
+/// Whether a node has an image, and only keys of a service.
+fn is_service(node: &Node) -> bool {
+    node.get("image").and_then(Node::as_text).is_some()
+        && script::entries(Some(node)).iter().all(|it| SERVICE.key(&it.key.text).is_some())
 }
 
 /// Whether a stack file can have this key next to `services`.

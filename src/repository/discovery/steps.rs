@@ -26,6 +26,7 @@ pub(super) fn is_understood(words: &[String]) -> bool {
     let Some((program, arguments)) = words.split_first() else { return true };
     let mut scripts =
         arguments.iter().filter(|it| !it.starts_with('-') && it.contains(['/', ' ', '|']));
+
     match Action::of(program) {
         Action::Renders | Action::FillsMarks | Action::Recodes | Action::RunsRemotely => true,
         Action::Edits
@@ -37,9 +38,9 @@ pub(super) fn is_understood(words: &[String]) -> bool {
         }
         _ => {
             substitutions(program, arguments).is_some()
-                && scripts.all(|it| {
-                    it.starts_with(['s', '.'])
-                        || substitutions(program, std::slice::from_ref(it)).is_some()
+                && scripts.all(|script| {
+                    script.starts_with(['s', '.'])
+                        || substitutions(program, std::slice::from_ref(script)).is_some()
                 })
         }
     }
@@ -85,22 +86,22 @@ impl<'f> UnreadSteps<'f> {
     ) -> Vec<String> {
         let named = |path: &str| self.by_name.get(path::name(path)).into_iter().flatten().copied();
         let mut steps: Vec<_> = processing.saved_as.iter().flat_map(|it| named(it)).collect();
+
         for file in files {
             let is_above = |UnreadStep { file: own, .. }: &&UnreadStep| {
                 own.folders.iter().any(|it| path::join(it, &own.path) == path::folder(file))
             };
-            steps.extend(
-                self.by_file
-                    .of(file)
-                    .chain(named(path::folder(file)).chain(named(".")).filter(is_above)),
-            );
+            let on_folder = named(path::folder(file)).chain(named(".")).filter(is_above);
+            steps.extend(self.by_file.of(file).chain(on_folder));
         }
         for path in deploy.paths().filter(|it| !is_specific(it)) {
             steps.extend(named(path).filter(|it| it.file.path == *path));
         }
+
         steps.retain(|it| it.moment.before(deploy).is_some());
         // They are all in one list, in the order in which they run.
         steps.sort_by_key(|it| std::ptr::from_ref(*it));
+
         let filters = processing.filters.iter().filter(|it| !is_understood(it));
         let programs =
             filters.filter_map(|it| it.first()).chain(steps.iter().map(|it| &it.program));

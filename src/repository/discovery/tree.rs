@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use swarm_plan_core::source::{self, Files};
 
-use crate::repository::discovery::path;
+use crate::repository::discovery::{debug_log, path};
 use crate::repository::disk::walk::link_target;
 
 /// The files of a directory on disk, in an editor or at a git revision.
@@ -29,6 +29,7 @@ impl<'a> Tree<'a> {
     /// Returns the contents of a file, even if it is not listed, or `None` if it cannot be read as
     /// text.
     pub fn text(&self, path: &str) -> Option<String> {
+        debug_log::reads_on_demand(self, path);
         source::decode(self.texts.read(&self.path(path)).ok()?).ok()
     }
 

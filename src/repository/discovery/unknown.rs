@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use rustc_hash::{FxHashMap, FxHashSet};
-use swarm_plan_core::stack::unknown::{Candidates, Elsewhere, Partial};
+use swarm_plan_core::stack::unknown::{Candidates, Elsewhere, Partial, Unknown};
 
 use crate::models::words::is_misspelling;
 use crate::repository::discovery::Evidence;
@@ -36,68 +36,108 @@ pub(super) fn record(
     left_out: &[LeftOut],
     stacks: &mut [Discovered],
 ) {
-    let tree = world.tree;
     let programs: Vec<_> =
         scripts.iter().filter(|it| it.kind == Kind::Code && it.text.contains("eplace(")).collect();
     let submodules = submodules(world);
     let (candidates, count) = candidates(world, left_out);
     let shared = shared_files(stacks, left_out);
-    record_namesakes(stacks);
-    let anchors = OnceCell::new();
     let rewrites = Rewrites::of(world, script_facts);
+    let anchors = OnceCell::new();
     let mut downloads = Downloads::default();
+
+    record_namesakes(stacks);
     for found in stacks {
         found.facts.unknown.marks = replaced_marks(world, &rewrites, &programs, found);
-        let Discovered { stack, facts, processing, .. } = found;
-        let is_guessed = stack.from == Origin::Look;
-        // A program that generates the deployed file can join it with any other.
-        let is_assembled =
-            processing.filters.iter().filter_map(|it| it.first()).any(|it| is_own_program(it));
-        let may_be_part = is_guessed || is_assembled;
+        add_suspected_marks(world, scripts, found);
+        found.facts.unknown.files =
+            files_elsewhere(world, scripts, &submodules, found, &mut downloads);
+
+        let may_be_part = may_be_part(found);
+        let Discovered { stack, facts, .. } = found;
         let unknown = &mut facts.unknown;
         unknown.variables = true;
         unknown.name = stack.name.is_none();
         unknown.is_undeployed = facts.evidence != Evidence::Deployed;
-        let missing = missing_files(world, stack, &facts.method);
-        let mut created = submodules.clone();
-        created.extend(stack.made.iter().map(|it| tree.path(it)));
-        created.extend(missing.iter().filter(|it| has_sample(world, it)).map(|it| tree.path(it)));
-        let misplaced = written_from_root(world, stack, &missing);
-        created.extend(files_beside_copy(world, scripts, stack, missing));
-        created.retain(|it| !misplaced.contains(it));
-        created.extend(
-            may_be_part.then(|| files_in_other_directory(world, stack)).into_iter().flatten(),
-        );
-        created.extend(runs_elsewhere(scripts, stack, &mut downloads).then(|| tree.root.clone()));
-        unknown.files = Elsewhere { repository: Some(tree.root.clone()), created };
-        // A document can leave out the step that renders a template.
-        let mut placeholders =
-            if facts.evidence == Evidence::Deployed && !renders_in_loop(scripts, stack) {
-                Vec::new()
-            } else {
-                suspected_marks(world, scripts, stack)
-            };
-        placeholders
-            .retain(|it| (is_guessed || it.starts_with("{{")) && !unknown.marks.contains(it));
-        unknown.is_template =
-            !placeholders.is_empty() || unknown.marks.iter().any(|it| it.starts_with("{{"));
-        unknown.marks.append(&mut placeholders);
-        if may_be_part && count > stack.files.len() {
-            unknown.candidates = Some(candidates.clone());
+
+        if may_be_part {
+            if count > stack.files.len() {
+                unknown.candidates = Some(candidates.clone());
+            }
+            record_foreign_aliases(world, &anchors, stack, unknown);
         }
         unknown.shared =
             unknown.candidates.is_some() || stack.files.iter().any(|it| shared.contains(it));
-        let is_broken =
-            |it: &&String| world.stack_files.get(*it).is_some_and(|it| it.is_unreadable);
-        for file in stack.files.iter().filter(|_| may_be_part).filter(is_broken) {
-            // YAML has no anchors across files, so a tool has to concatenate them.
-            let text = tree.text_to_guess(file).unwrap_or_default();
-            let own: FxHashSet<_> = names_after('&', &text).collect();
-            for alias in names_after('*', &text).filter(|it| !own.contains(it)) {
-                if let Some(path) = anchors.get_or_init(|| shared_anchors(world)).get(alias) {
-                    unknown.partial.get_or_insert_with(|| Partial::SuppliedBy(path.clone()));
-                    unknown.marks.push(format!("*{alias}"));
-                }
+    }
+}
+
+/// Whether the real deploy might have more files. A program that generates the deployed file can join it with any other.
+fn may_be_part(found: &Discovered) -> bool {
+    let mut programs = found.processing.filters.iter().filter_map(|it| it.first());
+    found.stack.from == Origin::Look || programs.any(|it| is_own_program(it))
+}
+
+/// Returns the paths that the repository lacks, but that might exist during the deploy.
+fn files_elsewhere<'s>(
+    world: &World,
+    scripts: &[&'s Script],
+    submodules: &[PathBuf],
+    found: &Discovered,
+    downloads: &mut Downloads<'s>,
+) -> Elsewhere {
+    let tree = world.tree;
+    let stack = &found.stack;
+    let missing = missing_files(world, stack, &found.facts.method);
+    let misplaced = written_from_root(world, stack, &missing);
+
+    let mut created = submodules.to_vec();
+    created.extend(stack.made.iter().map(|it| tree.path(it)));
+    created.extend(missing.iter().filter(|it| has_sample(world, it)).map(|it| tree.path(it)));
+    created.extend(files_beside_copy(world, scripts, stack, missing));
+    created.retain(|it| !misplaced.contains(it));
+
+    if may_be_part(found) {
+        created.extend(files_in_other_directory(world, stack));
+    }
+    if runs_elsewhere(scripts, stack, downloads) {
+        created.push(tree.root.clone());
+    }
+    Elsewhere { repository: Some(tree.root.clone()), created }
+}
+
+/// Adds the placeholders that a step might replace although none is seen to, and decides whether the stack is a template.
+fn add_suspected_marks(world: &World, scripts: &[&Script], found: &mut Discovered) {
+    let Discovered { stack, facts, .. } = found;
+    let unknown = &mut facts.unknown;
+
+    // A document can leave out the step that renders a template.
+    let knows_all_steps = facts.evidence == Evidence::Deployed && !renders_in_loop(scripts, stack);
+    let mut suspected =
+        if knows_all_steps { Vec::new() } else { suspected_marks(world, scripts, stack) };
+    let is_guessed = stack.from == Origin::Look;
+    suspected.retain(|it| (is_guessed || it.starts_with("{{")) && !unknown.marks.contains(it));
+
+    unknown.is_template =
+        !suspected.is_empty() || unknown.marks.iter().any(|it| it.starts_with("{{"));
+    unknown.marks.append(&mut suspected);
+}
+
+/// Records the aliases whose anchors are in another file. YAML has no such aliases, so a tool has to concatenate the files.
+fn record_foreign_aliases(
+    world: &World,
+    anchors: &OnceCell<FxHashMap<String, String>>,
+    stack: &Deployment,
+    unknown: &mut Unknown,
+) {
+    let is_broken =
+        |file: &&String| world.stack_files.get(*file).is_some_and(|it| it.is_unreadable);
+
+    for file in stack.files.iter().filter(is_broken) {
+        let text = world.tree.text_to_guess(file).unwrap_or_default();
+        let own: FxHashSet<_> = names_after('&', &text).collect();
+        for alias in names_after('*', &text).filter(|it| !own.contains(it)) {
+            if let Some(path) = anchors.get_or_init(|| shared_anchors(world)).get(alias) {
+                unknown.partial.get_or_insert_with(|| Partial::SuppliedBy(path.clone()));
+                unknown.marks.push(format!("*{alias}"));
             }
         }
     }
@@ -123,6 +163,7 @@ fn replaced_marks(
         if commands.is_empty() && code.peek().is_none() && !is_rendered {
             continue;
         }
+
         let text = world.stack_text(file);
         for (words, is_in_deploy) in commands.into_iter().take(MAX_COMMANDS) {
             // Another script may just maintain the file, for example by raising its versions.
@@ -146,10 +187,10 @@ fn runs_elsewhere<'s>(
     stack: &Deployment,
     known: &mut Downloads<'s>,
 ) -> bool {
-    let (Origin::Deployed { path, .. }, Some(file)) = (&stack.from, stack.files.first()) else {
-        return false;
-    };
+    let Origin::Deployed { path, .. } = &stack.from else { return false };
+    let Some(file) = stack.files.first() else { return false };
     let Some(script) = scripts.iter().find(|it| it.path == *path) else { return false };
+
     let read = || script.text.lines().filter(|it| is_download(it)).collect();
     known.entry(&script.path).or_insert_with(read).iter().any(|it| it.contains(path::name(file)))
 }
@@ -159,7 +200,7 @@ fn renders_in_loop(scripts: &[&Script], stack: &Deployment) -> bool {
     let Origin::Deployed { path, .. } = &stack.from else { return false };
     let playbook = scripts.iter().find(|it| it.kind == Kind::Yaml && it.path == *path);
     let mut tasks = playbook.into_iter().flat_map(|it| it.text.split("template:").skip(1));
-    tasks.any(|it| it.lines().take(4).any(|it| it.contains("src:") && it.contains("{{ item")))
+    tasks.any(|task| task.lines().take(4).any(|it| it.contains("src:") && it.contains("{{ item")))
 }
 
 /// Returns the strings in the stack's files that a deploy outside the repository may replace.
@@ -168,6 +209,7 @@ fn suspected_marks(world: &World, scripts: &[&Script], stack: &Deployment) -> Ve
     for file in &stack.files {
         let text = world.stack_text(file);
         found.extend(marks::suspected_marks(&text).into_iter().map(str::to_owned));
+
         let mut keys = marks::variable_keys(&text).peekable();
         let renders = |line: &str| line.contains(path::name(file)) && line.contains("template");
         let is_rendered = || scripts.iter().any(|it| it.text.lines().any(renders));
@@ -187,31 +229,37 @@ fn files_in_other_directory(world: &World, stack: &Deployment) -> Vec<PathBuf> {
     let directory = stack.files.first().map_or("", |it| path::folder(it));
     let named =
         stack.files.iter().filter_map(|it| world.stack_files.get(it)).flat_map(|it| &it.files);
-    let found = named.filter_map(|written| {
+    let may_exist_above = |relative: &str| {
+        let files = path::ancestors(directory).into_iter().map(|it| path::join(&it, relative));
+        files.take_while(|it| !it.starts_with("..")).any(|it| may_exist(&it))
+    };
+
+    let mut found = Vec::new();
+    for written in named {
         let own = path::join(directory, written);
         let is_relative = !written.starts_with('/') && !written.starts_with("~/");
         if !is_relative || written.contains('$') || may_exist(&own) {
-            return None;
+            continue;
         }
-        // A tool may have its own sign for the root of the project, such as `@/`.
-        let is_sign = |it: &str| {
-            it.starts_with(['@', '%', '<'])
-                || marks::marks(it).next().is_some()
-                || !it.contains(|it: char| it.is_alphanumeric() || it == '.')
+
+        let is_elsewhere = match without_root_sign(written) {
+            Some(relative) => stack.from == Origin::Look || may_exist_above(relative),
+            None => may_exist_above(written),
         };
-        let relative = written.split_once('/').filter(|it| is_sign(it.0));
-        if relative.is_some() && stack.from == Origin::Look {
-            return Some(tree.path(&own));
+        if is_elsewhere {
+            found.push(tree.path(&own));
         }
-        let relative = relative.map_or(written.as_str(), |it| it.1);
-        let ancestors = path::ancestors(directory);
-        let files = ancestors.iter().map(|it| path::join(it, relative));
-        files
-            .take_while(|it| !it.starts_with(".."))
-            .any(|it| may_exist(&it))
-            .then(|| tree.path(&own))
-    });
-    found.collect()
+    }
+    found
+}
+
+/// Returns the rest of a path that starts with a tool's own sign for the root of the project, such as `@/`.
+fn without_root_sign(path: &str) -> Option<&str> {
+    let (first, rest) = path.split_once('/')?;
+    let is_sign = first.starts_with(['@', '%', '<'])
+        || marks::marks(first).next().is_some()
+        || !first.contains(|it: char| it.is_alphanumeric() || it == '.');
+    is_sign.then_some(rest)
 }
 
 /// Returns the absolute paths of the missing files whose path is right if it starts at the root, and not in the
@@ -238,9 +286,11 @@ fn files_beside_copy(
     stack: &Deployment,
     mut missing: BTreeSet<String>,
 ) -> Vec<PathBuf> {
-    let Some(first) = stack.files.first().filter(|_| !missing.is_empty()) else {
+    if missing.is_empty() {
         return Vec::new();
-    };
+    }
+    let Some(first) = stack.files.first() else { return Vec::new() };
+
     let is_own = |script: &Script| match &stack.from {
         Origin::Deployed { path, .. } => *path == script.path,
         _ => script.kind != Kind::Document,
@@ -252,6 +302,7 @@ fn files_beside_copy(
     let Some(script) = scripts.iter().find(|it| is_own(it) && copies(it, first)) else {
         return Vec::new();
     };
+
     missing.retain(|file| {
         let directories = path::ancestors(path::folder(file));
         let is_meant = |it: &str| is_misspelling(path::name(file), it) && copies(script, it);
@@ -298,6 +349,7 @@ fn shared_files(stacks: &[Discovered], left_out: &[LeftOut]) -> FxHashSet<String
     let overlays =
         left_out.iter().filter(|it| matches!(it.reason, Reason::Override | Reason::MadeBase(_)));
     let directories: FxHashSet<&str> = overlays.map(|it| path::folder(&it.path)).collect();
+
     let mut combinations: FxHashMap<&String, &[String]> = FxHashMap::default();
     let mut shared = FxHashSet::default();
     for Discovered { stack, .. } in stacks {
@@ -330,6 +382,7 @@ fn record_namesakes(stacks: &mut [Discovered]) {
             files.entry(name.clone()).or_default().extend(stack.files.iter().cloned());
         }
     }
+
     for Discovered { stack, facts, .. } in stacks {
         let mut all = stack.name.iter().filter_map(|it| files.get(it)).flatten();
         facts.unknown.namesake = all.find(|it| !stack.files.contains(it)).cloned();

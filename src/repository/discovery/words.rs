@@ -25,7 +25,7 @@ pub(crate) fn words(text: &str) -> Vec<String> {
 /// Returns the words in the name of a file, without its extension.
 pub(super) fn stem_words(file: &str) -> Vec<String> {
     let name = path::name(file);
-    words(name.rsplit_once('.').map_or(name, |it| it.0))
+    words(name.rsplit_once('.').map_or(name, |(stem, _)| stem))
 }
 
 /// Returns a number for the kind of environment that a lowercase word names. It is less than 8.
@@ -57,5 +57,5 @@ impl EnvironmentSet {
 
 /// Returns the usual spelling of a lowercase word, such as `production` for `prod`.
 pub(super) fn spelled_out(word: &str) -> &str {
-    SPELLINGS.iter().find(|it| it.0 == word).map_or(word, |it| it.1)
+    SPELLINGS.iter().find(|(other, _)| *other == word).map_or(word, |(_, usual)| usual)
 }

@@ -77,9 +77,6 @@ impl<'t> World<'t> {
         stack_files: BTreeMap<String, StackFile>,
         scripts: BTreeMap<String, String>,
     ) -> Self {
-        let folders = OnceLock::new();
-        let by_name = OnceLock::new();
-        let cache = Mutex::default();
         let commands = scripts.keys().map(|it| command_name(it).to_owned()).collect();
         Self {
             tree,
@@ -88,9 +85,9 @@ impl<'t> World<'t> {
             scripts,
             commands,
             missing: OnceLock::new(),
-            folders,
-            by_name,
-            cache,
+            folders: OnceLock::new(),
+            by_name: OnceLock::new(),
+            cache: Mutex::default(),
             lookups: None,
         }
     }
@@ -176,6 +173,7 @@ impl<'t> World<'t> {
             end = text.len() - text[at..].trim_start_matches(is_name).len();
             Some(&text[text[..at].trim_end_matches(is_name).len()..end])
         });
+
         names.any(|name| {
             name.contains('*')
                 || self.named(name).iter().any(|it| self.stack_files.contains_key(*it))
@@ -189,24 +187,26 @@ impl<'t> World<'t> {
     }
 
     fn missing(&self) -> Option<&Regex> {
-        let pattern = self.missing.get_or_init(|| {
-            let needed = self
-                .stack_files
-                .iter()
-                .flat_map(|(own, it)| it.files.iter().map(|it| path::join(path::folder(own), it)));
-            let mut names = BTreeSet::new();
-            for file in needed.filter(|it| !self.tree.has(it) && !it.contains('$')) {
-                let absent =
-                    path::ancestors(&file).into_iter().take_while(|it| !self.has_folder(it));
-                names.extend(absent.map(|it| regex::escape(path::name(&it))));
-                // A loop can write the files of a directory without naming them.
-                names.insert(format!("{}/[$]", regex::escape(path::name(path::folder(&file)))));
-            }
-            let names: Vec<_> =
-                names.into_iter().filter(|it| it.starts_with(|it| it != '/')).collect();
-            Regex::new(&names.join("|")).ok().filter(|_| !names.is_empty())
+        self.missing.get_or_init(|| self.pattern_of_missing()).as_ref()
+    }
+
+    /// Compiles the names of the files and directories that stack files need and the tree lacks, if there are any.
+    fn pattern_of_missing(&self) -> Option<Regex> {
+        let needed = self.stack_files.iter().flat_map(|(own, summary)| {
+            summary.files.iter().map(|it| path::join(path::folder(own), it))
         });
-        pattern.as_ref()
+
+        let mut names = BTreeSet::new();
+        for file in needed.filter(|it| !self.tree.has(it) && !it.contains('$')) {
+            let absent = path::ancestors(&file).into_iter().take_while(|it| !self.has_folder(it));
+            names.extend(absent.map(|it| regex::escape(path::name(&it))));
+            // A loop can write the files of a directory without naming them.
+            names.insert(format!("{}/[$]", regex::escape(path::name(path::folder(&file)))));
+        }
+
+        let names: Vec<_> =
+            names.into_iter().filter(|it| !it.is_empty() && !it.starts_with('/')).collect();
+        if names.is_empty() { None } else { Regex::new(&names.join("|")).ok() }
     }
 
     /// Returns every directory that contains a file, sorted.
@@ -252,6 +252,7 @@ impl<'t> World<'t> {
     pub(super) fn find(&self, folders: &[String], wanted: &str, among: Among) -> Vec<Match> {
         let query = (folders.to_vec(), wanted.to_owned(), among);
         self.note(|| Lookup::Find(query.clone()));
+
         let cache = || self.cache.lock().unwrap_or_else(PoisonError::into_inner);
         if let Some(found) = cache().get(&query) {
             return found.clone();
@@ -267,30 +268,37 @@ impl<'t> World<'t> {
         if !placeholder::is_known(wanted) || has_glob(wanted) {
             return found;
         }
+
         let start = folders.first().map_or("", |it| it);
         let full = path::join(start, wanted);
         let folder = path::folder(&full);
         let is_inside = !full.starts_with(['/', '~']) && !full.starts_with("..");
+        let is_ignored = || self.tree.texts.is_ignored(&self.tree.path(&full));
+
         found.retain(|file| {
+            let is_exact = folders.iter().any(|it| path::join(it, wanted) == file.path);
+            if is_exact {
+                return true;
+            }
+            if is_inside && (self.has_folder(start) || is_ignored()) {
+                return false;
+            }
+
             // A checkout on a server has the directories of the repository.
             let mut ends = folder.match_indices('/').map(|(at, _)| &folder[at + 1..]);
-            folders.iter().any(|it| path::join(it, wanted) == file.path)
-                || !(is_inside
-                    && (self.has_folder(start)
-                        || self.tree.texts.is_ignored(&self.tree.path(&full))))
-                    && ends
-                        .find(|it| self.has_folder(it))
-                        .is_none_or(|it| it == path::folder(&file.path))
+            ends.find(|it| self.has_folder(it)).is_none_or(|it| it == path::folder(&file.path))
         });
         found
     }
 
+    /// Tries the path with its defaults, without its unknown base, as a pattern, and then by its end.
     fn search(&self, folders: &[String], wanted: &str, among: Among) -> Vec<Match> {
         let defaults = placeholder::settled(wanted);
         // A completely unknown path could be anywhere, so do not match every file of the directory.
         if among == Among::Files && defaults.is_none() && !is_specific(wanted) {
             return Vec::new();
         }
+
         if let Some(path) = defaults.filter(|it| !has_glob(it))
             && let Some(found) = self.exact(folders, &path, among)
         {
@@ -301,6 +309,7 @@ impl<'t> World<'t> {
         {
             return vec![found];
         }
+
         for folder in folders {
             let found = self.matching(&path::join(folder, wanted), among);
             if !found.is_empty() {
@@ -334,6 +343,7 @@ impl<'t> World<'t> {
         if disk::is_left_out(&self.tree.path(&joined)) {
             return Vec::new();
         }
+
         let parts: Vec<&str> =
             joined.split('/').filter(|it| !it.is_empty() && *it != "..").collect();
         for start in 0..parts.len() {
@@ -341,17 +351,18 @@ impl<'t> World<'t> {
             if !is_specific(&tail) {
                 break;
             }
-            let near: Vec<String> = folders.iter().flat_map(|it| path::ancestors(it)).collect();
-            if let Some(found) = near.iter().find_map(|folder| {
-                let found = self.matching(&path::join(folder, &tail), among);
-                (!found.is_empty()).then_some(found)
-            }) {
-                return found;
+
+            for folder in folders.iter().flat_map(|it| path::ancestors(it)) {
+                let near = self.matching(&path::join(&folder, &tail), among);
+                if !near.is_empty() {
+                    return near;
+                }
             }
-            let far = self.matching(&format!("{}/{tail}", placeholder::unknown()), among);
-            let depth = far.iter().map(|it| it.path.matches('/').count()).min();
-            let mut far = far;
-            far.retain(|it| Some(it.path.matches('/').count()) == depth);
+
+            let mut far = self.matching(&format!("{}/{tail}", placeholder::unknown()), among);
+            let least_depth = far.iter().map(|it| it.path.matches('/').count()).min();
+            far.retain(|it| Some(it.path.matches('/').count()) == least_depth);
+
             // A file name alone is weak evidence, so it must be unique.
             if !far.is_empty() && (start + 1 < parts.len() || far.len() == 1) {
                 return far;
@@ -381,39 +392,46 @@ impl<'t> World<'t> {
             return Vec::new();
         }
         self.note(|| Lookup::Matching(wanted.to_owned(), among));
-        // Filter by the literal prefix and suffix first, so that few paths are tested against the
-        // regular expression.
-        let (start, end) = ends(wanted);
-        // `**/` also matches zero directories.
-        let tail = end.trim_start_matches('/');
-        let is_near = |it: &&String| it.starts_with(start) && it.ends_with(tail);
-        let has_services = |it: &StackFile| it.has_services;
-        let near: Vec<&String> = match (among, end.rsplit_once('/')) {
-            (Among::StackFiles | Among::Files, Some((_, name))) if !name.is_empty() => {
-                let is_wanted = |it: &&String| {
-                    among == Among::Files || self.stack_files.get(*it).is_some_and(has_services)
-                };
-                self.named(name).iter().copied().filter(is_near).filter(is_wanted).collect()
-            }
-            (Among::StackFiles, _) => {
-                let stack_files =
-                    self.stack_files.range::<str, _>((Bound::Included(start), Bound::Unbounded));
-                let stack_files = stack_files.take_while(|it| it.0.starts_with(start));
-                let stack_files = stack_files.filter(|it| has_services(it.1));
-                stack_files.map(|it| it.0).filter(is_near).collect()
-            }
-            (Among::Files, _) => beginning(&self.tree.files, start).filter(is_near).collect(),
-            (Among::Folders, _) => beginning(self.folders(), start).filter(is_near).collect(),
-        };
+
+        // Few paths have the right ends, and without one the regular expression need not be compiled.
+        let near = self.with_ends_of(wanted, among);
         if near.is_empty() {
             return Vec::new();
         }
+
         let Some((pattern, names)) = compile(wanted) else { return Vec::new() };
         let found = near.into_iter().filter_map(|file| {
             let values = values(&pattern, &names, file)?;
             Some(Match { path: file.clone(), values })
         });
         found.collect()
+    }
+
+    /// Returns the entries that have the literal prefix and suffix of a pattern.
+    fn with_ends_of(&self, wanted: &str, among: Among) -> Vec<&String> {
+        let (start, end) = ends(wanted);
+        // `**/` also matches zero directories.
+        let tail = end.trim_start_matches('/');
+        let has_ends = |it: &&String| it.starts_with(start) && it.ends_with(tail);
+
+        match (among, end.rsplit_once('/')) {
+            (Among::StackFiles | Among::Files, Some((_, name))) if !name.is_empty() => {
+                let is_wanted = |file: &&String| {
+                    among == Among::Files
+                        || self.stack_files.get(*file).is_some_and(|it| it.has_services)
+                };
+                self.named(name).iter().copied().filter(has_ends).filter(is_wanted).collect()
+            }
+            (Among::StackFiles, _) => self
+                .stack_files
+                .range::<str, _>((Bound::Included(start), Bound::Unbounded))
+                .take_while(|(file, _)| file.starts_with(start))
+                .filter(|(file, summary)| summary.has_services && has_ends(file))
+                .map(|(file, _)| file)
+                .collect(),
+            (Among::Files, _) => beginning(&self.tree.files, start).filter(has_ends).collect(),
+            (Among::Folders, _) => beginning(self.folders(), start).filter(has_ends).collect(),
+        }
     }
 }
 
@@ -437,12 +455,15 @@ fn ends<'w>(wanted: &'w str) -> (&'w str, &'w str) {
 /// Returns the rest of a path that starts with a variable for a base directory, such as
 /// `$ROOT_DIR/`.
 fn below_unknown(wanted: &str) -> Option<&str> {
-    let at = wanted.find('/').filter(|_| !has_glob(wanted))?;
-    let parts = placeholder::parts(&wanted[..at]);
+    if has_glob(wanted) {
+        return None;
+    }
+
+    let (first, rest) = wanted.split_once('/')?;
+    let parts = placeholder::parts(first);
     let [Part::Variable(name, _)] = parts.as_slice() else { return None };
     let name = name.to_lowercase();
     let names = ["dir", "path", "root", "home", "base", "folder", "prefix"];
-    let rest = &wanted[at + 1..];
     (names.iter().any(|it| name.contains(it)) && placeholder::is_known(rest)).then_some(rest)
 }
 
@@ -465,10 +486,9 @@ pub(super) fn has_glob(text: &str) -> bool {
 /// extension, or use a variable twice, as in `$stack/$stack.yml`.
 pub(crate) fn is_specific(path: &str) -> bool {
     let mut names = FxHashSet::default();
-    placeholder::parts(path).iter().any(|it| match it {
-        Part::Known(it) => {
-            let it = it.trim_end_matches(".yaml").trim_end_matches(".yml");
-            it.contains(|it: char| it.is_alphabetic())
+    placeholder::parts(path).iter().any(|part| match part {
+        Part::Known(text) => {
+            text.trim_end_matches(".yaml").trim_end_matches(".yml").contains(char::is_alphabetic)
         }
         Part::Variable(name, _) => !name.is_empty() && !names.insert(*name),
         _ => false,
@@ -493,6 +513,7 @@ fn compile(wanted: &str) -> Option<(Arc<Regex>, Vec<String>)> {
             }
         }
     }
+
     pattern.push('$');
     Some((compiled(pattern, 10 << 20)?, names))
 }
@@ -526,7 +547,7 @@ fn values(pattern: &Regex, names: &[String], path: &str) -> Option<Vec<(String, 
     let mut values: Vec<(String, String)> = Vec::new();
     for (at, name) in names.iter().enumerate() {
         let value = found.get(at + 1)?.as_str();
-        match values.iter().find(|it| it.0 == *name) {
+        match values.iter().find(|(known, _)| known == name) {
             Some((_, other)) if other != value => return None,
             Some(_) => {}
             None => values.push((name.clone(), value.to_owned())),

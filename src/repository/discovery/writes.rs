@@ -37,6 +37,7 @@ impl Referent {
         if let Some(existing) = paths.iter().find(|it| world.tree.has(it)) {
             return Self::Existing(existing.clone());
         }
+
         let is_elsewhere = |first: &&String| {
             is_outside(first) || source.folders.first().is_some_and(|it| !world.has_folder(it))
         };
@@ -80,6 +81,7 @@ impl<'f, T> ByFile<'f, T> {
                 by_path.entry(source).or_default().push(command);
             }
         }
+
         let mut index = Self { named: FxHashMap::default(), others: Vec::new() };
         for (source, commands) in by_path {
             let referent = Referent::of(world, source);
@@ -97,7 +99,9 @@ impl<'f, T> ByFile<'f, T> {
     pub(super) fn of(&self, file: &str) -> impl Iterator<Item = &'f T> {
         let keys = [file].into_iter().chain(file.rsplit_once('/').map(|(_, name)| name));
         let all = keys.filter_map(|it| self.named.get(it)).flatten().chain(&self.others);
-        all.filter(move |it| it.0.includes(file)).flat_map(|it| &it.1).copied()
+        all.filter(move |(referent, _)| referent.includes(file))
+            .flat_map(|(_, commands)| commands)
+            .copied()
     }
 }
 
@@ -122,10 +126,12 @@ pub(super) struct Rewrites<'f> {
 impl<'f> Rewrites<'f> {
     pub(super) fn of(world: &World, facts: &'f ScriptFacts) -> Self {
         let edits = || facts.edits.iter().filter(|it| it.is_in_place);
-        let [mut by_name, mut unnamed]: [FxHashMap<_, Vec<_>>; 2] = Default::default();
+        let mut by_name: FxHashMap<_, Vec<_>> = FxHashMap::default();
+        let mut unnamed: FxHashMap<_, Vec<_>> = FxHashMap::default();
         for edit in edits() {
             let name = path::name(&edit.file.path);
             by_name.entry(name).or_default().push(edit);
+
             // The default of a variable can name the file.
             let has_default = || {
                 is_specific(path::name(&written(&edit.file)))
@@ -135,6 +141,7 @@ impl<'f> Rewrites<'f> {
                 unnamed.entry(edit.run.as_str()).or_default().push(edit);
             }
         }
+
         let filtered = facts.made.iter().filter(|it| !it.from.processing.filters.is_empty());
         Self {
             facts,
@@ -158,9 +165,9 @@ pub(super) fn is_written(world: &World, facts: &ScriptFacts, file: &str) -> bool
     absent.into_iter().any(|wanted| {
         facts.made.iter().any(|made| {
             // A copy of the file needs the file.
-            let is_read = |it: &Source| {
-                !it.path.contains(':')
-                    && it.folders.iter().any(|at| path::join(at, &it.path) == wanted)
+            let is_read = |source: &Source| {
+                !source.path.contains(':')
+                    && source.folders.iter().any(|at| path::join(at, &source.path) == wanted)
             };
             refers_to(world, &made.file, &wanted) && !made.from.sources.iter().any(is_read)
         })
@@ -176,15 +183,19 @@ pub(super) fn rewriters<'f>(
     file: &str,
 ) -> BTreeSet<(&'f Vec<String>, bool)> {
     // Filters that follow Compose in a pipeline are modeled separately and do not replace marks.
-    let processing = Some(&found.processing).filter(|_| found.facts.method.pipeline.is_none());
-    let is_own = |edit: &FileEdit| found.facts.routes.iter().any(|it| it.run == edit.run);
+    let processing = found.facts.method.pipeline.is_none().then_some(&found.processing);
+
+    // An edit in place can name the file, a saved copy of it, or an unknown file in a run of the deploy.
     let runs: BTreeSet<&str> = found.facts.routes.iter().map(|it| it.run.as_str()).collect();
     let of_runs = runs.iter().filter_map(|it| unnamed.get(it)).flatten().copied();
     let saved = processing.iter().flat_map(|it| &it.saved_as).filter(|it| *it != path::name(file));
     let of_saved = saved.filter_map(|it| by_name.get(it.as_str())).flatten().copied();
     let edits = in_place.of(file).chain(of_runs).chain(of_saved);
+
+    let is_own = |edit: &FileEdit| runs.contains(edit.run.as_str());
     let mut commands: BTreeSet<_> = edits.map(|it| (&it.words, is_own(it))).collect();
     commands.extend(processing.iter().flat_map(|it| &it.filters).map(|it| (it, true)));
+
     for made in filtered.of(file) {
         let is_moved_back = |later: &Made| {
             later.from.sources.contains(&made.file) && refers_to(world, &later.file, file)
@@ -193,6 +204,7 @@ pub(super) fn rewriters<'f>(
         let may_be_deployed = found.facts.routes.is_empty() && made.file.path.contains(".y");
         // The result of Ansible's `template` has a path on the server, which is often computed.
         let is_template = made.from.processing.filters == [["template"]];
+
         if may_be_deployed
             || is_template
             || refers_to(world, &made.file, file)

@@ -104,6 +104,7 @@ pub fn neighbors(
         is_for_development: false,
         place: None,
     };
+
     let load = |all: &[usize]| load(all).into_iter().map(Arc::new).collect();
     let related = related_stacks(homes.iter().map(member).collect(), homes.len(), false, load);
     related.neighbors.iter().map(|it| Arc::new(it.all())).collect()
@@ -117,55 +118,73 @@ pub(crate) fn related_stacks(
     needs_swarms: bool,
     load: impl FnOnce(&[usize]) -> Vec<Arc<NeighborStack>>,
 ) -> Relations {
-    let mut groups: BTreeMap<Bond, Vec<usize>> = BTreeMap::new();
+    let mut groups: Groups = BTreeMap::new();
     for (at, member) in members.iter().enumerate() {
-        member.bonds().into_iter().for_each(|it| groups.entry(it).or_default().push(at));
+        for bond in member.bonds() {
+            groups.entry(bond).or_default().push(at);
+        }
     }
     groups.retain(|_, all| all.len() > 1 && (needs_swarms || all[0] < chosen));
-    let mut wanted: BTreeSet<usize> = groups.values().flatten().copied().collect();
-    wanted.extend((0..members.len()).filter(|_| needs_swarms));
-    let wanted: Vec<usize> = wanted.into_iter().collect();
+
+    let wanted: BTreeSet<usize> = if needs_swarms {
+        (0..members.len()).collect()
+    } else {
+        groups.values().flatten().copied().collect()
+    };
+    let (stacks, traits) = load_members(&members, &Vec::from_iter(wanted), load);
+    let bonds = number_bonds(groups, &stacks);
+
+    // A network of unknown name can join any two stacks, so rules may look at those without a bond.
+    let mut names = stacks.iter().flat_map(|it| &it.services).flat_map(|it| &it.names);
+    let has_unknown_network = names.any(|(network, _)| network.is_empty());
+    let has_bond: Vec<bool> =
+        bonds[..chosen].iter().map(|it| has_unknown_network || !it.is_empty()).collect();
+
+    let is_grouped = needs_swarms || members.iter().any(|it| it.home.nodes.is_some());
+    let mut ties = Ties::new(members, traits, bonds);
+    let swarms = if is_grouped { ties.assign_swarms() } else { Vec::new() };
+
+    let left_out = left_out(&ties.members);
+    let directory =
+        Directory::new(stacks, left_out, Box::new(move |own, at| ties.relation(own, at)));
+    let around = |own| if has_bond[own] { directory.around(own) } else { Neighborhood::default() };
+    Relations { neighbors: (0..chosen).map(around).collect(), swarms }
+}
+
+/// The sorted indexes of the members that have each bond.
+type Groups<'a> = BTreeMap<Bond<'a>, Vec<usize>>;
+
+/// Returns the stack and the traits of each member. One that is not `wanted` gets an empty stack, and no traits.
+fn load_members(
+    members: &[Member],
+    wanted: &[usize],
+    load: impl FnOnce(&[usize]) -> Vec<Arc<NeighborStack>>,
+) -> (Vec<Arc<NeighborStack>>, Vec<Option<StackTraits>>) {
     let common = common_folder(wanted.iter().flat_map(|at| &members[*at].home.files));
     let mut stacks = vec![Arc::default(); members.len()];
     let mut traits: Vec<_> = members.iter().map(|_| None).collect();
     let mut numbering = Numbering::default();
-    for (at, stack) in wanted.iter().copied().zip(load(&wanted)) {
+
+    for (at, stack) in wanted.iter().copied().zip(load(wanted)) {
         traits[at] = Some(StackTraits::of(&members[at].home, &stack, &common, &mut numbering));
         stacks[at] = stack;
     }
+    (stacks, traits)
+}
 
+/// Returns for each member the numbers of the bonds that it shares with another, sorted.
+fn number_bonds<'a>(mut groups: Groups<'a>, stacks: &'a [Arc<NeighborStack>]) -> Vec<Vec<usize>> {
+    // Only the loaded stacks show the names of the networks.
     let on_networks = groups.remove(&Bond::Network("")).unwrap_or_default();
-    groups.extend(by_network(&on_networks, &stacks).map(|(name, all)| (Bond::Network(name), all)));
-    let mut bonds = vec![Vec::new(); members.len()];
+    groups.extend(by_network(&on_networks, stacks).map(|(name, all)| (Bond::Network(name), all)));
+
+    let mut bonds = vec![Vec::new(); stacks.len()];
     for (number, group) in groups.values().filter(|it| it.len() > 1).enumerate() {
         for at in group {
             bonds[*at].push(number);
         }
     }
-    // A network of unknown name can join any two stacks, so rules may look at those without a bond.
-    let mut names = stacks.iter().flat_map(|it| &it.services).flat_map(|it| &it.names);
-    let has_unknown_network = names.any(|it| it.0.is_empty());
-    let has_bond: Vec<bool> =
-        bonds[..chosen].iter().map(|it| has_unknown_network || !it.is_empty()).collect();
-    let strongest = members.iter().map(|it| it.evidence).max().unwrap_or_default();
-    let is_grouped = needs_swarms || members.iter().any(|it| it.home.nodes.is_some());
-    let left_out = left_out(&members);
-    let swarm_of = vec![0; members.len()];
-    let mut ties = Ties { members, traits, bonds, swarm_of, strongest };
-    let swarms = if is_grouped {
-        swarms(&ties.members, |own, at| ties.can_meet(own, at))
-    } else {
-        Vec::new()
-    };
-    for (number, swarm) in swarms.iter().enumerate() {
-        for at in swarm {
-            ties.swarm_of[*at] = number;
-        }
-    }
-    let directory =
-        Directory::new(stacks, left_out, Box::new(move |own, at| ties.relation(own, at)));
-    let around = |own| if has_bond[own] { directory.around(own) } else { Neighborhood::default() };
-    Relations { neighbors: (0..chosen).map(around).collect(), swarms }
+    bonds
 }
 
 /// Returns for each member whether the commands that deploy most stacks leave it out.
@@ -191,6 +210,28 @@ struct Ties {
 }
 
 impl Ties {
+    /// Starts with all members in one swarm.
+    fn new(
+        members: Arc<[Member]>,
+        traits: Vec<Option<StackTraits>>,
+        bonds: Vec<Vec<usize>>,
+    ) -> Self {
+        let strongest = members.iter().map(|it| it.evidence).max().unwrap_or_default();
+        let swarm_of = vec![0; members.len()];
+        Self { members, traits, bonds, swarm_of, strongest }
+    }
+
+    /// Divides the members into swarms, and returns the members of each.
+    fn assign_swarms(&mut self) -> Vec<Vec<usize>> {
+        let swarms = swarms(&self.members, |own, at| self.can_meet(own, at));
+        for (number, swarm) in swarms.iter().enumerate() {
+            for at in swarm {
+                self.swarm_of[*at] = number;
+            }
+        }
+        swarms
+    }
+
     fn have_bond(&self, own: usize, at: usize) -> bool {
         self.bonds[at].iter().any(|it| self.bonds[own].binary_search(it).is_ok())
     }
@@ -199,6 +240,7 @@ impl Ties {
         if !self.have_bond(own, at) {
             return None;
         }
+
         let one = &self.members[own];
         let other = &self.members[at];
         let tie = one.tie(other)?;
@@ -206,6 +248,7 @@ impl Ties {
         if is_copy && !self.traits[own].as_ref()?.is_copy_of(self.traits[at].as_ref()?) {
             return None;
         }
+
         let is_certain = one.evidence.min(other.evidence) == self.strongest
             && (self.swarm_of[own] == self.swarm_of[at] || one.has_target_of(other));
         Some(Relation { tie: if is_certain { tie } else { Tie::Named }, is_copy })
@@ -216,7 +259,7 @@ impl Ties {
         let are_deployed = [own, at].iter().all(|it| self.members[*it].home.by.is_some());
         let traits = self.traits[own].as_ref().zip(self.traits[at].as_ref());
         !(tie > Tie::Named && are_deployed)
-            && traits.is_some_and(|it| it.0.is_variant_of(it.1, tie))
+            && traits.is_some_and(|(one, other)| one.is_variant_of(other, tie))
     }
 
     /// Whether two members are planned on one swarm.
@@ -224,31 +267,29 @@ impl Ties {
         let one = &self.members[own];
         let other = &self.members[at];
         let traits = self.traits[own].as_ref().zip(self.traits[at].as_ref());
-        let is_other_environment = || traits.is_some_and(|it| it.0.is_other_environment(it.1));
-        let replaces = || traits.is_some_and(|it| it.0.replaces(it.1));
+        let is_other_environment =
+            || traits.is_some_and(|(one, other)| one.is_other_environment(other));
+        let replaces = || traits.is_some_and(|(one, other)| one.replaces(other));
+        let shares_port = || traits.is_some_and(|(one, other)| one.shares_port(other));
+        let are_apart = || one.site().is_apart_from(other.site());
+
         let weaker = one.evidence.min(other.evidence);
         // On known nodes, two alternatives would take room from each other, and that would be an error.
         let compete = one.home.nodes.is_some() && weaker == self.strongest;
+
         match one.tie(other) {
             Some(tie) if self.are_variants(own, at, tie) => {
                 !(compete || is_other_environment() || replaces())
             }
             // Unrelated commands that need the same port must have different targets.
-            Some(_) if weaker == Evidence::Deployed && !self.have_bond(own, at) => {
-                !traits.is_some_and(|it| it.0.shares_port(it.1))
-            }
+            Some(_) if weaker == Evidence::Deployed && !self.have_bond(own, at) => !shares_port(),
             Some(_) => true,
             // A guessed name does not say that two files are one stack.
             None if weaker == Evidence::Resembles => {
-                !(compete
-                    || is_other_environment()
-                    || replaces()
-                    || one.site().is_apart_from(other.site()))
+                !(compete || is_other_environment() || replaces() || are_apart())
             }
             // Entries with one name are parts of one stack, unless they have a service in common.
-            None if one.is_declared && other.is_declared => {
-                !(replaces() || one.site().is_apart_from(other.site()))
-            }
+            None if one.is_declared && other.is_declared => !(replaces() || are_apart()),
             None => one.adds_to(other),
         }
     }
@@ -262,7 +303,8 @@ fn by_network<'a>(
 ) -> impl Iterator<Item = (&'a str, Vec<usize>)> + use<'a> {
     let mut networks: BTreeMap<&str, (bool, Vec<usize>)> = BTreeMap::new();
     for (at, stack) in indexes.iter().map(|at| (*at, &stacks[*at])) {
-        let names = stack.services.iter().flat_map(|it| &it.names).map(|it| it.0.as_str());
+        let names =
+            stack.services.iter().flat_map(|it| &it.names).map(|(network, _)| network.as_str());
         let is_shared = |it: &&str| !["", "host", "bridge", "none"].contains(it);
         for name in names.filter(is_shared).collect::<BTreeSet<_>>() {
             let (is_external, all) = networks.entry(name).or_default();
@@ -270,7 +312,8 @@ fn by_network<'a>(
             all.push(at);
         }
     }
-    networks.into_iter().filter(|it| it.1.0).map(|(name, it)| (name, it.1))
+
+    networks.into_iter().filter_map(|(name, (is_external, all))| is_external.then_some((name, all)))
 }
 
 /// Puts each member into the first swarm in which it can run next to all others. The result does not
@@ -279,14 +322,11 @@ fn swarms(members: &[Member], can_meet: impl Fn(usize, usize) -> bool) -> Vec<Ve
     let mut order: Vec<usize> = (0..members.len()).collect();
     order.sort_by_key(|at| {
         let Member { home, routes, evidence, place, .. } = &members[*at];
-        let place = place.as_ref().map(|it| (it.0.as_str(), it.1));
-        (
-            std::cmp::Reverse(*evidence),
-            routes.first().map(|it| (it.run.as_str(), it.position)).or(place),
-            &home.files,
-            &home.name,
-        )
+        let in_run = routes.first().map(|it| (it.run.as_str(), it.position));
+        let in_file = place.as_ref().map(|(file, line)| (file.as_str(), *line));
+        (std::cmp::Reverse(*evidence), in_run.or(in_file), &home.files, &home.name)
     });
+
     let mut swarms = Vec::<Vec<usize>>::new();
     let runs = plain_runs(members);
     for own in order {
@@ -342,7 +382,7 @@ impl Member {
     fn has_target_of(&self, other: &Self) -> bool {
         self.routes.is_empty()
             || other.routes.is_empty()
-            || self.site().meetings(other.site()).any(|it| it.0.target == it.1.target)
+            || self.site().meetings(other.site()).any(|(own, other)| own.target == other.target)
     }
 
     /// Whether both add their services to one stack. Otherwise, stacks of one name are alternatives.
@@ -356,22 +396,23 @@ impl Member {
     pub(crate) fn tie(&self, other: &Self) -> Option<Tie> {
         let own = &self.home;
         let others = &other.home;
+        let has_same_name = !own.name.is_empty() && own.name == others.name;
+        if has_same_name || self.site().is_apart_from(other.site()) {
+            return None;
+        }
+
         // If a condition or an argument chooses between them, nothing shows that both are ever chosen.
         let are_choices = || {
             let mut meetings = self.site().meetings(other.site()).peekable();
-            meetings.peek().is_some() && meetings.all(|it| it.0.excludes(it.1))
+            meetings.peek().is_some() && meetings.all(|(own, other)| own.excludes(other))
         };
-        match () {
-            () if !own.name.is_empty() && own.name == others.name
-                || self.site().is_apart_from(other.site()) =>
-            {
-                None
-            }
-            () if own.nodes.is_some() && others.nodes.is_some() && !are_choices() => {
-                Some(Tie::Nodes)
-            }
-            () if self.site().is_in_run_of(other.site()) => Some(Tie::Deployed),
-            () => Some(Tie::Named),
+
+        if own.nodes.is_some() && others.nodes.is_some() && !are_choices() {
+            Some(Tie::Nodes)
+        } else if self.site().is_in_run_of(other.site()) {
+            Some(Tie::Deployed)
+        } else {
+            Some(Tie::Named)
         }
     }
 
@@ -380,8 +421,8 @@ impl Member {
         let mut runs = self
             .site()
             .meetings(other.site())
-            .filter(|it| it.0.run == it.1.run && !it.0.excludes(it.1))
+            .filter(|(own, other)| own.run == other.run && !own.excludes(other))
             .peekable();
-        runs.peek().is_some() && runs.all(|it| it.0.position < it.1.position)
+        runs.peek().is_some() && runs.all(|(own, other)| own.position < other.position)
     }
 }

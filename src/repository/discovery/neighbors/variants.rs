@@ -82,7 +82,7 @@ pub(crate) fn ingress_ports(stack: &NeighborStack) -> BTreeSet<(u32, &'static st
     let ports = ports.filter(|it| text(it.mode.as_ref()) != "host");
     let numbers =
         ports.filter_map(|it| Some((known_items(&it.published).next()?.value, it.transport())));
-    numbers.filter(|it| it.0 > 0).collect()
+    numbers.filter(|(port, _)| *port > 0).collect()
 }
 
 impl StackTraits {
@@ -97,13 +97,16 @@ impl StackTraits {
         let environments = EnvironmentSet::named_in(words.iter().chain([&home.name]));
         let all_words = numbers.of(&words.join(" "));
         words.retain(|it| environment(it).is_none() && !VARIANTS.contains(&it.as_str()));
-        let services = stack.services.iter().map(|it| {
-            let repository = image::repository(text(it.service.image.as_ref()));
-            (numbers.of(&it.service.name), numbers.of(repository))
+
+        let services = stack.services.iter().map(|NeighborService { service, .. }| {
+            let repository = image::repository(text(service.image.as_ref()));
+            (numbers.of(&service.name), numbers.of(repository))
         });
         let services: Vec<_> = services.collect::<BTreeSet<_>>().into_iter().collect();
         let in_path: Vec<usize> = words.iter().map(|it| numbers.of(it)).collect();
-        let namesakes = services.iter().copied().filter(|it| in_path.contains(&it.0)).collect();
+        let namesakes =
+            services.iter().copied().filter(|(name, _)| in_path.contains(name)).collect();
+
         Self {
             name: (!home.name.is_empty()).then(|| numbers.of(&home.name)),
             files: home.files.iter().map(|it| numbers.of(&it.to_string_lossy())).collect(),

@@ -26,7 +26,11 @@ pub(super) struct Task {
 /// Returns the name of the stack that a task removes, and whether the task waits until it is gone.
 pub(super) fn removal(arguments: &Node, state: &State, budget: &Budget) -> Option<(String, bool)> {
     let argument = |key: &str| arguments.get(key).and_then(scalar);
-    let name = argument("name").filter(|_| argument("state").as_deref() == Some("absent"))?;
+    if argument("state").as_deref() != Some("absent") {
+        return None;
+    }
+
+    let name = argument("name")?;
     let waits = argument("absent_retries").is_some_and(|it| it != "0");
     Some((state.resolve(&expressions(&name), budget), waits))
 }
@@ -44,15 +48,18 @@ pub(super) fn task(
     if argument("state").as_deref() == Some("absent") {
         return None;
     }
+
     let entries = &arguments.as_map()?.entries;
     let index = entries.iter().position(|it| it.key.text == "compose")?;
     let compose = &entries[index].node;
     let items = compose.as_list().unwrap_or(std::slice::from_ref(compose));
+
+    // Each item is the path of a stack file, or a mapping in the playbook itself.
     let mut files = Vec::new();
     let mut mappings = Vec::new();
     for (position, item) in items.iter().enumerate() {
         if item.as_map().is_some() {
-            let within = compose.as_list().map(|_| position);
+            let within = compose.as_list().is_some().then_some(position);
             let path = route.iter().copied().chain([index]).chain(within).collect();
             mappings.push(InlineMapping { position, path });
             files.push(Wanted::Exact(playbook.to_owned()));
@@ -60,6 +67,7 @@ pub(super) fn task(
             files.extend(text(item).map(|it| Wanted::File(state.source(&it))));
         }
     }
+
     let option = |key: &str| argument(key).map_or(Some(false), |it| flag(&it));
     let resolve_image = argument("resolve_image").filter(|it| placeholder::is_known(it));
     let inline = InlineMappings { playbook: path::name(playbook).to_owned(), mappings };
@@ -72,6 +80,7 @@ pub(super) fn task(
         inline: Some(inline).filter(|it| !it.mappings.is_empty()),
         ..Method::with_tool(Tool::Ansible)
     };
+
     let is_templated = items.iter().any(|it| it.as_map().is_some() && has_generated_part(it));
     let partial =
         is_templated.then(|| format!("Ansible generates parts of the stack in `{playbook}`"));
@@ -101,13 +110,9 @@ pub(super) fn record_write(
     let argument = |key: &str| written(key).map(|it| state.resolve(&it, &facts.budget));
     let module = module.rsplit('.').next().unwrap_or_default();
     let Some(mut target) = argument("dest").or_else(|| argument("path")) else { return };
+
     if let Some(pattern) = argument("regexp") {
-        let script = if module == "replace" {
-            format!("s`{pattern}``")
-        } else {
-            format!("/{}/c", pattern.replace('/', "\\/"))
-        };
-        let words = vec!["sed".to_owned(), "-E".to_owned(), script];
+        let words = as_sed_command(module, &pattern);
         facts.edits.push(FileEdit {
             run: facts.run.clone(),
             file: state.source(&target),
@@ -116,6 +121,7 @@ pub(super) fn record_write(
         });
         return;
     }
+
     let mut from = Output::default();
     if let Some(source) = argument("src") {
         let is_looped = |key: &str| {
@@ -127,17 +133,29 @@ pub(super) fn record_write(
             // Filters, which are not evaluated, reduce the path of a template to the name of its result.
             target = target.replace(&source, without_template_ending(path::name(&source)));
         }
+
         // Ansible looks in these directories of the role or the playbook first.
         let own = if module == "template" { "templates" } else { "files" };
         let folders = state.folders.iter().flat_map(|it| [path::join(it, own), it.clone()]);
         from.sources.push(Source { path: source, folders: folders.collect() });
     }
+
     if module == "template" {
         from.processing.filters.push(vec![module.to_owned()]);
     }
     if written("dest").is_some() {
         facts.made(place, state.source(&target), from);
     }
+}
+
+/// Returns a `sed` command that edits the same text as a module with a `regexp`.
+fn as_sed_command(module: &str, pattern: &str) -> Vec<String> {
+    let script = if module == "replace" {
+        format!("s`{pattern}``")
+    } else {
+        format!("/{}/c", pattern.replace('/', "\\/"))
+    };
+    vec!["sed".to_owned(), "-E".to_owned(), script]
 }
 
 /// Returns the group of a pattern of hosts, such as `managers` for `managers[0]`. `all` can be any.
@@ -157,17 +175,18 @@ pub(super) fn group_of_role(world: &World, role: &str, budget: &Budget) -> Optio
         .below(top, false)
         .filter(|it| matches!(path::folder(it), "" | "playbooks") && it.contains(".y"));
     let texts = files.filter_map(|it| read_script(world.tree, &path::join(top, it)));
+
     let mut groups = Vec::new();
     for text in texts.take_while(|it| budget.spend(it.len())) {
-        let plays = text.split("\n- ").filter(|it| {
-            it.split_once("role").is_some_and(|(_, roles)| calls(roles, path::name(role)))
-        });
-        groups.extend(
-            plays
-                .filter_map(|it| it.split_once("hosts:")?.1.lines().next())
-                .map(|it| group(&expressions(it))),
-        );
+        for play in text.split("\n- ") {
+            let runs_role =
+                play.split_once("role").is_some_and(|(_, roles)| calls(roles, path::name(role)));
+            if runs_role && let Some((_, rest)) = play.split_once("hosts:") {
+                groups.extend(rest.lines().next().map(|hosts| group(&expressions(hosts))));
+            }
+        }
     }
+
     groups.dedup();
     if groups.len() == 1 { groups.pop()? } else { None }
 }

@@ -23,6 +23,7 @@ pub(super) fn translate(script: &str) -> String {
             command.push_str(next.trim_end());
             line_count += 1;
         }
+
         translated.push_str(&translator.command(&command, 0));
         translated.push_str(&"\n".repeat(line_count));
     }
@@ -60,6 +61,7 @@ impl Translator {
         if depth > MAX_DEPTH || text.starts_with(':') {
             return String::new();
         }
+
         if let Some(rest) = text.strip_prefix(')') {
             let closer = self.closers.pop().unwrap_or_default();
             return match after(rest.trim_start(), "else") {
@@ -67,6 +69,7 @@ impl Translator {
                 None => closer.to_owned(),
             };
         }
+
         let (word, rest) = split_word(text);
         let word = word.to_ascii_lowercase();
         match word.as_str() {
@@ -112,6 +115,7 @@ impl Translator {
             None => text.split_once('&').unwrap_or((text, "")),
         };
         let Some((name, value)) = assignment.split_once('=') else { return String::new() };
+
         let value = match computed {
             Some(_) => "$(unknown)".to_owned(),
             None => self.words(&value.trim_end().replace('"', "")),
@@ -126,6 +130,7 @@ impl Translator {
         let negated = after(text, "not");
         let (first, rest) = split_word(negated.unwrap_or(text));
         let (second, after_second) = split_word(rest);
+
         let is_unary =
             ["exist", "defined", "errorlevel"].iter().any(|it| first.eq_ignore_ascii_case(it));
         let (comparison, body) = match first.split_once("==") {
@@ -134,26 +139,30 @@ impl Translator {
             Some(sides) => (Some(sides), rest),
             None => {
                 let (third, body) = split_word(after_second);
-                (Some((first, third)).filter(|_| second == "=="), body)
+                ((second == "==").then_some((first, third)), body)
             }
         };
-        let condition = comparison.map_or_else(
-            || "unknown".to_owned(),
-            |(left, right)| {
-                let operator = if negated.is_some() { "!=" } else { "=" };
+
+        let operator = if negated.is_some() { "!=" } else { "=" };
+        let condition = match comparison {
+            Some((left, right)) => {
                 format!("[ {} {operator} {} ]", self.words(left), self.words(right))
-            },
-        );
+            }
+            None => "unknown".to_owned(),
+        };
         format!("if {condition} ; then {}", self.body(body, "fi", depth))
     }
 
     fn each(&mut self, text: &str, depth: usize) -> String {
         let parts = text.split_once("%%").and_then(|(options, rest)| {
-            let (list, body) = rest.split_once('(')?.1.split_once(')')?;
+            let (_, from_list) = rest.split_once('(')?;
+            let (list, body) = from_list.split_once(')')?;
             Some((options, rest.chars().next()?, list, after(body.trim_start(), "do")?))
         });
         let Some((options, name, list, body)) = parts else { return String::new() };
-        let list = match split_word(options).0.to_ascii_lowercase().as_str() {
+
+        let (option, _) = split_word(options);
+        let list = match option.to_ascii_lowercase().as_str() {
             "" => self.words(&list.replace(',', " ")),
             "/d" => format!("{}/", self.words(list.trim())),
             _ => "$(unknown)".to_owned(),
@@ -186,6 +195,7 @@ impl Translator {
                 _ => words.push(character),
             }
         }
+
         // A quote ends with its line.
         if words.matches('"').count() % 2 == 1 { words + "\"" } else { words }
     }
@@ -195,12 +205,14 @@ impl Translator {
         if sign == '%' && text.starts_with(|it: char| it.is_ascii_digit() || "%~*".contains(it)) {
             return parameter(text.strip_prefix('%').unwrap_or(text));
         }
+
         let end = text.bytes().take(MAX_NAME).position(|it| char::from(it) == sign)?;
         let name = &text[..end];
         let rest = &text[end + 1..];
         if name.is_empty() || name.contains(' ') {
             return None;
         }
+
         let value = if name.eq_ignore_ascii_case("cd") {
             "${PWD}".to_owned()
         } else if name.contains(|it: char| !it.is_ascii_alphanumeric() && it != '_') {
@@ -224,6 +236,7 @@ fn parameter(text: &str) -> Option<(String, &str)> {
             rest.split_at(modifiers.map_or(0, str::len))
         }
     };
+
     let name = rest.chars().next().filter(|it| it.is_ascii_alphanumeric() || *it == '*')?;
     let name = if name == '*' { '@' } else { name };
     let value = match modifiers {

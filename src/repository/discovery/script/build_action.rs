@@ -39,6 +39,7 @@ impl Action {
         // A checkout usually has the name of its repository.
         let name = world.tree.root.file_name().unwrap_or_default().to_string_lossy();
         let own = [("github.repository".to_owned(), format!("*/{name}"))];
+
         let input = |key: &str, state: &State| {
             let text = expressions(&scalar(inputs.get(key)?)?);
             Some(placeholder::bind(&state.resolve(&text, &facts.budget), &own))
@@ -51,12 +52,14 @@ impl Action {
                 .map(str::to_owned)
                 .collect()
         };
+
         if let Self::Metadata = self {
             let with_tags = |state: &State| -> Vec<String> {
                 images("images", state).iter().map(|it| format!("{it}:*")).collect()
             };
             return facts.builds.tag(turns.iter().map(with_tags).collect());
         }
+
         for (turn, state) in turns.iter().enumerate() {
             let images = images("tags", state);
             let arguments = input("build-args", state).unwrap_or_default();

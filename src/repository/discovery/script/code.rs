@@ -13,16 +13,15 @@ const LINE: usize = 4000;
 pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
     let lines: Vec<&str> = script.text.lines().collect();
     let state = constants(&script.path, &lines);
+
     let mut at = 0;
     while at < lines.len() && !facts.budget.is_exceeded() {
-        let (code, used) =
-            match block(&lines[at..], &facts.budget).or_else(|| command(&lines[at..])) {
-                Some(it) => it,
-                None => (String::new(), 1),
-            };
+        let found = block(&lines[at..], &facts.budget).or_else(|| command(&lines[at..]));
+        let (code, used) = found.unwrap_or_default();
+
         if !code.is_empty() {
             let count = code.split('\n').count();
-            let numbers = (0..count).map(|it| at + 1 + if count > 1 { it } else { 0 });
+            let numbers = (1..=count).map(|line| at + line);
             let place = Place {
                 path: script.path.clone(),
                 is_document: false,
@@ -44,6 +43,7 @@ fn constants(path: &str, lines: &[&str]) -> State {
         let Some((name, value)) = line.split_once('=') else { continue };
         let name = name.split_whitespace().next_back().unwrap_or_default();
         let value = value.trim().trim_end_matches([';', ',']);
+
         let is_text =
             value.len() > 1 && value.starts_with(['"', '\'']) && value.ends_with(['"', '\'']);
         let value = value.trim_matches(['"', '\'']);
@@ -59,23 +59,27 @@ fn constants(path: &str, lines: &[&str]) -> State {
 fn block(lines: &[&str], budget: &Budget) -> Option<(String, usize)> {
     let first = lines[0];
     let quote = ["'''", "\"\"\""].into_iter().find(|it| first.matches(it).count() == 1);
-    let here = first
-        .split_once("<<")
-        .map(|it| it.1.trim_start_matches(['-', '~']).trim_matches(['"', '\'', ' ']));
-    let here = here
-        .filter(|it| !it.is_empty() && it.chars().all(|it| it.is_ascii_uppercase() || it == '_'));
-    let end = quote.or(here)?;
+    let end = quote.or_else(|| here_document_end(first))?;
     let length = lines
         .iter()
         .skip(1)
         .take(400)
         .take_while(|it| budget.spend(it.len()))
         .position(|it| if quote.is_some() { it.contains(end) } else { it.trim() == end })?;
-    let start = quote.map_or("", |it| first.split_once(it).map_or("", |it| it.1));
+
+    let start = quote.and_then(|it| first.split_once(it)).map_or("", |(_, start)| start);
     let inner = [start].into_iter().chain(lines[1..=length].iter().copied());
     let last = lines[length + 1].split(end).next().unwrap_or_default();
     let text = inner.chain([last]).collect::<Vec<_>>().join("\n");
     mentions_deploy(&text).then(|| (text.replace("${env.", "${"), length + 2))
+}
+
+/// Returns the word that ends the here-document that a line starts.
+fn here_document_end(line: &str) -> Option<&str> {
+    let (_, rest) = line.split_once("<<")?;
+    let word = rest.trim_start_matches(['-', '~']).trim_matches(['"', '\'', ' ']);
+    (!word.is_empty() && word.chars().all(|it| it.is_ascii_uppercase() || it == '_'))
+        .then_some(word)
 }
 
 /// Reads a deploy command that starts on the first line, as a string or as a list of words. Returns
@@ -86,14 +90,16 @@ fn command(lines: &[&str]) -> Option<(String, usize)> {
     if line.len() > LINE || trimmed.starts_with("//") || trimmed.starts_with('#') {
         return None;
     }
+
     let renders = line.contains("compose") && line.contains(" config");
     if renders || mentions_deploy(line) && line.contains("stack ") {
         return Some(gathered(lines));
     }
+
     if !line.contains("stack\"") && !line.contains("stack'") {
         return None;
     }
-    Some(listed(lines)).filter(|it| mentions_deploy(&it.0))
+    Some(listed(lines)).filter(|(code, _)| mentions_deploy(code))
 }
 
 /// Reads a command from a string, joining lines that end in a backslash.
@@ -108,6 +114,7 @@ fn gathered(lines: &[&str]) -> (String, usize) {
         };
         text.push_str(more);
     }
+
     let at = text.find("docker").or_else(|| text.find("stack")).unwrap_or_default();
     let open = text[..at].rfind(['"', '\'', '`']);
     let code = open.map_or(text.as_str(), |open| {
@@ -120,8 +127,10 @@ fn gathered(lines: &[&str]) -> (String, usize) {
 
 /// Reads a command from a list of words, such as `["docker", "stack", "deploy", "-c", file, name]`.
 fn listed(lines: &[&str]) -> (String, usize) {
+    // The scan starts at the quote before `stack`.
     let before = lines[0].split("stack").next().unwrap_or_default();
-    let start = before.char_indices().next_back().map_or(0, |it| it.0);
+    let start = before.char_indices().next_back().map_or(0, |(at, _)| at);
+
     let mut words = Vec::new();
     let mut word = String::new();
     let mut quote = None;
@@ -129,16 +138,18 @@ fn listed(lines: &[&str]) -> (String, usize) {
     let mut used = 0;
     'lines: for line in lines.iter().take(30) {
         used += 1;
-        for it in line[if used == 1 { start } else { 0 }..].chars() {
-            match (quote, it) {
-                (Some(end), _) if it == end => {
+        let from = if used == 1 { start } else { 0 };
+        for character in line[from..].chars() {
+            match (quote, character) {
+                (Some(end), _) if character == end => {
                     words.push(filled(&std::mem::take(&mut word)));
                     quote = None;
                 }
                 (None, '"' | '\'' | '`') => {
                     word.clear();
-                    quote = Some(it);
+                    quote = Some(character);
                 }
+                // An item without quotes is a variable or an expression.
                 (None, ',') if depth == 0 => {
                     let name = std::mem::take(&mut word);
                     if !name.trim().is_empty() {
@@ -148,13 +159,16 @@ fn listed(lines: &[&str]) -> (String, usize) {
                 (None, '(' | '[') => depth += 1,
                 (None, ')' | ']') if depth == 0 => break 'lines,
                 (None, ')' | ']') => depth -= 1,
-                _ => word.push(it),
+                _ => word.push(character),
             }
         }
-        if quote.is_some() || !line.trim_end().ends_with([',', '[', '(']) {
+
+        let list_continues = quote.is_none() && line.trim_end().ends_with([',', '[', '(']);
+        if !list_continues {
             break;
         }
     }
+
     (format!("docker {}", words.join(" ")), used)
 }
 

@@ -42,13 +42,16 @@ fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
         found.extend(all.into_iter().map(|it| (first, it)));
         line += text.matches('\n').count() + 1;
     }
+
     // doco-cd also serves plain Compose. On a swarm, every deployment is a stack.
     let is_for_swarm =
         |file: &String| world.stack_files.get(file).is_some_and(|it| it.signs > 0 || it.is_unread);
     if !found.iter().any(|(_, deployment)| deployment.files.iter().any(is_for_swarm)) {
         return;
     }
-    let target = script.path.trim_start_matches(".doco-cd.").rsplit_once('.').map(|it| it.0);
+
+    let target =
+        script.path.trim_start_matches(".doco-cd.").rsplit_once('.').map(|(target, _)| target);
     for (line, Deployment { name, files, mut state, prunes, directory }) in found {
         state.trail.host = target.map(|it| format!("doco-cd/{it}"));
         let file = |path: String| Wanted::File(Source { path, folders: vec![String::new()] });
@@ -65,18 +68,22 @@ fn is_enabled(option: Option<&Node>) -> bool {
     option.is_some_and(|it| it.get("enabled").unwrap_or(it).as_bool() == Some(true))
 }
 
+/// Returns the deployment of one YAML document, or those that it has doco-cd discover.
 fn deployments(world: &World, root: &Node, budget: &Budget) -> Vec<Deployment> {
     if is_enabled(root.get("destroy")) || root.get("repository_url").is_some() {
         return Vec::new();
     }
+
     let directory = root.get("working_dir").and_then(Node::as_text).unwrap_or(".");
     let directory = path::join("", directory.trim_matches('/'));
     let name = root.get("name").and_then(scalar);
+
     // The key was `auto_discover` before 0.85.0.
     let discovery = root.get("auto_discovery").or(root.get("auto_discover"));
     if !is_enabled(discovery) {
         return Vec::from_iter(deployment(world, &[root], &directory, name, budget));
     }
+
     let depth = discovery.and_then(|it| it.get("depth")).and_then(scalar);
     let depth = depth.and_then(|it| it.parse().ok()).filter(|it| *it > 0).unwrap_or(usize::MAX);
     let prefix = if directory.is_empty() { String::new() } else { format!("{directory}/") };
@@ -87,22 +94,31 @@ fn deployments(world: &World, root: &Node, budget: &Budget) -> Vec<Deployment> {
         file.strip_prefix(&prefix).is_some_and(|it| it.matches('/').count() <= depth)
     });
     let directories: BTreeSet<&str> = below.map(|it| path::folder(it)).collect();
-    let found = directories.into_iter().filter_map(|child| {
-        if child.is_empty() {
-            return deployment(world, &[root], child, name.clone(), budget);
-        }
-        // A configuration next to the Compose file overrides the one at the root.
-        let paths = [".doco-cd.yaml", ".doco-cd.yml"].map(|it| path::join(child, it));
-        let nested =
-            paths.iter().find(|it| world.has_file(it)).and_then(|it| read_script(world.tree, it));
-        let nested = nested.filter(|it| budget.spend(it.len() * 8)).unwrap_or_default();
-        let nested = yaml::parse(SourceId::default(), &nested).root;
-        let name =
-            nested.get("name").and_then(scalar).or_else(|| Some(path::name(child).to_owned()));
-        let is_destroyed = is_enabled(nested.get("destroy"));
-        deployment(world, &[root, &nested], child, name, budget).filter(|_| !is_destroyed)
+
+    let found = directories.into_iter().filter_map(|child| match child {
+        "" => deployment(world, &[root], child, name.clone(), budget),
+        _ => discovered_deployment(world, root, child, budget),
     });
     found.collect()
+}
+
+/// Returns the deployment in a subdirectory. A configuration there overrides the one at the `root`.
+fn discovered_deployment(
+    world: &World,
+    root: &Node,
+    directory: &str,
+    budget: &Budget,
+) -> Option<Deployment> {
+    let paths = [".doco-cd.yaml", ".doco-cd.yml"].map(|it| path::join(directory, it));
+    let text =
+        paths.iter().find(|it| world.has_file(it)).and_then(|it| read_script(world.tree, it));
+    let text = text.filter(|it| budget.spend(it.len() * 8)).unwrap_or_default();
+    let nested = yaml::parse(SourceId::default(), &text).root;
+
+    let name =
+        nested.get("name").and_then(scalar).or_else(|| Some(path::name(directory).to_owned()));
+    let found = deployment(world, &[root, &nested], directory, name, budget);
+    if is_enabled(nested.get("destroy")) { None } else { found }
 }
 
 /// Returns the deployment in a directory. Later `configs` override earlier ones.
@@ -118,17 +134,20 @@ fn deployment(
         let items = get(key)?.as_list().filter(|it| budget.spend(it.len() * COMMAND))?;
         Some(items.iter().filter_map(Node::as_text).map(|it| path::join(directory, it)).collect())
     };
+
     let exists = |file: &String| world.stack_files.contains_key(file);
     let files = paths("compose_files").filter(|it| !it.is_empty()).or_else(|| {
         DEFAULT_FILES.iter().map(|it| path::join(directory, it)).find(exists).map(|it| vec![it])
     });
     let files = files.filter(|it| it.iter().any(exists))?;
+
     let mut state = State::default();
     for file in paths("env_files").unwrap_or_else(|| vec![path::join(directory, ".env")]) {
         if world.has_file(&file) {
             state.read_env_file(world, &file, Syntax::Dotenv, budget);
         }
     }
+
     let entries = |key: &'static str| {
         let maps = configs.iter().filter_map(move |it| it.get(key)?.as_map());
         maps.flat_map(|it| &it.entries).take_while(|_| budget.spend(COMMAND))
@@ -139,6 +158,7 @@ fn deployment(
     for entry in entries("external_secrets") {
         state.export(&entry.key.text, "");
     }
+
     let prunes = get("remove_orphans").and_then(Node::as_bool) != Some(false);
     Some(Deployment { name, files, state, prunes, directory: directory.to_owned() })
 }

@@ -11,30 +11,37 @@ pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFac
     let mut state = start(&script.path);
     let folders = state.folders.clone();
     for (dialect, block) in blocks(&script.text) {
-        let text = dialect.translate(block.iter().map(|it| it.1.clone() + "\n").collect());
-        let lines = block.iter().map(|it| it.0).collect();
-        if !mentions_deploy(&text)
-            && !starts(world, &text)
-            && !may_write(world, &text)
-            && !text.contains("export")
-            && !text.contains("set -a")
-        {
+        let text = dialect.translate(block.iter().map(|(_, code)| code.clone() + "\n").collect());
+        if !matters_to_deploy(world, &text) {
             continue;
         }
+
+        let lines = block.iter().map(|(number, _)| *number).collect();
         let place =
             Place { path: script.path.clone(), is_document: true, text: text.clone(), lines };
         state.folders.clone_from(&folders);
-        facts.begin_run(format!("{}:{}", script.path, block[0].0));
+        facts.begin_run(format!("{}:{}", script.path, place.lines[0]));
         let after = Runner::new(world, &place, facts).script(state.clone(), &text);
         if !facts.budget.spend(after.iter().map(State::size).sum::<usize>() / 4) {
             return;
         }
+
+        // The reader runs the next block in the same shell.
         state.given.extend(after.iter().flat_map(|it| it.given.iter()));
         if let Some(it) = after.first() {
             state.keep_env_files_of(it);
             state.others |= it.others;
         }
     }
+}
+
+/// Whether a code block deploys, or prepares the files or the variables of a deploy.
+fn matters_to_deploy(world: &World, code: &str) -> bool {
+    mentions_deploy(code)
+        || starts(world, code)
+        || may_write(world, code)
+        || code.contains("export")
+        || code.contains("set -a")
 }
 
 /// A code block: its language, and its lines with their numbers.
@@ -44,30 +51,36 @@ type Block = (Dialect, Vec<(usize, String)>);
 fn blocks(text: &str) -> Vec<Block> {
     let mut blocks: Vec<Block> = Vec::new();
     let mut dialect = Dialect::Posix;
-    let (mut fence, mut is_open): (Option<&str>, bool) = (None, false);
+    let mut is_fenced = false;
+    // Whether the next line of code continues the last block.
+    let mut is_open = false;
+
     for (at, line) in text.lines().enumerate() {
         let trimmed = line.trim_start();
         let mark = ["```", "~~~"].into_iter().find(|it| trimmed.starts_with(it));
         // A line that also closes its backticks is inline code, not a fence.
-        if let Some(mark) = mark.filter(|it| !trimmed[3..].contains(*it)) {
-            fence = if fence.is_some() { None } else { Some(mark) };
+        if mark.is_some_and(|it| !trimmed[3..].contains(it)) {
+            is_fenced = !is_fenced;
             dialect = Dialect::from_name(trimmed[3..].trim());
             is_open = false;
             continue;
         }
-        let code = if fence.is_some() || line.starts_with("    ") || line.starts_with('\t') {
+
+        let is_in_block = is_fenced || line.starts_with("    ") || line.starts_with('\t');
+        let code = if is_in_block {
             Some(trimmed.trim_start_matches("$ ").trim_start_matches("> "))
         } else {
             is_open = false;
             line.split('`').skip(1).find(|it| mentions_deploy(it))
         };
         let Some(code) = code else { continue };
+
         let entry = (at + 1, placeholders(code));
         match blocks.last_mut() {
             Some((_, block)) if is_open => block.push(entry),
             _ => blocks.push((dialect, vec![entry])),
         }
-        is_open = fence.is_some() || line.starts_with("    ") || line.starts_with('\t');
+        is_open = is_in_block;
     }
     blocks
 }
@@ -89,6 +102,7 @@ fn placeholders(line: &str) -> String {
             rest = inner;
             continue;
         };
+
         filled.push_str(&rest[..start]);
         filled.push_str(&placeholder::unknown());
         rest = &inner[end + 1..];

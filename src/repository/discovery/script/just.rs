@@ -44,43 +44,27 @@ pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFac
     let mut scope =
         Scope { justfile: &justfile, directory, parameters: BTreeMap::new(), budget: &budget };
     let base = scope.state(world, &script.path);
-    let exports_all = justfile.settings.get("export") == Some(&"true");
-    let runs = justfile.recipes.iter().flat_map(|it| {
+
+    for goal in &justfile.recipes {
         let mut order = Vec::new();
-        justfile.add_in_order(it, &mut Vec::new(), &mut order, &budget);
-        order.into_iter().enumerate().map(move |(index, recipe)| (it.name, index, recipe))
-    });
-    let mut trail = base.trail.clone();
-    for (run, index, recipe) in runs {
-        if index == 0 {
-            facts.begin_run(format!("{} {run}", script.path));
-            trail.clone_from(&base.trail);
-        }
-        facts.calls.extend((recipe.name != run).then(|| recipe.name.to_owned()));
-        let mut state = base.clone();
-        scope.parameters.clear();
-        for parameter in &recipe.parameters {
-            let (name, default) = parameter.split_once('=').unwrap_or((parameter, ""));
-            let is_exported = exports_all || name.contains('$');
-            let name = name.trim_start_matches(['$', '+', '*']);
-            let value = placeholder::variable(name, Some(&scope.evaluate(default, 0)));
-            if is_exported && budget.spend(state.size()) {
-                state.export(name, &value);
+        justfile.add_in_order(goal, &mut Vec::new(), &mut order, &budget);
+        facts.begin_run(format!("{} {}", script.path, goal.name));
+
+        // Only the trail passes from one recipe of a run to the next.
+        let mut trail = base.trail.clone();
+        for recipe in order {
+            if recipe.name != goal.name {
+                facts.calls.push(recipe.name.to_owned());
             }
-            scope.parameters.insert(name, value);
-        }
-        let is_script = recipe.body.first().is_some_and(|it| it.1.starts_with("#!"));
-        for lines in recipe.body.chunk_by(|(_, line), _| is_script || line.ends_with('\\')) {
-            let text: Vec<String> = lines.iter().map(|(_, line)| scope.interpolate(line)).collect();
-            let text = text.join("\n").trim_start_matches(['@', '-']).to_owned();
-            let lines = lines.iter().map(|(number, _)| *number).collect();
-            let place = Place { path: script.path.clone(), is_document: false, text, lines };
+
+            let mut state = base.clone();
+            scope.bind_parameters(recipe, &mut state);
             state.trail = trail;
-            let after = Runner::new(world, &place, facts).script(state.clone(), &place.text);
-            state.resume(&after);
-            trail = state.trail.clone();
+            scope.run_body(world, &script.path, recipe, &mut state, facts);
+
+            trail = state.trail;
+            facts.calls.clear();
         }
-        facts.calls.clear();
     }
 }
 
@@ -97,6 +81,7 @@ impl<'t> Justfile<'t> {
             return;
         }
         seen.push(recipe.name);
+
         for name in recipe.dependencies.iter().take_while(|_| budget.spend(16 * self.recipes.len()))
         {
             if let Some(it) = self.recipes.iter().find(|it| it.name == *name) {
@@ -122,22 +107,23 @@ fn parse(text: &str) -> Justfile<'_> {
     let mut is_in_recipe = false;
     for (index, line) in text.lines().enumerate().filter(|(_, line)| !line.trim().is_empty()) {
         if line.starts_with([' ', '\t']) {
-            if let Some(recipe) = justfile.recipes.last_mut().filter(|_| is_in_recipe) {
+            if is_in_recipe && let Some(recipe) = justfile.recipes.last_mut() {
                 recipe.body.push((index + 1, line.trim()));
             }
             continue;
         }
+
         let line = split_unquoted(line, "#")[0].trim_end();
         let parts = split_unquoted(line, ":");
-        let value = parts
-            .get(1)
-            .filter(|it| it.starts_with('='))
-            .map(|_| line[parts[0].len() + 2..].trim());
+        let is_assignment = parts.get(1).is_some_and(|it| it.starts_with('='));
+        let value = is_assignment.then(|| line[parts[0].len() + ":=".len()..].trim());
         let mut words = split_unquoted(parts[0], " ");
         words.retain(|it| !it.is_empty());
+
         is_in_recipe = parts.len() > 1 && value.is_none() && !words.is_empty();
         match (&words[..], value) {
             ([name, parameters @ ..], _) if is_in_recipe => {
+                // The dependencies after `&&` run after the recipe.
                 let before = parts[1].split("&&").next().unwrap_or_default();
                 justfile.recipes.push(Recipe {
                     name: name.trim_start_matches('@'),
@@ -185,7 +171,45 @@ struct Scope<'s> {
     budget: &'s Budget,
 }
 
-impl Scope<'_> {
+impl<'s> Scope<'s> {
+    /// Makes the parameters of a recipe the current ones, and exports those that its commands get.
+    fn bind_parameters(&mut self, recipe: &Recipe<'s>, state: &mut State) {
+        let exports_all = self.justfile.settings.get("export") == Some(&"true");
+        self.parameters.clear();
+
+        for parameter in &recipe.parameters {
+            let (name, default) = parameter.split_once('=').unwrap_or((parameter, ""));
+            let is_exported = exports_all || name.contains('$');
+            let name = name.trim_start_matches(['$', '+', '*']);
+            let value = placeholder::variable(name, Some(&self.evaluate(default, 0)));
+            if is_exported && self.budget.spend(state.size()) {
+                state.export(name, &value);
+            }
+            self.parameters.insert(name, value);
+        }
+    }
+
+    /// Follows the commands of a recipe. Each has its own shell, unless the body starts with `#!`.
+    fn run_body(
+        &self,
+        world: &World,
+        path: &str,
+        recipe: &Recipe,
+        state: &mut State,
+        facts: &mut ScriptFacts,
+    ) {
+        let is_script = recipe.body.first().is_some_and(|(_, line)| line.starts_with("#!"));
+        for lines in recipe.body.chunk_by(|(_, line), _| is_script || line.ends_with('\\')) {
+            let text: Vec<String> = lines.iter().map(|(_, line)| self.interpolate(line)).collect();
+            let text = text.join("\n").trim_start_matches(['@', '-']).to_owned();
+            let lines = lines.iter().map(|(number, _)| *number).collect();
+            let place = Place { path: path.to_owned(), is_document: false, text, lines };
+
+            let after = Runner::new(world, &place, facts).script(state.clone(), &place.text);
+            state.resume(&after);
+        }
+    }
+
     /// Returns the state in which recipes start.
     fn state(&self, world: &World, path: &str) -> State {
         let settings = &self.justfile.settings;
@@ -193,10 +217,12 @@ impl Scope<'_> {
         let text = |name: &str| {
             placeholder::settled(&self.evaluate(settings.get(name)?, 0)).map(Into::<String>::into)
         };
+
         let mut state = start(path);
         if let Some(directory) = text("working-directory") {
             state.folders.insert(0, path::join(self.directory, &directory));
         }
+
         let is_loaded = is_on("dotenv-load") || is_on("dotenv-required");
         let name = text("dotenv-path").or_else(|| text("dotenv-filename"));
         if let Some(name) = name.or_else(|| is_loaded.then(|| ".env".to_owned())) {
@@ -206,6 +232,7 @@ impl Scope<'_> {
                 None => state.miss_env_file(&name),
             }
         }
+
         for (name, (expression, is_exported)) in &self.justfile.variables {
             if *is_exported || is_on("export") {
                 state.export(name, &self.evaluate(expression, 0));
@@ -242,6 +269,7 @@ impl Scope<'_> {
         let literal = ['"', '\''].into_iter().find_map(|quote| {
             term.strip_prefix(quote)?.strip_suffix(quote).filter(|it| !it.contains([quote, '\\']))
         });
+
         let value = if let Some(text) = literal.or(self.parameters.get(term).map(String::as_str)) {
             text.to_owned()
         } else if let Some((expression, _)) = self.justfile.variables.get(term) {
@@ -249,21 +277,28 @@ impl Scope<'_> {
         } else if let Some((function, arguments)) =
             term.strip_suffix(')').and_then(|it| it.split_once('('))
         {
-            let arguments = split_unquoted(arguments, ",").into_iter().take(2);
-            let arguments: Vec<String> = arguments.map(|it| self.evaluate(it, depth + 1)).collect();
-            match function {
-                "" => arguments.concat(),
-                "justfile_directory" | "justfile_dir" | "source_directory" => {
-                    path::rooted(self.directory)
-                }
-                "env" | "env_var" | "env_var_or_default" => {
-                    placeholder::variable(&arguments[0], arguments.get(1).map(String::as_str))
-                }
-                _ => placeholder::unknown(),
-            }
+            self.call(function, arguments, depth)
         } else {
             placeholder::unknown()
         };
+
         if self.budget.allocate(value.len()) { value } else { placeholder::unknown() }
+    }
+
+    /// Evaluates a function. One without a name is an expression in parentheses.
+    fn call(&self, function: &str, arguments: &str, depth: usize) -> String {
+        let arguments = split_unquoted(arguments, ",").into_iter().take(2);
+        let arguments: Vec<String> = arguments.map(|it| self.evaluate(it, depth + 1)).collect();
+
+        match function {
+            "" => arguments.concat(),
+            "justfile_directory" | "justfile_dir" | "source_directory" => {
+                path::rooted(self.directory)
+            }
+            "env" | "env_var" | "env_var_or_default" => {
+                placeholder::variable(&arguments[0], arguments.get(1).map(String::as_str))
+            }
+            _ => placeholder::unknown(),
+        }
     }
 }

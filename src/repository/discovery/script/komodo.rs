@@ -7,6 +7,7 @@ use toml::Spanned;
 use crate::deployers::loaded::Syntax;
 use crate::deployers::{Flags, Method, Removal, Tool};
 use crate::repository::discovery::path;
+use crate::repository::discovery::script::budget::Budget;
 use crate::repository::discovery::script::{Script, ToolReader};
 use crate::repository::discovery::script_facts::{Place, ScriptFacts, Wanted};
 use crate::repository::discovery::shell::{Source, State, deploy_flags};
@@ -88,6 +89,59 @@ impl List {
     }
 }
 
+impl Config {
+    /// Returns the stack files, whose paths start in `directory`.
+    fn files(&self, directory: &str) -> Vec<Source> {
+        let mut paths = self.file_paths.items();
+        if paths.is_empty() {
+            paths.push("compose.yaml");
+        }
+        let source =
+            |path: &str| Source { path: path.to_owned(), folders: vec![directory.to_owned()] };
+        paths.into_iter().map(source).collect()
+    }
+
+    /// Returns a state with the target of the deploy, and the variables of its additional env files.
+    fn state(&self, world: &World, directory: &str, budget: &Budget) -> State {
+        let mut state = State::default();
+        state.trail.host = Some(format!("komodo/{}", self.swarm));
+
+        for file in self.additional_env_files.items() {
+            let file = path::join(directory, file);
+            if world.has_file(&file) {
+                state.read_env_file(world, &file, Syntax::Dotenv, budget);
+            }
+        }
+        state
+    }
+
+    /// Exports the `environment`. Returns the path and the text of the env file that Komodo writes for it.
+    fn export_environment(&self, directory: &str, state: &mut State) -> (String, String) {
+        let mut text = String::new();
+        for (name, value) in self.environment.lines().filter_map(variable) {
+            // `[[NAME]]` is a variable or a secret of Komodo.
+            let is_unknown = value.contains("[[") || value.contains('$');
+            state.export(name, if is_unknown { "" } else { value });
+
+            if state.known_value(name).is_some() {
+                text.extend([name, "=", value, "\n"]);
+            } else if !value.is_empty() {
+                text.extend([name, "=[[", name, "]]\n"]);
+            }
+        }
+
+        let file = if self.env_file_path.is_empty() { ".env" } else { &self.env_file_path };
+        (path::join(directory, file), text)
+    }
+
+    fn flags(&self) -> Flags {
+        let arguments = self.extra_args.items().join(" ");
+        let arguments: Vec<String> = arguments.split_whitespace().map(str::to_owned).collect();
+        let with_registry_auth = (!self.registry_account.is_empty()).then_some(true);
+        Flags { with_registry_auth, ..Flags::default() }.or(deploy_flags(&arguments))
+    }
+}
+
 fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
     let Ok(resources) = toml::from_str::<Resources>(&script.text) else {
         if script.text.contains("swarm") {
@@ -95,55 +149,32 @@ fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
         }
         return;
     };
+
     let lines = source::Source::new("", script.text.as_str());
     for Stack { name, config } in resources.stack {
         if !config.file_contents.trim().is_empty() {
             continue;
         }
+
         let directory = path::join("", &config.run_directory);
-        let files = Some(config.file_paths.items()).filter(|it| !it.is_empty());
-        let file = |path: &str| Source { path: path.to_owned(), folders: vec![directory.clone()] };
-        let files: Vec<_> =
-            files.unwrap_or_else(|| vec!["compose.yaml"]).into_iter().map(file).collect();
+        let files = config.files(&directory);
         if config.swarm.is_empty() {
-            facts.started.extend(files.into_iter().filter(|_| !config.server.is_empty()));
+            if !config.server.is_empty() {
+                facts.started.extend(files);
+            }
             continue;
         }
-        let mut state = State::default();
-        state.trail.host = Some(format!("komodo/{}", config.swarm));
-        for file in config.additional_env_files.items() {
-            let file = path::join(&directory, file);
-            if world.has_file(&file) {
-                state.read_env_file(world, &file, Syntax::Dotenv, &facts.budget);
-            }
-        }
-        let mut generated = String::new();
-        for (name, value) in config.environment.lines().filter_map(variable) {
-            // `[[NAME]]` is a variable or a secret of Komodo.
-            state
-                .export(name, if value.contains("[[") || value.contains('$') { "" } else { value });
-            if state.known_value(name).is_some() {
-                generated.extend([name, "=", value, "\n"]);
-            } else if !value.is_empty() {
-                generated.extend([name, "=[[", name, "]]\n"]);
-            }
-        }
-        let env_file = if config.env_file_path.is_empty() { ".env" } else { &config.env_file_path };
-        let arguments = config.extra_args.items().join(" ");
-        let arguments: Vec<String> = arguments.split_whitespace().map(str::to_owned).collect();
-        let with_account = (!config.registry_account.is_empty()).then_some(true);
-        let removal = config.destroy_before_deploy.filter(|it| *it.get_ref()).map(|it| {
-            let line = lines.line_of(it.span().start) + 1;
+
+        let mut state = config.state(world, &directory, &facts.budget);
+        let mut method = Method::with_tool(Tool::Komodo);
+        method.generated_env_file = Some(config.export_environment(&directory, &mut state));
+        method.flags = config.flags();
+        if let Some(destroy) = config.destroy_before_deploy.filter(|it| *it.get_ref()) {
+            let line = lines.line_of(destroy.span().start) + 1;
             // Komodo decides when the deploy starts.
-            Removal { path: script.path.clone(), line, waits: true }
-        });
-        let method = Method {
-            removal,
-            flags: Flags { with_registry_auth: with_account, ..Flags::default() }
-                .or(deploy_flags(&arguments)),
-            generated_env_file: Some((path::join(&directory, env_file), generated)),
-            ..Method::with_tool(Tool::Komodo)
-        };
+            method.removal = Some(Removal { path: script.path.clone(), line, waits: true });
+        }
+
         let files = files.into_iter().map(Wanted::File).collect();
         let place = Place::line_of(&script.path, lines.line_of(name.span().start) + 1);
         let name =
@@ -155,7 +186,11 @@ fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
 /// Parses a line of `environment`, which is `NAME=value`, `NAME = value` or `- NAME: value`.
 fn variable(line: &str) -> Option<(&str, &str)> {
     let line = line.trim().trim_start_matches("- ").split(" #").next()?;
-    let (name, value) = line.split_once(['=', ':']).filter(|_| !line.starts_with('#'))?;
+    if line.starts_with('#') {
+        return None;
+    }
+
+    let (name, value) = line.split_once(['=', ':'])?;
     let value = value.trim();
     let unquoted = ['"', '\''].into_iter().find_map(|it| value.strip_prefix(it)?.strip_suffix(it));
     Some((name.trim(), unquoted.unwrap_or(value)))

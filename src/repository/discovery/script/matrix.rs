@@ -19,6 +19,20 @@ pub(super) struct Row {
     pub(super) branches: Vec<(String, String)>,
 }
 
+impl Row {
+    /// Whether the row is known to have all these values.
+    fn has_all(&self, values: &Values) -> bool {
+        values.iter().all(|(name, value)| {
+            placeholder::is_known(value) && self.values.get(name) == Some(value)
+        })
+    }
+
+    /// Whether these values would replace none of the row's own.
+    fn agrees_with(&self, values: &Values) -> bool {
+        values.iter().all(|(name, value)| self.values.get(name).is_none_or(|it| it == value))
+    }
+}
+
 /// Returns the scalars in a node, each under `name` followed by its keys.
 pub(super) fn flatten(name: &str, node: &Node) -> Values {
     match node.as_map() {
@@ -51,15 +65,38 @@ fn title(node: &Node) -> String {
 
 /// Returns the rows of a matrix after its `exclude` and `include`. A key whose list is computed has no value.
 pub(super) fn rows(matrix: &Node) -> Vec<Row> {
-    let list =
-        |key: &str| matrix.get(key).and_then(Node::as_list).unwrap_or_default().iter().take(TURNS);
+    let mut rows = combinations(matrix);
+
+    for excluded in items(matrix, "exclude").map(|it| flatten("matrix", it)) {
+        rows.retain(|row| !row.has_all(&excluded));
+    }
+
+    let has_computed_axis = entries(Some(matrix)).iter().any(|it| it.node.as_list().is_none());
+    if !has_computed_axis {
+        include(matrix, &mut rows);
+    }
+    rows
+}
+
+/// Returns the items of one list of a matrix.
+fn items<'n>(matrix: &'n Node, key: &str) -> impl Iterator<Item = &'n Node> + use<'n> {
+    matrix.get(key).and_then(Node::as_list).unwrap_or_default().iter().take(TURNS)
+}
+
+/// Returns a row for each combination of the values on the axes of a matrix.
+fn combinations(matrix: &Node) -> Vec<Row> {
     let axes = entries(Some(matrix))
         .iter()
         .filter(|it| !matches!(it.key.text.as_str(), "include" | "exclude"));
-    let mut rows = vec![Row::default(); usize::from(axes.clone().next().is_some())];
+    if axes.clone().next().is_none() {
+        return Vec::new();
+    }
+
+    let mut rows = vec![Row::default()];
     for axis in axes.filter(|it| it.node.as_list().is_some()).take(16) {
         let name = format!("matrix.{}", axis.key.text);
-        let pairs = rows.iter().flat_map(|row| list(&axis.key.text).map(move |it| (row, it)));
+        let pairs =
+            rows.iter().flat_map(|row| items(matrix, &axis.key.text).map(move |it| (row, it)));
         let longer = pairs.take(TURNS).map(|(row, node)| {
             let mut row = row.clone();
             row.values.extend(flatten(&name, node));
@@ -68,32 +105,25 @@ pub(super) fn rows(matrix: &Node) -> Vec<Row> {
         });
         rows = longer.collect();
     }
-    for excluded in list("exclude").map(|it| flatten("matrix", it)) {
-        rows.retain(|row| {
-            !excluded
-                .iter()
-                .all(|(name, it)| placeholder::is_known(it) && row.values.get(name) == Some(it))
-        });
-    }
-    // An entry of `include` extends the rows whose original values it keeps, or else is a row of its own.
+    rows
+}
+
+/// Applies `include`. An entry extends the rows whose original values it keeps, or else is a row of its own.
+fn include(matrix: &Node, rows: &mut Vec<Row>) {
     let originals = rows.clone();
-    let has_computed_axis = entries(Some(matrix)).iter().any(|it| it.node.as_list().is_none());
-    for node in list("include").filter(|_| !has_computed_axis) {
+    for node in items(matrix, "include") {
         let values = flatten("matrix", node);
         let mut is_used = false;
         for (row, original) in rows.iter_mut().zip(&originals) {
-            if values
-                .iter()
-                .all(|(name, value)| original.values.get(name).is_none_or(|it| it == value))
-            {
+            if original.agrees_with(&values) {
                 row.values.extend(values.clone());
                 is_used = true;
             }
         }
+
         if !is_used {
             let key = entries(Some(node)).first().map_or("", |it| it.key.text.as_str());
             rows.push(Row { values, branches: vec![(format!("matrix.{key}"), title(node))] });
         }
     }
-    rows
 }

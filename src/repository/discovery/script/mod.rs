@@ -60,6 +60,7 @@ pub(crate) fn mentions_deploy(text: &str) -> bool {
     // Each line of a long script is searched, so the searchers are built once.
     static WORDS: LazyLock<[memmem::Finder; 2]> =
         LazyLock::new(|| ["stack", "docker deploy"].map(memmem::Finder::new));
+
     let bytes = text.as_bytes();
     let after = |at: usize| {
         let rest = &bytes[at.min(bytes.len())..];
@@ -130,6 +131,7 @@ fn tool_reader(path: &str, kind: Kind, text: &str) -> Option<&'static ToolReader
 pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
     facts.begin_run(script.path.clone());
     facts.is_example = script.kind == Kind::Document;
+
     if script.text.len() > budget::MAX_SCRIPT {
         facts.budget.exceed();
     } else if let Some(reader) = tool_reader(&script.path, script.kind, &script.text) {
@@ -152,6 +154,7 @@ pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFac
             Kind::Data => {}
         }
     }
+
     if facts.budget.is_exceeded() {
         facts.logins.clear();
         facts.deploys.iter_mut().for_each(|it| it.others = true);
@@ -171,9 +174,10 @@ fn find_plain_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
     let first = facts.deploys.len();
     let mut state = start(&script.path);
     state.others = true;
-    let lines = script.text.lines().zip(1..).filter(|it| it.0.len() < 4000);
-    let commands = lines.filter(|(it, _)| {
-        mentions_deploy(it) && !it.contains(['$', '`', '{']) || it.contains("sed -i")
+
+    let lines = script.text.lines().zip(1..).filter(|(line, _)| line.len() < 4000);
+    let commands = lines.filter(|(line, _)| {
+        mentions_deploy(line) && !line.contains(['$', '`', '{']) || line.contains("sed -i")
     });
     for (line, number) in commands.take(100) {
         facts.begin_run(format!("{}:{number}", script.path));
@@ -184,6 +188,8 @@ fn find_plain_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
         };
         Runner::new(world, &place, facts).script(state.clone(), line);
     }
+
+    // The first attempt knows more about the commands that it has reached.
     let (found, more) = facts.deploys.split_at(first);
     let is_new = |new: &&DeployCommand| {
         new.name.is_some() && !found.iter().any(|it| it.line == new.line && it.path == new.path)

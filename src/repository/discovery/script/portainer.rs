@@ -23,11 +23,13 @@ const SWARM_STACK: &str = "2";
 fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
     let root = yaml::parse_json(SourceId::default(), &script.text).root;
     let lines = source::Source::new("", script.text.as_str());
+
     // Version 1 is a bare list.
     for template in root.get("templates").unwrap_or(&root).as_list().unwrap_or_default() {
         let Some(file) = template.get("repository").and_then(|it| it.get("stackfile")) else {
             continue;
         };
+
         // The file can be in another repository, so only its exact path counts.
         let path = path::join("", file.as_text().unwrap_or_default().trim_start_matches('/'));
         let is_stack =
@@ -35,6 +37,7 @@ fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
         if !is_stack || template.get("type").and_then(scalar).as_deref() != Some(SWARM_STACK) {
             continue;
         }
+
         let mut state = State::default();
         state.others = true;
         let name = template.get("name").and_then(Node::as_text).map(stack_name);

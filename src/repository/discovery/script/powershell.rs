@@ -8,6 +8,12 @@ const MAX_DEPTH: usize = 24;
 /// A value that is not known.
 const UNKNOWN: &str = "$(unknown)";
 
+/// The keywords that start a statement with a block.
+const COMPOUND: [&str; 11] = [
+    "if", "elseif", "else", "foreach", "for", "while", "function", "switch", "try", "catch",
+    "finally",
+];
+
 /// Returns a shell script with the same commands on the same lines.
 pub(super) fn translate(script: &str) -> String {
     let mut lexer = Lexer { rest: script, line: 0, depth: 0 };
@@ -93,54 +99,68 @@ impl<'t> Lexer<'t> {
         if self.depth >= MAX_DEPTH {
             return tokens;
         }
+
         self.depth += 1;
         loop {
             self.take_while(|it| it != '\n' && it.is_whitespace());
-            let line = self.line;
-            let kind = if self.rest.is_empty() || self.eat(")") || self.eat("}") {
+            if self.rest.is_empty() || self.eat(")") || self.eat("}") {
                 break;
-            } else if self.eat("`\n") {
-                continue;
-            } else if self.eat("<#") {
-                self.skip_past("#>");
-                continue;
-            } else if self.eat("#") {
-                self.take_while(|it| it != '\n');
-                continue;
-            } else if self.eat("\n") || self.eat(";") || self.eat("&&") || self.eat("||") {
-                // A line continues after a pipe or a comma.
-                if matches!(tokens.last().map(|it| &it.kind), Some(Kind::Pipe | Kind::Comma)) {
-                    continue;
-                }
-                Kind::End
-            } else if self.eat("|") {
-                Kind::Pipe
-            } else if self.eat(",") {
-                Kind::Comma
-            } else if self.eat("(") || self.eat("@(") || self.eat("$(") {
-                Kind::Parentheses(self.tokens())
-            } else if self.eat("{") || self.eat("@{") {
-                Kind::Block(self.tokens())
-            } else if self.eat("@\"\n") {
-                self.skip_past("\n\"@");
-                Kind::Word(UNKNOWN.to_owned())
-            } else if self.eat("@'\n") {
-                self.skip_past("\n'@");
-                Kind::Word(UNKNOWN.to_owned())
-            } else if self.eat("[") {
-                // Skip a type annotation or an attribute.
-                self.take_while(|it| !matches!(it, ']' | '\n'));
-                self.take_while(|it| it == ']');
-                continue;
-            } else if self.eat("&") {
-                continue;
-            } else {
-                self.assignment().unwrap_or_else(|| Kind::Word(self.word()))
-            };
-            tokens.push(Token { kind, line });
+            }
+
+            let line = self.line;
+            let Some(kind) = self.token() else { continue };
+
+            // A line continues after a pipe or a comma.
+            let continues =
+                matches!(tokens.last().map(|it| &it.kind), Some(Kind::Pipe | Kind::Comma));
+            if !(continues && matches!(kind, Kind::End)) {
+                tokens.push(Token { kind, line });
+            }
         }
         self.depth -= 1;
         tokens
+    }
+
+    /// Reads one token. Returns `None` after text that has no meaning here, such as a comment.
+    fn token(&mut self) -> Option<Kind> {
+        // `&&` must be tried before the call operator `&` is skipped.
+        let kind = if self.eat("\n") || self.eat(";") || self.eat("&&") || self.eat("||") {
+            Kind::End
+        } else if self.skip_ignored() {
+            return None;
+        } else if self.eat("|") {
+            Kind::Pipe
+        } else if self.eat(",") {
+            Kind::Comma
+        } else if self.eat("(") || self.eat("@(") || self.eat("$(") {
+            Kind::Parentheses(self.tokens())
+        } else if self.eat("{") || self.eat("@{") {
+            Kind::Block(self.tokens())
+        } else if self.eat("@\"\n") {
+            self.skip_past("\n\"@");
+            Kind::Word(UNKNOWN.to_owned())
+        } else if self.eat("@'\n") {
+            self.skip_past("\n'@");
+            Kind::Word(UNKNOWN.to_owned())
+        } else {
+            self.assignment().unwrap_or_else(|| Kind::Word(self.word()))
+        };
+        Some(kind)
+    }
+
+    /// Skips a comment, a type annotation, an attribute, a line continuation or `&`. Returns whether there was one.
+    fn skip_ignored(&mut self) -> bool {
+        if self.eat("<#") {
+            self.skip_past("#>");
+        } else if self.eat("#") {
+            self.take_while(|it| it != '\n');
+        } else if self.eat("[") {
+            self.take_while(|it| !matches!(it, ']' | '\n'));
+            self.take_while(|it| it == ']');
+        } else {
+            return self.eat("`\n") || self.eat("&");
+        }
+        true
     }
 
     fn assignment(&mut self) -> Option<Kind> {
@@ -148,6 +168,7 @@ impl<'t> Lexer<'t> {
         if !ahead.eat("$") {
             return None;
         }
+
         let (name, is_exported) = ahead.name();
         ahead.take_while(|it| it == ' ');
         let operator = ["=", "+="].into_iter().find(|it| ahead.eat(it))?;
@@ -172,12 +193,14 @@ impl<'t> Lexer<'t> {
     fn word(&mut self) -> String {
         // Splatting passes the elements of an array, as a variable without quotes does in the shell.
         let mut word = if self.eat("@") { self.variable(false) } else { String::new() };
+
         let mut quote = None;
         loop {
             let ends = |it: char| it.is_whitespace() || "(){};|,&".contains(it);
             if quote.is_none() && (self.rest.starts_with(ends) || self.rest.starts_with("`\n")) {
                 return word;
             }
+
             let Some(character) = self.next() else { break };
             match (quote, character) {
                 (None, '"' | '\'') => {
@@ -202,6 +225,7 @@ impl<'t> Lexer<'t> {
         if self.eat("(") {
             return value(&self.tokens()).join(" ");
         }
+
         let (name, _) = self.name();
         let name = match name.as_str() {
             "" => return "\\$".to_owned(),
@@ -210,14 +234,13 @@ impl<'t> Lexer<'t> {
             "args" => "@",
             name => name,
         };
+
         if is_quoted || !self.eat(".") {
             return format!("${{{name}}}");
         }
-        match self
-            .take_while(|it| it.is_ascii_alphanumeric() || it == '.')
-            .to_ascii_lowercase()
-            .as_str()
-        {
+
+        let property = self.take_while(|it| it.is_ascii_alphanumeric() || it == '.');
+        match property.to_ascii_lowercase().as_str() {
             "fullname" | "path" => format!("${{{name}}}"),
             "name" => format!("$(basename ${{{name}}})"),
             "basename" => format!("$(basename ${{{name}%.*}})"),
@@ -255,25 +278,34 @@ fn arguments(tokens: &[Token]) -> Vec<String> {
 fn value(tokens: &[Token]) -> Vec<String> {
     let tokens = tokens.split(|it| matches!(it.kind, Kind::Pipe)).next().unwrap_or_default();
     let words = arguments(tokens);
-    let Some(first) =
-        tokens.first().and_then(Token::word).filter(|it| it.starts_with(char::is_alphabetic))
-    else {
-        let has_operator = words.iter().any(|it| it.starts_with('-'));
-        let is_sum = words.iter().any(|it| it == "+");
-        return match tokens
-            .iter()
-            .any(|it| matches!(it.kind, Kind::Parentheses(_) | Kind::Block(_)))
-        {
-            true => words.into_iter().filter(|it| it != "+").collect(),
-            false if has_operator => vec![UNKNOWN.to_owned()],
-            false if is_sum => vec![words.into_iter().filter(|it| it != "+").collect()],
-            false => words,
-        };
-    };
+    if let Some(first) = tokens.first().and_then(Token::word)
+        && first.starts_with(char::is_alphabetic)
+    {
+        return vec![command_result(first, &words)];
+    }
+
+    let is_list = tokens.iter().any(|it| matches!(it.kind, Kind::Parentheses(_) | Kind::Block(_)));
+    let has_operator = words.iter().any(|it| it.starts_with('-'));
+    let is_sum = words.iter().any(|it| it == "+");
+    let operands = words.into_iter().filter(|it| it != "+");
+
+    // `+` joins lists into a longer list, and strings into one word.
+    if has_operator && !is_list {
+        vec![UNKNOWN.to_owned()]
+    } else if is_sum && !is_list {
+        vec![operands.collect()]
+    } else {
+        operands.collect()
+    }
+}
+
+/// Translates the result of a command that works with paths. Its `words` start with the command.
+fn command_result(command: &str, words: &[String]) -> String {
     let has = |option: &str| words.iter().any(|it| it.eq_ignore_ascii_case(option));
     let paths: Vec<&str> =
         words[1..].iter().map(String::as_str).filter(|it| !it.starts_with('-')).collect();
-    vec![match (first.to_ascii_lowercase().as_str(), &paths[..]) {
+
+    match (command.to_ascii_lowercase().as_str(), &paths[..]) {
         ("join-path" | "resolve-path", _) => paths.join("/"),
         ("split-path", [path]) if has("-leaf") => format!("$(basename {path})"),
         ("split-path", [path]) => format!("$(dirname {path})"),
@@ -286,7 +318,7 @@ fn value(tokens: &[Token]) -> Vec<String> {
             if has("-directory") { pattern + "/" } else { pattern }
         }
         _ => UNKNOWN.to_owned(),
-    }]
+    }
 }
 
 #[derive(Default)]
@@ -306,19 +338,8 @@ impl Writer {
     fn statements(&mut self, mut tokens: &[Token]) {
         while let [first, rest @ ..] = tokens {
             let keyword = first.word().unwrap_or_default().to_ascii_lowercase();
-            let is_compound = matches!(
-                keyword.as_str(),
-                "if" | "elseif"
-                    | "else"
-                    | "foreach"
-                    | "for"
-                    | "while"
-                    | "function"
-                    | "switch"
-                    | "try"
-                    | "catch"
-                    | "finally"
-            );
+            let is_compound = COMPOUND.contains(&keyword.as_str());
+
             // The block of a compound statement can start on the next line.
             let end = tokens.iter().position(|token| match token.kind {
                 Kind::Block(_) => true,
@@ -326,6 +347,7 @@ impl Writer {
                 _ => false,
             });
             let (head, after) = tokens.split_at(end.unwrap_or(tokens.len()));
+
             match after.first().map(|it| &it.kind) {
                 Some(Kind::Block(block)) => self.compound(first.line, &keyword, head, block),
                 _ if keyword == "param" => self.parameters(rest.first()),
@@ -335,6 +357,7 @@ impl Writer {
         }
     }
 
+    /// Translates a statement with a block. Each block starts with `true`, because the shell has no empty ones.
     fn compound(&mut self, line: usize, keyword: &str, head: &[Token], block: &[Token]) {
         let inner = head.iter().find_map(|token| match &token.kind {
             Kind::Parentheses(inner) => Some(&inner[..]),
@@ -345,6 +368,7 @@ impl Writer {
             let name = name.trim_matches(['$', '{', '}']);
             (format!("for {name} in {} ; do true", value(list).join(" ")), "done")
         };
+
         let (start, end) = match (keyword, inner) {
             ("foreach", Some([name, _, list @ ..])) => each(name.word().unwrap_or("_"), list),
             _ if is_piped_loop => each("_", head),
@@ -355,6 +379,7 @@ impl Writer {
             ("try" | "finally", _) => ("{ true".to_owned(), "}"),
             _ => ("if unknown ; then true".to_owned(), "fi"),
         };
+
         self.write(line, &start);
         if keyword == "function" {
             self.parameters(head.get(2));
@@ -378,21 +403,29 @@ impl Writer {
         }
     }
 
+    /// Translates an assignment, whose `start` ends with the operator.
+    fn assignment(&mut self, line: usize, start: &str, expression: &[Token]) {
+        // The command can be a deploy whose output is kept.
+        if let Some(at) = expression.iter().position(|it| it.is("docker")) {
+            self.simple(&expression[at..]);
+        }
+
+        let is_array = matches!(expression.first().map(|it| &it.kind), Some(Kind::Parentheses(_)));
+        let value = match &value(expression)[..] {
+            [single] if !is_array && !single.contains('*') => single.clone(),
+            elements => format!("({})", elements.join(" ")),
+        };
+        self.write(line, &format!("{start}{value}"));
+    }
+
+    /// Translates a statement without a block.
     fn simple(&mut self, tokens: &[Token]) {
         let Some((first, rest)) = tokens.split_first() else { return };
         if let Kind::Assignment(start) = &first.kind {
-            // The command can be a deploy whose output is kept.
-            if rest.iter().any(|it| it.is("docker")) {
-                self.simple(&rest[rest.iter().position(|it| it.is("docker")).unwrap_or(0)..]);
-            }
-            let is_array = matches!(rest.first().map(|it| &it.kind), Some(Kind::Parentheses(_)));
-            let value = match &value(rest)[..] {
-                [single] if !is_array && !single.contains('*') => single.clone(),
-                elements => format!("({})", elements.join(" ")),
-            };
-            self.write(first.line, &format!("{start}{value}"));
+            self.assignment(first.line, start, rest);
             return;
         }
+
         let mut words = arguments(tokens);
         for (index, word) in words.iter_mut().enumerate() {
             let replacement = match word.to_ascii_lowercase().trim_end_matches(".exe") {

@@ -38,70 +38,103 @@ pub(super) fn with_inputs(
     let Some((call, own)) = call.or(is_action.then_some(root)).zip(chain.last()) else {
         return vec![start.clone()];
     };
-    let mut defaults = start.clone();
-    for input in entries(call.get("inputs")) {
-        let name = format!("inputs.{}", input.key.text);
-        let default = input.node.get("default").and_then(scalar).map(|it| expressions(&it));
-        defaults.variables.insert(&name, &placeholder::variable(&name, default.as_deref()));
-    }
-    let (directory, used) = if is_action {
-        (".github/workflows", path::folder(own))
-    } else {
-        (path::folder(own), *own)
-    };
-    let spellings = OWN_REPOSITORY.map(|it| format!("{it}{used}"));
-    let siblings = world.below(directory, false).map(|it| path::join(directory, it));
-    let siblings = siblings.filter(|it| {
-        path::is_yaml(it) && chain.len() < MAX_LEVELS && !chain.contains(&it.as_str())
-    });
-    let texts = siblings.filter_map(|it| Some((read_script(world.tree, &it)?, it)));
-    let texts = texts.take_while(|it| budget.spend(256 + it.0.len()));
+    let defaults = with_defaults(start, call);
+
+    let used = if is_action { path::folder(own) } else { *own };
+    let directory = if is_action { ".github/workflows" } else { path::folder(own) };
     let mut states = Vec::new();
-    for (text, file) in texts.filter(|(text, _)| spellings.iter().any(|it| text.contains(it))) {
+    for (file, text) in possible_callers(world, directory, used, chain, budget) {
         if states.len() >= MAX_CALLS || !budget.spend(32 * text.len()) {
             break;
         }
+
+        // The caller can be a reusable workflow itself.
         let caller = yaml::parse(SourceId::default(), &text).root;
         let outer = with_inputs(world, &[chain, &[file.as_str()]].concat(), &caller, start, budget);
+
         for levels in calls(&caller, used) {
-            let turns = outer.iter().flat_map(|state| {
-                let mut scope = Scope { state: state.clone(), ..Scope::default() };
-                for map in levels.iter().filter_map(|it| it.as_map()) {
-                    scope.enter(map, world, budget);
-                }
-                turns(&scope, budget)
-            });
+            let given = levels.last().and_then(|it| it.get("with"));
+            let turns = outer.iter().flat_map(|state| turns_within(&levels, state, world, budget));
             for turn in turns.take(MAX_CALLS - states.len()) {
                 // Only an action inherits the variables of its caller.
                 let mut state = if is_action { turn.clone() } else { defaults.clone() };
                 if is_action && text.contains("GITHUB_ENV") {
                     state.forget_literals();
                 }
-                let unset = entries(call.get("inputs"))
-                    .iter()
-                    .filter_map(|it| Some((&it.key.text, it.node.get("default")?)));
-                let given = entries(levels.last().and_then(|it| it.get("with")))
-                    .iter()
-                    .map(|it| (&it.key.text, &it.node));
-                for (key, node) in unset.chain(given) {
-                    let name = format!("inputs.{key}");
-                    let value = scalar(node).map(|it| turn.resolve(&expressions(&it), budget));
-                    state.variables.insert(&name, &value.unwrap_or_else(placeholder::unknown));
-                    let value = exact(node).map(|it| turn.resolve_exactly(&it));
-                    state.set_literal(
-                        &name,
-                        value.as_deref().filter(|it| placeholder::is_known(it)),
-                    );
-                }
+                pass_inputs(call, given, &turn, &mut state, budget);
                 states.push(state);
             }
         }
     }
+
     if states.is_empty() {
         return vec![defaults];
     }
     states.extend(by_hand(root, &states[0]));
     states
+}
+
+/// Returns `start` with a placeholder for each input that the `declaration` of a workflow or an action has.
+fn with_defaults(start: &State, declaration: &Node) -> State {
+    let mut state = start.clone();
+    for input in entries(declaration.get("inputs")) {
+        let name = format!("inputs.{}", input.key.text);
+        let default = input.node.get("default").and_then(scalar).map(|it| expressions(&it));
+        state.variables.insert(&name, &placeholder::variable(&name, default.as_deref()));
+    }
+    state
+}
+
+/// Returns the path and the text of each workflow in `directory` that mentions the path `used`, and is not in the `chain`.
+fn possible_callers(
+    world: &World,
+    directory: &str,
+    used: &str,
+    chain: &[&str],
+    budget: &Budget,
+) -> impl Iterator<Item = (String, String)> {
+    let spellings = OWN_REPOSITORY.map(|it| format!("{it}{used}"));
+
+    world
+        .below(directory, false)
+        .map(move |name| path::join(directory, name))
+        .filter(move |file| {
+            path::is_yaml(file) && chain.len() < MAX_LEVELS && !chain.contains(&file.as_str())
+        })
+        .filter_map(move |file| read_script(world.tree, &file).map(|text| (file, text)))
+        .take_while(move |(_, text)| budget.spend(256 + text.len()))
+        .filter(move |(_, text)| spellings.iter().any(|it| text.contains(it)))
+}
+
+/// Returns the states inside nested mappings, one for each row of their matrices.
+fn turns_within(levels: &[&Node], state: &State, world: &World, budget: &Budget) -> Vec<State> {
+    let mut scope = Scope { state: state.clone(), ..Scope::default() };
+    for map in levels.iter().filter_map(|it| it.as_map()) {
+        scope.enter(map, world, budget);
+    }
+    turns(&scope, budget)
+}
+
+/// Sets the inputs in the `inner` state to the defaults in its `declaration`, and then to the values that are `given`.
+fn pass_inputs(
+    declaration: &Node,
+    given: Option<&Node>,
+    caller: &State,
+    inner: &mut State,
+    budget: &Budget,
+) {
+    let declared = entries(declaration.get("inputs")).iter();
+    let defaults = declared.filter_map(|it| Some((&it.key.text, it.node.get("default")?)));
+    let given = entries(given).iter().map(|it| (&it.key.text, &it.node));
+
+    for (key, node) in defaults.chain(given) {
+        let name = format!("inputs.{key}");
+        let value = scalar(node).map(|it| caller.resolve(&expressions(&it), budget));
+        inner.variables.insert(&name, &value.unwrap_or_else(placeholder::unknown));
+
+        let literal = exact(node).map(|it| caller.resolve_exactly(&it));
+        inner.set_literal(&name, literal.as_deref().filter(|it| placeholder::is_known(it)));
+    }
 }
 
 /// Returns the state of a manual run, if its defaults differ from the inputs of a `call`.
@@ -121,15 +154,16 @@ fn by_hand(workflow: &Node, call: &State) -> Option<State> {
 
 /// Returns each job or step of a workflow that uses the path `used`, preceded by the mappings that enclose it.
 fn calls<'n>(workflow: &'n Node, used: &str) -> Vec<Vec<&'n Node>> {
-    let is_call = |it: &&Node| {
-        it.get("uses")
-            .and_then(Node::as_text)
-            .and_then(own_path)
-            .is_some_and(|it| it.trim_end_matches('/') == used)
+    let is_call = |node: &&Node| {
+        let path = node.get("uses").and_then(Node::as_text).and_then(own_path);
+        path.is_some_and(|it| it.trim_end_matches('/') == used)
     };
+
     let mut found = Vec::new();
     for job in entries(workflow.get("jobs")).iter().map(|it| &it.node) {
-        found.extend(is_call(&job).then(|| vec![job]));
+        if is_call(&job) {
+            found.push(vec![job]);
+        }
         let steps = job.get("steps").and_then(Node::as_list).unwrap_or_default();
         found.extend(steps.iter().filter(is_call).map(|step| vec![workflow, job, step]));
     }

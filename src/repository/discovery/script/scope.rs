@@ -11,9 +11,9 @@ use crate::repository::discovery::programs::only_reads;
 use crate::repository::discovery::script::ansible;
 use crate::repository::discovery::script::budget::{Budget, SEARCH};
 use crate::repository::discovery::script::matrix::{self, Row};
-use crate::repository::discovery::script::scalar;
 use crate::repository::discovery::script::text::Dialect;
 use crate::repository::discovery::script::written::Written;
+use crate::repository::discovery::script::{entries, scalar};
 use crate::repository::discovery::shell::Output;
 use crate::repository::discovery::shell::State;
 use crate::repository::discovery::world::Among;
@@ -47,12 +47,14 @@ impl Scope {
         };
         let mut entries: Vec<&Entry> = map.entries.iter().collect();
         entries.sort_by_key(rank);
+
         for entry in entries {
             let is_copied = ["vars", "dotenv", "env", "environment", "variables", "secrets"]
                 .contains(&&*entry.key.text);
             if !budget.spend(32 + if is_copied { self.state.size() / 4 } else { 0 }) {
                 return;
             }
+
             if let Some(text) = scalar(entry.node.get("name").unwrap_or(&entry.node)) {
                 self.enter_trail(&entry.key.text, expressions(&text), map);
             }
@@ -119,37 +121,58 @@ impl Scope {
         world: &World,
         budget: &Budget,
     ) {
+        unknown_variables(written).apply(&mut self.state);
+
         let lines = written.text.iter().flat_map(|it| it.lines());
-        // The output of a program can set any variable.
-        let is_open = written.text.is_none() && written.sources.is_empty();
-        let mut unknown = Written { is_open, ..Written::default() };
-        for line in lines.clone().filter(|it| !it.contains('=')) {
-            match line.split_once("<<") {
-                Some((name, _)) => unknown.names.extend([name.to_owned()]),
-                None => unknown.is_open |= !placeholder::is_known(line) && unknown.names.is_empty(),
-            }
-        }
-        unknown.apply(&mut self.state);
         for (name, value) in lines.filter_map(|it| it.split_once('=')) {
-            self.state.given.insert(name.trim());
-            self.state.variables.insert(name.trim(), value);
-            self.state.set_literal(
-                name.trim(),
-                Some(value).filter(|it| is_certain && placeholder::is_known(it)),
-            );
+            let name = name.trim();
+            let is_literal = is_certain && placeholder::is_known(value);
+            self.state.given.insert(name);
+            self.state.variables.insert(name, value);
+            self.state.set_literal(name, is_literal.then_some(value));
         }
+
         // A filter may remove the quotes, which GitHub would keep.
         let syntax = if written.is_changed { Syntax::Dotenv } else { Syntax::Lines };
         let mut programs = written.processing.filters.iter().filter_map(|it| it.first());
         let is_certain = is_certain
             && programs.all(|it| matches!(it.as_str(), "sed" | "xargs") || only_reads(it, &[""]));
+
         for source in &written.sources {
             let found = world.find_without_namesakes(&source.folders, &source.path);
-            match found.first().filter(|_| is_certain && placeholder::is_known(&source.path)) {
-                Some(file) => self.state.read_env_file(world, &file.path, syntax, budget),
-                None => Written { is_open: true, ..Written::default() }.apply(&mut self.state),
+            match found.first() {
+                Some(file) if is_certain && placeholder::is_known(&source.path) => {
+                    self.state.read_env_file(world, &file.path, syntax, budget);
+                }
+                _ => Written { is_open: true, ..Written::default() }.apply(&mut self.state),
             }
         }
+    }
+
+    /// Applies the mapping or the list under a key such as `env`.
+    fn set_variables(&mut self, node: &Node, are_references: bool, budget: &Budget) {
+        match &node.value {
+            Value::Map(map) => {
+                for entry in &map.entries {
+                    self.set_variable(entry, are_references, budget);
+                }
+            }
+            Value::List(items) => {
+                let name =
+                    |text: &str| text.split('=').next().unwrap_or_default().trim().to_owned();
+                self.state.given.extend(items.iter().filter_map(Node::as_text).map(name));
+            }
+            Value::Text(text) if text.contains("{{") => self.state.others = true,
+            _ => {}
+        }
+    }
+
+    /// Changes the working directory. The earlier ones stay as less likely candidates.
+    fn enter_directory(&mut self, folder: &str) {
+        let before = &self.state.folders;
+        let inside = before.iter().map(|it| path::join(it, folder));
+        let all: Vec<_> = inside.chain(before.iter().cloned()).take(MAX_DIRECTORIES).collect();
+        self.state.folders = all.into();
     }
 
     fn set_variable(&mut self, entry: &Entry, is_reference: bool, budget: &Budget) {
@@ -168,6 +191,7 @@ impl Scope {
                     .variables
                     .insert(name, &self.state.resolve_exactly(&expressions(&value)));
             }
+
             // Other systems than GitHub expand `$NAME` in a value.
             let is_plain = |it: &String| !is_reference && !it.contains(['$', '`']);
             let value =
@@ -185,12 +209,14 @@ impl Scope {
             .iter()
             .flat_map(|it| [path::join(it, "files"), it.clone()])
             .collect();
+
         let patterns = patterns
             .filter_map(Node::as_text)
             .take_while(|_| budget.spend(SEARCH + world.search_cost()));
-        let files = patterns.flat_map(|it| {
-            world.find(&folders, &self.state.resolve(&expressions(it), budget), Among::Files)
+        let files = patterns.flat_map(|pattern| {
+            world.find(&folders, &self.state.resolve(&expressions(pattern), budget), Among::Files)
         });
+
         let rows = files.take(TURNS).map(|it| Row {
             values: [("item".to_owned(), path::rooted(&it.path))].into(),
             ..Row::default()
@@ -199,57 +225,55 @@ impl Scope {
     }
 }
 
+/// Returns the variables that some output for `$GITHUB_ENV` sets in another way than `NAME=value`.
+fn unknown_variables(written: &Output) -> Written {
+    // The output of a program can set any variable.
+    let is_open = written.text.is_none() && written.sources.is_empty();
+    let mut unknown = Written { is_open, ..Written::default() };
+
+    for line in written.text.iter().flat_map(|it| it.lines()).filter(|it| !it.contains('=')) {
+        match line.split_once("<<") {
+            Some((name, _)) => unknown.names.extend([name.to_owned()]),
+            None => unknown.is_open |= !placeholder::is_known(line) && unknown.names.is_empty(),
+        }
+    }
+    unknown
+}
+
 /// Returns a scalar with a placeholder for each expression, or `None` if one has an operator or a function.
 pub(super) fn exact(node: &Node) -> Option<String> {
     let text = scalar(node)?;
     let is_name =
         |it: &str| it.trim().chars().all(|it| it.is_ascii_alphanumeric() || "._-".contains(it));
-    let is_plain =
-        text.split("{{").skip(1).all(|it| it.split_once("}}").is_some_and(|it| is_name(it.0)));
+    let is_plain = text
+        .split("{{")
+        .skip(1)
+        .all(|rest| rest.split_once("}}").is_some_and(|(inner, _)| is_name(inner)));
     is_plain.then(|| expressions(&text)).filter(|it| !it.contains(path::ROOTED))
 }
 
+/// Applies one entry that sets variables, the directory, the shell or a loop.
 fn surround(key: &str, node: &Node, scope: &mut Scope, budget: &Budget) {
     match key {
         "env" | "environment" | "variables" | "secrets" => {
-            let names = |text: &str| text.split('=').next().unwrap_or_default().trim().to_owned();
-            match &node.value {
-                Value::Map(map) => {
-                    map.entries
-                        .iter()
-                        .for_each(|it| scope.set_variable(it, key == "secrets", budget));
-                }
-                Value::List(items) => {
-                    scope.state.given.extend(items.iter().filter_map(Node::as_text).map(names));
-                }
-                Value::Text(it) if it.contains("{{") => scope.state.others = true,
-                _ => {}
-            }
+            scope.set_variables(node, key == "secrets", budget);
         }
         "vars" => {
-            for it in node.as_map().map_or(&[][..], |it| &it.entries) {
-                if let Some(value) = scalar(&it.node) {
-                    scope.state.variables.insert(&it.key.text, &expressions(&value));
+            for Entry { key, node } in entries(Some(node)) {
+                if let Some(value) = scalar(node) {
+                    scope.state.variables.insert(&key.text, &expressions(&value));
                 }
             }
         }
         "working-directory" | "chdir" | "dir" | "directory" => {
-            if let Some(it) = node.as_text() {
-                let folder = expressions(it);
-                let before = scope.state.folders.clone();
-                scope.state.folders = before
-                    .iter()
-                    .map(|it| path::join(it, &folder))
-                    .chain(before.to_vec())
-                    .take(MAX_DIRECTORIES)
-                    .collect::<Vec<_>>()
-                    .into();
+            if let Some(folder) = node.as_text() {
+                scope.enter_directory(&expressions(folder));
             }
         }
         "args" | "defaults" | "run" => {
-            for it in node.as_map().map_or(&[][..], |it| &it.entries) {
-                if matches!(it.key.text.as_str(), "chdir" | "working-directory" | "run" | "shell") {
-                    surround(&it.key.text, &it.node, scope, budget);
+            for Entry { key, node } in entries(Some(node)) {
+                if matches!(key.text.as_str(), "chdir" | "working-directory" | "run" | "shell") {
+                    surround(&key.text, node, scope, budget);
                 }
             }
         }
@@ -265,12 +289,9 @@ fn surround(key: &str, node: &Node, scope: &mut Scope, budget: &Budget) {
         "strategy" => choose(node.get("matrix").map(matrix::rows).unwrap_or_default(), scope),
         "loop" | "with_items" | "with_list" => {
             let items = node.as_list().unwrap_or_default().iter().take(TURNS);
-            choose(
-                items
-                    .map(|it| Row { values: matrix::flatten("item", it), ..Row::default() })
-                    .collect(),
-                scope,
-            );
+            let rows =
+                items.map(|it| Row { values: matrix::flatten("item", it), ..Row::default() });
+            choose(rows.collect(), scope);
         }
         _ => {}
     }
@@ -290,27 +311,29 @@ pub(super) fn turns(scope: &Scope, budget: &Budget) -> Vec<State> {
         let size = |row: &Row| row.values.values().map(|it| 64 + it.len()).sum::<usize>();
         let pairs =
             pairs.take(TURNS).take_while(|(state, row)| budget.spend(state.size() + size(row)));
-        let next = pairs.map(|(state, row)| {
-            let mut state = state.clone();
-            for (name, value) in &row.values {
-                state.variables.insert(name, value);
-                state
-                    .set_literal(name, Some(value.as_str()).filter(|it| placeholder::is_known(it)));
-            }
-            for (name, value) in &row.branches {
-                state.trail.take(name, value);
-            }
-            state
-        });
-        states = next.collect();
+        states = pairs.map(|(state, row)| with_row(state.clone(), row)).collect();
     }
+
+    // The target can depend on the values of a row.
     for state in &mut states {
         state.settle(budget);
-        let resolve = |it: &Option<String>| it.as_ref().map(|it| state.resolve(it, budget));
-        let resolved = (resolve(&state.trail.host), resolve(&state.trail.environment));
-        (state.trail.host, state.trail.environment) = resolved;
+        state.trail.host = state.trail.host.as_ref().map(|it| state.resolve(it, budget));
+        state.trail.environment =
+            state.trail.environment.as_ref().map(|it| state.resolve(it, budget));
     }
     states
+}
+
+/// Returns the state in one turn of a matrix or a loop.
+fn with_row(mut state: State, row: &Row) -> State {
+    for (name, value) in &row.values {
+        state.variables.insert(name, value);
+        state.set_literal(name, placeholder::is_known(value).then_some(value.as_str()));
+    }
+    for (name, value) in &row.branches {
+        state.trail.take(name, value);
+    }
+    state
 }
 
 /// Replaces `${{ name }}` and `{{ name }}` with placeholders for their values.
@@ -320,6 +343,7 @@ pub(super) fn expressions(text: &str) -> String {
     while let Some(start) = rest.find("{{") {
         let Some(end) = rest[start..].find("}}").map(|it| start + it) else { break };
         done.push_str(rest[..start].trim_end_matches('$'));
+
         let inner = rest[start + 2..end].trim().trim_matches('-').trim();
         let name = inner.split('|').next().unwrap_or_default().trim();
         let name = name.trim_start_matches("env.").trim_start_matches('.');

@@ -29,12 +29,14 @@ fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
     let lines = source::Source::new("", script.text.as_str());
     let state = start(&script.path);
     let keeps_names = !rotates(world, &script.path);
+
     for stack in stacks(&root) {
         let text =
             |key: &str| stack.node.get(key).and_then(Node::as_text).filter(|it| !it.is_empty());
         let Some(file) = text("compose_file") else { continue };
         let line = stack.node.get("compose_file").map_or(0, |it| lines.line_of(it.span().start()));
         let locate = |file| world.find(&state.folders, file, Among::Files).into_iter().next();
+
         let mut method = Method { keeps_names, ..Method::with_tool(Tool::SwarmCd) };
         let mut wanted = Wanted::File(state.source(file));
         let mut partial = None;
@@ -42,29 +44,37 @@ fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
             && let Some(file) = locate(file).map(|it| it.path)
         {
             let values_file = locate(values_file).map_or(values_file.to_owned(), |it| it.path);
-            let read = |path: &str| world.has_file(path).then(|| world.tree.text(path)).flatten();
-            let template = read(&file).unwrap_or_default();
-            let values = read(&values_file).unwrap_or_default();
+            let template = text_or_empty(world, &file);
+            let values = text_or_empty(world, &values_file);
             if !facts.budget.spend(8 * (template.len() + values.len())) {
                 return;
             }
+
             let rendered = template::render(&template, &values);
-            let document = yaml::parse(SourceId::default(), &rendered.text);
             // If the text is invalid because of what we could not evaluate, the file is left out.
-            if rendered.is_complete || document.errors.is_empty() && document.duplicates.is_empty()
-            {
+            if rendered.is_complete || is_valid_yaml(&rendered.text) {
                 partial = (!rendered.is_complete)
                     .then(|| format!("`{file}` is a template that cannot be evaluated completely"));
                 method.values_file = Some(values_file);
                 wanted = Wanted::Exact(file);
             }
         }
+
         let place = Place::line_of(&script.path, line + 1);
         let name = Some(stack.key.text.clone());
         if let Some(deploy) = facts.deploy(&place, 0, &state, name, vec![wanted], method) {
             deploy.partial = partial;
         }
     }
+}
+
+fn text_or_empty(world: &World, file: &str) -> String {
+    if world.has_file(file) { world.tree.text(file).unwrap_or_default() } else { String::new() }
+}
+
+fn is_valid_yaml(text: &str) -> bool {
+    let document = yaml::parse(SourceId::default(), text);
+    document.errors.is_empty() && document.duplicates.is_empty()
 }
 
 /// Returns the setting `auto_rotate` from the configuration next to the list of stacks.

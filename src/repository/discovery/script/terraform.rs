@@ -15,15 +15,8 @@ pub(super) const STACK: &str = "resource \"portainer_stack\"";
 
 pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
     let folder = path::folder(&script.path);
-    let mut values = BTreeMap::new();
-    for name in world.below(folder, false).filter(|it| !it.contains('/')) {
-        if matches!(name.rsplit_once('.'), Some((_, "tf" | "tfvars"))) {
-            read(
-                &read_script(world.tree, &path::join(folder, name)).unwrap_or_default(),
-                &mut values,
-            );
-        }
-    }
+    let values = module_values(world, folder);
+
     let mut text = script.text.replace("${path.module}", &path::rooted(folder));
     text = text.replace("${path.root}", &path::rooted(folder));
     for (name, value) in &values {
@@ -34,9 +27,9 @@ pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFac
             }
         }
     }
-    for (at, _) in
-        text.match_indices(STACK).filter(|(at, _)| *at == 0 || text[..*at].ends_with('\n'))
-    {
+
+    let starts = text.match_indices(STACK).map(|(at, _)| at);
+    for at in starts.filter(|at| *at == 0 || text[..*at].ends_with('\n')) {
         let block = text[at..].split("\n}").next().unwrap_or_default();
         if !facts.budget.spend(at / 16 + 16 * block.len()) {
             return;
@@ -44,7 +37,42 @@ pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFac
         let place = Place::line_of(&script.path, text[..at].matches('\n').count() + 1);
         portainer_stack(block, &values, &place, facts);
     }
+
     code::find_deploys(world, &Script { text, ..script.clone() }, facts);
+}
+
+/// Returns the known variables of the module in a directory.
+fn module_values(world: &World, folder: &str) -> BTreeMap<String, String> {
+    let mut values = BTreeMap::new();
+    for name in world.below(folder, false).filter(|it| !it.contains('/')) {
+        if matches!(name.rsplit_once('.'), Some((_, "tf" | "tfvars"))) {
+            let text = read_script(world.tree, &path::join(folder, name)).unwrap_or_default();
+            read(&text, &mut values);
+        }
+    }
+    values
+}
+
+/// Returns the expression of each argument of a block, without those of nested blocks.
+fn arguments(block: &str) -> BTreeMap<&str, &str> {
+    let mut arguments = BTreeMap::new();
+    let mut depth = 0_usize;
+    for line in block.lines().skip(1) {
+        if depth == 0
+            && let Some((name, value)) = line.split_once('=')
+        {
+            arguments.insert(name.trim(), value.trim());
+        }
+        depth = (depth + line.matches('{').count()).saturating_sub(line.matches('}').count());
+    }
+    arguments
+}
+
+/// Returns the first string of an expression, as in `file("stack.yml")`, or else the value of its variable.
+fn evaluate(expression: &str, values: &BTreeMap<String, String>) -> String {
+    let variable = expression.split_once('.').and_then(|(_, name)| values.get(name)).cloned();
+    let string = expression.split('"').nth(1).map(code::filled);
+    string.or(variable).unwrap_or_else(|| placeholder::variable(expression, None))
 }
 
 /// Reads one `portainer_stack`. `values` has the variables of its module.
@@ -54,42 +82,35 @@ fn portainer_stack(
     place: &Place,
     facts: &mut ScriptFacts,
 ) {
-    let mut arguments = BTreeMap::new();
-    let mut depth = 0_usize;
-    for line in block.lines().skip(1) {
-        if let Some((name, value)) = line.split_once('=').filter(|_| depth == 0) {
-            arguments.insert(name.trim(), value.trim());
-        }
-        depth = (depth + line.matches('{').count()).saturating_sub(line.matches('}').count());
-    }
-    // The value is the first string of the expression, as in `file("stack.yml")`.
-    let text = |name: &str| {
-        let value = arguments.get(name)?;
-        let variable = value.split_once('.').and_then(|it| values.get(it.1)).cloned();
-        let string = value.split('"').nth(1).map(code::filled);
-        Some(string.or(variable).unwrap_or_else(|| placeholder::variable(value, None)))
-    };
+    let arguments = arguments(block);
+    let text = |name: &str| arguments.get(name).map(|it| evaluate(it, values));
     let keys = ["stack_file_path", "file_path_in_repository", "stack_file_content"];
     let Some(file) = keys.into_iter().find_map(text) else { return };
+
     let mut state = start(&place.path);
     match text("deployment_type").as_deref() {
         Some("swarm") => {}
         Some("standalone") => return facts.started.push(state.source(&file)),
         _ => return,
     }
+
     state.others = true;
     state.trail.host = text("endpoint_id").map(|it| format!("portainer/{it}"));
     let mut method = Method::with_tool(Tool::Portainer);
     method.flags.prune = arguments.get("prune").and_then(|it| flag(it));
     let name = text("name")
         .map(|it| if placeholder::is_known(&it) { portainer::stack_name(&it) } else { it });
-    let mut output = Output { sources: vec![state.source(&file)], ..Output::default() };
-    let wanted = if arguments.get(keys[2]).is_some_and(|it| it.starts_with("templatefile")) {
+
+    let is_template =
+        arguments.get("stack_file_content").is_some_and(|it| it.starts_with("templatefile"));
+    let wanted = if is_template {
+        let mut output = Output { sources: vec![state.source(&file)], ..Output::default() };
         output.processing.filters.push(vec!["templatefile".to_owned()]);
         Wanted::Printed(output)
     } else {
         Wanted::File(state.source(&file))
     };
+
     // Terraform applies all files of a module together.
     facts.run = format!("{}/", path::folder(&place.path));
     facts.deploy(place, 0, &state, name, vec![wanted], method);
@@ -102,9 +123,11 @@ fn read(text: &str, values: &mut BTreeMap<String, String>) {
         if let Some(rest) = line.strip_prefix("variable ") {
             variable = rest.split('"').nth(1).map(str::to_owned);
         }
+
         let Some((name, value)) = line.split_once('=') else { continue };
         let name = name.split(' ').rfind(|it| !it.is_empty() && *it != "{").unwrap_or_default();
         let Some(value) = value.split('"').nth(1).filter(|it| !it.contains('$')) else { continue };
+
         match (&variable, name) {
             (Some(variable), "default") => {
                 values.entry(variable.clone()).or_insert_with(|| value.to_owned());

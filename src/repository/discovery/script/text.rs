@@ -2,6 +2,7 @@
 
 use swarm_plan_core::source;
 
+use crate::repository::discovery::debug_log;
 use crate::repository::discovery::script::{batch, powershell};
 use crate::repository::discovery::tree::Tree;
 
@@ -45,6 +46,7 @@ impl Dialect {
 /// The text has no byte order mark, and its lines end in LF. PowerShell and batch files are translated
 /// into the POSIX shell.
 pub(in crate::repository::discovery) fn read_script(tree: &Tree, path: &str) -> Option<String> {
+    debug_log::reads_on_demand(tree, path);
     let mut text = decode(tree.texts.read(&tree.path(path)).ok()?)?;
     if text.starts_with('\u{feff}') {
         text.remove(0);
@@ -52,7 +54,8 @@ pub(in crate::repository::discovery) fn read_script(tree: &Tree, path: &str) -> 
     if text.contains('\r') {
         text = text.replace("\r\n", "\n").replace('\r', "\n");
     }
-    let extension = path.rsplit_once('.').map_or("", |it| it.1);
+
+    let extension = path.rsplit_once('.').map_or("", |(_, extension)| extension);
     Some(Dialect::from_name(extension).translate(text))
 }
 
@@ -63,6 +66,7 @@ fn decode(mut bytes: Vec<u8>) -> Option<String> {
         [0, 1..0x80, 0, 1..0x80, ..] => drop(bytes.splice(0..0, [0xfe, 0xff])),
         _ => {}
     }
+
     if matches!(bytes[..], [0xff, 0xfe, ..] | [0xfe, 0xff, ..]) {
         return source::decode(bytes).ok();
     }

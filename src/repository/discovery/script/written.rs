@@ -31,6 +31,7 @@ impl Written {
         let words = words.map(|it| if it == "make" { "./Makefile" } else { it });
         let paths = words.filter(|it| it.contains(['.', '/']));
         let mut files: Vec<_> = paths.map(|it| path::join(text("working-directory"), it)).collect();
+
         let mut written = Self::default();
         if let Some(action) = own_path(text("uses")) {
             let folder = path::join("", action);
@@ -43,6 +44,7 @@ impl Written {
             written.is_open = name.split(['-', '_']).any(|it| matches!(it, "env" | "dotenv"))
                 || script.is_some_and(|it| it.contains("exportVariable"));
         }
+
         let files = files.iter().filter(|it| world.has_file(it)).take(MAX_FILES);
         let texts = files.filter_map(|it| read_script(world.tree, it));
         for text in texts.take_while(|it| budget.spend(it.len() / 16)) {

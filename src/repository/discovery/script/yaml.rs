@@ -59,6 +59,7 @@ pub(super) const KEYS: [&str; 12] = [
 pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
     let mut sources = Sources::default();
     let document = yaml::parse(sources.add(&script.path, &script.text), &script.text);
+
     let mut state = start(&script.path);
     if is_workflow(&script.path) {
         state.folders = vec![String::new()].into();
@@ -69,9 +70,11 @@ pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFac
             state.trail.host = ansible::group_of_role(world, role, &facts.budget);
         }
     }
+
     let is_taskfile = path::name(&script.path).to_ascii_lowercase().starts_with("taskfile");
     let has_final_values = is_taskfile || document.root.as_list().is_some();
     let states = with_inputs(world, &[script.path.as_str()], &document.root, &state, &facts.budget);
+
     let mut reader = Reader::new(world, &script.path, &sources, facts);
     for (caller, mut state) in states.into_iter().enumerate() {
         state.trail.take("caller", caller);
@@ -95,6 +98,7 @@ fn read_jobs(world: &World, script: &Script, pipeline: &Pipeline, facts: &mut Sc
             state.folders = vec![String::new()].into();
             variables.apply(job.environment.as_deref(), &mut state, &reader.facts.budget);
             state.trail.take("variant", number);
+
             reader.trail = Trail::default();
             let scope = Scope { state, ..Scope::default() };
             for lines in &job.scripts {
@@ -131,7 +135,7 @@ impl<'r, 't> Reader<'r, 't> {
         sources: &'r Sources,
         facts: &'r mut ScriptFacts,
     ) -> Self {
-        let mentions_missing = sources.all().any(|it| world.mentions_missing(&it.1.text));
+        let mentions_missing = sources.all().any(|(_, file)| world.mentions_missing(&file.text));
         let route = Vec::new();
         let trail = Trail::default();
         Self { world, path, sources, route, trail, steps: 0, mentions_missing, facts }
@@ -171,50 +175,25 @@ impl<'r, 't> Reader<'r, 't> {
         }
     }
 
+    /// Reads the value of `key`, or an item of that value.
     fn node(&mut self, node: &Node, scope: &Scope, key: &str) {
         if !self.facts.budget.spend(64 + node.as_text().map_or(0, str::len)) {
             return;
         }
+
         match &node.value {
             Value::Text(text) if key != "name" && self.matters(text) => {
                 self.script(&[node], scope);
             }
             Value::List(items) => {
-                if items.iter().all(|it| it.as_map().is_none() && it.as_list().is_none()) {
-                    if key == "argv" || is_argv(items) {
-                        self.argv(items, scope);
-                    } else {
-                        self.script(&items.iter().collect::<Vec<_>>(), scope);
-                    }
-                    return;
-                }
-                let mut scope = scope.clone();
-                for (index, item) in items.iter().enumerate() {
-                    let before = self.trail.clone();
-                    let steps = self.steps;
-                    let conditions = self.facts.conditions;
-                    self.child(index, item, &scope, key);
-                    if steps == self.steps {
-                        self.trail.wait();
-                    } else if item.get("if").or_else(|| item.get("when")).is_some() {
-                        self.trail.intersect(&before);
-                    }
-                    let is_certain =
-                        item.get("if").is_none() && self.facts.conditions == conditions;
-                    if key == "steps" {
-                        Written::by_step(item, self.world, &self.facts.budget)
-                            .apply(&mut scope.state);
-                    }
-                    let handed_on = std::mem::take(&mut self.facts.handed_on);
-                    // The rows of a matrix share the scope, but each can write its own values.
-                    let rows: usize =
-                        scope.choices.iter().map(|it| it.len()).fold(1, usize::saturating_mul);
-                    for written in &handed_on {
-                        let is_certain = is_certain
-                            && (rows == 1
-                                || handed_on.iter().filter(|it| *it == written).count() >= rows);
-                        scope.receive(written, is_certain, self.world, &self.facts.budget);
-                    }
+                let has_only_scalars =
+                    items.iter().all(|it| it.as_map().is_none() && it.as_list().is_none());
+                if !has_only_scalars {
+                    self.list_of_steps(items, scope, key);
+                } else if key == "argv" || is_argv(items) {
+                    self.argv(items, scope);
+                } else {
+                    self.script(&items.iter().collect::<Vec<_>>(), scope);
                 }
             }
             Value::Map(map) => self.map(map, scope, key),
@@ -222,14 +201,57 @@ impl<'r, 't> Reader<'r, 't> {
         }
     }
 
+    /// Reads steps or tasks in order. Each can set variables for the later ones.
+    fn list_of_steps(&mut self, items: &[Node], outer: &Scope, key: &str) {
+        let mut scope = outer.clone();
+        for (index, item) in items.iter().enumerate() {
+            let trail_before = self.trail.clone();
+            let steps_before = self.steps;
+            let conditions_before = self.facts.conditions;
+            self.child(index, item, &scope, key);
+
+            // A step that was not interpreted might take time, and one with a condition might not run.
+            if self.steps == steps_before {
+                self.trail.wait();
+            } else if item.get("if").or_else(|| item.get("when")).is_some() {
+                self.trail.intersect(&trail_before);
+            }
+
+            if key == "steps" {
+                Written::by_step(item, self.world, &self.facts.budget).apply(&mut scope.state);
+            }
+            let is_certain = item.get("if").is_none() && self.facts.conditions == conditions_before;
+            self.hand_on_variables(&mut scope, is_certain);
+        }
+    }
+
+    /// Gives the later steps the variables that the last one wrote to `$GITHUB_ENV`.
+    fn hand_on_variables(&mut self, scope: &mut Scope, is_certain: bool) {
+        let handed_on = std::mem::take(&mut self.facts.handed_on);
+
+        // The rows of a matrix share the scope, but each can write its own values.
+        let rows = scope.choices.iter().map(|it| it.len()).fold(1, usize::saturating_mul);
+        let is_in_all_rows = |written: &Output| {
+            rows == 1 || handed_on.iter().filter(|it| *it == written).count() >= rows
+        };
+
+        for written in &handed_on {
+            let is_certain = is_certain && is_in_all_rows(written);
+            scope.receive(written, is_certain, self.world, &self.facts.budget);
+        }
+    }
+
+    /// Reads the mapping under the key `name`. It can be a task of Ansible, a step with an action, or a listed stack.
     fn map(&mut self, map: &Map, outer: &Scope, name: &str) {
         let mut scope = outer.clone();
         scope.enter(map, self.world, &self.facts.budget);
+
         if let Some(index) = map.entries.iter().position(|it| it.key.text.ends_with("docker_stack"))
         {
             self.module(index, &map.entries[index].node, &scope);
             return;
         }
+
         let action = map.get("uses").and_then(Node::as_text).unwrap_or_default().to_lowercase();
         self.record_login(&action, map.get("with"), &scope);
         if let Some(inputs) = map.get("with")
@@ -242,70 +264,89 @@ impl<'r, 't> Reader<'r, 't> {
         {
             self.entry(uses, &scope, None, "", &Method::default());
         }
+
         self.record_step(map, &action, name, &scope);
+        self.record_module_writes(map, name, &scope);
+        self.listed(map, &scope, name);
+        self.children(map, &scope, name);
+    }
+
+    /// Records the files that the modules of Ansible write, if `map` is a task or the arguments of the module `name`.
+    fn record_module_writes(&mut self, map: &Map, name: &str, scope: &Scope) {
         let mut record_write = |module: &str, argument: &dyn Fn(&str) -> Option<String>| {
             let place = Place::line_of(self.path, 1);
-            for state in self.turns(&scope) {
+            for state in self.turns(scope) {
                 ansible::record_write(module, argument, &place, &state, self.facts);
             }
         };
+
         if map.get("dest").or_else(|| map.get("regexp")).is_some() {
             record_write(name, &|key| map.get(key).and_then(scalar).map(|it| expressions(&it)));
         }
-        // The arguments of a module can also be one string, as in `template: src=a dest=b`.
+
         let writes = |module: &str| module.ends_with("template") || module.ends_with("copy");
         for entry in map.entries.iter().filter(|it| writes(&it.key.text)) {
-            let Some(text) = entry.node.as_text().map(expressions) else { continue };
-            record_write(&entry.key.text, &|key| {
-                text.split_whitespace()
-                    .find_map(|it| it.strip_prefix(key)?.strip_prefix('='))
-                    .map(|it| it.replace(['"', '\''], ""))
-            });
+            if let Some(text) = entry.node.as_text().map(expressions) {
+                record_write(&entry.key.text, &|key| inline_argument(&text, key));
+            }
         }
-        self.listed(map, &scope, name);
+    }
+
+    /// Reads the entries of the mapping under the key `name`. Each job starts a run.
+    fn children(&mut self, map: &Map, scope: &Scope, name: &str) {
         // CI systems run `before_script` and `script` in the same shell.
-        let parts = ["before_script", "script"].map(|it| map.get(it).and_then(Node::as_list));
-        if let [Some(before), Some(script)] = parts {
-            self.script(&before.iter().chain(script).collect::<Vec<_>>(), &scope);
+        let list = |key: &str| map.get(key).and_then(Node::as_list);
+        let joined = list("before_script").zip(list("script"));
+        if let Some((before, script)) = joined {
+            self.script(&before.iter().chain(script).collect::<Vec<_>>(), scope);
         }
-        for (index, it) in map.entries.iter().enumerate() {
-            if let ([Some(_), Some(_)], "before_script" | "script") = (parts, &*it.key.text) {
+
+        for (index, entry) in map.entries.iter().enumerate() {
+            let key = entry.key.text.as_str();
+            if joined.is_some() && matches!(key, "before_script" | "script") {
                 continue;
             }
+
             // A job is at the top level, or directly under `jobs` or the `tasks` of a Taskfile.
             if self.route.is_empty() || self.route.len() == 1 && matches!(name, "jobs" | "tasks") {
-                self.facts.begin_run(format!("{} {}", self.path, it.key.text));
+                self.facts.begin_run(format!("{} {key}", self.path));
                 self.trail = Trail::default();
             }
-            self.child(index, &it.node, &scope, &it.key.text);
+            self.child(index, &entry.node, scope, key);
         }
     }
 
     /// Interprets the strings in `nodes` as consecutive lines of one shell script.
     fn script(&mut self, nodes: &[&Node], scope: &Scope) {
-        let mut text = String::new();
-        let mut lines = Vec::new();
         let mut all: Vec<(&Node, &str)> = Vec::new();
-        for it in nodes {
-            flat(it, &mut all);
+        for node in nodes {
+            flat(node, &mut all);
         }
-        if !all.iter().any(|it| it.1.contains("docker") || self.matters(it.1)) {
+        if !all.iter().any(|(_, code)| code.contains("docker") || self.matters(code)) {
             return;
         }
+
         // The lines can come from several files. The place is in the one that deploys.
-        let main = all.iter().find(|it| mentions_deploy(it.1)).or(all.last());
-        let path = main.map_or(self.path, |it| self.sources.get(it.0.span().source).name.as_str());
-        let path = path.to_owned();
-        for (node, it) in all {
+        let main = all.iter().find(|(_, code)| mentions_deploy(code)).or(all.last());
+        let path = match main {
+            Some((node, _)) => self.sources.get(node.span().source).name.clone(),
+            None => self.path.to_owned(),
+        };
+
+        let mut text = String::new();
+        let mut lines = Vec::new();
+        for (node, code) in all {
             let first = self.line(node);
+            // A block scalar starts on the line after its `|` or `>`.
             let written = self.sources.get(node.span().source).text.get(node.span().start()..);
             let is_block = written.is_some_and(|it| it.starts_with(['|', '>']));
-            for (at, line) in it.lines().enumerate() {
+            for (at, line) in code.lines().enumerate() {
                 text.push_str(&expressions(line));
                 text.push('\n');
                 lines.push(first + at + usize::from(is_block));
             }
         }
+
         let text = scope.dialect.translate(text);
         let place = Place { path, is_document: false, text, lines };
         self.run(&place, scope);
@@ -341,7 +382,11 @@ impl<'r, 't> Reader<'r, 't> {
             })
             .collect();
         let text = words.join(" ");
-        let Some(first) = items.first().filter(|_| mentions_deploy(&text)) else { return };
+        if !mentions_deploy(&text) {
+            return;
+        }
+
+        let Some(first) = items.first() else { return };
         let lines = vec![self.line(first)];
         let place = Place { path: self.path.to_owned(), is_document: false, text, lines };
         self.run(&place, scope);
@@ -352,10 +397,12 @@ impl<'r, 't> Reader<'r, 't> {
         let route = [&self.route[..], &[index]].concat();
         let place = Place::line_of(self.path, self.line(arguments));
         self.steps += 1;
+
         for state in self.turns(scope) {
             if let Some((name, waits)) = ansible::removal(arguments, &state, &self.facts.budget) {
                 self.trail.remove(&name, state.trail.target(), place.removal(0, waits));
             }
+
             let Some(task) =
                 ansible::task(arguments, self.path, &route, &state, &self.facts.budget)
             else {
@@ -382,6 +429,7 @@ impl<'r, 't> Reader<'r, 't> {
             None => return,
         };
         let Some(program) = program.filter(|it| !only_reads(it, &[""])) else { return };
+
         // Under one of these keys, the file is deployed.
         let inputs = inputs
             .entries
@@ -403,8 +451,9 @@ impl<'r, 't> Reader<'r, 't> {
             if input.key.text.contains("output") {
                 self.facts.made(&place, state.source(&value), Output::default());
             }
-            let fills_in = |it: &&str| {
-                it.contains(".y") && (action.contains("replace") || action.contains("jinja"))
+
+            let fills_in = |word: &&str| {
+                word.contains(".y") && (action.contains("replace") || action.contains("jinja"))
             };
             for file in value.split([',', '\n', ' ', '"', '[', ']']).filter(fills_in) {
                 let run = self.facts.run.clone();
@@ -449,50 +498,40 @@ impl<'r, 't> Reader<'r, 't> {
 
     /// Reads the inputs of an action. Returns whether the action deploys a stack.
     fn action(&mut self, action: &str, inputs: &Node, scope: &Scope) -> bool {
-        let node = |names: &[&str]| names.iter().find_map(|it| inputs.get(it));
-        let input = |names: &[&str]| node(names).and_then(scalar).map(|it| expressions(&it));
         self.record_writes(action, inputs, &scope.state);
         self.record_builds(action, inputs, scope);
+
         let is_portainer = action.contains("portainer");
         if !is_portainer && !["stack", "swarm"].iter().any(|it| action.contains(it)) {
             return false;
         }
+
         let is_file = |it: &String| it.contains(".y") || !placeholder::is_known(it);
-        let Some(files) = input(&["file"]).filter(is_file).or_else(|| input(&KEYS)) else {
+        let Some(files) = input(inputs, &["file"]).filter(is_file).or_else(|| input(inputs, &KEYS))
+        else {
             return false;
         };
-        let switch = |names: &[&str]| input(names).and_then(|it| flag(&it));
-        if switch(&["standalone"]) == Some(true) {
+        if switch(inputs, &["standalone"]) == Some(true) {
             return true;
         }
-        let flags = Flags {
-            prune: switch(&["prune", "prune-stack", "prune_stack"]),
-            resolve_image: input(&["resolve_image"]).as_deref().and_then(ResolveImage::from_name),
-            with_registry_auth: switch(&["registry_auth", "with_registry_auth"]),
-        };
-        let method =
-            Method { tool: is_portainer.then_some(Tool::Portainer), flags, ..Method::default() };
-        let mut scope = scope.clone();
-        let server = ["host", "remote_host", "url", "portainer-host", "portainer_url"];
-        let endpoint = ["endpoint", "endpoint-id", "endpoint_id"];
-        if let Some(host) = input(&server) {
-            scope.state.trail.host =
-                Some(format!("{host}/{}", input(&endpoint).unwrap_or_default()));
-        }
-        let mut keys = inputs.as_map().into_iter().flat_map(|it| &it.entries);
-        scope.state.others |= is_portainer || keys.any(|it| it.key.text.contains("env"));
+
+        let mut method = Method { flags: action_flags(inputs), ..Method::default() };
+        let mut scope = action_scope(inputs, scope);
+        let mut name = input(inputs, &NAMES);
         if is_portainer {
+            method.tool = Some(Tool::Portainer);
             // Portainer does not see the variables of the workflow.
+            scope.state.others = true;
             scope.state.forget_literals();
-        }
-        let name = input(&NAMES).map(|name| {
-            if is_portainer && placeholder::is_known(&name) {
-                portainer::stack_name(&name)
-            } else {
-                name
+            if let Some(name) = &mut name
+                && placeholder::is_known(name)
+            {
+                *name = portainer::stack_name(name);
             }
-        });
-        self.entry(node(&KEYS).unwrap_or(inputs), &scope, name.as_deref(), &files, &method);
+        }
+
+        let node = KEYS.iter().find_map(|it| inputs.get(it)).unwrap_or(inputs);
+        self.entry(node, &scope, name.as_deref(), &files, &method);
         true
     }
 
@@ -501,20 +540,23 @@ impl<'r, 't> Reader<'r, 't> {
         let has = |it: &str| map.get(it).is_some();
         let is_swarm =
             has("repo") || has("branch") || has("stack_name") || has("stack-name") || has("stack");
+
         for entry in &map.entries {
             let key = entry.key.text.as_str();
             // The variables of an Ansible role can list stacks with `name` and `compose`.
             let is_pair = key == "compose" && has("name") && name.contains("stack");
-            if !is_pair
-                && (!KEYS.contains(&key) || key.to_lowercase().starts_with("compose") && !is_swarm)
-            {
+            let is_file_key =
+                KEYS.contains(&key) && (is_swarm || !key.to_lowercase().starts_with("compose"));
+            if !is_pair && !is_file_key {
                 continue;
             }
+
             let Some(file) = entry.node.as_text().map(expressions) else { continue };
             let named =
                 NAMES.iter().find_map(|it| map.get(it)).and_then(Node::as_text).map(expressions);
             let named =
                 named.or_else(|| (has("repo") && !name.is_empty()).then(|| name.to_owned()));
+
             let mut scope = scope.clone();
             scope.state.others |= map.entries.iter().any(|it| it.key.text.contains("env"));
             self.entry(&entry.node, &scope, named.as_deref(), &file, &Method::default());
@@ -539,6 +581,48 @@ impl<'r, 't> Reader<'r, 't> {
             self.facts.deploy(&place, 0, &state, name, files, method.clone());
         }
     }
+}
+
+/// Returns an argument of a module whose arguments are one string, as in `template: src=a dest=b`.
+fn inline_argument(arguments: &str, key: &str) -> Option<String> {
+    let value =
+        arguments.split_whitespace().find_map(|it| it.strip_prefix(key)?.strip_prefix('='))?;
+    Some(value.replace(['"', '\''], ""))
+}
+
+/// Returns the input of an action under the first of its possible `names`.
+fn input(inputs: &Node, names: &[&str]) -> Option<String> {
+    names.iter().find_map(|it| inputs.get(it)).and_then(scalar).map(|it| expressions(&it))
+}
+
+/// Like [`input`], for a boolean.
+fn switch(inputs: &Node, names: &[&str]) -> Option<bool> {
+    flag(&input(inputs, names)?)
+}
+
+/// Returns the flags of the deploy that the inputs of an action ask for.
+fn action_flags(inputs: &Node) -> Flags {
+    Flags {
+        prune: switch(inputs, &["prune", "prune-stack", "prune_stack"]),
+        resolve_image: input(inputs, &["resolve_image"])
+            .as_deref()
+            .and_then(ResolveImage::from_name),
+        with_registry_auth: switch(inputs, &["registry_auth", "with_registry_auth"]),
+    }
+}
+
+/// Returns the scope in which an action deploys: on the host that its inputs name, and with their variables.
+fn action_scope(inputs: &Node, outer: &Scope) -> Scope {
+    let mut scope = outer.clone();
+    if let Some(host) =
+        input(inputs, &["host", "remote_host", "url", "portainer-host", "portainer_url"])
+    {
+        let endpoint =
+            input(inputs, &["endpoint", "endpoint-id", "endpoint_id"]).unwrap_or_default();
+        scope.state.trail.host = Some(format!("{host}/{endpoint}"));
+    }
+    scope.state.others |= super::entries(Some(inputs)).iter().any(|it| it.key.text.contains("env"));
+    scope
 }
 
 /// Whether an action without a known input for the stack file deploys to a swarm, as far as its name tells.

@@ -63,32 +63,49 @@ impl Files {
         let patterns = one_or_more(includes)
             .iter()
             .flat_map(|include| local_patterns(include).into_iter().map(move |it| (include, it)));
+
         for (include, pattern) in patterns {
             let pattern = path::join("", pattern.trim_start_matches('/')).replace("**.", "**/*.");
             if pattern.contains('*') && !budget.spend(SEARCH + world.search_cost()) {
                 break;
             }
+
             for file in world.matching(&pattern, Among::Files) {
-                let has_room = self.sources.all().count() <= MAX_FILES;
-                let text = has_room.then(|| read_script(world.tree, &file.path));
-                let Some(text) = text.flatten().filter(|it| budget.spend(8 * it.len())) else {
-                    continue;
-                };
-                let text = inputs::with_inputs(&text, include.get("inputs"));
-                if self.sources.all().any(|it| it.1.name == file.path && *it.1.text == *text) {
-                    continue;
-                }
-                let tree = self.add(world, &file.path, &text, budget);
-                let variables = tree.get("variables").and_then(Node::as_map);
-                if let Some(variables) = variables.filter(|_| include.get("rules").is_some()) {
-                    self.conditional.extend(variables.entries.iter().map(|it| it.key.text.clone()));
-                }
-                if !tree.is_null() {
+                if let Some(tree) = self.include_file(world, &file.path, include, budget) {
                     merge(&mut all, tree);
                 }
             }
         }
         all
+    }
+
+    /// Returns the tree of one file that an entry of `include` names, or `None` if it adds nothing.
+    fn include_file(
+        &mut self,
+        world: &World,
+        path: &str,
+        include: &Node,
+        budget: &Budget,
+    ) -> Option<Node> {
+        if self.sources.all().count() > MAX_FILES {
+            return None;
+        }
+
+        let text = read_script(world.tree, path).filter(|it| budget.spend(8 * it.len()))?;
+        let text = inputs::with_inputs(&text, include.get("inputs"));
+        let is_repeated =
+            self.sources.all().any(|(_, known)| known.name == path && *known.text == *text);
+        if is_repeated {
+            return None;
+        }
+
+        let tree = self.add(world, path, &text, budget);
+        if include.get("rules").is_some()
+            && let Some(variables) = tree.get("variables").and_then(Node::as_map)
+        {
+            self.conditional.extend(variables.entries.iter().map(|it| it.key.text.clone()));
+        }
+        (!tree.is_null()).then_some(tree)
     }
 
     /// Returns whether a list has the tag `!reference`, which trees do not keep.
@@ -123,6 +140,7 @@ fn local_patterns(include: &Node) -> Vec<String> {
     if let Some(pattern) = include.get("local").unwrap_or(include).as_text() {
         return vec![pattern.to_owned()];
     }
+
     let own_component = || {
         let (address, _version) = include.get("component")?.as_text()?.split_once('@')?;
         let (project, name) = address.rsplit_once('/')?;

@@ -16,22 +16,17 @@ pub(super) fn with_inputs(text: &str, inputs: Option<&Node>) -> String {
         return text.to_owned();
     };
     let header = yaml::parse(SourceId::default(), &text[..end]).root;
+
     let mut result = text[..=end].matches('\n').collect::<String>();
     let mut rest = &text[end + "\n---".len()..];
     while let Some((before, after)) = rest.split_once("$[[")
         && let Some((expression, after)) = after.split_once("]]")
     {
-        let value = expression.trim().strip_prefix("inputs.").and_then(|name| {
-            let default = || header.get("spec")?.get("inputs")?.get(name)?.get("default");
-            scalar(inputs.and_then(|it| it.get(name)).or_else(default)?)
-        });
-        // GitLab inserts the value after it has parsed the file.
-        let is_plain = |it: &String| {
-            !it.contains(['\n', '"', '\'', '\\', '#'])
-                && !it.contains(": ")
-                && result.len() < MAX_SCRIPT
-        };
-        let value = value.filter(is_plain);
+        // GitLab inserts the value after it has parsed the file, so it must not change the syntax.
+        let is_plain = |it: &str| !it.contains(['\n', '"', '\'', '\\', '#']) && !it.contains(": ");
+        let value = input_value(expression, inputs, &header);
+        let value = value.filter(|it| is_plain(it) && result.len() < MAX_SCRIPT);
+
         // A string such as `1.10` must not become a number.
         let is_number = value.as_ref().is_some_and(|it| it.parse::<f64>().is_ok());
         let quote =
@@ -42,12 +37,20 @@ pub(super) fn with_inputs(text: &str, inputs: Option<&Node>) -> String {
     result + rest
 }
 
+/// Evaluates `inputs.NAME` to the given value, or else to the default in the `header`.
+fn input_value(expression: &str, inputs: Option<&Node>, header: &Node) -> Option<String> {
+    let name = expression.trim().strip_prefix("inputs.")?;
+    let default = || header.get("spec")?.get("inputs")?.get(name)?.get("default");
+    scalar(inputs.and_then(|it| it.get(name)).or_else(default)?)
+}
+
 /// Parses a file. Of two equal keys the last counts, so the first is hidden behind a dot.
 pub(super) fn parse(source: SourceId, text: &str) -> Node {
     let Document { root, duplicates, .. } = yaml::parse(source, text);
     if duplicates.is_empty() {
         return root;
     }
+
     let mut text = text.to_owned();
     for at in duplicates.iter().map(|it| it.first.start()) {
         if text.as_bytes().get(at).is_some_and(u8::is_ascii_alphabetic) {

@@ -65,7 +65,8 @@ pub(super) fn is_pipeline(file: &str) -> bool {
 pub(in crate::repository::discovery) fn included_files(world: &World) -> Vec<String> {
     let budget = Budget::default();
     let Some(files) = main_files(world, &budget) else { return Vec::new() };
-    let has_children = files.sources.all().any(|it| it.1.text.contains("trigger"));
+
+    let has_children = files.sources.all().any(|(_, file)| file.text.contains("trigger"));
     let sources = if has_children {
         with_children(world, files, Parent::None, &budget)
             .into_iter()
@@ -74,16 +75,20 @@ pub(in crate::repository::discovery) fn included_files(world: &World) -> Vec<Str
     } else {
         vec![files.sources]
     };
+
     sources
         .iter()
         .flat_map(Sources::all)
-        .map(|it| it.1.name.clone())
+        .map(|(_, file)| file.name.clone())
         .filter(|it| it != PIPELINE)
         .collect()
 }
 
 fn main_files(world: &World, budget: &Budget) -> Option<Files> {
-    let text = world.has_file(PIPELINE).then(|| read_script(world.tree, PIPELINE))??;
+    if !world.has_file(PIPELINE) {
+        return None;
+    }
+    let text = read_script(world.tree, PIPELINE)?;
     Some(Files::read(world, PIPELINE, &text, budget))
 }
 
@@ -104,63 +109,78 @@ enum Parent<'a> {
 /// Builds the pipeline that starts in `script`, and its child pipelines.
 pub(super) fn build(world: &World, script: &Script, budget: &Budget) -> Vec<Pipeline> {
     let files = Files::read(world, &script.path, &script.text, budget);
-    let main = (script.path != PIPELINE).then(|| main_files(world, budget)).flatten();
-    with_children(
-        world,
-        files,
-        main.as_ref().map_or(Parent::None, |it| Parent::Possible(&it.root)),
-        budget,
-    )
+    let main = if script.path == PIPELINE { None } else { main_files(world, budget) };
+    let parent = main.as_ref().map_or(Parent::None, |it| Parent::Possible(&it.root));
+    with_children(world, files, parent, budget)
 }
 
+/// Returns the pipeline of some files, followed by those that its jobs trigger.
 fn with_children(world: &World, files: Files, parent: Parent, budget: &Budget) -> Vec<Pipeline> {
     let mut builder = Builder { files: &files, budget, is_incomplete: false };
-    let names = files.root.entries.iter().map(|it| it.key.text.as_str());
-    let names = names.filter(|it| !it.starts_with('.') && !KEYWORDS.contains(it));
-    let built: Vec<_> =
-        names.map(|name| (name, builder.job(name), builder.is_incomplete)).collect();
-    let mut overrides = Overrides::of(&files, built.iter().map(|it| &it.1));
+    let definitions = builder.definitions();
+
+    let mut overrides = Overrides::of(&files, definitions.iter().map(|it| &it.keys));
     if let Parent::Possible(root) = parent {
         overrides.add_parent(root);
     }
     let globals = files.root.get("variables").map(|it| builder.resolved(it, 0)).unwrap_or_default();
-    let jobs = built.iter().map(|(name, job, is_incomplete)| {
-        let environment = job.get("environment").map(|it| it.get("name").unwrap_or(it));
-        Job {
-            name: (*name).to_owned(),
-            scripts: [lines(job, &["before_script", "script"]), lines(job, &["after_script"])],
-            environment: environment.and_then(Node::as_text).map(str::to_owned),
-            variants: variables::of_job(job, &globals, &overrides, *is_incomplete, budget),
-        }
-    });
-    let (mut jobs, mut pipelines): (Vec<Job>, _) = (jobs.collect(), Vec::new());
+    let mut jobs: Vec<Job> =
+        definitions.iter().map(|it| it.job(&globals, &overrides, budget)).collect();
+
     let depth = if let Parent::Job { depth, .. } = parent { depth } else { 0 };
-    for (job, (_, keys, _)) in jobs.iter_mut().zip(&built) {
+    let mut pipelines = Vec::new();
+    for (job, definition) in jobs.iter_mut().zip(&definitions) {
         if let Parent::Job { job: trigger, .. } = parent {
             job.name = format!("{} > {}", trigger.name, job.name);
         }
-        if let Some(trigger) = keys.get("trigger").filter(|_| depth < MAX_CHILD_DEPTH)
-            && let Some(includes) = trigger.get("include")
+        if depth < MAX_CHILD_DEPTH
+            && let Some(trigger) = definition.keys.get("trigger")
         {
-            let forwards = trigger
-                .get("forward")
-                .and_then(|it| it.get("yaml_variables")?.as_bool())
-                .unwrap_or(true);
-            let parent = Parent::Job { job, forwards, depth: depth + 1 };
-            pipelines.extend(with_children(
-                world,
-                Files::of_child(world, includes, budget),
-                parent,
-                budget,
-            ));
+            pipelines.extend(triggered(world, job, trigger, depth + 1, budget));
         }
         // By default, these variables are not forwarded a second time.
         if let Parent::Job { job: trigger, forwards: true, .. } = parent {
             job.variants = variables::below(&job.variants, &trigger.variants, budget);
         }
     }
+
     pipelines.insert(0, Pipeline { sources: files.sources, jobs });
     pipelines
+}
+
+/// Returns the child pipelines that the `trigger` of a job starts.
+fn triggered(
+    world: &World,
+    job: &Job,
+    trigger: &Node,
+    depth: usize,
+    budget: &Budget,
+) -> Vec<Pipeline> {
+    let Some(includes) = trigger.get("include") else { return Vec::new() };
+    let forwards = trigger.get("forward").and_then(|it| it.get("yaml_variables")?.as_bool());
+    let parent = Parent::Job { job, forwards: forwards.unwrap_or(true), depth };
+    with_children(world, Files::of_child(world, includes, budget), parent, budget)
+}
+
+/// The keys of a job, with all that it inherits.
+struct Definition<'a> {
+    name: &'a str,
+    keys: Map,
+    /// Whether it uses a part that is not in the repository.
+    is_incomplete: bool,
+}
+
+impl Definition<'_> {
+    fn job(&self, globals: &Node, overrides: &Overrides, budget: &Budget) -> Job {
+        let keys = &self.keys;
+        let environment = keys.get("environment").map(|it| it.get("name").unwrap_or(it));
+        Job {
+            name: self.name.to_owned(),
+            scripts: [lines(keys, &["before_script", "script"]), lines(keys, &["after_script"])],
+            environment: environment.and_then(Node::as_text).map(str::to_owned),
+            variants: variables::of_job(keys, globals, overrides, self.is_incomplete, budget),
+        }
+    }
 }
 
 struct Builder<'a> {
@@ -170,17 +190,30 @@ struct Builder<'a> {
     is_incomplete: bool,
 }
 
-impl Builder<'_> {
+impl<'a> Builder<'a> {
+    /// Returns the jobs that can run.
+    fn definitions(&mut self) -> Vec<Definition<'a>> {
+        let mut definitions = Vec::new();
+        for name in self.files.root.entries.iter().map(|it| it.key.text.as_str()) {
+            if !name.starts_with('.') && !KEYWORDS.contains(&name) {
+                let keys = self.job(name);
+                definitions.push(Definition { name, keys, is_incomplete: self.is_incomplete });
+            }
+        }
+        definitions
+    }
+
     /// Returns a job with all that it inherits.
     fn job(&mut self, name: &str) -> Map {
         self.is_incomplete = false;
         let extended = self.extended(name, 0);
         let Value::Map(mut job) = self.resolved(&extended, 0).value else { return Map::default() };
+
         let root = &self.files.root;
         for key in ["before_script", "after_script"] {
             let default = root.get("default").and_then(|it| it.as_map()?.entry(key));
             let is_wanted = job.get(key).is_none() && inherits(&job, "default", key);
-            if let Some(entry) = default.or_else(|| root.entry(key)).filter(|_| is_wanted) {
+            if is_wanted && let Some(entry) = default.or_else(|| root.entry(key)) {
                 let mut entry = entry.clone();
                 entry.node = self.resolved(&entry.node, 0);
                 job.entries.push(entry);
@@ -196,6 +229,7 @@ impl Builder<'_> {
             self.is_incomplete = true;
             return Node::default();
         };
+
         let mut node = Node::default();
         for parent in one_or_more(own.get("extends")).iter().filter_map(Node::as_text) {
             let parent = self.extended(parent, depth + 1);

@@ -44,6 +44,7 @@ impl Overrides {
         let rules = flattened(files.root.get("workflow").and_then(|it| it.get("rules")));
         let mut global = files.conditional.clone();
         global.extend(rules.iter().flat_map(|it| names(it.get("variables"))));
+
         let mut all = Written::default();
         for job in jobs {
             let reports = job.get("artifacts").and_then(|it| it.get("reports")?.get("dotenv"));
@@ -86,29 +87,39 @@ pub(super) fn of_job(
     base.set_all(job.get("variables"));
 
     let cost = 64 * (base.values.len() + overrides.all.names.len() + 1);
-    let mut rules = flattened(job.get("rules"));
-    rules.retain(|it| it.get("when").and_then(Node::as_text) != Some("never"));
-    let mut changes: Vec<_> = rules.iter().map(|it| it.get("variables")).collect();
-    changes.extend(changes.is_empty().then_some(None));
+    let rules = variables_of_rules(job);
     let combinations = combinations(job.get("parallel").and_then(|it| it.get("matrix")));
-    let pairs = changes.iter().flat_map(|rule| combinations.iter().map(move |it| (rule, it)));
+    let pairs = rules.iter().flat_map(|rule| combinations.iter().map(move |it| (rule, it)));
+
     let mut variants = Vec::new();
     for (rule, combination) in pairs.take_while(|_| budget.spend(cost)) {
-        let mut it = base.clone();
+        let mut variant = base.clone();
         for (name, value) in combination {
-            it.set(name, value.clone());
+            variant.set(name, value.clone());
         }
-        it.set_all(*rule);
+        variant.set_all(*rule);
+
         let hidden = names(job.get("secrets")).chain(overrides.all.names.iter().cloned());
-        it.values.extend(hidden.map(|it| (it, None)));
+        variant.values.extend(hidden.map(|name| (name, None)));
         if overrides.all.is_open {
-            it.doubtful.extend(it.values.keys().cloned());
+            variant.doubtful.extend(variant.values.keys().cloned());
         }
-        if !variants.contains(&it) && variants.len() < MAX_VARIANTS {
-            variants.push(it);
+
+        if !variants.contains(&variant) && variants.len() < MAX_VARIANTS {
+            variants.push(variant);
         }
     }
     variants
+}
+
+/// Returns the `variables` of each rule that can start a job, or one `None` if there is no such rule.
+fn variables_of_rules(job: &Map) -> Vec<Option<&Node>> {
+    let mut rules = flattened(job.get("rules"));
+    rules.retain(|it| it.get("when").and_then(Node::as_text) != Some("never"));
+    if rules.is_empty() {
+        return vec![None];
+    }
+    rules.into_iter().map(|it| it.get("variables")).collect()
 }
 
 /// Returns the variables of a job in a child pipeline. Those of the job that triggers it take precedence.
@@ -116,13 +127,14 @@ pub(super) fn below(own: &[Variables], trigger: &[Variables], budget: &Budget) -
     let pairs = trigger.iter().flat_map(|outer| own.iter().map(move |it| (it.clone(), outer)));
     let pairs = pairs
         .take(MAX_VARIANTS)
-        .take_while(|it| budget.spend(64 * (it.0.values.len() + it.1.values.len())));
-    let all = pairs.map(|(mut it, outer)| {
+        .take_while(|(inner, outer)| budget.spend(64 * (inner.values.len() + outer.values.len())));
+
+    let all = pairs.map(|(mut inner, outer)| {
         for (name, value) in &outer.values {
-            it.set(name, value.clone());
+            inner.set(name, value.clone());
         }
-        it.doubtful.extend(outer.doubtful.iter().cloned());
-        it
+        inner.doubtful.extend(outer.doubtful.iter().cloned());
+        inner
     });
     all.collect()
 }
@@ -141,12 +153,14 @@ fn combinations(matrix: Option<&Node>) -> Vec<Vec<(&str, Option<String>)>> {
             });
             partial = longer.collect();
         }
+
         all.append(&mut partial);
         if all.len() > MAX_VARIANTS {
             all.clear();
             break;
         }
     }
+
     if all.is_empty() {
         let keys = rows.into_iter().flat_map(|it| entries(Some(it)));
         all.push(keys.map(|it| (it.key.text.as_str(), None)).collect());
@@ -166,7 +180,9 @@ impl Variables {
             let is_raw = node.get("expand").and_then(Node::as_bool) == Some(false);
             let value = scalar(node.get("value").unwrap_or(node));
             self.set(&key.text, value.map(|it| if is_raw { it.replace('$', "$$") } else { it }));
-            self.doubtful.extend(node.get("description").map(|_| key.text.clone()));
+            if node.get("description").is_some() {
+                self.doubtful.insert(key.text.clone());
+            }
         }
     }
 
@@ -175,9 +191,12 @@ impl Variables {
     fn expand(&self, text: &str, must_be_certain: bool, depth: usize, budget: &Budget) -> String {
         static VARIABLE: LazyLock<Option<Regex>> =
             LazyLock::new(|| Regex::new(r"\$(?:\$|(?-u:(\w+)|\{(\w+)\}))").ok());
-        let Some(pattern) = text.contains('$').then(|| VARIABLE.as_ref()).flatten() else {
+
+        if !text.contains('$') {
             return text.to_owned();
-        };
+        }
+        let Some(pattern) = VARIABLE.as_ref() else { return text.to_owned() };
+
         let value = |found: &Captures| {
             let Some(name) = found.get(1).or_else(|| found.get(2)) else { return "$".to_owned() };
             let is_usable = |value: &&String| {
@@ -210,6 +229,7 @@ impl Variables {
                 state.set_literal(name, Some(&exact));
             }
         }
+
         if let Some(name) = environment.map(|it| self.expand(it, false, 0, budget)) {
             state.export("CI_ENVIRONMENT_NAME", &name);
             state.trail.environment = Some(name);

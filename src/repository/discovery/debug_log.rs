@@ -1,0 +1,88 @@
+//! Explains the decisions of discovery in the debug log.
+//!
+//! The log names only files that the tree lists. Any other path is text from a script or from the
+//! settings, and can contain the value of a variable.
+
+use log::{Level, debug, log_enabled};
+
+use crate::repository::discovery::kind::kind;
+use crate::repository::discovery::{
+    DeployFacts, Deployment, Evidence, LeftOut, Origin, Project, Reason, Tree,
+};
+
+/// Logs a file that discovery reads because of its name.
+pub(super) fn reads(file: &str) {
+    debug!("discovery reads {}", file.escape_debug());
+}
+
+/// Logs a file that is read only when it is needed, such as an env file.
+pub(super) fn reads_on_demand(tree: &Tree, file: &str) {
+    // A file of a known kind was logged when it was classified.
+    if log_enabled!(Level::Debug) && kind(file).is_none() && tree.has(file) {
+        reads(file);
+    }
+}
+
+/// Logs why each stack was chosen, and why each other file was left out. `facts` belong to the stacks.
+pub(super) fn decisions(tree: &Tree, project: &Project, facts: &[DeployFacts]) {
+    if !log_enabled!(Level::Debug) {
+        return;
+    }
+
+    for (stack, facts) in project.stacks.iter().zip(facts) {
+        let files: Vec<_> = stack.files.iter().map(|it| shown(tree, it)).collect();
+        let reason = why_chosen(tree, project, stack, facts);
+        debug!("discovery chooses {}, because {reason}", files.join(" + "));
+    }
+
+    for LeftOut { path, reason } in &project.left_out {
+        let reason = why_left_out(project, path, reason);
+        debug!("discovery leaves out {}, because {reason}", shown(tree, path));
+    }
+}
+
+fn shown(tree: &Tree, file: &str) -> String {
+    if tree.has(file) { file.escape_debug().to_string() } else { "an unlisted file".to_owned() }
+}
+
+fn why_chosen(tree: &Tree, project: &Project, stack: &Deployment, facts: &DeployFacts) -> String {
+    match &stack.from {
+        Origin::Settings { path, line } => {
+            format!("the settings list it in {}:{line}", shown(tree, path))
+        }
+        Origin::Deployed { path, line } => {
+            let claim = match facts.evidence {
+                Evidence::Deployed => "deploys it",
+                Evidence::Described => "describes its deploy",
+                Evidence::Resembles => "might deploy it",
+            };
+            format!("{}:{line} {claim}", shown(tree, path))
+        }
+        Origin::Look => {
+            if let Some(line) = facts.comment {
+                format!("the comment in line {line} describes its deploy")
+            } else if stack.files.iter().any(|it| project.declarations.include(it)) {
+                "the settings include it".to_owned()
+            } else {
+                "it looks like a stack".to_owned()
+            }
+        }
+    }
+}
+
+fn why_left_out(project: &Project, file: &str, reason: &Reason) -> &'static str {
+    match reason {
+        Reason::Development => "it is for Compose or for local use",
+        Reason::NoServices => "it has no services",
+        Reason::NoSign if project.declarations.are_complete_at(file) => {
+            "the settings do not list it"
+        }
+        Reason::NoSign => "nothing deploys it, and it has too few signs of Swarm",
+        Reason::Sample => "it is a sample, a test or a retired copy",
+        Reason::Template => "it is a template",
+        Reason::Override => "it extends an unknown file",
+        Reason::MadeBase(_) => "it needs a file that exists only during the deploy",
+        Reason::Excluded => "the settings exclude it",
+        Reason::Unreadable => "it cannot be parsed",
+    }
+}

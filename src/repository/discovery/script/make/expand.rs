@@ -1,0 +1,248 @@
+//! Expands the variables and functions of Make.
+
+use crate::repository::discovery::script::budget::{Budget, MAX_VALUE, SEARCH};
+use crate::repository::discovery::script::make::{DEPTH, Included, Scope, TARGETS};
+use crate::repository::discovery::script_facts::{Place, ScriptFacts};
+use crate::repository::discovery::shell::{Runner, is_name};
+use crate::repository::discovery::world::Among;
+use crate::repository::discovery::{path, placeholder};
+
+impl Scope<'_, '_> {
+    /// Replaces the variables and functions in a text.
+    pub(super) fn expand(&mut self, text: &str, depth: usize) -> String {
+        if !self.budget.spend(64 + 8 * text.len()) {
+            return placeholder::unknown();
+        }
+
+        let mut done = String::with_capacity(text.len());
+        let mut rest = text;
+        while let Some(at) = rest.find('$') {
+            if done.len() > MAX_VALUE {
+                self.budget.exceed();
+            }
+            if self.budget.is_exceeded() {
+                return placeholder::unknown();
+            }
+
+            done.push_str(&rest[..at]);
+            rest = &rest[at + 1..];
+            let Some(first) = rest.chars().next() else { break };
+            let close = match first {
+                '(' => ')',
+                '{' => '}',
+                // Without brackets, a name has one character.
+                _ => {
+                    rest = &rest[first.len_utf8()..];
+                    match first {
+                        '$' => done.push('$'),
+                        _ => done.push_str(&self.value(&first.to_string(), depth)),
+                    }
+                    continue;
+                }
+            };
+
+            let end = closing(rest, first, close);
+            let inner = &rest[1..end];
+            rest = rest.get(end + 1..).unwrap_or_default();
+            let value = if depth > DEPTH {
+                placeholder::unknown()
+            } else {
+                self.reference(inner, depth + 1)
+            };
+            self.budget.allocate(value.len());
+            done.push_str(&value);
+        }
+        done + rest
+    }
+
+    /// Evaluates the inside of `$(NAME)`, `$(NAME:a=b)` or `$(function words)`.
+    fn reference(&mut self, inner: &str, depth: usize) -> String {
+        if let Some((function, words)) = inner.split_once([' ', '\t']) {
+            return self.function(function, words.trim_start(), depth);
+        }
+        if let Some((name, replacement)) = inner.split_once(':')
+            && let Some((from, to)) = replacement.split_once('=')
+        {
+            let value = self.value(name, depth);
+            let (from, to) = if from.contains('%') {
+                (from.to_owned(), to.to_owned())
+            } else {
+                (format!("%{from}"), format!("%{to}"))
+            };
+            return each(&value, &|it| substitute(it, &from, &to), self.budget);
+        }
+
+        let name = self.expand(inner, depth);
+        self.value(&name, depth)
+    }
+
+    /// Looks a variable up in Make's order: automatic ones, the Makefile, its env files, and the environment.
+    pub(super) fn value(&mut self, name: &str, depth: usize) -> String {
+        if let Some(it) = self.automatic.get(name) {
+            self.budget.spend(64 + it.len());
+            return it.clone();
+        }
+
+        let layer = self.layer_of(name);
+        self.is_exact &=
+            layer.is_none_or(|it| !it.conditional.contains(name)) && !self.lacks_include;
+        if let Some(it) = layer.and_then(|it| it.values.get(name)) {
+            return if depth > DEPTH { placeholder::unknown() } else { self.expand(it, depth + 1) };
+        }
+
+        if let Some(Included { value, is_exact, .. }) = self.included.get(name).cloned() {
+            self.is_exact &= is_exact;
+            return if depth > DEPTH {
+                placeholder::unknown()
+            } else {
+                self.expand(&value, depth + 1)
+            };
+        }
+
+        if let Some(it) = self.state.variables.get(name) {
+            self.budget.spend(it.len());
+            self.is_exact &= !it.contains(['$', '#']);
+            return it.to_owned();
+        }
+
+        match name {
+            "CURDIR" | "PWD" => path::rooted(self.state.folders.first().map_or("", |it| it)),
+            "MAKE" => "make".to_owned(),
+            _ => {
+                if is_name(name) {
+                    self.inputs.push(name.to_owned());
+                }
+                placeholder::variable(name, None)
+            }
+        }
+    }
+
+    /// Evaluates `$(function words)`. Only simple changes of text count as exact.
+    fn function(&mut self, function: &str, words: &str, depth: usize) -> String {
+        self.is_exact &=
+            matches!(function, "addsuffix" | "addprefix" | "patsubst" | "subst" | "notdir");
+
+        let budget: &Budget = self.budget;
+        let each = |list: &str, change: &dyn Fn(&str) -> String| each(list, change, budget);
+        let parts: Vec<&str> = words.splitn(3, ',').collect();
+        let mut part = |at: usize| parts.get(at).map_or(String::new(), |it| self.expand(it, depth));
+
+        match (function, parts.len()) {
+            ("wildcard", _) => self.wildcard(words, depth),
+            ("addsuffix", 2) => {
+                let more = part(0);
+                let list = part(1);
+                each(&list, &|it| format!("{it}{more}"))
+            }
+            ("addprefix", 2) => {
+                let more = part(0);
+                let list = part(1);
+                each(&list, &|it| format!("{more}{it}"))
+            }
+            ("patsubst", 3) => {
+                let from = part(0);
+                let to = part(1);
+                let list = part(2);
+                each(&list, &|it| substitute(it, &from, &to))
+            }
+            ("subst", 3) => {
+                let from = part(0);
+                let to = part(1);
+                let list = part(2);
+                if from.is_empty() { list } else { budget.replace(&list, &from, &to) }
+            }
+            ("foreach", 3) => {
+                let name = part(0);
+                let list = part(1);
+                self.foreach(name, &list, parts[2], depth)
+            }
+            ("notdir", _) => each(&self.expand(words, depth), &|it| path::name(it).to_owned()),
+            ("dir", _) => each(&self.expand(words, depth), &|it| format!("{}/", path::folder(it))),
+            ("basename", _) => each(&self.expand(words, depth), &|word| {
+                word.rsplit_once('.').map_or(word, |(stem, _)| stem).to_owned()
+            }),
+            ("sort" | "strip" | "abspath" | "realpath", _) => self.expand(words, depth),
+            ("shell", _) => self.shell(words, depth),
+            ("or", _) => part(0),
+            ("if", _) => part(1),
+            _ => placeholder::unknown(),
+        }
+    }
+
+    /// Evaluates `$(wildcard patterns)`.
+    fn wildcard(&mut self, patterns: &str, depth: usize) -> String {
+        let patterns = self.expand(patterns, depth);
+        let folder = self.state.folders.first().map_or("", |it| it);
+
+        let paths: Vec<_> = patterns
+            .split_whitespace()
+            .take_while(|it| self.budget.spend(SEARCH + 64 * it.len() + self.world.search_cost()))
+            .flat_map(|pattern| self.world.matching(&path::join(folder, pattern), Among::Files))
+            .take_while(|file| self.budget.spend(64 + file.path.len()))
+            .map(|file| path::rooted(&file.path))
+            .collect();
+        paths.join(" ")
+    }
+
+    /// Evaluates `$(foreach name,list,body)`. The name and the list are already expanded.
+    fn foreach(&mut self, name: String, list: &str, body: &str, depth: usize) -> String {
+        let shadowed = self.automatic.get(name.trim()).cloned();
+
+        let mut results = Vec::new();
+        for word in list.split_whitespace().take(TARGETS) {
+            if !self.budget.spend(64 + name.len() + word.len()) {
+                break;
+            }
+            self.automatic.insert(name.trim().to_owned(), word.to_owned());
+            results.push(self.expand(body, depth));
+        }
+
+        match shadowed {
+            Some(value) => self.automatic.insert(name, value),
+            None => self.automatic.remove(name.trim()),
+        };
+        results.join(" ")
+    }
+
+    /// Evaluates `$(shell script)`. Only its output counts.
+    fn shell(&mut self, script: &str, depth: usize) -> String {
+        let script = self.expand(script, depth);
+        let place = Place::default();
+        let mut facts = ScriptFacts::with_budget(self.budget.clone());
+        let printed = Runner::new(self.world, &place, &mut facts).printed(&self.state, &script);
+        printed.text.map_or_else(placeholder::unknown, |it| each(&it, &str::to_owned, self.budget))
+    }
+}
+
+/// Applies `change` to each word of a whitespace-separated list.
+fn each(list: &str, change: &dyn Fn(&str) -> String, budget: &Budget) -> String {
+    let changed = list.split_whitespace().map(change).take_while(|it| budget.spend(32 + it.len()));
+    changed.collect::<Vec<_>>().join(" ")
+}
+
+/// Replaces the pattern `from` with `to` in one word, as `$(patsubst …)` does. `%` matches any
+/// text.
+fn substitute(word: &str, from: &str, to: &str) -> String {
+    let Some((start, end)) = from.split_once('%') else {
+        return if word == from { to.to_owned() } else { word.to_owned() };
+    };
+    let stem = word.strip_prefix(start).and_then(|it| it.strip_suffix(end));
+    stem.map_or(word.to_owned(), |it| to.replacen('%', it, 1))
+}
+
+/// Returns the offset of the bracket that closes the one at the start of `text`, or the length of
+/// `text` if it is unclosed.
+fn closing(text: &str, open: char, close: char) -> usize {
+    let mut depth = 0;
+    for (at, it) in text.char_indices() {
+        if it == open {
+            depth += 1;
+        } else if it == close {
+            depth -= 1;
+            if depth == 0 {
+                return at;
+            }
+        }
+    }
+    text.len()
+}

@@ -1,0 +1,425 @@
+//! Makefiles: the commands that each target runs, including those of its prerequisites.
+
+mod expand;
+mod parse;
+
+pub(crate) use parse::Rule;
+pub(super) use parse::rules;
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
+
+use crate::deployers::loaded::{LoadedFile, Syntax};
+use crate::deployers::shell_file::Formula;
+use crate::repository::discovery::path;
+use crate::repository::discovery::placeholder;
+use crate::repository::discovery::programs::mentions_renderer;
+use crate::repository::discovery::script::budget::{Budget, COMMAND, SEARCH};
+use crate::repository::discovery::script::make::parse::{Makefile, Variables, read};
+use crate::repository::discovery::script::{Script, read_script, start, starts};
+use crate::repository::discovery::script_facts::{Place, ScriptFacts};
+use crate::repository::discovery::shell::{Runner, State, is_name};
+use crate::repository::discovery::world::World;
+
+/// The maximum depth of variables that refer to each other.
+const DEPTH: usize = 12;
+
+/// The maximum number of targets of one rule, and of words of one `foreach`.
+const TARGETS: usize = 300;
+
+/// An assignment in an included env file.
+#[derive(Clone)]
+struct Included {
+    path: String,
+    /// The unexpanded value. Make keeps its quotes, and the spaces before a comment.
+    value: String,
+    is_exact: bool,
+    is_exported: bool,
+}
+
+/// The arguments of a `make` command in another script.
+pub(in crate::repository::discovery) struct Call<'c> {
+    /// The targets and the assignments.
+    pub(in crate::repository::discovery) words: Vec<&'c String>,
+    /// The number of commands that enclose the call.
+    pub(in crate::repository::discovery) nesting: usize,
+}
+
+pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
+    let budget = facts.budget.clone();
+    let make = read(world, &script.path, &script.text, &budget);
+    let arguments = Variables::default();
+    let mut scope =
+        Scope::new(world, &budget, &make, &script.path, &arguments, start(&script.path));
+
+    let trail = scope.base.trail.clone();
+    for target in scope.targets.clone() {
+        facts.begin_run(format!("{} {target}", script.path));
+        scope.base.trail.clone_from(&trail);
+        scope.built.clear();
+        scope.build(&target, 0, facts);
+    }
+}
+
+/// Follows a `make` command whose environment is `state`, and returns the state after it.
+pub(in crate::repository::discovery) fn call(
+    world: &World,
+    path: &str,
+    text: &str,
+    state: State,
+    call: &Call,
+    facts: &mut ScriptFacts,
+) -> State {
+    let budget = facts.budget.clone();
+    let make = read(world, path, text, &budget);
+
+    let mut arguments = Variables::default();
+    let mut goals = Vec::new();
+    for &word in &call.words {
+        let is_variable =
+            word.contains('=') && arguments.define(&format!("export {word}"), false, None, &budget);
+        if !is_variable {
+            goals.push(word.clone());
+        }
+    }
+
+    let mut scope = Scope::new(world, &budget, &make, path, &arguments, state);
+    scope.nesting = call.nesting;
+    if goals.is_empty() {
+        let named = make.global.values.get(".DEFAULT_GOAL");
+        goals.extend(named.or_else(|| scope.targets.iter().find(|it| !it.contains('%'))).cloned());
+    }
+
+    for goal in goals {
+        scope.build(&goal, 0, facts);
+    }
+    scope.base
+}
+
+struct Scope<'s, 't> {
+    world: &'s World<'t>,
+    budget: &'s Rc<Budget>,
+    make: &'s Makefile,
+    path: &'s str,
+    /// The targets that can be run, in the order of the file.
+    targets: Vec<String>,
+    rules: BTreeMap<String, Vec<&'s Rule>>,
+    /// The targets that the current run has reached.
+    built: BTreeSet<String>,
+    /// The targets that neither deploy nor change the trail, which other runs need not follow again.
+    idle: BTreeSet<String>,
+    /// The variables on the command line.
+    arguments: &'s Variables,
+    /// The target-specific variables that apply, those of the current target last.
+    specific: Vec<&'s Variables>,
+    /// `$@` and the other automatic variables.
+    automatic: BTreeMap<String, String>,
+    /// The state in which each command starts.
+    base: State,
+    state: State,
+    /// The variables that get their values from included env files.
+    included: BTreeMap<String, Included>,
+    /// Whether one of these files is missing.
+    lacks_include: bool,
+    /// Cleared when an expansion uses a value that is only approximated.
+    is_exact: bool,
+    /// Variables that nothing sets. They come from the command line or the environment.
+    inputs: Vec<String>,
+    nesting: usize,
+}
+
+impl<'s, 't> Scope<'s, 't> {
+    fn new(
+        world: &'s World<'t>,
+        budget: &'s Rc<Budget>,
+        make: &'s Makefile,
+        path: &'s str,
+        arguments: &'s Variables,
+        state: State,
+    ) -> Self {
+        let mut scope = Self {
+            world,
+            budget,
+            make,
+            path,
+            targets: Vec::new(),
+            rules: BTreeMap::new(),
+            built: BTreeSet::new(),
+            idle: BTreeSet::new(),
+            arguments,
+            specific: Vec::new(),
+            automatic: BTreeMap::new(),
+            base: State::default(),
+            state,
+            included: BTreeMap::new(),
+            lacks_include: false,
+            is_exact: true,
+            inputs: Vec::new(),
+            nesting: 0,
+        };
+
+        scope.include();
+        scope.base = scope.state.clone();
+        scope.index_rules();
+        scope
+    }
+
+    /// Expands the targets of all rules, and lists the rules of each target.
+    fn index_rules(&mut self) {
+        // Special targets such as `.PHONY` are never run.
+        let is_special = |it: &str| it.starts_with('.') && !it.contains(char::is_lowercase);
+
+        for rule in &self.make.rules {
+            let targets = self.expand(&rule.targets, 0);
+            for target in targets.split_whitespace().filter(|it| !is_special(it)).take(TARGETS) {
+                let rules = self.rules.entry(target.to_owned()).or_default();
+                if rules.is_empty() {
+                    self.targets.push(target.to_owned());
+                }
+                rules.push(rule);
+            }
+        }
+    }
+
+    /// Returns the rules for a target, and the text that `%` stands for in them.
+    fn rules_for(&self, target: &str) -> (Vec<&'s Rule>, String) {
+        let mut rules = self.rules.get(target).cloned().unwrap_or_default();
+        let mut stem = placeholder::variable("*", None);
+
+        let is_file = target.contains(['.', '/']);
+        if rules.iter().all(|it| it.commands.is_empty()) && !is_file {
+            self.budget.spend(16 * self.rules.len());
+            let others = self.rules.iter().filter(|(pattern, _)| *pattern != target);
+            let patterns = others.filter_map(|(pattern, rules)| {
+                let (start, end) = pattern.split_once('%')?;
+                Some((target.strip_prefix(start)?.strip_suffix(end)?, rules))
+            });
+            if let Some((text, more)) = patterns.min_by_key(|(stem, _)| stem.len()) {
+                rules.extend(more);
+                text.clone_into(&mut stem);
+            }
+        }
+        (rules, stem)
+    }
+
+    /// Follows the prerequisites of a target, and then its commands.
+    fn build(&mut self, target: &str, depth: usize, facts: &mut ScriptFacts) {
+        let is_idle = self.idle.contains(target) && !self.base.trail.is_removing();
+        if is_idle
+            || depth > DEPTH
+            || !self.budget.spend(COMMAND)
+            || !self.built.insert(target.to_owned())
+        {
+            return;
+        }
+
+        let deploys_before = facts.deploys.len();
+        let trail_before = self.base.trail.clone();
+        let outer_layers = self.specific.len();
+
+        // Target-specific variables also apply to the prerequisites of the target.
+        self.specific.extend(self.make.specific.get(target));
+        let (rules, stem) = self.rules_for(target);
+        let needs = self.prerequisites(&rules, &stem);
+
+        let mut are_needs_idle = true;
+        facts.calls.push(target.to_owned());
+        for need in needs.split_whitespace().filter(|it| *it != "|").take(TARGETS) {
+            self.build(need, depth + 1, facts);
+            are_needs_idle &= self.idle.contains(need);
+        }
+        facts.calls.pop();
+
+        self.automatic = automatic_variables(target, stem, needs);
+        let writes_before = facts.made.len() + facts.steps.len();
+        for (line, command) in rules.iter().flat_map(|it| &it.commands) {
+            self.run(*line, command, facts);
+        }
+
+        let has_effect = facts.deploys.len() != deploys_before
+            || facts.made.len() + facts.steps.len() != writes_before
+            || self.base.trail != trail_before;
+        if are_needs_idle && !has_effect {
+            self.idle.insert(target.to_owned());
+        }
+        self.specific.truncate(outer_layers);
+    }
+
+    /// Returns the expanded prerequisites of some rules, separated by spaces.
+    fn prerequisites(&mut self, rules: &[&Rule], stem: &str) -> String {
+        let mut needs = Vec::new();
+        for rule in rules {
+            // A static pattern rule has its prerequisites after a second colon.
+            let own = self.expand(&rule.needs, 0);
+            needs.push(own.rsplit(':').next().unwrap_or_default().replace('%', stem));
+        }
+        needs.join(" ")
+    }
+
+    /// Reads the env files that the Makefile includes.
+    fn include(&mut self) {
+        let make = self.make;
+        let mut is_missing = false;
+        for (file, is_conditional) in &make.env_files {
+            if !self.budget.spend(SEARCH + 64 * file.len()) {
+                return;
+            }
+            let file = self.expand(file, 0);
+            let found = self.world.find_without_namesakes(&self.state.folders, &file);
+            match found.first() {
+                Some(first) if placeholder::is_known(&file) => {
+                    self.include_file(&first.path, *is_conditional);
+                }
+                _ => is_missing = true,
+            }
+        }
+        self.export_included();
+
+        self.lacks_include = is_missing;
+        self.state.others |= is_missing && make.exports_all;
+        self.state.is_opaque |= is_missing;
+    }
+
+    /// Exports those variables of the included env files that Make passes to recipes.
+    fn export_included(&mut self) {
+        let make = self.make;
+        let inputs = self.inputs.len();
+
+        for (name, included) in self.included.clone() {
+            let is_exported =
+                included.is_exported || make.exports_all || make.global.exported.contains(&name);
+            if !is_exported || make.unexported.contains(&name) {
+                continue;
+            }
+
+            self.is_exact = true;
+            let value = self.value(&name, 0);
+            let is_known =
+                self.is_exact && placeholder::is_known(&value) && !value.contains(path::ROOTED);
+            let formula = is_known.then(|| Formula::literal(&value));
+            self.state.export_from_file(&name, &included.path, formula.as_ref());
+        }
+
+        self.inputs.truncate(inputs);
+    }
+
+    fn include_file(&mut self, path: &str, is_conditional: bool) {
+        let Makefile { global, before_include, exports_all, .. } = self.make;
+        let text = read_script(self.world.tree, path)
+            .filter(|it| self.budget.spend(4 * it.len()))
+            .unwrap_or_default();
+        let is_conditional = is_conditional || text.contains("\nendif");
+
+        for (left, value) in text.lines().filter_map(|it| it.split('#').next()?.split_once('=')) {
+            let name =
+                left.trim_start_matches("export ").trim_end_matches([':', '?', '+', '!']).trim();
+            let is_replaced = global.values.get(name) != before_include.get(name)
+                && !global.defaulted.contains(name)
+                && !global.conditional.contains(name);
+            if !is_name(name) || is_replaced {
+                continue;
+            }
+
+            let value = value.trim_start().to_owned();
+            let has_rival = self.included.get(name).is_some_and(|it| it.value != value);
+            let is_doubtful = has_rival && is_conditional
+                || left.ends_with(['?', '+', '!'])
+                || value.ends_with('\\');
+            let included = Included {
+                path: path.to_owned(),
+                value,
+                is_exact: !is_doubtful,
+                is_exported: left.starts_with("export "),
+            };
+            self.included.insert(name.to_owned(), included);
+        }
+
+        self.state.note_file(LoadedFile::new(path, Syntax::Lines), *exports_all);
+    }
+
+    /// Returns the sets of variables that apply, in order of precedence.
+    fn layers(&self) -> Vec<&'s Variables> {
+        let specific = self.specific.iter().rev().copied();
+        [self.arguments].into_iter().chain(specific).chain([&self.make.global]).collect()
+    }
+
+    /// Returns the set of variables that decides the value of `name`, or `None` if the environment or an env file does.
+    fn layer_of(&self, name: &str) -> Option<&'s Variables> {
+        let layer = self.layers().into_iter().find(|it| it.values.contains_key(name))?;
+        let is_passed = self.base.given.contains(name) && self.base.variables.get(name).is_some();
+        let is_included =
+            std::ptr::eq(layer, &raw const self.make.global) && self.included.contains_key(name);
+        Some(layer).filter(|it| !(is_included || is_passed && it.defaulted.contains(name)))
+    }
+
+    /// Follows one command of a recipe.
+    fn run(&mut self, line: usize, command: &str, facts: &mut ScriptFacts) {
+        self.state.clone_from(&self.base);
+        let text = self.expand(command.trim_start().trim_start_matches(['@', '-', '+']), 0);
+
+        // Only Docker and the scripts that run it need the environment.
+        if ["stack", "compose"].iter().any(|it| text.contains(it))
+            || mentions_renderer(&text)
+            || starts(self.world, &text)
+        {
+            self.export();
+        }
+
+        let mut state = std::mem::take(&mut self.state);
+        state.given.extend(self.inputs.drain(..));
+        let lines = (line..line + text.split('\n').count()).collect();
+        let place = Place { path: self.path.to_owned(), is_document: false, text, lines };
+        let mut runner = Runner::new(self.world, &place, facts);
+        runner.nesting = self.nesting;
+        self.base.resume(&runner.script(state, &place.text));
+    }
+
+    /// Adds the variables that Make passes to a recipe to the state.
+    fn export(&mut self) {
+        let layers = self.layers();
+        let mut exported: BTreeSet<&String> = layers.iter().flat_map(|it| &it.exported).collect();
+        if self.make.exports_all {
+            exported.extend(layers.iter().flat_map(|it| it.values.keys()));
+        }
+        exported.retain(|it| !self.make.unexported.contains(*it));
+
+        let defaulted = layers.iter().flat_map(|it| &it.defaulted).cloned();
+        let cost = self.state.size() / 4 + 64 * (exported.len() + defaulted.clone().count());
+        if !self.budget.spend(cost) {
+            return;
+        }
+        self.state.given.extend(defaulted);
+
+        let inputs = self.inputs.len();
+        for name in exported {
+            let layer = self.layer_of(name);
+            let is_global = layer.is_some_and(|it| std::ptr::eq(it, &raw const self.make.global));
+
+            // The environment overrides a value that is set with `?=`.
+            let is_open = match layer {
+                Some(it) => it.conditional.contains(name) || it.defaulted.contains(name),
+                None => self.state.given.contains(name) || !self.included.contains_key(name),
+            };
+            if is_open || self.lacks_include && is_global {
+                self.state.given.insert(name);
+                continue;
+            }
+
+            self.is_exact = true;
+            let value = self.value(name, 0);
+            self.state.export(name, &value);
+            if !self.is_exact {
+                self.state.set_literal(name, None);
+            }
+        }
+        self.inputs.truncate(inputs);
+    }
+}
+
+/// Returns `$@`, `$*`, `$<` and `$^` for the recipe of a target.
+fn automatic_variables(target: &str, stem: String, needs: String) -> BTreeMap<String, String> {
+    let first = needs.split_whitespace().next().unwrap_or_default().to_owned();
+    [("@", target.replace('%', &stem)), ("*", stem), ("<", first), ("^", needs)]
+        .map(|(name, value)| (name.to_owned(), value))
+        .into()
+}

@@ -1,0 +1,253 @@
+//! Reads the rules and variables of a Makefile, without expanding them.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::repository::discovery::path;
+use crate::repository::discovery::script::budget::{Budget, COMMAND, SEARCH};
+use crate::repository::discovery::script::read_script;
+use crate::repository::discovery::world::World;
+
+/// The maximum depth of Makefiles that include each other.
+const MAX_INCLUDE_DEPTH: usize = 4;
+
+#[derive(Default)]
+pub(super) struct Makefile {
+    pub(super) global: Variables,
+    /// The target-specific variables, by target.
+    pub(super) specific: BTreeMap<String, Variables>,
+    pub(super) rules: Vec<Rule>,
+    pub(super) exports_all: bool,
+    /// The included files that are not Makefiles, each with whether a conditional encloses it.
+    pub(super) env_files: Vec<(String, bool)>,
+    /// The global values before the last of these files. Later assignments replace those of the files.
+    pub(super) before_include: BTreeMap<String, String>,
+    /// The variables that are marked `unexport`.
+    pub(super) unexported: BTreeSet<String>,
+}
+
+#[derive(Default)]
+pub(super) struct Variables {
+    /// The unexpanded values.
+    pub(super) values: BTreeMap<String, String>,
+    /// The variables that are marked `export`.
+    pub(super) exported: BTreeSet<String>,
+    /// The variables that are set with `?=`, which expects them from the environment.
+    pub(super) defaulted: BTreeSet<String>,
+    /// The variables that are set within a conditional, which is not evaluated.
+    pub(super) conditional: BTreeSet<String>,
+}
+
+/// A rule as it is written.
+pub(crate) struct Rule {
+    pub targets: String,
+    pub needs: String,
+    /// The commands of the recipe, each with its 1-based line number.
+    pub commands: Vec<(usize, String)>,
+}
+
+/// Returns the rules of a Makefile, without those that it includes.
+pub(in crate::repository::discovery::script) fn rules(text: &str) -> Vec<Rule> {
+    let mut make = Makefile::default();
+    read_into(&mut make, text, 0, &|_| None, &Budget::default());
+    make.rules
+}
+
+/// Reads a Makefile with those that it includes.
+pub(super) fn read(world: &World, path: &str, text: &str, budget: &Budget) -> Makefile {
+    let mut make = Makefile::default();
+    let included = |file: &str| {
+        let file = path::join(path::folder(path), file);
+        if !world.has_file(&file) || path::name(&file).contains("env") {
+            return None;
+        }
+        read_script(world.tree, &file).filter(|it| budget.spend(SEARCH + 8 * it.len()))
+    };
+
+    read_into(&mut make, text, 0, &included, budget);
+    make
+}
+
+/// Reads a Makefile that is included `depth` times. `included` returns the text of another one.
+fn read_into(
+    make: &mut Makefile,
+    text: &str,
+    depth: usize,
+    included: &dyn Fn(&str) -> Option<String>,
+    budget: &Budget,
+) {
+    let mut is_defining = false;
+    let mut conditionals = 0_usize;
+
+    for (line, text) in joined(text) {
+        let is_conditional = conditionals > 0;
+        if let Some(command) = text.strip_prefix('\t') {
+            if !is_defining {
+                make.add_indented(line, command, is_conditional, budget);
+            }
+            continue;
+        }
+
+        let text = text.trim();
+        let word = text.split([' ', '\t', '(']).next().unwrap_or_default();
+        if is_defining || word == "define" {
+            is_defining = word != "endef";
+            continue;
+        }
+
+        match word {
+            "include" | "-include" | "sinclude" => {
+                for file in text.split_whitespace().skip(1) {
+                    match included(file) {
+                        Some(text) if depth < MAX_INCLUDE_DEPTH && !is_conditional => {
+                            // Its rules are followed when the file itself is read.
+                            let rules = std::mem::take(&mut make.rules);
+                            read_into(make, &text, depth + 1, included, budget);
+                            make.rules = rules;
+                        }
+                        _ => make.note_env_file(file, is_conditional, budget),
+                    }
+                }
+            }
+            "ifeq" | "ifneq" | "ifdef" | "ifndef" => conditionals += 1,
+            "endif" => conditionals = conditionals.saturating_sub(1),
+            "unexport" => {
+                make.unexported.extend(text.split_whitespace().skip(1).map(str::to_owned));
+            }
+            "" | "else" => {}
+            _ if word.starts_with('#') => {}
+            _ if exports_all(word, text) => make.exports_all = true,
+            _ => {
+                let is_variable = make.global.define(text, is_conditional, None, budget);
+                if !is_variable {
+                    rule(line, text, is_conditional, make, budget);
+                }
+            }
+        }
+    }
+}
+
+/// Whether a line, which starts with `word`, exports all variables.
+fn exports_all(word: &str, line: &str) -> bool {
+    // This is the idiom that exports a whole env file: `export $(shell sed 's/=.*//' .env)`.
+    let has_computed_names =
+        word == "export" && line["export".len()..].trim_start().starts_with('$');
+    line == "export" || line.starts_with(".EXPORT_ALL_VARIABLES") || has_computed_names
+}
+
+impl Makefile {
+    /// Adds a line that starts with a tab. Before the first rule, it can be an assignment.
+    fn add_indented(&mut self, line: usize, text: &str, is_conditional: bool, budget: &Budget) {
+        if let Some(rule) = self.rules.last_mut() {
+            rule.commands.push((line, text.to_owned()));
+        } else {
+            self.global.define(text, is_conditional, None, budget);
+        }
+    }
+
+    /// Notes an included file, if it has the name of an env file.
+    fn note_env_file(&mut self, file: &str, is_conditional: bool, budget: &Budget) {
+        if file.to_ascii_lowercase().contains("env") && budget.spend(64 * self.global.values.len())
+        {
+            self.env_files.push((file.to_owned(), is_conditional));
+            self.before_include.clone_from(&self.global.values);
+        }
+    }
+}
+
+impl Variables {
+    /// Reads an assignment or an `export`, and returns whether the text is one. `outer` has the global
+    /// variables if these are specific to a target.
+    pub(super) fn define(
+        &mut self,
+        text: &str,
+        is_conditional: bool,
+        outer: Option<&Self>,
+        budget: &Budget,
+    ) -> bool {
+        let text =
+            text.split(" #").next().unwrap_or_default().trim().trim_start_matches("override ");
+        let exported = text.strip_prefix("export").filter(|it| it.starts_with([' ', '\t']));
+        let Some((left, value)) = exported.unwrap_or(text).split_once('=') else {
+            self.exported
+                .extend(exported.into_iter().flat_map(str::split_whitespace).map(str::to_owned));
+            return exported.is_some();
+        };
+
+        let name = left.trim_end_matches([':', '?', '+', '!']).trim();
+        if name.is_empty() || name.contains([' ', ':', '\t', '$']) {
+            return false;
+        }
+
+        let old = self.values.get(name).or_else(|| outer?.values.get(name));
+        let value = match (left.chars().last(), old) {
+            (Some('?'), Some(old)) if !is_conditional => old.clone(),
+            (Some('+'), Some(old)) => format!("{old} {}", value.trim()),
+            (Some('!'), _) => format!("$(shell {})", value.trim()),
+            // `:=` is expanded immediately, so it can refer to the previous value.
+            (Some(':'), Some(old)) => {
+                let value = budget.replace(value.trim(), &format!("$({name})"), old);
+                budget.replace(&value, &format!("${{{name}}}"), old)
+            }
+            _ => value.trim().to_owned(),
+        };
+        if budget.allocate(value.len()) {
+            self.values.insert(name.to_owned(), value);
+        }
+
+        if exported.is_some() {
+            self.exported.insert(name.to_owned());
+        }
+        if left.ends_with('?') {
+            self.defaulted.insert(name.to_owned());
+        }
+        if is_conditional {
+            self.conditional.insert(name.to_owned());
+        }
+        true
+    }
+}
+
+/// Reads a rule, or a target-specific variable.
+fn rule(line: usize, text: &str, is_conditional: bool, make: &mut Makefile, budget: &Budget) {
+    let Some((targets, rest)) = text.split_once(':') else { return };
+    let (needs, command) =
+        rest.split_once(';').map_or((rest, None), |(needs, command)| (needs, Some(command)));
+    let needs = needs.trim_start_matches(':').split('#').next().unwrap_or_default();
+
+    let is_variable = needs.split('$').next().is_some_and(|it| it.contains('='));
+    if is_variable {
+        for target in targets.split_whitespace().take_while(|_| budget.spend(COMMAND + rest.len()))
+        {
+            let variables = make.specific.entry(target.to_owned()).or_default();
+            variables.define(rest, is_conditional, Some(&make.global), budget);
+        }
+        return;
+    }
+
+    let commands = command.map(|it| (line, it.to_owned())).into_iter().collect();
+    make.rules.push(Rule { targets: targets.to_owned(), needs: needs.to_owned(), commands });
+}
+
+/// Returns the logical lines with their 1-based numbers, joining those that end in a backslash.
+fn joined(text: &str) -> Vec<(usize, String)> {
+    let mut found: Vec<(usize, String)> = Vec::new();
+    let mut is_open = false;
+    for (at, line) in text.lines().enumerate() {
+        match found.last_mut() {
+            Some((_, last)) if is_open => {
+                // In a recipe, Make keeps the backslash and line break, and the shell removes them.
+                let is_recipe = last.starts_with('\t');
+                if is_recipe {
+                    last.push('\n');
+                    last.push_str(line.trim_start_matches('\t'));
+                } else {
+                    last.truncate(last.len() - 1);
+                    last.push_str(line.trim_start());
+                }
+            }
+            _ => found.push((at + 1, line.to_owned())),
+        }
+        is_open = line.ends_with('\\');
+    }
+    found
+}
