@@ -97,25 +97,27 @@ impl Reach {
         let stacks = || project.stacks.iter();
         let stack_files: BTreeSet<_> = stacks().flat_map(|it| it.files.clone()).collect();
         let overview = Arc::clone(&project.overview);
+
         let is_named = |file: &str| {
             let name = memchr::memmem::Finder::new(path::name(file));
             overview.scripts.values().any(|it| name.find(it.as_bytes()).is_some())
         };
         let rewriters = project.declarations.rewriters();
-        changed.retain(|it| {
-            !stack_files.contains(it)
-                && kind(it) != Some(Kind::Document)
-                && (!is_content(it) || is_named(it) || rewriters.contains(it))
+        changed.retain(|file| {
+            !stack_files.contains(file)
+                && kind(file) != Some(Kind::Document)
+                && (!is_content(file) || is_named(file) || rewriters.contains(file))
         });
+        if changed.is_empty() {
+            return None;
+        }
+
         let loaded = deploys.iter().flat_map(|it| &it.method.loaded.files);
-        (!changed.is_empty()).then(|| Self {
+        let removed = changed.iter().filter(|it| overview.files.binary_search(it).is_err());
+        Some(Self {
             root: project.root.clone(),
             base: Arc::clone(base),
-            removed: changed
-                .iter()
-                .filter(|it| overview.files.binary_search(it).is_err())
-                .cloned()
-                .collect(),
+            removed: removed.cloned().collect(),
             overview,
             stack_names: stack_files.iter().map(|it| path::name(it).to_owned()).collect(),
             changed_scripts: changed.iter().filter(|it| kind(it).is_some()).cloned().collect(),
@@ -181,6 +183,7 @@ impl Reach {
             .map(|it| self.text(self.base.later(), it))
             .filter(|it| it.contains("image:"))
             .collect();
+
         Unknowns {
             place: Some((gap.script.clone(), gap.line)),
             runs: gap.runs.clone(),
@@ -195,12 +198,11 @@ impl Reach {
     /// Returns the changed files that may set a variable although no command names them.
     fn settings(&self) -> &[Arc<Versions>] {
         self.settings.get_or_init(|| {
-            let files = self.changed.iter().filter(|it| {
-                !(self.env_files.contains(*it)
-                    || self.deploying.contains(*it)
-                    || is_content(it)
-                    || self.is_illustration(it))
+            let files = self.changed.iter().filter(|file| {
+                let is_known = self.env_files.contains(*file) || self.deploying.contains(*file);
+                !is_known && !is_content(file) && !self.is_illustration(file)
             });
+
             // A script keeps its variables to itself, unless it is the deploy that was not recognized.
             let may_set = |it: &Arc<Versions>| {
                 !it.is_script || it.text().contains("deploy") || it.text().contains("stack")
@@ -234,6 +236,7 @@ impl Reach {
             all.sort_unstable();
             all
         });
+
         let wanted = FxBuildHasher.hash_one(name);
         let later = by_name[by_name.partition_point(|(hash, _)| *hash < wanted)..].iter();
         let found = later.take_while(move |(hash, _)| *hash == wanted);
@@ -245,6 +248,7 @@ impl Reach {
         if self.base.later().size(&path).is_ok_and(|it| it > MAX_BYTES) {
             return String::new();
         }
+
         let bytes = files
             .read_hint(&path)
             .ok()

@@ -19,19 +19,40 @@ pub(super) fn words(text: &str) -> impl Iterator<Item = (usize, &str)> {
 /// `f()` for `$(f x)`, and `steps.a` for an output of that step.
 pub(super) fn references(text: &str) -> Vec<String> {
     let mut found = Vec::new();
+    add_shell_references(text, &mut found);
+    add_expression_references(text, &mut found);
+
+    let aliases = text.split(": *").skip(1).filter_map(|it| words(it).next());
+    found.extend(aliases.map(|(_, name)| name.to_owned()));
+
+    found.retain(|it| !it.is_empty() && it != "0" && !it.starts_with("GITHUB_"));
+    found
+}
+
+/// Adds the names after each `$`. `$(A)` can be a function of a shell or a variable of Make, so it counts as both.
+fn add_shell_references(text: &str, found: &mut Vec<String>) {
     for after in text.split('$').skip(1) {
         let inner = after.strip_prefix(['{', '(']).unwrap_or(after);
         let (name, rest) =
             inner.split_at(inner.find(|it| !is_in_name(it) && it != '.').unwrap_or(inner.len()));
-        found.extend(after.starts_with('(').then(|| format!("{name}()")));
-        if !after.starts_with('(') || rest.starts_with(')') {
+
+        let is_call = after.starts_with('(');
+        if is_call {
+            found.push(format!("{name}()"));
+        }
+        if !is_call || rest.starts_with(')') {
             let keys = name.split('.').take(if after.starts_with('{') { 3 } else { 1 });
             found.extend(keys.last().map(str::to_owned));
         }
     }
+}
+
+/// Adds the names in each `{{ … }}`.
+fn add_expression_references(text: &str, found: &mut Vec<String>) {
     let expressions = text.split("{{").skip(1).filter_map(|it| it.split_once("}}"));
     let paths = expressions
         .flat_map(|(inner, _)| inner.split(|it| !is_in_name(it) && !"-.'(".contains(it)));
+
     for path in paths.filter_map(|it| it.rsplit('(').next()) {
         match path.split('.').collect::<Vec<_>>()[..] {
             _ if path.starts_with('\'') || !path.contains(char::is_alphabetic) => {}
@@ -42,10 +63,6 @@ pub(super) fn references(text: &str) -> Vec<String> {
             [] => {}
         }
     }
-    // An alias of YAML.
-    found.extend(text.split(": *").skip(1).filter_map(|it| Some(words(it).next()?.1.to_owned())));
-    found.retain(|it| !it.is_empty() && it != "0" && !it.starts_with("GITHUB_"));
-    found
 }
 
 /// Returns the words that may be paths, with each variable replaced by `*`. A default such as the one in
@@ -61,6 +78,7 @@ pub(super) fn paths(text: &str) -> Vec<String> {
     } else {
         text.replace('"', "")
     };
+
     let words =
         plain.split(|it: char| !it.is_alphanumeric() && !"_./*-".contains(it)).map(|word| {
             ["-", "*/", "./", "../"].iter().fold(word, |rest, it| rest.trim_start_matches(it))

@@ -21,6 +21,7 @@ pub(super) fn is_script(file: &str, text: &str) -> bool {
         ["script:", "steps:", "jobs:", "tasks:", "cmds:", "command:", "shell:", "docker_stack:"];
     let only_sets =
         |line: &str| line.starts_with("export ") || line.starts_with('#') || !line.contains(' ');
+
     match kind(file) {
         Some(Kind::Make | Kind::Just) => true,
         Some(Kind::Shell) => {

@@ -52,48 +52,74 @@ struct Trace<'a> {
 pub(super) fn reaching_files(reach: &Reach, unknowns: &Unknowns) -> BTreeSet<String> {
     let env_files = unknowns.env_files.iter().map(|it| (it.clone(), String::new())).collect();
     let ways = [reach.way(&reach.starts(unknowns)), reach.way(&env_files)];
-    let (needs, inherited, setters, found) = Default::default();
-    let mut trace = Trace { reach, unknowns, needs, inherited, setters, found };
-    let others: Vec<_> = reach.settings().iter().filter(|it| trace.may_set_variables(it)).collect();
-    let own = unknowns.placeholders.iter().flat_map(|it| references(it));
-    let own: BTreeSet<_> = own.chain(unknowns.variables.clone()).collect();
-    let has_change = |way: &Arc<Way>| {
-        !way.changed_below.is_empty()
-            || way.changed.iter().any(|it| !trace.is_foreign(it, &way.stations[it]))
-            || !others.is_empty() && way.uses_changed_name(reach)
-    };
+    let mut trace = Trace::new(reach, unknowns);
+    let mut settings: Vec<_> =
+        reach.settings().iter().filter(|it| trace.may_set_variables(it)).collect();
+    let in_placeholders = unknowns.placeholders.iter().flat_map(|it| references(it));
+    let variables: BTreeSet<_> = in_placeholders.chain(unknowns.variables.clone()).collect();
+
     // Most changes come nowhere near most deploys.
-    if !ways.iter().any(has_change) && !others.iter().any(|it| it.changes_any(&own)) {
-        return trace.found;
+    let is_near = ways.iter().any(|way| trace.has_change(way, &settings))
+        || settings.iter().any(|it| it.changes_any(&variables));
+    if !is_near {
+        return BTreeSet::new();
     }
+
     let stations = ways.iter().flat_map(|it| &it.stations);
     let stations = stations.filter(|(file, it)| !trace.is_foreign(file, it));
     let stations: Vec<_> = stations.map(|(file, it)| (reach.versions(file), it)).collect();
-    trace.needs.extend(own.into_iter().map(Need::Variable));
-    trace.follow_all(&stations);
+    trace.follow_all(variables, &stations);
+
     for (file, station) in stations.iter().filter(|(file, _)| file.differ()) {
         if trace.names_other_setters(file, station) || trace.may_be_loaded(file, station) {
             trace.found.insert(file.path.clone());
         }
     }
     if unknowns.lacks_source {
-        let below =
-            ways[0].changed_below.iter().filter(|it| !reach.is_illustration(it) && !is_content(it));
-        trace.found.extend(below.filter(|it| reach.versions(it).differ()).cloned());
+        let [of_commands, _] = &ways;
+        trace.add_possible_sources(of_commands);
     }
-    let others = others.into_iter().filter(|file| {
-        file.changes_any(&trace.inherited) && stations.iter().all(|(it, _)| it.path != file.path)
-    });
-    trace.found.extend(others.map(|it| it.path.clone()));
+
+    // A file that is not on the way can only set the variables that nothing on the way sets.
+    let is_on_way = |file: &Versions| stations.iter().any(|(it, _)| it.path == file.path);
+    settings.retain(|file| file.changes_any(&trace.inherited) && !is_on_way(file));
+    trace.found.extend(settings.iter().map(|it| it.path.clone()));
     trace.found
 }
 
 impl<'a> Trace<'a> {
+    fn new(reach: &'a Reach, unknowns: &'a Unknowns) -> Self {
+        Self {
+            reach,
+            unknowns,
+            needs: IndexSet::default(),
+            inherited: BTreeSet::new(),
+            setters: BTreeSet::new(),
+            found: BTreeSet::new(),
+        }
+    }
+
+    /// Whether a way has a changed file that concerns this deploy, or might use a variable of the changed `settings`.
+    fn has_change(&self, way: &Way, settings: &[&Arc<Versions>]) -> bool {
+        !way.changed_below.is_empty()
+            || way.changed.iter().any(|it| !self.is_foreign(it, &way.stations[it]))
+            || !settings.is_empty() && way.uses_changed_name(self.reach)
+    }
+
+    /// Adds the changed files from which an unknown program on a way might generate the stack file.
+    fn add_possible_sources(&mut self, way: &Way) {
+        let reach = self.reach;
+        let below =
+            way.changed_below.iter().filter(|it| !reach.is_illustration(it) && !is_content(it));
+        self.found.extend(below.filter(|it| reach.versions(it).differ()).cloned());
+    }
+
     /// Whether a file on the way serves other stacks, or none.
     fn is_foreign(&self, file: &str, station: &Station) -> bool {
         if station.is_start {
             return false;
         }
+
         let reach = self.reach;
         let name = path::name(file);
         // A loop names the file of each stack, of which only its own matters.
@@ -101,6 +127,7 @@ impl<'a> Trace<'a> {
             let folder = self.unknowns.stack_files.first().map_or("", |it| path::folder(it));
             reach.overview.files.binary_search(&[folder, "/", name].concat()).is_ok()
         };
+
         reach.env_files.contains(file)
             || self.is_beside_other_stack(file) && (!station.is_shared || has_own())
             // A script that deploys another stack keeps its variables to itself.
@@ -126,33 +153,54 @@ impl<'a> Trace<'a> {
                 .differs_from(EnvironmentSet::named_in(stack_files.iter().chain(env_files)))
     }
 
-    /// Looks for each need in all files, and then for what the statements that were found need in turn.
-    fn follow_all(&mut self, stations: &'a [(Arc<Versions>, &Station)]) {
-        let Unknowns { variables, placeholders, steps, products, lacks_source, .. } = self.unknowns;
-        let own = self.needs.len();
+    /// Adds the needs that the deploy has in addition to its variables.
+    fn add_own_needs(&mut self) {
+        let Unknowns { placeholders, steps, products, lacks_source, .. } = self.unknowns;
         self.needs.extend(placeholders.iter().cloned().map(Need::Mark));
         self.needs.extend(steps.iter().map(|it| Need::Step(path::name(it).to_owned())));
         self.needs.extend(products.iter().flat_map(|it| paths(it)).map(Need::Product));
+
         // A command can overwrite a committed file.
         let edited = if steps.is_empty() { &[] } else { &self.unknowns.stack_files[..] };
         for file in edited.iter().chain(&self.unknowns.service_files) {
             self.needs.extend([file, path::name(file)].map(|it| Need::Output(it.to_owned())));
         }
-        self.needs.extend(lacks_source.then_some(Need::Input));
+
+        if *lacks_source {
+            self.needs.insert(Need::Input);
+        }
+    }
+
+    /// Looks for each need in all files, and then for what the statements that were found need in turn.
+    fn follow_all(
+        &mut self,
+        variables: BTreeSet<String>,
+        stations: &'a [(Arc<Versions>, &Station)],
+    ) {
+        let own_variables = variables.len();
+        self.needs.extend(variables.into_iter().map(Need::Variable));
+        self.add_own_needs();
+
         let readable: Vec<_> = stations
             .iter()
             .filter(|(it, _)| !it.has_own_variables && !is_content(&it.path))
             .collect();
+
+        // The list grows while it is followed.
         let mut next = 0;
         while let Some(need) = self.needs.get_index(next).cloned() {
             let mut is_set = false;
             for (file, station) in &readable {
                 is_set |= self.follow(&need, file, station, stations);
             }
-            if let (Need::Variable(name), false) = (need, is_set)
-                && (next < own || is_telling(&name))
+
+            if !is_set
+                && let Need::Variable(name) = need
+                && (next < own_variables || is_telling(&name))
             {
-                self.needs.extend(variables.contains(&name).then_some(Need::Environment));
+                if self.unknowns.variables.contains(&name) {
+                    self.needs.insert(Need::Environment);
+                }
                 self.inherited.insert(name);
             }
             next += 1;
@@ -178,26 +226,22 @@ impl<'a> Trace<'a> {
             for statement in candidates(need, outline).into_iter().filter(|it| station.has(it)) {
                 let Some(text) = self.deciding(need, &file.path, statement) else { continue };
                 deciding.push((text, statement.scope.conditions));
+
                 let names = references(text);
                 if let Need::Variable(name) = need {
+                    // A default, or a value that uses the variable itself, still depends on the environment.
                     is_set |= !text.contains("?=") && !names.contains(name);
-                    self.setters.extend((!file.is_script).then_some(file.path.as_str()));
-                }
-                let callee = statement.scope.function.as_deref().unwrap_or(path::name(&file.path));
-                self.needs.extend(names.into_iter().map(|name| {
-                    let is_argument = name == "OPTARG" || name.parse::<u8>().is_ok();
-                    if is_argument {
-                        Need::Arguments(callee.to_owned())
-                    } else {
-                        Need::Variable(name)
+                    if !file.is_script {
+                        self.setters.insert(&file.path);
                     }
-                }));
-                let paths = statement.paths.iter().filter(|it| it.contains('.'));
-                self.needs.extend(paths.cloned().map(Need::Output));
+                }
+
+                self.add_needs_of(&file.path, statement, names);
                 self.add_inputs(need, &file.path, statement, stations);
             }
             deciding.dedup();
         }
+
         // A new script is another way to deploy, and alters no value of the old one.
         if file.differ() && versions[0] != versions[1] && !(file.is_script && file.is_new()) {
             self.found.insert(file.path.clone());
@@ -205,21 +249,39 @@ impl<'a> Trace<'a> {
         is_set
     }
 
+    /// Adds the needs of a deciding statement of `script`: the `names` that it uses, and its files.
+    fn add_needs_of(&mut self, script: &str, statement: &Statement, names: Vec<String>) {
+        let callee = statement.scope.function.as_deref().unwrap_or(path::name(script));
+        for name in names {
+            let is_argument = name == "OPTARG" || name.parse::<u8>().is_ok();
+            let need =
+                if is_argument { Need::Arguments(callee.to_owned()) } else { Need::Variable(name) };
+            self.needs.insert(need);
+        }
+
+        let paths = statement.paths.iter().filter(|it| it.contains('.'));
+        self.needs.extend(paths.cloned().map(Need::Output));
+    }
+
+    /// Whether a statement of `script` can be for this deploy, because it does not name only other stack files.
+    fn is_own(&self, script: &str, statement: &Statement) -> bool {
+        let named = &self.reach.named(script, statement).stacks;
+        let is_named = |own: &String| {
+            named
+                .iter()
+                .any(|it| own.ends_with(it) && Path::new(own).ends_with(it) || it.ends_with(own))
+        };
+        named.is_empty()
+            || self.unknowns.lacks_source
+            || self.unknowns.stack_files.iter().any(is_named)
+    }
+
     /// Returns the text with which a statement of `script` decides a need, if it does.
     fn deciding<'s>(&self, need: &Need, script: &str, statement: &'s Statement) -> Option<&'s str> {
         let text = statement.text.as_str();
         let after = |signs: &[char]| text.split_once(signs).map_or("", |(_, after)| after);
-        let is_own = || {
-            let named = &self.reach.named(script, statement).stacks;
-            let is_named = |own: &String| {
-                named.iter().any(|it| {
-                    own.ends_with(it) && Path::new(own).ends_with(it) || it.ends_with(own)
-                })
-            };
-            named.is_empty()
-                || self.unknowns.lacks_source
-                || self.unknowns.stack_files.iter().any(is_named)
-        };
+        let is_own = || self.is_own(script, statement);
+
         let decides = match need {
             Need::Variable(_) => true,
             Need::Mark(mark) => !mark.starts_with("{{") || text.contains("sed "),
@@ -232,11 +294,13 @@ impl<'a> Trace<'a> {
                 mentions_deploy(after(&['|']))
                     || mentions_deploy(text) && [" <", "$("].iter().any(|it| text.contains(it))
             }
-            Need::Environment => return text.split(" docker stack").next().filter(|_| is_own()),
+            Need::Environment if is_own() => return text.split(" docker stack").next(),
+            Need::Environment => false,
             Need::Arguments(callee) => {
-                let arguments = text.split_once(callee)?.1.trim_matches([' ', '"', '\'']);
-                return (!arguments.is_empty() && !text.contains("docker ") && is_own())
-                    .then_some(arguments);
+                let (_, arguments) = text.split_once(callee)?;
+                let arguments = arguments.trim_matches([' ', '"', '\'']);
+                let is_call = !arguments.is_empty() && !text.contains("docker ") && is_own();
+                return is_call.then_some(arguments);
             }
         };
         decides.then_some(text)
@@ -261,30 +325,42 @@ impl<'a> Trace<'a> {
             Need::Variable(_) | Need::Arguments(_) | Need::Mark(_) => return,
             _ => false,
         };
+
+        let is_read = |file: &&Versions| {
+            if file.is_script || is_content(&file.path) && !is_value {
+                return true;
+            }
+            *need != Need::Environment && (!is_value || reads_changed_key(text, file))
+        };
         let named = reach.named(script, statement);
+        let files = self.inputs_on_way(need, &named.files, stations);
+        let files = files.into_iter().filter(|it| it.differ()).filter(is_read);
+        let below = named.below.iter().filter(|it| reach.versions(it).differ());
+
+        let is_input = |it: &&String| *it != script && !self.unknowns.env_files.contains(*it);
+        self.found.extend(files.map(|it| &it.path).chain(below).filter(is_input).cloned());
+    }
+
+    /// Returns the `named` files that are on the way, and the changed ones that the scripts among them name.
+    fn inputs_on_way<'s>(
+        &self,
+        need: &Need,
+        named: &[String],
+        stations: &'s [(Arc<Versions>, &Station)],
+    ) -> Vec<&'s Versions> {
+        let reach = self.reach;
         let station = |file: &String| stations.iter().find(|(it, _)| it.path == *file);
-        let mut files: Vec<_> = named.files.iter().filter_map(station).collect();
-        files.retain(
-            |(it, _)| !matches!(need, Need::Arguments(callee) if it.path.ends_with(callee)),
-        );
+        let mut files: Vec<_> = named.iter().filter_map(station).collect();
+        if let Need::Arguments(callee) = need {
+            files.retain(|(file, _)| !file.path.ends_with(callee));
+        }
+
         for (helper, own) in files.clone().into_iter().filter(|(it, _)| it.is_script) {
             let statements = helper.outline().statements.iter().filter(|it| own.has(it));
             let named = statements.flat_map(|it| &reach.named(&helper.path, it).files);
             files.extend(named.filter(|it| reach.changed.contains(*it)).filter_map(station));
         }
-        let is_read = |file: &&Arc<Versions>| {
-            // A command such as `jq .version` reads only the key that it names.
-            let keys = words(text).map(|(_, key)| key);
-            let mut keys = keys.filter(|it| is_value && file.sets(it)).peekable();
-            file.is_script
-                || is_content(&file.path) && !is_value
-                || *need != Need::Environment
-                    && (keys.peek().is_none() || keys.any(|it| file.changes(it)))
-        };
-        let files = files.into_iter().map(|(it, _)| it).filter(|it| it.differ()).filter(is_read);
-        let below = named.below.iter().filter(|it| reach.versions(it).differ());
-        let is_input = |it: &&String| *it != script && !self.unknowns.env_files.contains(*it);
-        self.found.extend(files.map(|it| &it.path).chain(below).filter(is_input).cloned());
+        files.into_iter().map(|(file, _)| &**file).collect()
     }
 
     /// Whether a script now names other files that set a needed variable.
@@ -309,6 +385,7 @@ impl<'a> Trace<'a> {
     fn may_be_loaded(&self, file: &Versions, station: &Station) -> bool {
         let Unknowns { lacks_source, products, env_files, service_files, .. } = self.unknowns;
         let path = file.path.as_str();
+
         // A template has the name of its result, and one more ending. A file that is used as it stands is not one.
         let is_used = env_files.contains(path) || service_files.contains(path);
         if !is_used
@@ -316,12 +393,14 @@ impl<'a> Trace<'a> {
         {
             return !self.reach.is_illustration(path);
         }
+
         if file.is_script || is_content(path) {
             // Only the commands of shells and pipelines can be told apart.
             return matches!(kind(path), None | Some(Kind::Code))
                 && *lacks_source
                 && products.iter().any(|it| file.text().contains(it));
         }
+
         let may_set = || {
             self.needs.contains(&Need::Environment)
                 && !self.setters.contains(path)
@@ -332,6 +411,12 @@ impl<'a> Trace<'a> {
             && !self.reach.is_illustration(path)
             && (*lacks_source || may_set())
     }
+}
+
+/// Whether a command might read a changed key of a file. One such as `jq .version` reads only the key that it names.
+fn reads_changed_key(command: &str, file: &Versions) -> bool {
+    let mut keys = words(command).map(|(_, key)| key).filter(|it| file.sets(it)).peekable();
+    keys.peek().is_none() || keys.any(|it| file.changes(it))
 }
 
 /// Whether a file can have [`candidates`] for a need. Searching its text is much cheaper than outlining it.

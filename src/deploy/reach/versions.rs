@@ -37,6 +37,7 @@ impl Versions {
                 .any(|it| text.starts_with(&it[1..]) || text.contains(it))
         };
         let is_script = texts.iter().any(|it| is_script(path, it));
+
         Self {
             path: path.to_owned(),
             is_script,

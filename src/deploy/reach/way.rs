@@ -67,6 +67,7 @@ impl Station {
         let new = versions.outline();
         let lacks =
             |outline: &Outline, name: &str| outline.parts_in(name).all(|it| *it.name != *name);
+
         let mut added = BTreeSet::new();
         let mut pending = vec![call];
         let mut removed = old.parts.iter().filter(|it| lacks(new, &it.name));
@@ -92,10 +93,12 @@ impl Reach {
         let runs = unknowns.runs.iter().map(|it| it.split_once(' ').unwrap_or((it, "")));
         let mut starts: BTreeSet<_> =
             runs.map(|(file, job)| (file.to_owned(), job.to_owned())).collect();
+
         if let Some((script, line)) = &unknowns.place {
             let versions = self.versions(script);
             let part = versions.outline().parts.iter().rfind(|it| it.line <= *line);
             starts.insert((script.clone(), part.map(|it| it.name.to_string()).unwrap_or_default()));
+
             // A job can be in a file that its pipeline includes.
             let jobs = unknowns.runs.iter().filter(|it| it.contains("gitlab"));
             starts.extend(jobs.map(|it| (script.clone(), it.clone())));
@@ -120,6 +123,7 @@ impl Reach {
         {
             return Vec::new();
         }
+
         let is_callee = |word: &String| {
             Path::new(word).ends_with(callee) && name != path::name(script)
                 || Path::new(path::folder(script)).join(word) == Path::new(callee)
@@ -127,6 +131,7 @@ impl Reach {
         let commands = versions.outline().at(versions.outline().commands.get(name));
         let calls =
             commands.filter(|it| !it.text.contains("compose ") && it.paths.iter().any(is_callee));
+
         let parts = calls.map(|it| it.scope.part.as_deref().unwrap_or_default());
         let parts = parts.filter(|it| !self.runs.contains(&format!("{script} {it}")));
         parts.map(|it| (script.to_owned(), it.to_owned())).collect()
@@ -136,43 +141,52 @@ impl Reach {
     pub(super) fn way(&self, starts: &BTreeSet<Call>) -> Arc<Way> {
         remembered(&self.ways, starts, || {
             let mut way = Way::default();
-            let mut pending = Vec::from_iter(starts.clone());
             for (file, _) in starts {
                 way.stations.entry(file.clone()).or_default().is_start = true;
             }
+
+            let mut pending = Vec::from_iter(starts.clone());
             while let Some((file, call)) = pending.pop() {
-                let station = way.stations.entry(file.clone()).or_default();
-                let versions = self.versions(&file);
-                let may_run = |text: &str| text.contains("$(") || text.contains('`');
-                if !versions.is_script
-                    && (kind(&file) == Some(Kind::Yaml) || !may_run(versions.text()))
-                {
-                    continue;
-                }
-                let is_first = !std::mem::replace(&mut station.is_read, true);
-                let parts = station.enter(&versions, &call);
-                let outlines =
-                    if is_first || !parts.is_empty() { versions.outlines() } else { &[] };
-                let is_new = |it: &&Statement| {
-                    it.scope.part.as_ref().map_or(is_first, |it| parts.contains(it))
-                };
-                for statement in outlines.iter().flat_map(|it| &it.statements).filter(is_new) {
-                    let Named { files, below, .. } = self.named(&file, statement);
-                    way.changed_below.extend(below.iter().cloned());
-                    for other in files {
-                        let station = way.stations.entry(other.clone()).or_default();
-                        station.is_loaded |= statement.effect >= Effect::Loads;
-                        station.is_shared |= self.stack_folder(other) != self.stack_folder(&file);
-                        if !is_content(other) && kind(other) != Some(Kind::Document) {
-                            pending.push((other.clone(), format!("{:.512}", statement.text)));
-                        }
-                    }
-                }
+                self.visit(&file, &call, &mut way, &mut pending);
             }
+
             way.changed =
                 way.stations.keys().filter(|it| self.changed.contains(*it)).cloned().collect();
             Arc::new(way)
         })
+    }
+
+    /// Adds the parts of a file that a call reaches to a way, and the files that they name to the `pending` calls.
+    fn visit(&self, file: &str, call: &str, way: &mut Way, pending: &mut Vec<Call>) {
+        let station = way.stations.entry(file.to_owned()).or_default();
+        let versions = self.versions(file);
+        if !may_run_commands(&versions) {
+            return;
+        }
+
+        let is_first_visit = !std::mem::replace(&mut station.is_read, true);
+        let new_parts = station.enter(&versions, call);
+        if !is_first_visit && new_parts.is_empty() {
+            return;
+        }
+
+        let is_new = |statement: &&Statement| match &statement.scope.part {
+            Some(part) => new_parts.contains(part),
+            None => is_first_visit,
+        };
+        for statement in versions.outlines().iter().flat_map(|it| &it.statements).filter(is_new) {
+            let Named { files, below, .. } = self.named(file, statement);
+            way.changed_below.extend(below.iter().cloned());
+
+            for other in files {
+                let station = way.stations.entry(other.clone()).or_default();
+                station.is_loaded |= statement.effect >= Effect::Loads;
+                station.is_shared |= self.stack_folder(other) != self.stack_folder(file);
+                if !is_content(other) && kind(other) != Some(Kind::Document) {
+                    pending.push((other.clone(), format!("{:.512}", statement.text)));
+                }
+            }
+        }
     }
 
     /// Resolves the paths in a statement of `script`.
@@ -184,82 +198,104 @@ impl Reach {
                     named.stacks.push(word.clone());
                 }
                 let files = self.files_at(script, word).into_iter();
-                named.files.extend(
-                    files.filter(|it| *it != script && !self.stack_files.contains(*it)).cloned(),
-                );
+                let others = files.filter(|it| *it != script && !self.stack_files.contains(*it));
+                named.files.extend(others.cloned());
             }
+
             // The paths of a statement end at spaces.
             let is_named = |it: &&String| statement.text.contains(path::name(it));
             named.files.extend(self.changed_with_spaces.iter().filter(is_named).cloned());
-            let is_output = statement.effect == Effect::Value && statement.text.contains("$(");
-            if statement.effect >= Effect::Unknown || is_output {
-                // The words of the deploy command are no directories.
-                let words = statement.paths.iter().skip(1).take_while(|it| *it != "docker");
-                for word in words
-                    .filter(|it| !is_output || it.contains('/') && !statement.text.contains("cd "))
-                {
-                    for folder in ["", path::folder(script)].map(|it| path::join(it, word) + "/") {
-                        let later = self.changed.range(folder.clone()..);
-                        named.below.extend(later.take_while(|it| it.starts_with(&folder)).cloned());
-                    }
-                }
-            }
+
+            named.below = self.changed_below(script, statement);
             named
         })
     }
 
+    /// Returns the changed files in the directories that an unknown program or a `$(…)` gets.
+    fn changed_below(&self, script: &str, statement: &Statement) -> Vec<String> {
+        let is_output = statement.effect == Effect::Value && statement.text.contains("$(");
+        if statement.effect < Effect::Unknown && !is_output {
+            return Vec::new();
+        }
+
+        // The words of the deploy command are no directories.
+        let words = statement.paths.iter().skip(1).take_while(|it| *it != "docker");
+        let directories =
+            words.filter(|it| !is_output || it.contains('/') && !statement.text.contains("cd "));
+
+        let mut found = Vec::new();
+        for directory in directories {
+            for folder in ["", path::folder(script)].map(|it| path::join(it, directory) + "/") {
+                let later = self.changed.range(folder.clone()..);
+                found.extend(later.take_while(|it| it.starts_with(&folder)).cloned());
+            }
+        }
+        found
+    }
+
     /// Returns the files of either tree that a word of `script` can mean.
     fn files_at(&self, script: &str, word: &str) -> Vec<&String> {
+        // A program such as `make` stands for the file with its commands.
         let mut of_runner = Action::of(word).command_files().iter().copied();
         let tail = of_runner.find(|it| self.files_named(it).next().is_some()).unwrap_or(word);
-        let name = path::name(tail);
-        let namesakes: Vec<&String> = if !name.contains('*') {
-            self.files_named(name).collect()
-        } else if tail.contains(['.', '/'])
-            && is_specific(tail.trim_end_matches(".json").trim_end_matches(".sh"))
-        {
-            let known = tail.trim_start_matches('/').split('*').max_by_key(|it| it.len());
-            let known = memchr::memmem::Finder::new(known.unwrap_or_default());
-            self.files().filter(|it| known.find(it.as_bytes()).is_some()).collect()
-        } else {
-            Vec::new()
-        };
+        let mut namesakes = self.namesakes(tail);
         if namesakes.is_empty() {
             return namesakes;
         }
+
         let mut near =
             path::ancestors(path::folder(script)).into_iter().map(|it| path::join(&it, tail));
         if let Some(file) = near.find_map(|near| namesakes.iter().find(|it| ***it == near)) {
             return vec![file];
         }
+
+        // An ambiguous name counts only if the script changes to the directory first.
         let is_unique =
             namesakes.len() == 1 && (word.contains('.') || !word.contains(char::is_lowercase));
         if !is_unique && !tail.contains(['/', '*']) {
-            // The script can change to the directory first.
             let versions = self.versions(script);
-            let is_entered = |it: &&String| {
-                let outline = versions.outline();
-                let mut commands = outline.at(outline.commands.get(path::name(path::folder(it))));
-                commands
-                    .any(|it| matches!(it.paths[0].as_str(), "cd" | "pushd") || it.paths.len() == 1)
-            };
-            return namesakes
-                .into_iter()
-                .filter(|it| it.contains('.'))
-                .filter(is_entered)
-                .collect();
+            namesakes.retain(|it| it.contains('.') && enters(versions.outline(), path::folder(it)));
+            return namesakes;
         }
+
         // The script may run in any directory, or in a checkout on a server.
         let pattern = format!("**/{}", tail.trim_start_matches('/'));
-        let fits = |it: &&String| {
-            Path::new(tail).ends_with(it)
-                || Path::new(it).ends_with(tail)
-                || tail.contains('*') && is_match(&pattern, it)
+        let fits = |file: &&String| {
+            Path::new(tail).ends_with(file)
+                || Path::new(file).ends_with(tail)
+                || tail.contains('*') && is_match(&pattern, file)
         };
         let found = namesakes.into_iter().filter(fits).enumerate();
-        found
-            .filter(|(count, it)| *count < MAX_MATCHES || self.changed.contains(*it))
-            .map(|(_, it)| it)
-            .collect()
+        let kept = found.filter(|(count, it)| *count < MAX_MATCHES || self.changed.contains(*it));
+        kept.map(|(_, file)| file).collect()
     }
+
+    /// Returns the files that have the name in a path. If that name has a `*`, they have the longest known part of the path.
+    fn namesakes(&self, written: &str) -> Vec<&String> {
+        let name = path::name(written);
+        if !name.contains('*') {
+            return self.files_named(name).collect();
+        }
+
+        let stem = written.trim_end_matches(".json").trim_end_matches(".sh");
+        if !written.contains(['.', '/']) || !is_specific(stem) {
+            return Vec::new();
+        }
+
+        let known = written.trim_start_matches('/').split('*').max_by_key(|it| it.len());
+        let known = memchr::memmem::Finder::new(known.unwrap_or_default());
+        self.files().filter(|it| known.find(it.as_bytes()).is_some()).collect()
+    }
+}
+
+/// Whether a file is a script, or has settings with a command substitution.
+fn may_run_commands(file: &Versions) -> bool {
+    let has_substitution = || file.text().contains("$(") || file.text().contains('`');
+    file.is_script || kind(&file.path) != Some(Kind::Yaml) && has_substitution()
+}
+
+/// Whether a script changes to a directory of this name, or has a statement that names nothing else.
+fn enters(script: &Outline, folder: &str) -> bool {
+    let mut commands = script.at(script.commands.get(path::name(folder)));
+    commands.any(|it| matches!(it.paths[0].as_str(), "cd" | "pushd") || it.paths.len() == 1)
 }

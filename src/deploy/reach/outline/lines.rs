@@ -11,6 +11,9 @@ const MAX_LINES: usize = 200;
 /// The number of values in one line that extend to its end. Later ones are cut short.
 const MAX_WHOLE: usize = 32;
 
+/// The starts of lines that make the more indented lines below them conditional.
+const CONDITIONS: [&str; 6] = ["if ", "ifeq", "ifneq", "elif", "else", "case "];
+
 impl Outline {
     /// Reads text in an unknown format line by line. The lines of a script are also parsed as shell commands.
     pub(super) fn lines(&mut self, text: &str, scope: &Scope) {
@@ -28,6 +31,7 @@ impl Outline {
             let depth = indentation(line);
             conditions.retain(|(outer, _)| *outer < depth);
             let scope = conditions.last().map_or(scope, |(_, scope)| scope);
+
             for (count, (name, value)) in assignments(line).enumerate() {
                 if self.wanted.as_ref().is_some_and(|it| it != name) {
                     continue;
@@ -35,10 +39,8 @@ impl Outline {
                 let following = if count < 2 { &lines[index + 1..] } else { &[] };
                 self.value(name, continued(value, depth, following), scope);
             }
-            if ["if ", "ifeq", "ifneq", "elif", "else", "case "]
-                .iter()
-                .any(|it| line[depth..].starts_with(it))
-            {
+
+            if CONDITIONS.iter().any(|it| line[depth..].starts_with(it)) {
                 conditions.push((depth, scope.under(&line[depth..])));
             }
         }
@@ -55,31 +57,46 @@ impl Outline {
 /// Returns each name that a line sets, as in `NAME=1`, `NAME ?= 1`, `"NAME": 1` or `name: NAME`, with the text after it.
 fn assignments(line: &str) -> impl Iterator<Item = (&str, &str)> {
     let found = words(line).filter_map(|(at, name)| {
-        let before = &line[..at];
         let after = &line[at + name.len()..];
-        let lead = before.trim_end_matches([' ', '\t', '-', '"', '\'']);
-        let sign = after.trim_start_matches(['"', '\'', ']', ' ']);
-        let is_named =
-            ["name:", "key:", "name =", "variable", ": &"].iter().any(|it| lead.ends_with(it));
-        let is_reference =
-            before.ends_with(['$', '^']) || before.ends_with("${") && !sign.starts_with(":=");
-        let is_set = sign.trim_start_matches(['?', '+', '!', ':']).starts_with('=')
-            && !sign.starts_with("==")
-            || sign.starts_with(':') && (lead.is_empty() || lead.ends_with(['{', ',', '[']))
-            || before.ends_with(['"', '\'']) && sign.starts_with(',');
-        // `set NAME 1`, `<NAME>1</NAME>` and `[env.NAME]` have no sign.
-        let is_bare = at < 64
-            && name.starts_with(char::is_uppercase)
-            && !name.contains(char::is_lowercase)
-            && after.starts_with([' ', '\t', '>', ']'])
-            && !before.contains(['=', ':', '{'])
-            && after.split_whitespace().nth(1).is_none();
-        ((is_set || is_named || is_bare) && !is_reference).then_some((name, after))
+        is_assigned(&line[..at], name, after).then_some((name, after))
     });
+
     found.enumerate().map(|(count, (name, value))| {
-        let end = value.char_indices().nth(64).filter(|_| count >= MAX_WHOLE);
-        (name, end.map_or(value, |(at, _)| &value[..at]))
+        if count >= MAX_WHOLE
+            && let Some((end, _)) = value.char_indices().nth(64)
+        {
+            return (name, &value[..end]);
+        }
+        (name, value)
     })
+}
+
+/// Whether a line gives a value to a name, judging by the text `before` and `after` it.
+fn is_assigned(before: &str, name: &str, after: &str) -> bool {
+    let lead = before.trim_end_matches([' ', '\t', '-', '"', '\'']);
+    let sign = after.trim_start_matches(['"', '\'', ']', ' ']);
+    let is_reference =
+        before.ends_with(['$', '^']) || before.ends_with("${") && !sign.starts_with(":=");
+    if is_reference {
+        return false;
+    }
+
+    let has_equals =
+        sign.trim_start_matches(['?', '+', '!', ':']).starts_with('=') && !sign.starts_with("==");
+    let is_key = sign.starts_with(':') && (lead.is_empty() || lead.ends_with(['{', ',', '[']));
+    let is_quoted_argument = before.ends_with(['"', '\'']) && sign.starts_with(',');
+    let is_named =
+        ["name:", "key:", "name =", "variable", ": &"].iter().any(|it| lead.ends_with(it));
+
+    // `set NAME 1`, `<NAME>1</NAME>` and `[env.NAME]` have no sign.
+    let is_bare = before.len() < 64
+        && name.starts_with(char::is_uppercase)
+        && !name.contains(char::is_lowercase)
+        && after.starts_with([' ', '\t', '>', ']'])
+        && !before.contains(['=', ':', '{'])
+        && after.split_whitespace().nth(1).is_none();
+
+    has_equals || is_key || is_quoted_argument || is_named || is_bare
 }
 
 /// Returns a value with those of the `following` lines that belong to it. `depth` is the indentation of its line.
@@ -87,12 +104,14 @@ fn continued(value: &str, depth: usize, following: &[&str]) -> String {
     let mut text = value.to_owned();
     let opens = |line: &str| ["=\"", "='", "=$("].iter().any(|it| line.contains(it));
     let mut is_open = value.starts_with('=') && opens(value);
+
     for line in following.iter().take(MAX_LINES) {
         // A quote that is never closed does not swallow the next values.
         is_open = is_open
             && !opens(line)
             && text.len() < 8192
             && quote::word(&format!("{text} ")) > text.len();
+
         let own = indentation(line);
         let line = line.trim_start();
         let is_item =
@@ -100,6 +119,7 @@ fn continued(value: &str, depth: usize, following: &[&str]) -> String {
         if !(is_open || is_item || own > depth || text.ends_with('\\')) {
             break;
         }
+
         if !line.starts_with("description") {
             text.extend(["\n", line]);
         }

@@ -16,7 +16,7 @@ use crate::deploy::reach::names::{paths, words};
 use crate::deploy::reach::outline::syntax_error::{Position, SyntaxError};
 use crate::repository::discovery::kind::{Kind, kind};
 use crate::repository::discovery::programs::Action;
-use crate::repository::discovery::{path, recipes};
+use crate::repository::discovery::{Recipe, path, recipes};
 
 /// The most bytes in the statements of a script. One that grows beyond them is read line by line.
 const MAX_SIZE: usize = 8 << 20;
@@ -124,6 +124,7 @@ impl Outline {
             Some(kind @ (Kind::Make | Kind::Just)) => outline.targets(kind, text),
             _ => outline.lines(text, &Scope::default()),
         }
+
         if outline.is_full() {
             outline = Self::default();
             outline.lines(text, &Scope::default());
@@ -166,40 +167,20 @@ impl Outline {
 
     /// Adds a Makefile or a justfile.
     fn targets(&mut self, kind: Kind, text: &str) {
+        // Each line is cleared once it belongs to a target. The others apply to all targets.
         let mut others: Vec<_> = text.lines().collect();
         let mut scopes = FxHashMap::default();
         for recipe in recipes(kind, text) {
-            let mut script = String::new();
-            let mut needs = recipe.needs.clone();
-            for (line, command) in &recipe.commands {
-                others
-                    .iter_mut()
-                    .skip(line - 1)
-                    .take(command.lines().count())
-                    .for_each(|it| *it = "");
-                script.extend([command.trim_start().trim_start_matches(['@', '-', '+']), "\n"]);
-                if command.contains("MAKE") {
-                    needs.extend([" ", command]);
+            for (first, command) in &recipe.commands {
+                for line in others.iter_mut().skip(first - 1).take(command.lines().count()) {
+                    *line = "";
                 }
             }
-            let mut scope = Scope::default();
-            // A pattern can stand for any target.
-            if !recipe.targets.contains(['%', '$']) {
-                let line = recipe.commands.first().map_or(usize::MAX, |(line, _)| *line);
-                scope = self.part(&recipe.targets, line, needs);
-            }
+
             let target = recipe.targets.split(' ').next().unwrap_or_default();
-            self.command(format!("{} > {}", recipe.needs, recipe.targets), Effect::Reads, &scope);
-            if kind == Kind::Make && target.len() < 256 {
-                script = script.replace("$@", target).replace("$$", "$");
-            }
-            self.run(&yaml::with_uniform_expressions(&script), &scope, |index| {
-                let commands = recipe.commands.iter();
-                let mut lines = commands.flat_map(|(first, it)| *first..first + it.lines().count());
-                Position::Line(lines.nth(index).unwrap_or(1))
-            });
-            scopes.insert(target.to_owned(), scope);
+            scopes.insert(target.to_owned(), self.recipe(kind, target, &recipe));
         }
+
         // The line of a target can set variables for it alone.
         for line in others.iter_mut().filter(|it| it.contains(':')) {
             if let Some((name, rest)) = line.split_once([':', ' '])
@@ -207,14 +188,45 @@ impl Outline {
                 && !rest.trim_start_matches([' ', ':', '?']).starts_with('=')
             {
                 // A dollar sign exports a parameter of just.
-                self.assignments(
-                    &rest.replace('$', if kind == Kind::Just { "" } else { "$" }),
-                    scope,
-                );
+                let sign = if kind == Kind::Just { "" } else { "$" };
+                self.assignments(&rest.replace('$', sign), scope);
                 *line = "";
             }
         }
+
         self.lines(&others.join("\n"), &Scope::default());
+    }
+
+    /// Adds the commands of a rule whose first target is `target`, and returns their scope.
+    fn recipe(&mut self, kind: Kind, target: &str, recipe: &Recipe) -> Scope {
+        let mut script = String::new();
+        let mut needs = recipe.needs.clone();
+        for (_, command) in &recipe.commands {
+            script.extend([command.trim_start().trim_start_matches(['@', '-', '+']), "\n"]);
+            if command.contains("MAKE") {
+                needs.extend([" ", command]);
+            }
+        }
+        if kind == Kind::Make && target.len() < 256 {
+            script = script.replace("$@", target).replace("$$", "$");
+        }
+
+        // A pattern can stand for any target.
+        let scope = if recipe.targets.contains(['%', '$']) {
+            Scope::default()
+        } else {
+            let line = recipe.commands.first().map_or(usize::MAX, |(line, _)| *line);
+            self.part(&recipe.targets, line, needs)
+        };
+
+        // The rule itself counts as a command that writes its targets from its prerequisites.
+        self.command(format!("{} > {}", recipe.needs, recipe.targets), Effect::Reads, &scope);
+        self.run(&yaml::with_uniform_expressions(&script), &scope, |index| {
+            let commands = recipe.commands.iter();
+            let mut lines = commands.flat_map(|(first, it)| *first..first + it.lines().count());
+            Position::Line(lines.nth(index).unwrap_or(1))
+        });
+        scope
     }
 
     /// Adds a job or a target, and returns its scope.
@@ -222,7 +234,9 @@ impl Outline {
         let name: Arc<str> = name.trim().into();
         for word in name.split_whitespace() {
             let indexes = self.part_names.entry(word.to_owned()).or_default();
-            indexes.extend((indexes.len() < MAX_RULES).then_some(self.parts.len()));
+            if indexes.len() < MAX_RULES {
+                indexes.push(self.parts.len());
+            }
         }
         self.parts.push(Part { name: Arc::clone(&name), line, needs });
         Scope { part: Some(name), ..Scope::default() }
@@ -238,23 +252,21 @@ impl Outline {
     fn command(&mut self, text: String, effect: Effect, scope: &Scope) {
         let is_message = text.starts_with("echo ") && !text.contains(['>', '|', '=', '(']);
         let paths = if is_message { Vec::new() } else { paths(&text) };
+
         let index = self.statements.len();
         for word in &paths {
             let indexes = self.commands.entry(path::name(word).to_owned()).or_default();
-            indexes.extend((indexes.last() != Some(&index)).then_some(index));
+            if indexes.last() != Some(&index) {
+                indexes.push(index);
+            }
         }
-        let targets =
-            [" > ", " -o ", " --output", " tee "].iter().filter_map(|it| text.rsplit_once(it));
-        let targets = targets.filter_map(|(_, target)| self::paths(target).into_iter().next());
-        let words: Vec<&str> = text.split(' ').collect();
-        let program = words.get(without_wrappers(&words).start).copied().unwrap_or_default();
-        let is_copy = matches!(Action::of(program), Action::Copies(_)) && !text.contains(':');
-        for target in targets.chain(if is_copy { paths.last().cloned() } else { None }) {
+        for target in written_paths(&text, &paths) {
             self.writers.entry(target).or_default().push(index);
         }
         if let Some(function) = &scope.function {
             self.values.entry(format!("{function}()")).or_default().push(index);
         }
+
         // Only values depend on their conditions. A step can be moved into one without changing its result.
         self.push(text, paths, effect, &Scope { conditions: 0, ..scope.clone() });
     }
@@ -265,4 +277,20 @@ impl Outline {
         let named = OnceLock::new();
         self.statements.push(Statement { scope, effect, text, paths, named });
     }
+}
+
+/// Returns the paths that a command is seen to write. `named` has all its paths.
+fn written_paths(command: &str, named: &[String]) -> Vec<String> {
+    let outputs =
+        [" > ", " -o ", " --output", " tee "].iter().filter_map(|it| command.rsplit_once(it));
+    let mut written: Vec<_> =
+        outputs.filter_map(|(_, target)| paths(target).into_iter().next()).collect();
+
+    let words: Vec<&str> = command.split(' ').collect();
+    let program = words.get(without_wrappers(&words).start).copied().unwrap_or_default();
+    let is_local_copy = matches!(Action::of(program), Action::Copies(_)) && !command.contains(':');
+    if is_local_copy {
+        written.extend(named.last().cloned());
+    }
+    written
 }

@@ -47,33 +47,11 @@ impl Outline {
     }
 
     fn block(&mut self, commands: &[Command], scope: &Scope) {
-        let redirected = |text: String| Scope {
-            redirections: text.chars().take(MAX_REDIRECTIONS).collect(),
-            ..scope.clone()
-        };
         for command in commands {
             match command {
                 Command::Simple(it) => self.stages(&[it], scope),
-                Command::Pipe(stages) => {
-                    let simple: Vec<_> = stages.iter().filter_map(simple).collect();
-                    self.stages(&simple, scope);
-                    let scope = redirected(format!(" | {}", written(&simple)));
-                    for block in stages.iter().filter(|it| !matches!(it, Command::Simple(_))) {
-                        self.block(from_ref(block), &scope);
-                    }
-                }
-                Command::If { arms, otherwise } => {
-                    let mut scope = scope.clone();
-                    for (head, body) in arms {
-                        let start = self.statements.len();
-                        self.block(head, &scope);
-                        scope = self.statements[start..]
-                            .iter()
-                            .fold(scope, |all, it| all.under(&it.text));
-                        self.block(body, &scope);
-                    }
-                    self.block(otherwise, &scope.under("else"));
-                }
+                Command::Pipe(stages) => self.pipe(stages, scope),
+                Command::If { arms, otherwise } => self.branches(arms, otherwise, scope),
                 Command::Case { word, arms } => {
                     let scope = scope.under(word);
                     for (patterns, body) in arms {
@@ -90,16 +68,44 @@ impl Outline {
                 }
                 Command::Group { body, .. } => self.block(body, scope),
                 Command::Function { name, body } => {
-                    self.block(
-                        body,
-                        &Scope { function: Some(name.as_str().into()), ..scope.clone() },
-                    );
+                    let function = Some(name.as_str().into());
+                    self.block(body, &Scope { function, ..scope.clone() });
                 }
                 Command::Redirected(inner, redirects) => {
-                    self.block(from_ref(inner), &redirected(redirections(redirects)));
+                    self.block(from_ref(inner), &redirected(scope, &redirections(redirects)));
                 }
             }
         }
+    }
+
+    /// Adds the simple stages of a pipeline as one statement, and then each block as if it were piped into them.
+    fn pipe(&mut self, stages: &[Command], scope: &Scope) {
+        let simple: Vec<_> = stages.iter().filter_map(simple).collect();
+        self.stages(&simple, scope);
+
+        let scope = redirected(scope, &format!(" | {}", written(&simple)));
+        for block in stages.iter().filter(|it| !matches!(it, Command::Simple(_))) {
+            self.block(from_ref(block), &scope);
+        }
+    }
+
+    /// Adds an `if`. Each body depends on its own condition and on all earlier ones.
+    fn branches(
+        &mut self,
+        arms: &[(Vec<Command>, Vec<Command>)],
+        otherwise: &[Command],
+        scope: &Scope,
+    ) {
+        let mut scope = scope.clone();
+        for (head, body) in arms {
+            let start = self.statements.len();
+            self.block(head, &scope);
+            for condition in &self.statements[start..] {
+                scope = scope.under(&condition.text);
+            }
+            self.block(body, &scope);
+        }
+        self.block(otherwise, &scope.under("else"));
     }
 
     /// Adds a pipeline, and the values and scripts among its words.
@@ -108,6 +114,7 @@ impl Outline {
         let mut own = Vec::new();
         let text = written(stages) + &scope.redirections;
         let is_exported = scope.is_exported || text.contains("GITHUB_ENV") && !text.contains('=');
+
         for stage in stages {
             let command = without_wrappers(&stage.words);
             // The arguments of `env` can be the output of a command.
@@ -119,13 +126,15 @@ impl Outline {
             };
             let words = &stage.words[start..];
             let program = words.first().map_or("", |it| path::name(unquoted(it)));
+
             if command.target != Target::Nothing {
-                effect =
-                    effect.max(effect_of(program, words.get(1..).unwrap_or_default(), is_exported));
+                let arguments = words.get(1..).unwrap_or_default();
+                effect = effect.max(effect_of(program, arguments, is_exported));
             }
             if command.target == Target::ScriptFile {
                 effect = effect.max(if is_exported { Effect::Provides } else { Effect::Unknown });
             }
+
             if program == "read" {
                 for name in words.iter().skip(1).take(16) {
                     self.value(name, format!("({text:.1024})"), scope);
@@ -133,6 +142,7 @@ impl Outline {
             }
             own.push(self.without_scripts(stage, program, scope));
         }
+
         self.command(written(&own.iter().collect::<Vec<_>>()) + &scope.redirections, effect, scope);
     }
 
@@ -142,20 +152,19 @@ impl Outline {
         let prints = only_reads(program, &[""]);
         let is_script =
             |it: &str| it.contains(' ') && (has_shell || !prints && it.contains("docker "));
+
         let mut rest = Simple::default();
         let mut previous = "";
         for word in &command.words {
             let text = unquoted(word);
-            let output = text
-                .strip_prefix(['$', '<'])
-                .and_then(|it| it.strip_prefix('(')?.strip_suffix(')'));
-            if let Some(script) = output
+            if let Some(script) = substituted_script(text)
                 && Action::of(program) == Action::Exports
             {
                 self.script(script, &Scope { is_exported: true, ..scope.clone() });
             } else if text != word && is_script(text) {
                 self.script(&text.replace("\\$", "$").replace("\\\"", "\""), scope);
             } else {
+                // A build argument is a variable of the image, and not of the deploy.
                 if previous != "--build-arg" && !word.starts_with("--build-arg") {
                     self.assignments(text, scope);
                 }
@@ -163,6 +172,7 @@ impl Outline {
             }
             previous = word;
         }
+
         for redirect in &command.redirects {
             if let Redirect::Here { text, .. } = redirect {
                 if has_shell && is_script(text) || text.contains("docker stack") {
@@ -177,6 +187,15 @@ impl Outline {
     }
 }
 
+fn redirected(scope: &Scope, redirections: &str) -> Scope {
+    Scope { redirections: redirections.chars().take(MAX_REDIRECTIONS).collect(), ..scope.clone() }
+}
+
+/// Returns the script in `$(…)` or `<(…)`.
+fn substituted_script(word: &str) -> Option<&str> {
+    word.strip_prefix(['$', '<'])?.strip_prefix('(')?.strip_suffix(')')
+}
+
 /// Whether a word names a program that takes a script as an argument or as its input.
 fn runs_script(word: &str) -> bool {
     word == "eval"
@@ -188,17 +207,16 @@ fn effect_of(program: &str, arguments: &[String], is_exported: bool) -> Effect {
     let is_unknown = arguments.first().is_some_and(|it| it != "install" && !it.ends_with('='))
         && Action::of(program) != Action::Exports
         && !only_reads(program, arguments);
+    if !is_unknown {
+        return if is_exported { Effect::Loads } else { Effect::Reads };
+    }
+
     let before_docker = arguments.windows(2).position(|it| it == ["docker", "stack"]);
     let is_wrapper =
         before_docker.is_some_and(|at| arguments[..at].concat().contains(char::is_alphabetic));
     let is_filter =
         matches!(Action::of(program), Action::Edits | Action::Renders | Action::SplitsWords);
-    match (is_unknown, is_exported) {
-        (true, _) if !is_filter && (is_exported || is_wrapper) => Effect::Provides,
-        (true, _) => Effect::Unknown,
-        (false, true) => Effect::Loads,
-        (false, false) => Effect::Reads,
-    }
+    if !is_filter && (is_exported || is_wrapper) { Effect::Provides } else { Effect::Unknown }
 }
 
 fn simple(command: &Command) -> Option<&Simple> {

@@ -31,7 +31,7 @@ impl Outline {
     pub(super) fn pipeline(&mut self, file: &str, text: &str) {
         let mut rest = text;
         let mut first_line = 1;
-        let all = Scope::default();
+
         // A pipeline of GitLab can have a header.
         for _ in 0..2 {
             self.document_start = text.len() - rest.len();
@@ -41,30 +41,34 @@ impl Outline {
             if !document.guessed.is_empty() {
                 break;
             }
-            if document.root.as_map().is_none() {
-                self.node(&document.root, "", &all, 0);
-            }
-            for entry in document.root.as_map().iter().flat_map(|it| &it.entries) {
-                let jobs = match (entry.key.text.as_str(), entry.node.as_map()) {
-                    ("jobs" | "tasks", Some(jobs)) => &jobs.entries[..],
-                    (key, Some(job)) if key != "runs" && is_running(job) => {
-                        std::slice::from_ref(entry)
-                    }
-                    (key, _) => {
-                        self.node(&entry.node, key, &all, 0);
-                        continue;
-                    }
-                };
-                for job in jobs {
-                    let line = first_line + sources.get(id).line_of(job.key.span.start());
-                    self.job(&job.key.text, &job.node, line);
-                }
-            }
+            self.document(&document.root, |offset| first_line + sources.get(id).line_of(offset));
+
             let Some(next) = document.second_document else { return };
             first_line += sources.get(id).line_of(next.start());
             rest = rest.get(next.start()..).unwrap_or_default();
         }
-        self.lines(rest, &all);
+
+        self.lines(rest, &Scope::default());
+    }
+
+    /// Adds the jobs of a YAML document, and the entries that apply to all. `line_at` takes a byte offset.
+    fn document(&mut self, root: &Node, line_at: impl Fn(usize) -> usize) {
+        let all = Scope::default();
+        let Some(map) = root.as_map() else { return self.node(root, "", &all, 0) };
+
+        for entry in &map.entries {
+            let jobs = match (entry.key.text.as_str(), entry.node.as_map()) {
+                ("jobs" | "tasks", Some(jobs)) => &jobs.entries[..],
+                (key, Some(job)) if key != "runs" && is_running(job) => std::slice::from_ref(entry),
+                (key, _) => {
+                    self.node(&entry.node, key, &all, 0);
+                    continue;
+                }
+            };
+            for job in jobs {
+                self.job(&job.key.text, &job.node, line_at(job.key.span.start()));
+            }
+        }
     }
 
     fn job(&mut self, name: &str, job: &Node, line: usize) {
@@ -72,6 +76,7 @@ impl Outline {
         let uses = |line: &&str| {
             ["needs.", "extends:", "task:", "deps:"].iter().any(|it| line.contains(it))
         };
+
         // A hidden job can be a template for any other, and a `dotenv` report reaches all later ones.
         let scope =
             if name.starts_with('.') || text.contains("reports:") && text.contains("dotenv:") {
@@ -86,13 +91,12 @@ impl Outline {
         if depth > MAX_DEPTH || self.is_full() || key == "name" || DESCRIBING.contains(&key) {
             return;
         }
+
         match &node.value {
             Value::Text(text) if matches!(key, "run" | "script" | "shell" | "cmds") => {
                 let start = self.document_start + node.span().start();
-                self.run(&with_uniform_expressions(text), scope, |line| Position::InString {
-                    start,
-                    line,
-                });
+                let locate = |line| Position::InString { start, line };
+                self.run(&with_uniform_expressions(text), scope, locate);
             }
             Value::Text(text) => self.script(&with_uniform_expressions(text), scope),
             Value::List(items) => items.iter().for_each(|it| self.node(it, key, scope, depth + 1)),
@@ -114,28 +118,33 @@ impl Outline {
     fn step(&mut self, node: &Node, key: &str, scope: &Scope) {
         let text = |key: &str| node.get(key).and_then(Node::as_text);
         if let Some(action) = text("uses").and_then(|it| it.split('@').next()) {
-            let inputs = node.get("with").filter(|it| it.get("script").is_none());
-            let inputs = inputs.map(|it| flat(it, 0)).unwrap_or_default();
-            if let Some(id) = text("id") {
-                self.value(&format!("steps.{id}"), format!("({inputs})"), scope);
-            }
-            let effect = if only_reads(action, &[""]) { Effect::Reads } else { Effect::Unknown };
-            let name = action.to_lowercase();
-            self.command(
-                format!("{name} {action} {action}/action.yml {action}/action.yaml {inputs}"),
-                effect,
-                scope,
-            );
-        } else if let Some(target) = text("dest").or(text("path")).filter(|_| key != "with") {
+            self.action(action, node, scope);
+        } else if key != "with"
+            && let Some(target) = text("dest").or(text("path"))
+        {
             let module = key.rsplit('.').next().unwrap_or(key);
             self.command(format!("{module} {} > {target}", flat(node, 0)), Effect::Reads, scope);
         } else if let Some(name) = text("register") {
             self.value(name, format!("({})", flat(node, 0)), scope);
-        } else if let Some((name, value)) =
-            text("name").or(text("key")).zip(node.get("value").or(node.get("default")))
+        } else if let Some(name) = text("name").or(text("key"))
+            && let Some(value) = node.get("value").or(node.get("default"))
         {
             self.value(name, flat(value, 0), scope);
         }
+    }
+
+    /// Adds a step as a command that names the files of its action. Its outputs depend on its inputs.
+    fn action(&mut self, action: &str, step: &Node, scope: &Scope) {
+        let inputs = step.get("with").filter(|it| it.get("script").is_none());
+        let inputs = inputs.map(|it| flat(it, 0)).unwrap_or_default();
+        if let Some(id) = step.get("id").and_then(Node::as_text) {
+            self.value(&format!("steps.{id}"), format!("({inputs})"), scope);
+        }
+
+        let effect = if only_reads(action, &[""]) { Effect::Reads } else { Effect::Unknown };
+        let name = action.to_lowercase();
+        let text = format!("{name} {action} {action}/action.yml {action}/action.yaml {inputs}");
+        self.command(text, effect, scope);
     }
 }
 
