@@ -15,6 +15,7 @@ use crate::deployers::Flags;
 /// Adapts the specs, and adds the facts that they have no fields for.
 pub(super) fn adapt(specs: &mut Specs, facts: &mut SpecFacts, stack: &Stack, context: &Context) {
     images::apply(stack, specs, facts);
+
     let Some(running) = context.running() else { return };
     if context.is_export {
         // A stack file cannot express all that a service can have, such as the order of its variables.
@@ -25,10 +26,12 @@ pub(super) fn adapt(specs: &mut Specs, facts: &mut SpecFacts, stack: &Stack, con
         }
         return;
     }
+
     context.method.keep_additions(specs, stack, running, context.request.stack_name);
     if !context.flags.resolves_all_images() {
         keep_images(specs, running);
     }
+
     // An unknown switch must not invent a restart.
     if context.flags.resolve_image.is_some() || !context.method.tool().has_switches() {
         resolve_images(specs, stack, context.flags, running, facts);
@@ -58,11 +61,13 @@ fn resolve_images(
     for service in &stack.services {
         let Some(spec) = specs.services.get_mut(&service.name.value) else { continue };
         let Some(old) = running.services.get(&spec.name) else { continue };
+
         let is_changed = old.spec.labels.get(IMAGE_LABEL) != spec.labels.get(IMAGE_LABEL);
         if !flags.resolves(is_changed) {
             spec.task_template.placement.iter_mut().for_each(|it| it.platforms.clear());
             continue;
         }
+
         let (Some(found), Some(image)) = (stack.images.facts(service), &service.reference) else {
             continue;
         };
@@ -70,6 +75,7 @@ fn resolve_images(
         if old.id.is_empty() || image.digest.is_some() {
             continue;
         }
+
         let with_login = stack.images.deploy.with_registry_auth;
         if let Some(digest) = readable_digest(found, with_login) {
             spec.task_template.container_spec.image = format!("{}@{digest}", with_tag(image));
@@ -83,7 +89,7 @@ fn resolve_images(
 fn readable_digest(image: &ImageFacts, with_login: Option<bool>) -> Option<&String> {
     let is_readable =
         matches!((image.access, with_login), (Access::Readable, _) | (Access::Private, Some(true)));
-    image.digest.as_ref().filter(|_| is_readable)
+    if is_readable { image.digest.as_ref() } else { None }
 }
 
 /// Whether the lookup of the deploy certainly fails. An image that `is_built` is pushed before.

@@ -16,10 +16,11 @@ const MAX_EFFECTS: usize = 8;
 
 /// Joins the conflicts that the ports of one range have with one stack into that of the first port.
 pub(super) fn join_port_ranges(findings: &mut Vec<Finding>) {
-    let is_of_port = |it: &mut Finding| {
-        [id::PORT_CONFLICT, id::PORT_HELD_BY_ANOTHER_SERVICE].contains(&it.rule)
-            && it.origin != Origin::Change
+    let is_of_port = |finding: &mut Finding| {
+        [id::PORT_CONFLICT, id::PORT_HELD_BY_ANOTHER_SERVICE].contains(&finding.rule)
+            && finding.origin != Origin::Change
     };
+
     let mut ranges: IndexMap<_, Vec<Finding>> = IndexMap::new();
     for finding in findings.extract_if(.., is_of_port) {
         let stacks = match finding.conflict() {
@@ -50,13 +51,16 @@ pub(super) fn join_removals(findings: &mut Vec<Finding>) {
     for it in findings.extract_if(.., |it| it.removed_service.is_some() && it.unlisted.is_none()) {
         groups.entry(it.removed_service.clone()).or_default().push(it);
     }
+
     for mut group in groups.into_values() {
         group.sort_by_key(|it| Reverse((it.severity, it.harm())));
         let mut worst = group.remove(0);
-        let effects = group.iter().take(MAX_EFFECTS).map(|it| it.message.clone());
-        let rest =
-            (group.len() > MAX_EFFECTS).then(|| format!("{} more", group.len() - MAX_EFFECTS));
-        effects.chain(rest).for_each(|it| worst.add_effect(it));
+        for other in group.iter().take(MAX_EFFECTS) {
+            worst.add_effect(other.message.clone());
+        }
+        if group.len() > MAX_EFFECTS {
+            worst.add_effect(format!("{} more", group.len() - MAX_EFFECTS));
+        }
         findings.push(worst);
     }
 }
@@ -74,15 +78,18 @@ pub(crate) fn join_routes(
     if open.is_empty() {
         return;
     }
+
     for finding in findings.iter_mut().filter(|it| is_cause(it) && it.outages.is_empty()) {
         finding.explain(stack, &mut open);
     }
+
     findings.retain(|finding| {
         let is_of_loss = [id::ROUTE_REMOVED, id::ROUTE_LOSES_PROTECTION].contains(&finding.rule);
-        let is_about = |it: &RouteChange| {
-            it.key_in(stack) == finding.service.as_deref()
-                && (it.change == RouteEvent::Goes) == (finding.rule == id::ROUTE_REMOVED)
+        let is_about = |route: &RouteChange| {
+            route.key_in(stack) == finding.service.as_deref()
+                && (route.change == RouteEvent::Goes) == (finding.rule == id::ROUTE_REMOVED)
         };
+
         // The settings can make a loss an error, which its cause may not be.
         !is_of_loss
             || finding.severity == Severity::Error

@@ -38,6 +38,7 @@ impl<'a> Uncertainty<'a> {
             .filter(|it| stack.is_unknown(it.place.span) || stack.unknown.variables && is_open(it))
             .collect();
         uses.sort_by_key(|it| it.place.span);
+
         let mut problems = FxHashMap::default();
         for problem in &stack.problems {
             // The tool that merges the files may be Compose, which understands more keys.
@@ -45,10 +46,12 @@ impl<'a> Uncertainty<'a> {
                 && !rules::is_compose_only(problem);
             *problems.entry(problem.span).or_default() |= is_of_file;
         }
+
         let mut typos = FxHashSet::default();
         if stack.unknown.may_be_repaired() {
             typos.extend(stack.problems.iter().filter(|it| rules::is_typo(it)).map(|it| it.span));
         }
+
         Self { stack, sources, uses, problems, typos }
     }
 
@@ -58,6 +61,7 @@ impl<'a> Uncertainty<'a> {
             let assumption = self.about_role(finding).or_else(|| self.about_steps(finding));
             finding.assumptions.extend(assumption);
         }
+
         let unknown = &self.stack.unknown;
         if self.stack.given.is_empty() && !unknown.variables && unknown.partial.is_none() {
             return;
@@ -65,10 +69,12 @@ impl<'a> Uncertainty<'a> {
 
         for finding in findings {
             let Some(rule) = rules::find(finding.rule).map(|it| it.rule) else {
-                let is_unknown = self.stack.is_unknown(finding.span);
-                finding.assumptions.extend(is_unknown.then_some(Assumption::StandIn));
+                if self.stack.is_unknown(finding.span) {
+                    finding.assumptions.push(Assumption::StandIn);
+                }
                 continue;
             };
+
             let assumption = self.assumption(rule, finding.span, finding.severity);
             finding.assumptions.extend(assumption);
             if !self.is_fix_right(rule, finding) {
@@ -86,6 +92,7 @@ impl<'a> Uncertainty<'a> {
                 .needs_left_out_stack(stacks.iter())
                 .then_some(Assumption::LeftOutStack);
         }
+
         (self.stack.surroundings.nodes.are_for_development()
             && rules::traits(finding.rule).needs_visitors)
             .then_some(Assumption::Reachable)
@@ -139,12 +146,14 @@ impl<'a> Uncertainty<'a> {
                 && directive.lines.start <= source.line_of(span.end())
                 && source.line_of(span.start()) < directive.lines.end
         };
+
         let names = |rule: &str| directive.names.iter().any(|it| it.id == rule);
         let is_covered = |name: &str| stack.service(name).is_some_and(|it| covers(&it.place.span));
         let is_in_covered_service = |it: &VariableUse| match it.path.as_slice() {
             [section, name, key, ..] => section == "services" && key != "image" && is_covered(name),
             _ => false,
         };
+
         stack.unknown.partial.is_some()
             || stack.given.iter().any(covers)
             || stack.unknown_uses().any(is_in_covered_service)
@@ -157,14 +166,19 @@ impl<'a> Uncertainty<'a> {
         if rules::is_about_written_text(rule) {
             return None;
         }
-        self.default_at(span).or_else(|| {
-            let partial =
-                self.stack.unknown.partial.as_ref().filter(|_| !self.is_fault_of_file(span))?;
-            // Without a deploy command, the other file may just as well be a stack of its own, so warnings stay.
-            let is_unseen = level == Severity::Error && !self.is_forgotten_network(span)
-                || !matches!(partial, Partial::SuppliedBy(_));
-            Some(Assumption::WholeStack { reason: partial.reason().clone(), is_unseen })
-        })
+        if let Some(default) = self.default_at(span) {
+            return Some(default);
+        }
+
+        let partial = self.stack.unknown.partial.as_ref()?;
+        if self.is_fault_of_file(span) {
+            return None;
+        }
+
+        // Without a deploy command, the other file may just as well be a stack of its own, so warnings stay.
+        let is_unseen = level == Severity::Error && !self.is_forgotten_network(span)
+            || !matches!(partial, Partial::SuppliedBy(_));
+        Some(Assumption::WholeStack { reason: partial.reason().clone(), is_unseen })
     }
 
     /// Whether the stack lacks the network at this span although it declares others, which suggests a slip.
@@ -176,7 +190,10 @@ impl<'a> Uncertainty<'a> {
     }
 
     fn default_at(&self, span: Span) -> Option<Assumption> {
-        let variable = self.uses_at(span).find(|_| !self.stack.is_unknown(span))?;
+        let variable = self.uses_at(span).next()?;
+        if self.stack.is_unknown(span) {
+            return None;
+        }
         Some(Assumption::Default { name: variable.name.clone(), is_from_file: variable.is_set })
     }
 
@@ -205,6 +222,7 @@ impl<'a> Uncertainty<'a> {
     fn is_fix_right(&self, rule: &Rule, finding: &Diagnostic) -> bool {
         let Some(fix) = &finding.fix else { return true };
         let unknown = &self.stack.unknown;
+
         // Another file may use what this one does not, and all files must have the same version.
         let is_of_unused = rule.group == Group::References && rule.is_of_absence;
         if is_of_unused || fix.edits.iter().any(|it| self.has_version(it.span)) {
@@ -213,6 +231,7 @@ impl<'a> Uncertainty<'a> {
         if rules::is_about_written_text(rule) {
             return true;
         }
+
         let edits_variable = fix.edits.iter().any(|it| {
             self.uses_at(it.span).next().is_some() || self.stack.unknown_values.touches(it.span)
         });

@@ -14,10 +14,11 @@ use crate::analysis::prepare::Context;
 /// Returns the names of the services that are gone when Docker starts to create and update those of `specs`.
 pub(super) fn removed_services(specs: &Specs, context: &Context) -> BTreeSet<String> {
     let clearance = Clearance::of(context);
-    let (Some(cluster), Clearance::Prune | Clearance::All) = (context.request.cluster, clearance)
-    else {
+    let Some(cluster) = context.request.cluster else { return BTreeSet::new() };
+    if clearance == Clearance::Nothing {
         return BTreeSet::new();
-    };
+    }
+
     clearance.removed(services_of(context.request.stack_name, cluster), specs)
 }
 
@@ -52,8 +53,9 @@ impl Clearance {
 /// Returns the services of a stack. An inventory has no labels, so they are matched by name.
 fn services_of<'a>(stack: &'a str, cluster: &'a Cluster) -> Vec<&'a str> {
     if let Some(running) = &cluster.running {
-        return running.services_of(stack).map(|it| it.0).collect();
+        return running.services_of(stack).map(|(name, _)| name).collect();
     }
+
     let prefix = format!("{stack}_");
     let own = cluster.services.iter().flatten().filter(|service| {
         let label = service.spec.labels.get(NAMESPACE_LABEL);
@@ -76,12 +78,14 @@ pub(crate) fn without<'a>(
     jobs: &BTreeSet<String>,
 ) -> Cow<'a, Cluster> {
     let mut cluster = Cow::Borrowed(cluster);
+
     let is_finished = |it: &Task| it.state > TaskState::Running && jobs.contains(&it.service.value);
     if cluster.tasks.iter().flatten().any(is_finished)
         && let Some(tasks) = &mut cluster.to_mut().tasks
     {
         tasks.retain(|it| !is_finished(it));
     }
+
     if !removed.is_empty() {
         let Cluster { services, tasks, running, .. } = cluster.to_mut();
         if let Some(services) = services {

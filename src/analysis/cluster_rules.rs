@@ -4,11 +4,14 @@ use std::borrow::Cow;
 use std::sync::OnceLock;
 
 use rustc_hash::FxHashSet;
+use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::plan::AddressUsage;
 use swarm_plan_core::plan::diff::{Diff, Object};
 use swarm_plan_core::plan::{Plan, Policy, Survive};
 use swarm_plan_core::scheduler::{self, Fate, Options, OrderMatters, Schedule};
 use swarm_plan_core::source::Sources;
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::swarm::spec::Specs;
 
 use crate::analysis::judge::Observer;
 use crate::analysis::problems::lacks_file_object;
@@ -36,103 +39,173 @@ pub(super) fn run(
     scope: Scope,
     found: &mut Collected,
 ) {
-    let Prepared { stack, specs: all, context, calls, .. } = prepared;
+    let Prepared { stack, specs, context, .. } = prepared;
     let Some(cluster) = prepared.swarm.as_deref() else { return };
-    let networks = scheduler::network_drivers(all, cluster);
-    let problems = stack.problems.iter().chain(&stack.incomplete);
-    let refused =
-        problems.filter(|it| (it.refusal.is_some() && !lacks_file_object(it)) || it.lacks_variable);
-    let refused: FxHashSet<&str> = refused.filter_map(|it| it.service.as_deref()).collect();
-    let is_left_out = |name: &str| refused.contains(name) || unparsed.affects_service(name);
-    let mut schedulable = Cow::Borrowed(all);
-    if all.services.keys().any(|it| is_left_out(it)) {
-        schedulable.to_mut().services.retain(|name, _| !is_left_out(name));
-    }
-    let levels = context.request.levels;
-    let configured = levels.policy();
-    let policy = Policy {
-        survive: configured.survive.iter().filter_map(|it| Survive::read(it, cluster)).collect(),
-        min_available: configured.min_available.clone(),
-    };
+    let runner = Runner { prepared, sources, scope, unparsed, refused: refused_services(stack) };
+
     let in_swarm = prepared.in_swarm(sources);
     let deployment = Deployment {
         cluster,
         stack,
         name: context.request.stack_name,
-        specs: schedulable.as_ref(),
-        all,
-        networks: &networks,
-        policy: &policy,
+        specs: &runner.schedulable_specs(),
+        all: specs,
+        networks: &scheduler::network_drivers(specs, cluster),
+        policy: &runner.policy(cluster),
         schedule: in_swarm.map(|it| it.simulation().schedule()),
         diff: None,
     };
-    let run = |selected: &mut dyn Iterator<Item = &'static Rule>,
-               deployment: Deployment,
-               view: Option<&View>,
-               found: &mut Collected| {
-        for rule in selected.filter(|it| scope.includes(it) && !levels.is_off(it)) {
-            let view = view.map(|it| it as &dyn Simulated);
-            rule.run_on_with(&deployment, view, calls, sources, levels.options(rule.id), found);
-        }
-    };
-    let view =
-        in_swarm.map(|in_swarm| View::new(in_swarm, in_swarm.certain_simulation(), deployment));
-    let before = found.listed.len();
-    run(&mut rules::about(Subjects::CLUSTER), deployment, view.as_ref(), found);
-    let is_half_read = context.is_inventory_half_read;
-    for finding in found.listed.iter_mut().skip(before).filter(|_| is_half_read) {
-        finding.assumptions.push(Assumption::Likely);
-        finding.note("This rests on the part of the inventory that was understood.");
-    }
+    let view = in_swarm.map(|it| View::new(it, it.certain_simulation(), deployment));
+
+    runner.check_placement(deployment, view.as_ref(), found);
+
     // An error elsewhere in the file must not hide what the rest of it changes.
-    let of_rest = diff.is_none().then(|| prepared.compare()).flatten().map(|mut diff| {
+    let of_rest = if diff.is_none() { runner.diff_of_rest() } else { None };
+    if let Some(diff) = diff.or(of_rest.as_ref()) {
+        found.change = Some(change_facts(diff, stack, observer).into());
+        let deployment = Deployment { diff: Some(diff), ..deployment };
+        runner.run(rules::about(Subjects::CHANGES), deployment, view.as_ref(), found);
+    }
+
+    if let Some(in_swarm) = in_swarm {
+        drop_passing_waits(in_swarm, in_swarm.simulation(), found);
+        runner.check_as_last(in_swarm, deployment, found);
+    }
+}
+
+/// Returns the keys of the services that Docker refuses, or that lack a variable.
+fn refused_services(stack: &Stack) -> FxHashSet<&str> {
+    let problems = stack.problems.iter().chain(&stack.incomplete);
+    let refusals =
+        problems.filter(|it| (it.refusal.is_some() && !lacks_file_object(it)) || it.lacks_variable);
+    refusals.filter_map(|it| it.service.as_deref()).collect()
+}
+
+/// Returns what the deploy changes beyond its specs. Without an observer, only its routes are known.
+fn change_facts(diff: &Diff, stack: &Stack, observer: Option<Observer>) -> ChangeFacts {
+    if let Some(observe) = observer {
+        return observe(diff);
+    }
+
+    let routes = route_change::of_deploy(diff, &stack.surroundings.routing, None, stack);
+    ChangeFacts { routes, ..ChangeFacts::default() }
+}
+
+/// Runs rules on one deploy, without its faulty services.
+struct Runner<'a> {
+    prepared: &'a Prepared<'a>,
+    sources: &'a Sources,
+    scope: Scope,
+    unparsed: &'a UnparsedLines<'a>,
+    refused: FxHashSet<&'a str>,
+}
+
+impl Runner<'_> {
+    fn is_left_out(&self, service: &str) -> bool {
+        self.refused.contains(service) || self.unparsed.affects_service(service)
+    }
+
+    fn schedulable_specs(&self) -> Cow<'_, Specs> {
+        let mut specs = Cow::Borrowed(&self.prepared.specs);
+        if specs.services.keys().any(|it| self.is_left_out(it)) {
+            specs.to_mut().services.retain(|name, _| !self.is_left_out(name));
+        }
+        specs
+    }
+
+    /// Returns the failures that the settings want the stack to survive on these nodes.
+    fn policy(&self, cluster: &Cluster) -> Policy {
+        let configured = self.prepared.context.request.levels.policy();
+        let survive = configured.survive.iter().filter_map(|it| Survive::read(it, cluster));
+        Policy { survive: survive.collect(), min_available: configured.min_available.clone() }
+    }
+
+    /// Runs those of the `selected` rules that are needed and turned on.
+    fn run(
+        &self,
+        selected: impl Iterator<Item = &'static Rule>,
+        deployment: Deployment,
+        view: Option<&View>,
+        found: &mut Collected,
+    ) {
+        let Prepared { context, calls, .. } = self.prepared;
+        let levels = context.request.levels;
+        let view = view.map(|it| it as &dyn Simulated);
+
+        for rule in selected.filter(|it| self.scope.includes(it) && !levels.is_off(it)) {
+            let options = levels.options(rule.id);
+            rule.run_on_with(&deployment, view, calls, self.sources, options, found);
+        }
+    }
+
+    fn check_placement(&self, deployment: Deployment, view: Option<&View>, found: &mut Collected) {
+        let before = found.listed.len();
+        self.run(rules::about(Subjects::CLUSTER), deployment, view, found);
+
+        if self.prepared.context.is_inventory_half_read {
+            for finding in found.listed.iter_mut().skip(before) {
+                finding.assumptions.push(Assumption::Likely);
+                finding.note("This rests on the part of the inventory that was understood.");
+            }
+        }
+    }
+
+    /// Compares the services that have no error with what runs.
+    fn diff_of_rest(&self) -> Option<Diff<'_>> {
+        let Prepared { stack, context, .. } = self.prepared;
+        let mut diff = self.prepared.compare()?;
+
+        // A service that could not be read has not been removed from the file.
         let prefix = format!("{}_", context.request.stack_name);
         diff.left.retain(|left| {
             let key = left.name.strip_prefix(&prefix).unwrap_or(&left.name);
-            stack.service(key).is_none() && !unparsed.might_mention(key)
+            stack.service(key).is_none() && !self.unparsed.might_mention(key)
         });
+
         for step in &mut diff.steps {
-            step.changes.retain(|it| {
-                it.object != Object::Service || !it.key.as_deref().is_some_and(is_left_out)
+            step.changes.retain(|change| {
+                change.object != Object::Service
+                    || !change.key.as_deref().is_some_and(|it| self.is_left_out(it))
             });
         }
-        diff
-    });
-    if let Some(diff) = diff.or(of_rest.as_ref()) {
-        let of_deploy = || ChangeFacts {
-            routes: route_change::of_deploy(diff, &stack.surroundings.routing, None, stack),
-            ..ChangeFacts::default()
-        };
-        found.change = Some(observer.map_or_else(of_deploy, |it| it(diff)).into());
-        let deployment = Deployment { diff: Some(diff), ..deployment };
-        run(&mut rules::about(Subjects::CHANGES), deployment, view.as_ref(), found);
+        Some(diff)
     }
-    let Some(in_swarm) = in_swarm else { return };
-    drop_passing_waits(in_swarm, in_swarm.simulation(), found);
 
-    let has_pending = found.listed.iter().any(is_of_pending);
-    let Some((last, is_certain)) =
-        (!has_pending && !is_half_read).then(|| in_swarm.deployed_last()).flatten()
-    else {
-        return;
-    };
-    let mut more = Collected::for_swarm(prepared.context.swarm);
-    let deployment = Deployment { schedule: Some(last.schedule()), ..deployment };
-    let mut capacity_rules =
-        rules::about(Subjects::CLUSTER).filter(|it| rules::traits(it.id).depends_on_capacity);
-    run(&mut capacity_rules, deployment, Some(&View::new(in_swarm, &last, deployment)), &mut more);
-    drop_passing_waits(in_swarm, &last, &mut more);
-    more.listed
-        .retain(|new| found.listed.iter().all(|it| (it.rule, it.span) != (new.rule, new.span)));
-    for finding in &mut more.listed {
-        if is_certain {
-            finding
-                .note("The stacks do not fit together, and nothing shows which is deployed first.");
-        } else {
-            finding.assumptions.push(Assumption::WeakStack);
+    /// Adds the findings about capacity that the stack gets only if it is deployed after the others of its swarm.
+    fn check_as_last(
+        &self,
+        in_swarm: &StackInSwarm,
+        deployment: Deployment,
+        found: &mut Collected,
+    ) {
+        let context = &self.prepared.context;
+        if context.is_inventory_half_read || found.listed.iter().any(is_of_pending) {
+            return;
         }
+        let Some((last, is_certain)) = in_swarm.deployed_last() else { return };
+
+        let deployment = Deployment { schedule: Some(last.schedule()), ..deployment };
+        let view = View::new(in_swarm, &last, deployment);
+        let capacity_rules =
+            rules::about(Subjects::CLUSTER).filter(|it| rules::traits(it.id).depends_on_capacity);
+        let mut more = Collected::for_swarm(context.swarm);
+        self.run(capacity_rules, deployment, Some(&view), &mut more);
+
+        drop_passing_waits(in_swarm, &last, &mut more);
+        more.listed
+            .retain(|new| found.listed.iter().all(|it| (it.rule, it.span) != (new.rule, new.span)));
+
+        for finding in &mut more.listed {
+            if is_certain {
+                finding.note(
+                    "The stacks do not fit together, and nothing shows which is deployed first.",
+                );
+            } else {
+                finding.assumptions.push(Assumption::WeakStack);
+            }
+        }
+        found.listed.extend(more.into_vec());
     }
-    found.listed.extend(more.into_vec());
 }
 
 fn is_of_pending(finding: &Finding) -> bool {
@@ -144,11 +217,14 @@ fn drop_passing_waits(in_swarm: &StackInSwarm, simulation: &Simulation, found: &
     if simulation.cluster().tasks.is_none() || !found.listed.iter().any(is_of_pending) {
         return;
     }
+
     let plan = simulation.brief_plan();
     let placed = plan.services.iter().filter(|it| it.missing() == 0);
     let placed: FxHashSet<&str> = placed.map(|it| it.name).collect();
-    let is_placed = |it: &Finding| {
-        let spec = it.service.as_ref().and_then(|it| in_swarm.member().specs.services.get(it));
+
+    let is_placed = |finding: &Finding| {
+        let spec =
+            finding.service.as_ref().and_then(|key| in_swarm.member().specs.services.get(key));
         spec.is_some_and(|it| placed.contains(it.name.as_str()))
     };
     found.listed.retain(|it| !is_of_pending(it) || !is_placed(it));
@@ -193,6 +269,7 @@ impl Simulated for View<'_> {
         if scheduled.flat_map(|it| &it.tasks).all(|it| it.fate == Fate::Kept) {
             return None;
         }
+
         let cluster = self.simulation.cluster();
         let services: Vec<_> = specs.services.values().collect();
         scheduler::order_matters(
@@ -226,10 +303,12 @@ impl Rule {
             };
             StackInSwarm::of(member, cluster, None, false)
         });
+
         let view = in_swarm
             .as_ref()
             .map(|in_swarm| View::new(in_swarm, in_swarm.certain_simulation(), *deployment));
         let view = view.as_ref().map(|it| it as &dyn Simulated);
+
         Collected::fill(out, |out| {
             self.run_on_with(deployment, view, &OnceLock::new(), sources, options, out);
         });

@@ -44,9 +44,11 @@ pub(super) fn run_on_assumed(
     if levels.engine.is_none() || context.inventory().known().is_some() {
         return;
     }
+
     let nodes = assume([(stack, context.node_signs)].into_iter());
     let (swarm, _) = cluster::inventory::read(SourceId::default(), &nodes.inventory());
     let swarm = on_all_nodes(Cow::Owned(swarm), levels.engine);
+
     let deployment = Deployment {
         cluster: &swarm,
         stack,
@@ -58,6 +60,7 @@ pub(super) fn run_on_assumed(
         schedule: None,
         diff: None,
     };
+
     for rule in
         rules::ABOUT_ENGINES.into_iter().filter(|it| scope.includes(it) && !levels.is_off(it))
     {

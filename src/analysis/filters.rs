@@ -27,6 +27,7 @@ pub(super) fn limit_syntax_errors(findings: &mut Vec<Finding>, stack: &Stack) {
             }
         }
     }
+
     for (first, count) in stack.files.iter().filter_map(|it| it.document.more_errors) {
         let mut more =
             Finding::new(Diagnostic::new(rules::id::YAML_SYNTAX, Severity::Error, first, ""));
@@ -41,6 +42,7 @@ pub(super) fn explain_merges(findings: &mut Vec<Finding>, stack: &Stack, sources
         let is_of_syntax =
             |it: &Finding| it.span.source == source && it.rule == rules::id::YAML_SYNTAX;
         let Some(span) = super::conflicts::first_marker(source, sources) else { continue };
+
         if findings.iter().any(is_of_syntax) {
             findings.retain(|it| it.span.source != source);
             let message = "the file has a conflict of an unfinished merge";
@@ -55,25 +57,29 @@ pub(super) fn explain_merges(findings: &mut Vec<Finding>, stack: &Stack, sources
 
 /// Points out invisible characters that make Docker refuse a stack or make an inventory invalid.
 pub(super) fn explain_invisible(findings: &mut [Finding], sources: &Sources) {
-    for finding in findings
-        .iter_mut()
-        .filter(|it| it.unlisted.is_none() && !sources.get(it.span.source).is_ascii())
-    {
-        let is_about_spelling =
-            rules::find(finding.rule).is_some_and(|entry| match entry.rule.group {
-                Group::Yaml | Group::Compose | Group::References | Group::Swarm => {
-                    finding.is_certain
-                }
-                group => group == Group::Inventory,
-            });
-        if is_about_spelling {
-            let cause = invisible::explain(finding, sources);
-            // The parser's guess, such as a missing space, is about text that looks right.
-            if let Some(cause) = cause.filter(|_| finding.rule == rules::id::YAML_SYNTAX) {
-                finding.message = format!("YAML does not allow {cause} here");
-            }
+    for finding in findings {
+        if finding.unlisted.is_some()
+            || sources.get(finding.span.source).is_ascii()
+            || !is_about_spelling(finding)
+        {
+            continue;
+        }
+
+        let cause = invisible::explain(finding, sources);
+        // The parser's guess, such as a missing space, is about text that looks right.
+        if finding.rule == rules::id::YAML_SYNTAX
+            && let Some(cause) = cause
+        {
+            finding.message = format!("YAML does not allow {cause} here");
         }
     }
+}
+
+fn is_about_spelling(finding: &Finding) -> bool {
+    rules::find(finding.rule).is_some_and(|entry| match entry.rule.group {
+        Group::Yaml | Group::Compose | Group::References | Group::Swarm => finding.is_certain,
+        group => group == Group::Inventory,
+    })
 }
 
 /// Drops a finding if a rule that covers it reports the same span with at least the same severity.
@@ -81,6 +87,7 @@ pub(super) fn drop_covered(findings: &mut Vec<Finding>) {
     let is_first = |it: &&Finding| rules::COVERED.iter().any(|(first, _)| *first == it.rule);
     let first = findings.iter().filter(is_first);
     let reported: FxHashMap<_, _> = first.map(|it| ((it.rule, it.span), it.severity)).collect();
+
     findings.retain(|finding| {
         let mut covering = rules::COVERED.iter().filter(|(_, second)| *second == finding.rule);
         !covering.any(|(first, _)| {

@@ -46,24 +46,9 @@ impl<'a> Inventory<'a> {
     /// Returns the facts about a stack's nodes that rules need.
     pub(super) fn nodes_of(self, stack: &Stack) -> Nodes {
         match self {
-            Self::Live(cluster) | Self::Given(cluster) => {
-                let constrained = stack.services.iter().filter(|it| !it.constraints().is_empty());
-                let eligible: Vec<_> =
-                    constrained.map(|it| (&it.name.value, rules::eligible(it, cluster))).collect();
-                let on_workers = eligible.iter().filter(|(_, nodes)| {
-                    !nodes.is_empty() && nodes.iter().all(|it| it.role.value != Role::Manager)
-                });
-                Nodes::Known {
-                    count: (0..cluster.nodes.len())
-                        .filter(|it| cluster.living_twin(*it).is_none())
-                        .count(),
-                    has_workers: cluster.nodes.iter().any(|it| it.role.value != Role::Manager),
-                    eligible: eligible.iter().map(|it| (it.0.clone(), it.1.len())).collect(),
-                    on_workers: on_workers.map(|it| it.0.clone()).collect(),
-                }
-            }
+            Self::Live(cluster) | Self::Given(cluster) => known_nodes(stack, cluster),
             Self::Assumed(signs) => Nodes::Assumed(NodeSigns {
-                has_second_node: has_second_node((stack, signs)),
+                has_second_node: has_second_node(stack, signs),
                 is_sign_elsewhere: signs.has_second_node && !shows_second_node(stack),
                 is_complete: signs.is_complete || signs.is_for_development,
                 may_hide_sign: stack.services.iter().any(|it| has_unknown(it.constraints())),
@@ -73,8 +58,25 @@ impl<'a> Inventory<'a> {
     }
 }
 
+/// Counts the nodes of the swarm, and those that each constrained service can run on.
+fn known_nodes(stack: &Stack, cluster: &Cluster) -> Nodes {
+    let constrained = stack.services.iter().filter(|it| !it.constraints().is_empty());
+    let eligible: Vec<_> =
+        constrained.map(|it| (&it.name.value, rules::eligible(it, cluster))).collect();
+    let on_workers = eligible.iter().filter(|(_, nodes)| {
+        !nodes.is_empty() && nodes.iter().all(|it| it.role.value != Role::Manager)
+    });
+
+    Nodes::Known {
+        count: (0..cluster.nodes.len()).filter(|it| cluster.living_twin(*it).is_none()).count(),
+        has_workers: cluster.nodes.iter().any(|it| it.role.value != Role::Manager),
+        eligible: eligible.iter().map(|(name, nodes)| ((*name).clone(), nodes.len())).collect(),
+        on_workers: on_workers.map(|(name, _)| (*name).clone()).collect(),
+    }
+}
+
 /// Whether a stack or the signs of its repository show a second node.
-fn has_second_node((stack, signs): (&Stack, NodeSigns)) -> bool {
+fn has_second_node(stack: &Stack, signs: NodeSigns) -> bool {
     !signs.is_for_development && (signs.has_second_node || shows_second_node(stack))
 }
 
@@ -96,10 +98,13 @@ pub(crate) fn keep_on_managers(stack: &Stack, specs: &mut Specs) {
 pub(crate) fn assume<'a>(
     stacks: impl Iterator<Item = (&'a Stack, NodeSigns)> + Clone,
 ) -> AssumedNodes {
-    let mut nodes = AssumedNodes::new(stacks.clone().any(has_second_node));
-    let mut services: Vec<_> = stacks.flat_map(|it| &it.0.services).collect();
+    let mut nodes =
+        AssumedNodes::new(stacks.clone().any(|(stack, signs)| has_second_node(stack, signs)));
+
+    let mut services: Vec<_> = stacks.flat_map(|(stack, _)| &stack.services).collect();
     // The services that need a manager, and those with the most constraints, have the fewest choices.
     services.sort_by_cached_key(|it| Reverse((rules::needs_manager(it), it.constraints().len())));
+
     for it in services {
         if rules::needs_manager(it) {
             nodes.add_on_manager(it);

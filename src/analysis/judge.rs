@@ -1,10 +1,7 @@
 //! Judges a prepared deploy: compares it with what runs, runs the rules, and places its tasks.
 
-use std::collections::BTreeMap;
-
 use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::cluster::running::Running;
-use swarm_plan_core::image::repository;
 use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::plan::{Assumptions, Plan};
 use swarm_plan_core::source::{Sources, Span};
@@ -14,23 +11,21 @@ use crate::analysis::certainty::Uncertainty;
 use crate::analysis::filters::{
     drop_covered, explain_invisible, explain_merges, limit_syntax_errors,
 };
+use crate::analysis::identify::identify;
 use crate::analysis::outcome::{Judgment, Report};
 use crate::analysis::policy;
 use crate::analysis::settings::Levels;
 use crate::analysis::suppressions::{self, Suppressed, classify_unused, directives, take_refused};
 use crate::analysis::unparsed::UnparsedLines;
 use crate::analysis::{Prepared, Request, causes, cluster_rules};
-use crate::models::subject::{Subject, step};
 use crate::rules;
 use crate::rules::framework::assumption::{self, Assumption, Decision, Standing};
 use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::collected::{self, Collected};
 use crate::rules::framework::finding::{Finding, Origin};
 use crate::rules::framework::found::place;
-use crate::rules::framework::identity::Identity;
-use crate::rules::framework::paths::Paths;
 use crate::rules::framework::rule::{Group, Rule, Stops, Subjects};
-use swarm_plan_core::stack::environment::Environment;
+use crate::rules::framework::suppression::Directive;
 
 /// Above this product of nodes and services, an editor does not place tasks while someone types.
 pub(crate) const MAX_PLACED_IN_EDITOR: usize = 200_000;
@@ -122,6 +117,7 @@ fn start<'a, 's>(
         found: Collected::for_swarm(prepared.context.swarm),
     };
     let mut trials: Vec<_> = deploys.into_iter().map(trial).collect();
+
     let available = trials.iter().map(Trial::subjects).fold(Subjects::default(), Subjects::and);
     for rule in rules::about(available).filter(|it| scope.includes(it)) {
         for trial in &mut trials {
@@ -143,16 +139,25 @@ impl Prepared<'_> {
     /// assumed change, only a plan that fails is of interest.
     fn plan(&self, sources: &Sources, scope: Scope) -> Option<Plan<'_>> {
         let PlanRequest { assumptions, is_brief } = scope.simulation?;
-        let in_swarm = self.in_swarm(sources).filter(|_| self.refusal().is_none())?;
-        let simulation = in_swarm.simulation();
-        let cluster = simulation.cluster();
-        if cluster.running.as_ref().is_some_and(|it| !knows_tasks(cluster, it))
-            || is_brief && simulation.size() > MAX_PLACED_IN_EDITOR
-            || simulation.excess().is_some()
-            || scope.rules == Rules::AssumedChange && simulation.ending().succeeds
-        {
+        let in_swarm = self.in_swarm(sources)?;
+        if self.refusal().is_some() {
             return None;
         }
+
+        let simulation = in_swarm.simulation();
+        let cluster = simulation.cluster();
+        if cluster.running.as_ref().is_some_and(|it| !knows_tasks(cluster, it)) {
+            return None;
+        }
+
+        let is_too_slow = is_brief && simulation.size() > MAX_PLACED_IN_EDITOR;
+        if is_too_slow || simulation.excess().is_some() {
+            return None;
+        }
+        if scope.rules == Rules::AssumedChange && simulation.ending().succeeds {
+            return None;
+        }
+
         let plan = if is_brief {
             simulation.brief_plan()
         } else {
@@ -186,6 +191,7 @@ impl<'a> Trial<'a, '_> {
         if levels.is_off(rule) {
             return;
         }
+
         let options = levels.options(rule.id);
         let Prepared { stack, calls, .. } = self.prepared;
         rule.run_with(stack, calls, self.sources, options, &mut self.found);
@@ -203,79 +209,29 @@ impl<'a> Trial<'a, '_> {
 
     /// Runs the cluster rules and policies, decides the level of each finding, drops the redundant ones, and
     /// applies the suppression comments.
-    fn report(self, diff: Option<&Diff>, observer: Option<Observer>) -> Report {
-        let Self { prepared, sources, scope, mut found } = self;
-        let Request { levels, environment, .. } = prepared.context.request;
+    fn report(mut self, diff: Option<&Diff>, observer: Option<Observer>) -> Report {
+        let Self { prepared, sources, scope, .. } = self;
+        let Request { levels, environment, stack_name, .. } = prepared.context.request;
         let stack = &prepared.stack;
         let unparsed = UnparsedLines::new(stack, sources);
+        let uncertainty = Uncertainty::new(stack, sources);
+
+        let mut found = std::mem::take(&mut self.found);
         cluster_rules::run(prepared, diff, observer, &unparsed, sources, scope, &mut found);
         let change = found.change.clone();
         super::engine::run_on_assumed(prepared, sources, scope, &mut found);
+
         let mut findings = found.into_vec();
         super::tool_findings::adjust_findings(&mut findings, stack);
-        unparsed.add_assumptions(&mut findings, sources);
-        if rules::is_part(stack.files.iter().map(|it| &it.document.root)) {
-            let is_of_absence = |it: &&mut Finding| {
-                rules::find(it.rule).is_some_and(|it| rules::is_of_absence(it.rule))
-            };
-            let lacking = findings.iter_mut().filter(is_of_absence);
-            lacking.for_each(|it| it.assumptions.push(Assumption::NoBaseFile));
-        }
-        let uncertainty = Uncertainty::new(stack, sources);
-        uncertainty.add_assumptions(&mut findings);
+        self.add_assumptions(&mut findings, &unparsed, &uncertainty);
         if scope.rules == Rules::All {
             findings.extend(policy::check(&levels.active_policies(), stack, sources, environment));
-        } else if scope.rules == Rules::AssumedChange {
-            for finding in findings.iter_mut().filter(|it| !rules::traits(it.rule).is_of_repository)
-            {
-                finding.assumptions.push(Assumption::BaseRuns);
-            }
         }
-        if stack.is_broken() {
-            limit_syntax_errors(&mut findings, stack);
-            explain_merges(&mut findings, stack, sources);
-        }
-        decide_all(&mut findings, levels);
-        explain_invisible(&mut findings, sources);
-        drop_covered(&mut findings);
-        causes::join_port_ranges(&mut findings);
-        if let Some(change) = &change {
-            // Unless old and new findings are told apart later, an error stands for the routes that it breaks.
-            let is_cause =
-                |it: &Finding| it.origin == Origin::Change || it.is_certain && !change.is_asked;
-            causes::join_routes(
-                &mut findings,
-                prepared.context.request.stack_name,
-                &change.routes,
-                is_cause,
-            );
-            causes::join_removals(&mut findings);
-        }
-        suppressions::offer_comments(&mut findings, &prepared.context.request);
 
-        let mut directives = directives(sources, stack);
-        let line_of = |span: Span| sources.get(span.source).line_of(span.start());
-        let mut refused = take_refused(&mut findings);
-        let Suppressed { all: mut silenced, unnamed_harms } = suppressions::apply(
-            &mut directives,
-            prepared.context.request.stack_name,
-            line_of,
-            &mut findings,
-        );
-        classify_unused(&mut directives, prepared, &refused, line_of, |directive| {
-            unparsed.is_covered_by(directive, sources) || uncertainty.may_need(directive)
-        });
-        let mut of_comments = Collected::default();
-        let comments = Subjects::SUPPRESSIONS.unless(directives.is_empty());
-        for rule in rules::about(comments).filter(|it| scope.includes(it) && !levels.is_off(it)) {
-            rule.check_comments(&directives, sources, levels.options(rule.id), &mut of_comments);
-        }
-        let mut of_comments = of_comments.into_vec();
-        decide_all(&mut of_comments, levels);
-        findings.append(&mut refused);
-        findings.append(&mut of_comments);
-        silenced.sort_by(|a, b| place(&a.diagnostic).cmp(&place(&b.diagnostic)));
-        silenced.dedup_by(|a, b| place(&a.diagnostic) == place(&b.diagnostic));
+        explain_and_decide(&mut findings, stack, sources, levels);
+        join_by_cause(&mut findings, stack_name, change.as_deref());
+        let Suppressed { all: silenced, unnamed_harms } =
+            self.apply_comments(&mut findings, &unparsed, &uncertainty);
 
         identify(&mut findings, stack, sources, environment);
         let unlisted = findings.iter().filter(|it| it.unlisted.is_some());
@@ -283,66 +239,121 @@ impl<'a> Trial<'a, '_> {
         let findings = collected::listed(findings, rules::ONE_CAUSE);
         Report { findings, unlisted, silenced, unnamed_harms, change }
     }
+
+    /// Records what each finding assumes about broken lines, other files, unknown inputs and the old state.
+    fn add_assumptions(
+        &self,
+        findings: &mut Vec<Finding>,
+        unparsed: &UnparsedLines,
+        uncertainty: &Uncertainty,
+    ) {
+        unparsed.add_assumptions(findings, self.sources);
+
+        if rules::is_part(self.prepared.stack.files.iter().map(|it| &it.document.root)) {
+            for finding in findings.iter_mut() {
+                if rules::find(finding.rule).is_some_and(|it| rules::is_of_absence(it.rule)) {
+                    finding.assumptions.push(Assumption::NoBaseFile);
+                }
+            }
+        }
+
+        uncertainty.add_assumptions(findings);
+
+        if self.scope.rules == Rules::AssumedChange {
+            for finding in findings {
+                if !rules::traits(finding.rule).is_of_repository {
+                    finding.assumptions.push(Assumption::BaseRuns);
+                }
+            }
+        }
+    }
+
+    /// Takes out the findings that suppression comments silence, and adds those about the comments themselves.
+    fn apply_comments(
+        &self,
+        findings: &mut Vec<Finding>,
+        unparsed: &UnparsedLines,
+        uncertainty: &Uncertainty,
+    ) -> Suppressed {
+        let Self { prepared, sources, .. } = *self;
+        let request = &prepared.context.request;
+        let line_of = |span: Span| sources.get(span.source).line_of(span.start());
+        suppressions::offer_comments(findings, request);
+
+        // A comment cannot make Docker accept the deploy, so refusals are set aside.
+        let mut refused = take_refused(findings);
+        let mut directives = directives(sources, &prepared.stack);
+        let mut suppressed =
+            suppressions::apply(&mut directives, request.stack_name, line_of, findings);
+        classify_unused(&mut directives, prepared, &refused, line_of, |directive| {
+            unparsed.is_covered_by(directive, sources) || uncertainty.may_need(directive)
+        });
+
+        findings.append(&mut refused);
+        findings.extend(self.check_comments(&directives));
+
+        suppressed.all.sort_by(|a, b| place(&a.diagnostic).cmp(&place(&b.diagnostic)));
+        suppressed.all.dedup_by(|a, b| place(&a.diagnostic) == place(&b.diagnostic));
+        suppressed
+    }
+
+    /// Runs the rules about suppression comments.
+    fn check_comments(&self, directives: &[Directive]) -> Vec<Finding> {
+        let levels = self.prepared.context.request.levels;
+        let mut found = Collected::default();
+        for rule in rules::about(Subjects::SUPPRESSIONS.unless(directives.is_empty())) {
+            if self.scope.includes(rule) && !levels.is_off(rule) {
+                rule.check_comments(directives, self.sources, levels.options(rule.id), &mut found);
+            }
+        }
+
+        let mut findings = found.into_vec();
+        decide_all(&mut findings, levels);
+        findings
+    }
+}
+
+/// Names the real causes of syntax errors, and decides the level of each finding.
+fn explain_and_decide(
+    findings: &mut Vec<Finding>,
+    stack: &Stack,
+    sources: &Sources,
+    levels: &Levels,
+) {
+    if stack.is_broken() {
+        limit_syntax_errors(findings, stack);
+        explain_merges(findings, stack, sources);
+    }
+
+    decide_all(findings, levels);
+    explain_invisible(findings, sources);
+}
+
+/// Leaves one finding for each cause.
+fn join_by_cause(findings: &mut Vec<Finding>, stack_name: &str, change: Option<&ChangeFacts>) {
+    drop_covered(findings);
+    causes::join_port_ranges(findings);
+
+    if let Some(change) = change {
+        // Unless old and new findings are told apart later, an error stands for the routes that it breaks.
+        let is_cause =
+            |it: &Finding| it.origin == Origin::Change || it.is_certain && !change.is_asked;
+        causes::join_routes(findings, stack_name, &change.routes, is_cause);
+        causes::join_removals(findings);
+    }
 }
 
 /// Decides the level of each finding, and removes those that are hidden.
 pub(super) fn decide_all(findings: &mut Vec<Finding>, levels: &Levels) {
     findings.retain_mut(|finding| {
         let rule = finding.rule;
-        let standing = rules::find(rule).map(|it| Standing {
-            traits: it.traits,
-            usual: it.rule.severity,
-            is_of_absence: rules::is_of_absence(it.rule),
-            is_of_secrets: it.rule.group == Group::Secrets,
+        let standing = rules::find(rule).map(|entry| Standing {
+            traits: entry.traits,
+            usual: entry.rule.severity,
+            is_of_absence: rules::is_of_absence(entry.rule),
+            is_of_secrets: entry.rule.group == Group::Secrets,
         });
         assumption::decide(finding, standing, |usual, level| levels.severity(rule, usual, level))
             == Decision::Shown
     });
-}
-
-/// Gives each finding the subject that follows from its span, unless its rule has named one, and its identity.
-fn identify(findings: &mut [Finding], stack: &Stack, sources: &Sources, environment: &Environment) {
-    let mut paths = Paths::new(stack, sources, findings.iter().map(|it| it.span));
-    let mut values: BTreeMap<Span, u64> = BTreeMap::new();
-    for it in stack.variables.iter().filter(|_| !findings.is_empty()) {
-        let hash = values.entry(it.place.span).or_default();
-        *hash = step(*hash, environment.get(&it.name).map_or("", String::as_str));
-    }
-    let images = stack.services.iter().filter_map(|it| {
-        let name = repository(&it.image.as_ref()?.value);
-        (!name.contains('$')).then(|| (it.name.value.as_str(), step(0, name)))
-    });
-    let images: BTreeMap<&str, u64> = images.collect();
-    for finding in findings {
-        // Each wrong value needs a correction of its own. Other findings are about the written text.
-        let depends_on_values = finding.is_certain && finding.stops != Stops::Nothing;
-        let end = Span::new(finding.span.source, finding.span.start(), u32::MAX as usize);
-        let around = values
-            .range(..=end)
-            .next_back()
-            .filter(|it| depends_on_values && it.0.contains(finding.span));
-        finding.values ^= around.map_or(0, |it| *it.1);
-        finding.is_new = finding.origin == Origin::Change;
-        let span = finding.span;
-        let (path, marked) = paths.locate(span, finding.service.as_deref());
-        if finding.subjects.is_empty() {
-            let subject = if rules::ONE_CAUSE.contains(&finding.rule) {
-                let name = sources.get(span.source).text.get(span.range()).unwrap_or_default();
-                Subject::named(name.trim_matches(['"', '\'']))
-            } else {
-                Subject::Key { service: finding.service.clone(), path }
-            };
-            finding.subjects.push(subject);
-        }
-        let identity = |subject: &Subject| {
-            let image = match subject {
-                Subject::Key { service: Some(name), .. } if !marked.is_secret => {
-                    images.get(name.as_str()).copied()
-                }
-                _ => None,
-            };
-            Identity { image, ..Identity::of(subject, marked) }
-        };
-        finding.identities = finding.subjects.iter().map(identity).collect();
-    }
 }

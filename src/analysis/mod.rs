@@ -12,6 +12,7 @@ pub(crate) mod contents;
 mod engine;
 mod filters;
 pub mod fix;
+mod identify;
 pub(crate) mod inventory;
 pub(crate) mod judge;
 pub(crate) mod not_checked;
@@ -134,10 +135,12 @@ pub fn analyze_all<'a>(subjects: impl IntoIterator<Item = Subject<'a>>) -> Vec<A
     let subjects: Vec<_> = subjects.into_iter().collect();
     let lists: Vec<_> = subjects.iter().map(|it| it.neighbors).collect();
     let neighborhoods: Vec<_> = lists.iter().map(|it| Neighborhood::of(it)).collect();
+
     let deploy = |(Subject { sources, request, .. }, neighbors): (Subject<'a>, _)| {
         (sources, Context::plain(request, neighbors))
     };
     let checked = findings_of(subjects.into_iter().zip(&neighborhoods).map(deploy).collect());
+
     let mut analyses: Vec<_> = checked.into_iter().map(Analysis::of).collect();
     for (Analysis { stack, .. }, neighbors) in analyses.iter_mut().zip(lists) {
         stack.neighbors = Arc::clone(neighbors);
@@ -158,8 +161,11 @@ pub(crate) struct Analyzed {
 pub(crate) fn findings_of(deploys: Vec<(&mut Sources, Context)>) -> Vec<Analyzed> {
     let prepared = deploys.into_iter().map(|(sources, it)| (prepare(sources, it), &*sources));
     let prepared: Vec<(Prepared, &Sources)> = prepared.collect();
-    let outcomes = judge::judge_all(prepared.iter().map(|it| (&it.0, it.1)), Scope::default());
+
+    let deploys = prepared.iter().map(|(deploy, sources)| (deploy, *sources));
+    let outcomes = judge::judge_all(deploys, Scope::default());
     let reports: Vec<Report> = outcomes.into_iter().map(|it| it.report).collect();
+
     let analyzed = |((Prepared { stack, specs, .. }, _), report)| Analyzed { stack, specs, report };
     prepared.into_iter().zip(reports).map(analyzed).collect()
 }

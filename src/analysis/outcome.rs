@@ -1,5 +1,6 @@
 //! The result of judging a deploy, and the one function that gives its sign.
 
+use std::cmp::Reverse;
 use std::sync::Arc;
 
 use rustc_hash::{FxHashMap, FxHashSet};
@@ -63,42 +64,55 @@ pub(crate) struct Concern<'a> {
 impl Judgment<'_> {
     /// Returns the findings that affect the sign, the worst first.
     pub(crate) fn concerns(&self) -> Vec<Concern<'_>> {
-        let services =
-            self.diff.iter().flat_map(Diff::changes).filter(|it| it.object == Object::Service);
-        let fates: FxHashMap<&str, Fate> =
-            services.filter_map(|it| Some((it.key.as_deref()?, Fate::of(it)))).collect();
+        let fates = self.fates();
         let is_of_change = self.report.change.as_ref().is_some_and(|it| it.is_asked);
-        let concerns = self.report.findings.iter().filter_map(|finding| {
-            let fate = finding
-                .service
-                .as_deref()
-                .and_then(|it| fates.get(it))
-                .copied()
-                .unwrap_or(Fate::Starts);
-            let sign = sign_of_finding(finding, fate);
+
+        let mut concerns = Vec::new();
+        for finding in &self.report.findings {
+            let known_fate = finding.service.as_deref().and_then(|it| fates.get(it));
+            let fate = known_fate.copied().unwrap_or(Fate::Starts);
+            let concern = Concern { finding, sign: sign_of_finding(finding, fate) };
+
             // A change is judged by what it changes.
-            let is_aside = is_of_change
-                && fate == Fate::Stays
-                && sign == DeploySign::Risk
-                && !finding.is_new
-                && finding.origin != Origin::Restart
-                && doubted_service(finding).is_none();
-            (sign > DeploySign::Works && !is_aside).then_some(Concern { finding, sign })
-        });
-        let mut concerns: Vec<_> = concerns.collect();
-        // Another stack counts both as a file and as running, so a new conflict with it is found twice.
-        let conflicts =
-            concerns.iter().filter(|it| it.finding.is_new && it.finding.conflict().is_some());
-        let conflicts: FxHashMap<_, _> =
-            conflicts.map(|it| ((it.finding.rule, it.finding.span), it.sign)).collect();
-        concerns.retain(|Concern { finding, sign }| {
-            finding.is_new
-                || conflicts.get(&(finding.rule, finding.span)).is_none_or(|it| it < sign)
-        });
-        concerns
-            .sort_by_key(|it| std::cmp::Reverse((it.sign, it.finding.harm(), it.finding.severity)));
+            let is_aside = is_of_change && fate == Fate::Stays && concern.is_old_risk();
+            if concern.sign > DeploySign::Works && !is_aside {
+                concerns.push(concern);
+            }
+        }
+
+        drop_repeated_conflicts(&mut concerns);
+        concerns.sort_by_key(|it| Reverse((it.sign, it.finding.harm(), it.finding.severity)));
         concerns
     }
+
+    /// Returns the fate of each service in the diff, by its key.
+    fn fates(&self) -> FxHashMap<&str, Fate> {
+        let changes = self.diff.iter().flat_map(Diff::changes);
+        let services = changes.filter(|it| it.object == Object::Service);
+        services.filter_map(|it| Some((it.key.as_deref()?, Fate::of(it)))).collect()
+    }
+}
+
+impl Concern<'_> {
+    /// Whether it is a risk that the service had before, and that neither a restart nor a placement brings up.
+    fn is_old_risk(self) -> bool {
+        self.sign == DeploySign::Risk
+            && !self.finding.is_new
+            && self.finding.origin != Origin::Restart
+            && doubted_service(self.finding).is_none()
+    }
+}
+
+/// Drops an old concern if a new conflict at its place is at least as bad. Another stack counts both as a file and as
+/// running, so a new conflict with it is found twice.
+fn drop_repeated_conflicts(concerns: &mut Vec<Concern>) {
+    let key = |finding: &Finding| (finding.rule, finding.span);
+    let new = concerns.iter().filter(|it| it.finding.is_new && it.finding.conflict().is_some());
+    let new_signs: FxHashMap<_, _> = new.map(|it| (key(it.finding), it.sign)).collect();
+
+    concerns.retain(|Concern { finding, sign }| {
+        finding.is_new || new_signs.get(&key(finding)).is_none_or(|new| new < sign)
+    });
 }
 
 /// What a deploy does to the tasks of a service.
@@ -129,9 +143,13 @@ pub(crate) fn sign(
     plan: Option<&Plan>,
     concerns: impl IntoIterator<Item = DeploySign>,
 ) -> DeploySign {
-    if diff.is_some_and(|it| !it.succeeds()) || plan.is_some_and(|it| !failures(it).is_empty()) {
+    if diff.is_some_and(|it| !it.succeeds()) {
         return DeploySign::Fails;
     }
+    if plan.is_some_and(|it| !failures(it).is_empty()) {
+        return DeploySign::Fails;
+    }
+
     concerns.into_iter().max().unwrap_or_default()
 }
 
@@ -142,9 +160,12 @@ pub(crate) fn failures(plan: &Plan) -> Vec<Problem> {
         let service = &plan.services[plan.updates[update].service];
         service.key.is_none() || service.change.as_ref().is_some_and(|it| it.fields.is_empty())
     };
+
     let mut problems = plan.problems();
-    problems.retain(|it| {
-        it.cause.is_fatal() && !(it.cause == Cause::NextUpdateStuck && is_left_alone(it.at))
+    problems.retain(|problem| {
+        let is_of_later_update =
+            problem.cause == Cause::NextUpdateStuck && is_left_alone(problem.at);
+        problem.cause.is_fatal() && !is_of_later_update
     });
     problems
 }
@@ -166,19 +187,22 @@ pub(crate) fn doubted_service(finding: &Finding) -> Option<&str> {
     let is_doubted = is_of_placement
         && finding.stops == Stops::Tasks
         && finding.assumptions.iter().any(Assumption::doubts_text);
-    finding.service.as_deref().filter(|_| is_doubted)
+    if is_doubted { finding.service.as_deref() } else { None }
 }
 
 /// Whether a plan fails only for [`doubted_service`]s. It is then no more certain than their findings.
 pub(crate) fn fails_only_for<'a>(plan: &Plan, doubted: impl IntoIterator<Item = &'a str>) -> bool {
     let doubted: FxHashSet<&str> = doubted.into_iter().collect();
+    if doubted.is_empty() {
+        return false;
+    }
+
     let is_doubted = |at: usize| plan.services[at].key.is_some_and(|it| doubted.contains(it));
-    !doubted.is_empty()
-        && plan.problems().iter().all(|it| match it.cause {
-            Cause::Pending | Cause::Rejected => is_doubted(it.at),
-            Cause::UpdateStuck | Cause::NextUpdateStuck => is_doubted(plan.updates[it.at].service),
-            cause => !cause.is_fatal(),
-        })
+    plan.problems().iter().all(|problem| match problem.cause {
+        Cause::Pending | Cause::Rejected => is_doubted(problem.at),
+        Cause::UpdateStuck | Cause::NextUpdateStuck => is_doubted(plan.updates[problem.at].service),
+        cause => !cause.is_fatal(),
+    })
 }
 
 /// The facts besides the simulation that decide the sign of a plan.
@@ -197,13 +221,17 @@ pub(crate) struct PlanBasis {
 
 /// Returns the sign of the plan of a swarm.
 pub(crate) fn sign_of_plan(plan: &Plan, basis: PlanBasis) -> DeploySign {
+    if basis.has_refused {
+        return DeploySign::Fails;
+    }
+
     let most = if basis.is_certain { DeploySign::Fails } else { DeploySign::Risk };
+    let sign = sign_of_problems(plan).min(most).max(basis.stacks);
+
     let is_doubtful = basis.has_unknown
         || plan.cluster.down_nodes().next().is_some()
         || plan.first_moved_port().is_some();
-    let others =
-        [basis.has_refused.then_some(DeploySign::Fails), is_doubtful.then_some(DeploySign::Risk)];
-    others.into_iter().flatten().fold(sign_of_problems(plan).min(most).max(basis.stacks), Ord::max)
+    if is_doubtful { sign.max(DeploySign::Risk) } else { sign }
 }
 
 impl DeploySign {
@@ -227,8 +255,14 @@ impl DeploySign {
         has_unknown: bool,
         steps: impl Iterator<Item = Self>,
     ) -> Self {
-        let own = Some(self).filter(|it| *it == Self::Fails);
-        steps.chain(own).chain(has_unknown.then_some(Self::Risk)).max().unwrap_or_default()
+        let least = if self == Self::Fails {
+            Self::Fails
+        } else if has_unknown {
+            Self::Risk
+        } else {
+            Self::Works
+        };
+        steps.fold(least, Ord::max)
     }
 
     /// The sign that a concern gives its deploy. It `breaks` the deploy, or is a risk.
@@ -245,9 +279,11 @@ fn sign_of_finding(finding: &Finding, fate: Fate) -> DeploySign {
     // A stack that breaks `survive` or `min-available` fails in every command.
     let breaks_policy = entry.is_some_and(|it| it.traits.depends_on_capacity);
     let fails = finding.is_certain && finding.severity == Severity::Error;
+
     match finding.stops {
         _ if rules::is_doubt(finding.rule, finding.severity) => DeploySign::Unknown,
         _ if finding.severity < Severity::Warning => DeploySign::Works,
+
         // The deploy starts none of the tasks that have this problem.
         Stops::Tasks if is_idle && !finding.is_new => {
             if fails || breaks_policy || doubted_service(finding).is_some() {
@@ -261,6 +297,7 @@ fn sign_of_finding(finding: &Finding, fate: Fate) -> DeploySign {
             DeploySign::Works
         }
         Stops::Deploy | Stops::Tasks => DeploySign::of_concern(fails),
+
         Stops::Nothing if breaks_policy || finding.is_new && !finding.outages.is_empty() => {
             DeploySign::of_concern(fails)
         }

@@ -30,11 +30,13 @@ pub(crate) fn finding_in_file(
     if levels.is_off(rules::find(diagnostic.rule)?.rule) {
         return None;
     }
+
     let subject = Subject::named(&sources.get(diagnostic.span.source).name);
     let mut finding = Finding::new(diagnostic);
     finding.identities.push(Identity::of(&subject, Marked::default()));
     finding.subjects.push(subject);
-    (finding.origin, finding.is_new) = (Origin::Change, true);
+    finding.origin = Origin::Change;
+    finding.is_new = true;
     // The deploy does not get past a certain fault of its script.
     if finding.severity == Severity::Error {
         finding.stated_stops = Some(Stops::Deploy);
@@ -60,12 +62,14 @@ pub(crate) fn findings_of_diff(diff: &Diff, sources: &Sources) -> Vec<Finding> {
         schedule: None,
         diff: Some(diff),
     };
+
     let mut found = Collected::default();
     found.change = Some(ChangeFacts { is_asked: true, ..ChangeFacts::default() }.into());
     let calls = std::sync::OnceLock::new();
     for rule in rules::about(Subjects::CHANGES) {
         rule.run_on_with(&deployment, None, &calls, sources, &Options::default(), &mut found);
     }
+
     let mut findings = found.into_vec();
     decide_all(&mut findings, &Levels::default());
     for finding in &mut findings {

@@ -1,7 +1,7 @@
 //! Prepares a deploy: the one place that turns stack files into what a swarm receives.
 
 use std::borrow::Cow;
-use std::cell::OnceCell;
+use std::cell::{LazyCell, OnceCell};
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 use std::sync::{Arc, LazyLock, Mutex, OnceLock};
@@ -9,7 +9,7 @@ use std::sync::{Arc, LazyLock, Mutex, OnceLock};
 use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::cluster::running::Running;
 use swarm_plan_core::plan::diff::{self, Circumstances, Diff};
-use swarm_plan_core::source::Sources;
+use swarm_plan_core::source::{Sources, clean};
 use swarm_plan_core::stack::neighborhood::Neighborhood;
 use swarm_plan_core::stack::nodes::NodeSigns;
 use swarm_plan_core::stack::{self, Stack, Step, Verdict, beside, exposure};
@@ -106,37 +106,24 @@ pub(crate) fn prepare<'a>(sources: &mut Sources, context: Context<'a>) -> Prepar
     let loaded = context.loaded.and_then(|it| it.lock().ok()?.take());
     let mut stack = loaded.unwrap_or_else(|| crate::analysis::load(sources, request, true));
     stack.images.read_builds(&stack.services, &context.method.builds, request.disk);
+
     let mut facts = SpecFacts::default();
     facts.shared_paths.clone_from(context.shared_paths);
     let (mut specs, verdict) = convert(&mut stack, &mut facts, sources, &context);
+
     if context.depth >= Depth::Surroundings {
         read_surroundings(&mut stack, &context);
     }
     if context.depth >= Depth::Secrets {
-        stack.exposures = exposure::find(&stack, sources, request.disk);
-        #[expect(clippy::disallowed_methods, reason = "these paths are as the user sees them")]
-        let paths =
-            context.env_files.into_iter().flatten().filter_map(|it| std::path::absolute(it).ok());
-        let paths: BTreeSet<_> = paths.map(|it| swarm_plan_core::source::clean(&it)).collect();
-        for path in &paths {
-            let found =
-                exposure::in_loaded_file(path, &stack, request.environment, sources, request.disk);
-            stack.exposures.extend(found);
-        }
-        stack.surroundings.conflicts = super::conflicts::find(&stack, &context, &paths, sources);
+        find_secrets(&mut stack, sources, &context);
     }
+
     adapt::adapt(&mut specs, &mut facts, &stack, &context);
-    let names = &stack.unknown_values.names;
-    let assumed = context.running().filter(|_| !names.is_empty()).map(|running| {
-        let mut specs = specs.clone();
-        let before = (running, context.earlier);
-        swarm_plan_core::plan::assume(&mut specs, &mut facts, names, before, request.stack_name);
-        specs
-    });
+    let assumed = with_running_values(&specs, &mut facts, &stack, &context);
+
     let removed = clearance::removed_services(&specs, &context);
-    let jobs = clearance::started_jobs(&specs, &context);
-    let swarm = request.cluster.map(|it| clearance::without(it, &removed, &jobs));
-    let swarm = swarm.map(|it| super::engine::on_all_nodes(it, request.levels.engine));
+    let swarm = swarm_at_start(&specs, &removed, &context);
+
     Prepared {
         context,
         stack,
@@ -150,6 +137,54 @@ pub(crate) fn prepare<'a>(sources: &mut Sources, context: Context<'a>) -> Prepar
         in_swarm: OnceCell::new(),
         calls: OnceLock::new(),
     }
+}
+
+/// Adds the secrets, and the markers of unfinished merges, in the stack files and in the files that the deploy loads.
+fn find_secrets(stack: &mut Stack, sources: &mut Sources, context: &Context) {
+    let Request { environment, disk, .. } = context.request;
+    stack.exposures = exposure::find(stack, sources, disk);
+
+    #[expect(clippy::disallowed_methods, reason = "these paths are as the user sees them")]
+    let paths =
+        context.env_files.into_iter().flatten().filter_map(|it| std::path::absolute(it).ok());
+    let paths: BTreeSet<_> = paths.map(|it| clean(&it)).collect();
+    for path in &paths {
+        let found = exposure::in_loaded_file(path, stack, environment, sources, disk);
+        stack.exposures.extend(found);
+    }
+
+    stack.surroundings.conflicts = super::conflicts::find(stack, context, &paths, sources);
+}
+
+/// Returns the specs with each unknown value taken from what runs, if there are such values.
+fn with_running_values(
+    specs: &Specs,
+    facts: &mut SpecFacts,
+    stack: &Stack,
+    context: &Context,
+) -> Option<Specs> {
+    let running = context.running()?;
+    let names = &stack.unknown_values.names;
+    if names.is_empty() {
+        return None;
+    }
+
+    let mut specs = specs.clone();
+    let before = (running, context.earlier);
+    swarm_plan_core::plan::assume(&mut specs, facts, names, before, context.request.stack_name);
+    Some(specs)
+}
+
+/// Returns the swarm as it is when Docker starts to create and update services.
+fn swarm_at_start<'a>(
+    specs: &Specs,
+    removed: &BTreeSet<String>,
+    context: &Context<'a>,
+) -> Option<Cow<'a, Cluster>> {
+    let cluster = context.request.cluster?;
+    let jobs = clearance::started_jobs(specs, context);
+    let cleared = clearance::without(cluster, removed, &jobs);
+    Some(super::engine::on_all_nodes(cleared, context.request.levels.engine))
 }
 
 /// Converts the stack to specs, and adds the problems for which the client or the manager would refuse it.
@@ -166,32 +201,45 @@ fn convert(
             convert::convert(&convert::Input { stack, namespace, existing, disk, read_data })
         });
     unknown::withdraw(stack, request.stack_name, &mut specs, facts);
+
     let invalid_name = convert::check_name(request.stack_name);
     // An invalid stack name makes every derived name invalid, so report only the stack name.
     let refused =
         if invalid_name.is_none() { manager::refusals(stack, &specs) } else { Vec::new() };
     stack.problems.extend(problems.into_iter().chain(invalid_name).chain(refused));
-    // The other files of a partial stack can repair all that Docker finds after it has merged them.
-    let is_partial = stack.unknown.partial.is_some();
-    // The tool that merges them may be Compose, which understands more keys.
-    let certain = stack.problems.iter().filter(|it| !is_partial || !rules::is_compose_only(it));
-    // `check` only warns of a refusal that the deploy may prevent.
-    let uncertainty = OnceCell::new();
-    let refusals = certain.filter(|it| it.refusal.is_some());
-    let (doubtful, certain): (Vec<_>, Vec<_>) = refusals
-        .partition(|it| uncertainty.get_or_init(|| Uncertainty::new(stack, sources)).doubts(it));
-    for key in doubtful.iter().filter_map(|it| it.service.as_ref()) {
-        let is_refused = certain.iter().any(|it| it.service.as_ref() == Some(key));
-        if let Some(spec) = specs.services.get(key).filter(|_| !is_refused) {
-            facts.entry(spec).has_refused_default = true;
-        }
-    }
-    let verdict = stack::verdict(certain).filter(|it| !is_partial || it.step < Step::Image);
+
+    let verdict = certain_verdict(stack, &specs, facts, sources);
     drop_consequences(&mut stack.problems);
     (stack.incomplete, stack.problems) = std::mem::take(&mut stack.problems)
         .into_iter()
         .partition(|it| it.lacks_variable && !is_independent_of_variables(&it.fact));
     (specs, verdict)
+}
+
+/// Returns Docker's first error among the certain refusals. Records in `facts` which services have only doubtful ones.
+fn certain_verdict(
+    stack: &Stack,
+    specs: &Specs,
+    facts: &mut SpecFacts,
+    sources: &Sources,
+) -> Option<Verdict> {
+    // The tool that merges the files of a partial stack may be Compose, which understands more keys.
+    let is_partial = stack.unknown.partial.is_some();
+    let problems = stack.problems.iter().filter(|it| !is_partial || !rules::is_compose_only(it));
+    let refusals = problems.filter(|it| it.refusal.is_some());
+
+    // `check` only warns of a refusal that the deploy may prevent.
+    let uncertainty = LazyCell::new(|| Uncertainty::new(stack, sources));
+    let (doubtful, certain): (Vec<_>, Vec<_>) = refusals.partition(|it| uncertainty.doubts(it));
+    for key in doubtful.iter().filter_map(|it| it.service.as_ref()) {
+        let is_refused = certain.iter().any(|it| it.service.as_ref() == Some(key));
+        if !is_refused && let Some(spec) = specs.services.get(key) {
+            facts.entry(spec).has_refused_default = true;
+        }
+    }
+
+    // The other files of a partial stack can repair all that Docker finds after it has merged them.
+    stack::verdict(certain).filter(|it| !is_partial || it.step < Step::Image)
 }
 
 /// Adds what rules know besides the stack files: the files that they name, and the rest of the deploy.
@@ -201,15 +249,14 @@ fn read_surroundings(stack: &mut Stack, context: &Context) {
     stack.surroundings.routing =
         crate::models::traefik::read(stack, &context.method.builds, request.disk);
     stack.surroundings.config_targets = crate::models::traefik::files(stack);
+
     let (config_contents, unread_configs, marked_configs) =
         calls::config::contents(stack, request.disk);
-    let lacks_variable = stack.variables.iter().any(|it| !it.is_set);
 
     stack.surroundings = beside::StackContext {
         config_contents,
         unread_configs,
         is_established: context.node_signs.is_complete,
-        set_variables: request.environment.keys().take_while(|_| lacks_variable).cloned().collect(),
         nodes: context.inventory().nodes_of(stack),
         shared_paths: context.shared_paths.clone(),
         builds: context.method.builds.clone(),
@@ -217,14 +264,17 @@ fn read_surroundings(stack: &mut Stack, context: &Context) {
         marked_configs,
         config_targets: stack.surroundings.config_targets.clone(),
         routing: stack.surroundings.routing.clone(),
-
         neighborhood: context.neighbors.clone().into(),
         ..beside::StackContext::read(stack, request.stack_name, request.disk)
     };
-    let source_code = context.method.source_code.as_ref();
-    stack.surroundings.reads_secret_paths = source_code
-        .filter(|_| rules::depends_on_source_code(stack))
-        .and_then(|it| it.reads_secret_paths(request.disk));
+
+    if stack.variables.iter().any(|it| !it.is_set) {
+        stack.surroundings.set_variables = request.environment.keys().cloned().collect();
+    }
+    stack.surroundings.reads_secret_paths = match &context.method.source_code {
+        Some(code) if rules::depends_on_source_code(stack) => code.reads_secret_paths(request.disk),
+        _ => None,
+    };
     stack.beside.data_path_port =
         request.cluster.and_then(|it| it.settings.data_path_port.as_ref()).map(|it| it.value);
 }
@@ -232,12 +282,14 @@ fn read_surroundings(stack: &mut Stack, context: &Context) {
 impl<'a> Context<'a> {
     /// A `docker stack deploy` without options.
     pub(crate) fn plain(request: Request<'a>, neighbors: &'a Neighborhood) -> Self {
-        static DOCKER: LazyLock<(Method, SharedPaths)> = LazyLock::new(Default::default);
+        static DOCKER: LazyLock<Method> = LazyLock::new(Method::default);
+        static NO_PATHS: LazyLock<SharedPaths> = LazyLock::new(SharedPaths::default);
+
         Self {
             request,
             neighbors,
-            shared_paths: &DOCKER.1,
-            method: &DOCKER.0,
+            shared_paths: &NO_PATHS,
+            method: &DOCKER,
             swarm: None,
             env_files: [&[]; 2],
             flags: Flags::DOCKER,
@@ -307,7 +359,10 @@ impl Prepared<'_> {
     /// Compares the deploy with what runs. Returns `None` if that is unknown, or if Docker refuses the
     /// files.
     pub(crate) fn diff(&self) -> Option<Diff<'_>> {
-        self.refusal().is_none().then(|| self.compare()).flatten()
+        if self.refusal().is_some() {
+            return None;
+        }
+        self.compare()
     }
 
     /// Compares as much of the deploy as could be converted with what runs.
@@ -335,10 +390,9 @@ impl Prepared<'_> {
             cluster: request.cluster.filter(|it| !it.nodes.is_empty()),
         };
         let removes_stack = method.removal.is_some();
-        let mut diff = diff::diff_with(
-            &compared,
-            Circumstances { facts: &self.facts, earlier, removes_stack },
-        );
+        let circumstances = Circumstances { facts: &self.facts, earlier, removes_stack };
+
+        let mut diff = diff::diff_with(&compared, circumstances);
         if !flags.resolves_all_images() {
             diff.tags = 0;
         }

@@ -37,6 +37,7 @@ pub(super) fn drop_consequences(problems: &mut Vec<Problem>) {
         let Some(refusal) = &problem.refusal else { continue };
         let first = earliest.entry(problem.span).or_insert(refusal.step);
         *first = refusal.step.min(*first);
+
         if matches!(refusal.step, Step::File(_, FileStep::Interpolate)) {
             incomplete.insert(problem.span);
         }
@@ -44,25 +45,28 @@ pub(super) fn drop_consequences(problems: &mut Vec<Problem>) {
             refused.insert(problem.span);
         }
     }
+
     problems.retain(|problem| {
         let Some(refusal) = &problem.refusal else { return true };
         if earliest.get(&problem.span).is_some_and(|first| *first < refusal.step) {
             return false;
         }
-        let from_start = Span::new(problem.span.source, problem.span.start(), problem.span.start());
-        let part = incomplete.range(from_start..).next();
-        let lacks_a_part =
-            part.is_some_and(|part| *part != problem.span && problem.span.contains(*part));
-        if lacks_a_part
-            && (is_schema_syntax_error(&problem.fact) || is_value_syntax_error(&problem.fact))
-        {
-            return false;
-        }
-        let whole = refused.range(..problem.span).next_back();
-        let is_part =
-            whole.is_some_and(|whole| *whole != problem.span && whole.contains(problem.span));
-        !(is_part && is_value_syntax_error(&problem.fact))
+
+        let is_of_value = is_value_syntax_error(&problem.fact);
+        let is_of_syntax = is_of_value || is_schema_syntax_error(&problem.fact);
+        let lacks_a_part = is_of_syntax && surrounds_one_of(problem.span, &incomplete);
+        let is_in_refused = is_of_value && is_inside_one_of(problem.span, &refused);
+        !lacks_a_part && !is_in_refused
     });
+}
+
+fn surrounds_one_of(span: Span, parts: &BTreeSet<Span>) -> bool {
+    let start = Span::new(span.source, span.start(), span.start());
+    parts.range(start..).next().is_some_and(|part| *part != span && span.contains(*part))
+}
+
+fn is_inside_one_of(span: Span, wholes: &BTreeSet<Span>) -> bool {
+    wholes.range(..span).next_back().is_some_and(|whole| whole.contains(span))
 }
 
 /// Returns whether the schema rejects the syntax of a string.

@@ -96,45 +96,27 @@ const NO_FAILURE: &WhatIf = &WhatIf { down: Vec::new(), drain: Vec::new() };
 impl Simulation {
     /// Takes the stacks in the order of their deploys, and the swarm before the first.
     pub(super) fn new(parts: Vec<Part>, is_ordered: bool, before: &Cluster) -> Self {
-        let mut networks = Specs::default();
         let mut facts = SpecFacts::default();
-        let mut policy = Policy::default();
         let mut removed = BTreeSet::new();
         let mut jobs = BTreeSet::new();
         for member in parts.iter().map(|it| &it.member) {
             facts.extend(&member.facts);
             removed.extend(member.removed.iter().cloned());
             jobs.extend(member.jobs.iter().cloned());
-            for (name, network) in &member.specs.networks {
-                networks.networks.entry(name.clone()).or_insert_with(|| network.clone());
-            }
-            networks.external_networks.extend(member.specs.external_networks.iter().cloned());
-            for failure in member.survive.iter().filter_map(|it| Survive::read(it, before)) {
-                if !policy.survive.contains(&failure) {
-                    policy.survive.push(failure);
-                }
-            }
-            for (key, count) in &member.min_available {
-                let name = member.specs.services.get(key).map_or(key, |spec| &spec.name);
-                policy.min_available.insert(name.clone(), *count);
-            }
         }
-        networks.external_networks.retain(|name| !networks.networks.contains_key(name));
-        networks.external_networks.sort();
-        networks.external_networks.dedup();
-        let title = title(parts.iter().map(|it| it.member.name.as_str()));
-        let cluster = clearance::without(before, &removed, &jobs).into_owned();
+
         let input = Arc::new(Input {
+            title: title(parts.iter().map(|it| it.member.name.as_str())),
+            cluster: clearance::without(before, &removed, &jobs).into_owned(),
+            networks: joint_networks(&parts),
+            policy: joint_policy(&parts, before),
             parts,
             is_ordered,
-            title,
-            cluster,
-            networks,
             facts,
-            policy,
             options: OnceLock::new(),
             end: OnceLock::new(),
         });
+
         Self {
             input,
             schedule: OnceLock::new(),
@@ -154,31 +136,32 @@ impl Simulation {
 
     /// Where each task is at the end of the deploys, as in the plan.
     pub(crate) fn schedule(&self) -> &Schedule<'_> {
-        let schedule = || {
-            // One pass of the scheduler keeps the running tasks, so it misses an update that gets stuck.
-            let has_tasks = self.input.cluster.tasks.as_ref().is_some_and(|it| !it.is_empty());
-            let is_stuck = has_tasks && self.excess().is_none() && self.ending().has_stuck_update;
-            OwnedSchedule::new(Arc::clone(&self.input), |input| {
-                let stacks = input.stacks();
-                let options =
-                    input.options.get_or_init(|| stacks.options(&input.networks, &input.cluster));
-                if !is_stuck {
-                    return scheduler::schedule(&stacks.specs(), &input.cluster, options);
-                }
-                let end = input.end.get_or_init(|| self.result());
-                let mut schedule = scheduler::schedule(&stacks.specs(), end, options);
-                // A cluster has one spec for each service, but the tasks of a stuck update have two.
-                for (scheduled, planned) in
-                    schedule.services.iter_mut().zip(self.brief_plan().services)
-                {
-                    if scheduled.name == planned.name && planned.missing() > scheduled.pending() {
-                        (scheduled.tasks, scheduled.message) = (planned.tasks, planned.message);
-                    }
-                }
-                schedule
-            })
-        };
+        let schedule = || OwnedSchedule::new(Arc::clone(&self.input), |input| self.place(input));
         self.schedule.get_or_init(schedule).borrow_dependent()
+    }
+
+    fn place<'a>(&self, input: &'a Input) -> Schedule<'a> {
+        // One pass of the scheduler keeps the running tasks, so it misses an update that gets stuck.
+        let has_tasks = input.cluster.tasks.as_ref().is_some_and(|it| !it.is_empty());
+        let is_stuck = has_tasks && self.excess().is_none() && self.ending().has_stuck_update;
+
+        let stacks = input.stacks();
+        let options = input.options.get_or_init(|| stacks.options(&input.networks, &input.cluster));
+        if !is_stuck {
+            return scheduler::schedule(&stacks.specs(), &input.cluster, options);
+        }
+
+        let end = input.end.get_or_init(|| self.result());
+        let mut schedule = scheduler::schedule(&stacks.specs(), end, options);
+
+        // A cluster has one spec for each service, but the tasks of a stuck update have two.
+        for (scheduled, planned) in schedule.services.iter_mut().zip(self.brief_plan().services) {
+            if scheduled.name == planned.name && planned.missing() > scheduled.pending() {
+                scheduled.tasks = planned.tasks;
+                scheduled.message = planned.message;
+            }
+        }
+        schedule
     }
 
     /// How the deploys of all stacks end.
@@ -202,12 +185,8 @@ impl Simulation {
     pub(super) fn brief_plan(&self) -> Plan<'_> {
         let plan = || {
             OwnedPlan::new(Arc::clone(&self.input), |input| {
-                plan::brief_with(
-                    &input.request(NO_FAILURE, Assumptions::default()),
-                    &input.facts,
-                    &input.stacks(),
-                )
-                .freeze()
+                let request = input.request(NO_FAILURE, Assumptions::default());
+                plan::brief_with(&request, &input.facts, &input.stacks()).freeze()
             })
         };
         self.brief.get_or_init(plan).with_dependent(|_, plan| plan())
@@ -233,11 +212,14 @@ impl Simulation {
                     input.plan(NO_FAILURE, assumptions, watch).freeze()
                 })
             };
+
+            // The cache keeps only the plan for the first times that were asked for.
             let plan = cache.get_or_init(plan).with_dependent(|_, plan| plan());
             if plan.assumptions == assumptions {
                 return plan;
             }
         }
+
         self.input.plan(what_if.unwrap_or(NO_FAILURE), assumptions, watch)
     }
 
@@ -274,10 +256,11 @@ impl Input {
                 .specs
                 .services
                 .iter()
-                .filter(|it| *is_whole || !member.uncertain.contains(it.0));
-            let services = services.filter(|it| names.insert(&it.1.name));
+                .filter(|(key, _)| *is_whole || !member.uncertain.contains(*key));
+            let services = services.filter(|&(_, spec)| names.insert(&spec.name));
             services.map(|(key, spec)| (key.as_str(), spec)).collect()
         });
+
         let mut services: Vec<_> = stacks.collect();
         services.reverse();
         Stacks { services, is_ordered: self.is_ordered }
@@ -302,11 +285,45 @@ impl Input {
     }
 }
 
+/// Returns the networks of all stacks. The first stack that declares a network creates it.
+fn joint_networks(parts: &[Part]) -> Specs {
+    let mut all = Specs::default();
+    for Part { member, .. } in parts {
+        for (name, network) in &member.specs.networks {
+            all.networks.entry(name.clone()).or_insert_with(|| network.clone());
+        }
+        all.external_networks.extend(member.specs.external_networks.iter().cloned());
+    }
+
+    all.external_networks.retain(|name| !all.networks.contains_key(name));
+    all.external_networks.sort();
+    all.external_networks.dedup();
+    all
+}
+
+/// Returns the requirements of all stacks, with the full names of their services.
+fn joint_policy(parts: &[Part], cluster: &Cluster) -> Policy {
+    let mut policy = Policy::default();
+    for Part { member, .. } in parts {
+        for failure in member.survive.iter().filter_map(|it| Survive::read(it, cluster)) {
+            if !policy.survive.contains(&failure) {
+                policy.survive.push(failure);
+            }
+        }
+
+        for (key, count) in &member.min_available {
+            let name = member.specs.services.get(key).map_or(key, |spec| &spec.name);
+            policy.min_available.insert(name.clone(), *count);
+        }
+    }
+    policy
+}
+
 /// Returns the name of one stack, or the number of several.
 pub(crate) fn title<'a>(names: impl Iterator<Item = &'a str>) -> String {
     let names: BTreeSet<&str> = names.collect();
-    match names.first().filter(|_| names.len() == 1) {
-        Some(only) => (*only).to_owned(),
-        None => format!("{} stacks", names.len()),
+    match names.first() {
+        Some(only) if names.len() == 1 => (*only).to_owned(),
+        _ => format!("{} stacks", names.len()),
     }
 }

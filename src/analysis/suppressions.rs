@@ -25,11 +25,13 @@ pub(super) fn directives(sources: &Sources, stack: &Stack) -> Vec<Directive> {
         if !source.text.contains("swarm-plan:") {
             continue;
         }
+
         let file = stack.files.iter().find(|it| it.source == id);
         let comments = file.map(|it| it.document.comments.clone());
         let comments = comments.unwrap_or_else(|| env_file_comments(id, source));
         found.extend(suppression::directives(id, source, &comments));
     }
+
     for name in found.iter_mut().flat_map(|it| &mut it.names) {
         name.id = rules::current(&name.id).to_owned();
     }
@@ -57,6 +59,7 @@ pub(super) fn offer_comments(findings: &mut [Finding], request: &Request) {
             .map(|it| acceptance::word(&portable(it, request), request.stack_name))
             .collect();
         finding.losses = losses.into_iter().collect();
+
         if finding.can_be_planned() {
             let note = acceptance::advice(&finding.name_in_comment());
             finding.note(note);
@@ -101,13 +104,11 @@ pub(super) fn apply(
 
     // A standing property, such as a caller that retries, has nothing to name.
     let is_standing = |finding: &Finding| finding.can_be_planned() && finding.losses.is_empty();
-    let harms: BTreeSet<_> = findings
-        .iter()
-        .filter(|it| {
-            it.origin == Origin::Change && it.severity >= Severity::Warning && !is_standing(it)
-        })
-        .map(|it| (it.rule, it.span))
-        .collect();
+    let is_harm = |finding: &&Finding| {
+        finding.origin == Origin::Change && finding.severity >= Severity::Warning
+    };
+    let harms = findings.iter().filter(is_harm).filter(|it| !is_standing(it));
+    let harms: BTreeSet<_> = harms.map(|it| (it.rule, it.span)).collect();
 
     let silenced = suppression::silence(directives, line_of, findings);
     let unnamed =
@@ -133,38 +134,36 @@ pub(super) fn classify_unused(
     line_of: impl Fn(Span) -> usize,
     is_uncertain: impl Fn(&Directive) -> bool,
 ) {
-    let levels = prepared.context.request.levels;
     let places: BTreeSet<_> =
         refused.iter().map(|it| (it.span.source, it.rule, line_of(it.span))).collect();
-    for directive in directives {
-        let readable = directive.malformed.is_none();
+
+    for directive in directives.iter_mut().filter(|it| it.malformed.is_none()) {
         let uncertain = is_uncertain(directive);
         let source = directive.span.source;
         let lines = &directive.lines;
-        for name in &mut directive.names {
-            if name.standing == Standing::Used || !readable {
-                continue;
-            }
+
+        for name in directive.names.iter_mut().filter(|it| it.standing != Standing::Used) {
             let (id, _) = name.rule_and_losses();
-            let is_refused = lines.start < lines.end
-                && places
-                    .range((source, id, lines.start)..(source, id, lines.end))
-                    .next()
-                    .is_some();
-            name.standing = match rules::find(id) {
-                _ if is_refused => Standing::Powerless,
-                None if rules::is_gone(id) => Standing::Unjudged,
-                None if levels.active_policies().iter().any(|it| it.declaration.id == id)
-                    && !uncertain =>
-                {
-                    Standing::Unused
-                }
-                None if levels.policy_ids().any(|it| it == id) => Standing::Unjudged,
-                None => Standing::Unknown,
-                Some(it) if uncertain || !has_run(it.rule, prepared) => Standing::Unjudged,
-                Some(_) => Standing::Unused,
-            };
+            let covered = (source, id, lines.start)..(source, id, lines.end);
+            let is_refused = lines.start < lines.end && places.range(covered).next().is_some();
+            name.standing =
+                if is_refused { Standing::Powerless } else { why_unused(id, uncertain, prepared) };
         }
+    }
+}
+
+/// Returns the standing of a rule or policy that a comment names, and that has no finding there.
+fn why_unused(id: &str, is_uncertain: bool, prepared: &Prepared) -> Standing {
+    let levels = prepared.context.request.levels;
+    let is_active_policy = || levels.active_policies().iter().any(|it| it.declaration.id == id);
+
+    match rules::find(id) {
+        Some(entry) if is_uncertain || !has_run(entry.rule, prepared) => Standing::Unjudged,
+        Some(_) => Standing::Unused,
+        None if rules::is_gone(id) => Standing::Unjudged,
+        None if is_active_policy() && !is_uncertain => Standing::Unused,
+        None if levels.policy_ids().any(|it| it == id) => Standing::Unjudged,
+        None => Standing::Unknown,
     }
 }
 

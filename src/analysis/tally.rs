@@ -67,9 +67,10 @@ impl Likeness {
         let last = match self {
             Self::Content => content?,
             Self::Value => value?,
-            Self::Subject { lacks_earlier } => {
-                (lacks_earlier != is_earlier || value.is_none()).then_some(0)?
+            Self::Subject { lacks_earlier } if lacks_earlier == is_earlier && value.is_some() => {
+                return None;
             }
+            Self::Subject { .. } => 0,
             Self::Moved => {
                 // The rules about leaks differ only in the place of the secret.
                 let rule = if is_of_leaks(entry.rule) { "" } else { entry.rule };
@@ -77,6 +78,46 @@ impl Likeness {
             }
         };
         Some((entry.rule, [entry.home, subject, last]))
+    }
+
+    /// Whether two entries with equal keys are the same. A finding does not move to a service with another image.
+    fn allows(self, earlier: &Entry, later: &Entry) -> bool {
+        let images = earlier.identity.image.zip(later.identity.image);
+        !matches!(self, Self::Moved) || images.is_none_or(|(old, new)| old == new)
+    }
+
+    /// Removes the pairs that are alike from both lists. Each `later` entry has the index of its finding in `are_new`,
+    /// which is set if its level has risen.
+    fn remove_pairs<'a>(
+        self,
+        earlier: &mut Vec<Entry<'a>>,
+        later: &mut Vec<(usize, Entry<'a>)>,
+        are_new: &mut [bool],
+    ) {
+        let mut candidates: FxHashMap<_, Vec<usize>> = FxHashMap::default();
+        for (at, entry) in earlier.iter().enumerate() {
+            if let Some(key) = self.key(entry, true) {
+                candidates.entry(key).or_default().push(at);
+            }
+        }
+
+        let mut take_partner = |entry: &Entry<'a>| {
+            let alike = candidates.get_mut(&self.key(entry, false)?)?;
+            let position = alike.iter().rposition(|at| self.allows(&earlier[*at], entry))?;
+            Some(alike.remove(position))
+        };
+
+        let mut taken = FxHashSet::default();
+        later.retain(|(finding, entry)| {
+            let Some(partner) = take_partner(entry) else { return true };
+            are_new[*finding] |= earlier[partner].severity < entry.severity;
+            taken.insert(partner);
+            false
+        });
+
+        let left =
+            std::mem::take(earlier).into_iter().enumerate().filter(|(at, _)| !taken.contains(at));
+        *earlier = left.map(|(_, entry)| entry).collect();
     }
 }
 
@@ -90,6 +131,7 @@ fn entries(home: u64, finding: &Finding, can_leave: bool) -> Vec<Entry<'static>>
     // Repeated uses of one name count as one subject.
     identities.sort_unstable();
     identities.dedup();
+
     let rule = finding.rule;
     let severity = finding.severity;
     let entry = |identity| Entry { rule, home, identity, severity, can_leave };
@@ -124,38 +166,20 @@ impl<'a> Tally<'a> {
             are_new.push(finding.identities.is_empty());
             later.extend(entries(home, finding, true).into_iter().map(|it| (at, it)));
         }
+
         // The highest levels of both states meet first.
-        later.sort_by_key(|it| Reverse(it.1.severity));
+        later.sort_by_key(|(_, entry)| Reverse(entry.severity));
         let mut earlier = self.0.clone();
         earlier.sort_by_key(|it| it.severity);
         for likeness in Likeness::ALL {
-            let mut candidates: FxHashMap<_, Vec<usize>> = FxHashMap::default();
-            for (at, entry) in earlier.iter().enumerate() {
-                if let Some(key) = likeness.key(entry, true) {
-                    candidates.entry(key).or_default().push(at);
-                }
-            }
-            let mut taken = FxHashSet::default();
-            later.retain(|(at, entry)| {
-                let fits = |other: &usize| {
-                    let images = earlier[*other].identity.image.zip(entry.identity.image);
-                    !matches!(likeness, Likeness::Moved) || images.is_none_or(|it| it.0 == it.1)
-                };
-                let same = likeness.key(entry, false).and_then(|key| {
-                    let all = candidates.get_mut(&key)?;
-                    all.iter().rposition(fits).map(|it| all.remove(it))
-                });
-                are_new[*at] |= same.is_some_and(|it| earlier[it].severity < entry.severity);
-                taken.extend(same);
-                same.is_none()
-            });
-            let left = earlier.into_iter().enumerate().filter(|it| !taken.contains(&it.0));
-            earlier = left.map(|it| it.1).collect();
+            likeness.remove_pairs(&mut earlier, &mut later, &mut are_new);
         }
+
         // A fault that only got another value is not gone.
         let place = |it: &Entry<'a>| (it.rule, it.home, it.identity.subject);
-        let replaced: FxHashSet<_> = later.iter().map(|it| place(&it.1)).collect();
+        let replaced: FxHashSet<_> = later.iter().map(|(_, entry)| place(entry)).collect();
         earlier.retain(|it| it.can_leave && !replaced.contains(&place(it)));
+
         for (at, _) in later {
             are_new[at] = true;
         }

@@ -14,30 +14,44 @@ use crate::rules::id;
 pub(super) fn adjust_findings(findings: &mut Vec<Finding>, stack: &Stack) {
     let tool = &stack.tool;
     if tool.is_merged {
-        let certain = tool.compose_output.iter().filter(|it| it.likelihood == Likelihood::Certain);
-        let refused: FxHashSet<_> = certain.map(|it| it.span).collect();
-        findings.retain(|it| match it.rule {
-            id::COMPOSE_OUTPUT_REFUSED => true,
-            id::MERGE_LOSES_ENTRY => false,
-            _ => it.severity != Severity::Error || !refused.contains(&it.span),
-        });
+        drop_findings_before_merge(findings, stack);
     }
     if tool.compose_use != ComposeUse::No {
-        let dependencies = dependencies(stack);
-        for finding in findings.iter_mut() {
-            let Some(fix) = finding.fix.as_mut().filter(|it| changes_compose(it, &dependencies))
-            else {
-                continue;
-            };
-            fix.safety = Safety::Unsafe;
-            if tool.compose_use == ComposeUse::Known {
-                finding.fix = None;
-            }
-        }
+        protect_compose(findings, stack);
     }
     if tool.is_rewritten {
         for finding in findings.iter_mut() {
             finding.fix = None;
+        }
+    }
+}
+
+/// Drops the findings that do not hold, or are reported twice, if Compose merges the files first.
+fn drop_findings_before_merge(findings: &mut Vec<Finding>, stack: &Stack) {
+    let certain =
+        stack.tool.compose_output.iter().filter(|it| it.likelihood == Likelihood::Certain);
+    let refused: FxHashSet<_> = certain.map(|it| it.span).collect();
+
+    findings.retain(|finding| match finding.rule {
+        id::COMPOSE_OUTPUT_REFUSED => true,
+        id::MERGE_LOSES_ENTRY => false,
+        _ => finding.severity != Severity::Error || !refused.contains(&finding.span),
+    });
+}
+
+/// Makes the fixes unsafe that change what Compose does, and drops them if Compose certainly runs the files.
+fn protect_compose(findings: &mut [Finding], stack: &Stack) {
+    let dependencies = dependencies(stack);
+    for finding in findings {
+        let Some(fix) = &mut finding.fix else { continue };
+        if !changes_compose(fix, &dependencies) {
+            continue;
+        }
+
+        if stack.tool.compose_use == ComposeUse::Known {
+            finding.fix = None;
+        } else {
+            fix.safety = Safety::Unsafe;
         }
     }
 }

@@ -39,6 +39,7 @@ impl<'a> UnparsedLines<'a> {
                 }
             }
         }
+
         let is_enclosing = |it: &Span| unparsed.enclosing_keys.contains(it);
         let services = stack.services.iter().filter(|it| is_enclosing(&it.name.span()));
         unparsed.services = services.map(|it| it.name.value.as_str()).collect();
@@ -52,6 +53,7 @@ impl<'a> UnparsedLines<'a> {
         let Some(at) = own.iter().rposition(|it| it.key.span.start() < lines.end()) else { return };
         let end = own.get(at + 1).map_or(end, |it| it.key.span.start());
         let entry = own[at];
+
         let is_inside = entry.node.span().end() > lines.start()
             || indentation(text, lines.start()) > indentation(text, entry.key.span.start());
         if lines.start() < end && is_inside {
@@ -89,7 +91,11 @@ impl<'a> UnparsedLines<'a> {
 
     /// Marks the findings that might disappear once the unparsed lines are fixed.
     pub(super) fn add_assumptions(&self, findings: &mut [Finding], sources: &Sources) {
-        for finding in findings.iter_mut().filter(|_| !self.lines.is_empty()) {
+        if self.lines.is_empty() {
+            return;
+        }
+
+        for finding in findings {
             if rules::find(finding.rule)
                 .is_some_and(|it| self.might_explain(it.rule, finding, sources))
             {
@@ -103,6 +109,7 @@ impl<'a> UnparsedLines<'a> {
         if rule.group == Group::Yaml || is_of_inventory {
             return false;
         }
+
         let span = finding.span;
         let overlaps = |lines: &Span| {
             lines.source == span.source
@@ -112,10 +119,12 @@ impl<'a> UnparsedLines<'a> {
         if self.lines.iter().any(overlaps) || self.enclosing_keys.contains(&span) {
             return true;
         }
+
         let service = finding.service.as_deref();
         if service.is_some_and(|it| self.affects_service(it)) && rule.is_of_absence {
             return true;
         }
+
         // The unparsed lines may define or use the name that the finding points at.
         let is_about_name = rule.group == Group::References || service.is_none();
         let marked = sources.get(span.source).text.get(span.range()).unwrap_or_default();

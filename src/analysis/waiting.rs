@@ -20,11 +20,14 @@ pub(crate) fn explain<T>(
     if cluster.tasks.is_none() || plan::too_many_tasks(Vec::new(), cluster).is_some() {
         return BTreeMap::new();
     }
+
     let assumptions = Assumptions::default();
     let plan =
         plan::brief(&plan::Request { stack: "", specs, cluster, policy, what_if, assumptions });
+
     let options = Options::of(specs, cluster);
     let schedule = scheduler::schedule(&[], cluster, &options);
+
     let explained = |name: &&str| {
         let reasons = match plan.place_of(name).and_then(|it| plan.pending_of(it)) {
             Some(pending) => pending.reasons.clone(),

@@ -25,29 +25,58 @@ pub(super) fn check(
     fixes: &[Candidate],
 ) -> Result<(), String> {
     check_syntax(before, after)?;
-    let mut subjects = BTreeSet::new();
-    let mut is_repaired = false;
+    let edited = check_trees(before, after, fixes)?;
+    check_specs(&before.specs, &after.specs, &edited, fixes)?;
+    check_refusals(before, after, &edited)?;
+    check_resolved(before, after, fixes)
+}
+
+/// The parts of a stack whose YAML has changed.
+#[derive(Default)]
+struct Edited<'a> {
+    services: FxHashSet<&'a str>,
+    /// Whether there is a change outside a single service.
+    has_others: bool,
+    /// Whether a syntax error or a duplicate key was repaired, so that the changes are unknown.
+    is_repaired: bool,
+}
+
+/// Checks that a fix declares each difference in the YAML.
+fn check_trees<'a>(
+    before: &'a Analysis,
+    after: &'a Analysis,
+    fixes: &[Candidate],
+) -> Result<Edited<'a>, String> {
+    let mut edited = Edited::default();
     for (old, new) in before.stack.files.iter().zip(&after.stack.files) {
         // If the fix repaired a syntax error or a duplicate key, the old tree is unreliable and
         // cannot be compared.
         if new.document.duplicates.len() < old.document.duplicates.len()
             || new.document.errors.len() < old.document.errors.len()
         {
-            subjects.insert((String::new(), None));
-            is_repaired = true;
+            edited.is_repaired = true;
             continue;
         }
-        for it in differences(&old.document.root, &new.document.root) {
-            if !fixes.iter().any(|fix| fix.intends(&it)) {
-                return Err(format!("it would change `{}`, too", format_path(&it.path)));
+
+        for difference in differences(&old.document.root, &new.document.root) {
+            if !fixes.iter().any(|fix| fix.intends(&difference)) {
+                return Err(format!("it would change `{}`, too", format_path(&difference.path)));
             }
-            subjects.extend(
-                subject(&it.path)
-                    .map(|(section, name)| (section.to_owned(), name.map(str::to_owned))),
-            );
+
+            match difference.path[..] {
+                [Step::Key(section), ..] if section.starts_with("x-") => {}
+                [Step::Key("services"), Step::Key(name), ..] => {
+                    edited.services.insert(name);
+                }
+                _ => edited.has_others = true,
+            }
         }
     }
-    check_specs(&before.specs, &after.specs, &subjects, fixes)?;
+    Ok(edited)
+}
+
+/// Checks that the fixes give Docker no reason to refuse the stack.
+fn check_refusals(before: &Analysis, after: &Analysis, edited: &Edited) -> Result<(), String> {
     let accepts = |it: &Analysis| verdict(&it.stack.problems).is_none();
     // A stack that the manager refuses must at least stay loadable.
     let loads = |it: &Analysis| {
@@ -56,43 +85,42 @@ pub(super) fn check(
     if accepts(before) && !accepts(after) || loads(before) && !loads(after) {
         return Err("Docker would refuse the stack afterwards".to_owned());
     }
-    if !is_repaired && adds_refusal(before, after) {
+
+    if !edited.is_repaired && adds_refusal(before, after) {
         return Err("Docker would have a new reason to refuse the stack".to_owned());
     }
-    check_resolved(before, after, fixes)
+    Ok(())
 }
 
 /// Returns whether the client refuses a key or a type in the files that it did not refuse before.
 fn adds_refusal(before: &Analysis, after: &Analysis) -> bool {
-    let reasons = |analysis: &Analysis| -> BTreeSet<String> {
-        let problems = analysis.stack.problems.iter().chain(&analysis.stack.incomplete);
-        let refusals = problems.filter_map(|it| it.refusal.as_ref());
-        // Later steps read only values that the schema accepts, so a repair can reveal their faults.
-        let is_of_form = |it: &&Refusal| {
-            matches!(
-                it.step,
-                DeployStep::File(_, FileStep::Version | FileStep::Forbidden | FileStep::Schema)
-            )
-        };
-        // The index of a list item changes if an earlier item is removed.
-        let reason = |it: &Refusal| it.text.replace(|it: char| it.is_ascii_digit(), "");
-        refusals.filter(is_of_form).map(reason).collect()
-    };
-    let old = reasons(before);
-    let new = reasons(after);
-    !new.is_subset(&old)
+    !refusals_of_form(after).is_subset(&refusals_of_form(before))
+}
+
+/// Returns Docker's errors about keys and types, without their numbers.
+fn refusals_of_form(analysis: &Analysis) -> BTreeSet<String> {
+    let problems = analysis.stack.problems.iter().chain(&analysis.stack.incomplete);
+    let refusals = problems.filter_map(|it| it.refusal.as_ref());
+
+    // Later steps read only values that the schema accepts, so a repair can reveal their faults.
+    let of_form = refusals.filter(|refusal| {
+        matches!(
+            refusal.step,
+            DeployStep::File(_, FileStep::Version | FileStep::Forbidden | FileStep::Schema)
+        )
+    });
+
+    // The index of a list item changes if an earlier item is removed.
+    let reason = |refusal: &Refusal| refusal.text.replace(|it: char| it.is_ascii_digit(), "");
+    of_form.map(reason).collect()
 }
 
 /// Checks that no file has more YAML errors or duplicate keys than before.
 fn check_syntax(before: &Analysis, after: &Analysis) -> Result<(), String> {
-    let faults = |it: &Analysis| -> Vec<(usize, usize)> {
-        let files = it.stack.files.iter().map(|it| &it.document);
-        files.map(|it| (it.errors.len(), it.duplicates.len())).collect()
-    };
-    let is_valid = faults(before)
-        .iter()
-        .zip(&faults(after))
-        .all(|(old, new)| new.0 <= old.0 && new.1 <= old.1);
+    let is_valid = before.stack.files.iter().zip(&after.stack.files).all(|(old, new)| {
+        new.document.errors.len() <= old.document.errors.len()
+            && new.document.duplicates.len() <= old.document.duplicates.len()
+    });
     if is_valid { Ok(()) } else { Err("the file could not be read afterwards".to_owned()) }
 }
 
@@ -126,38 +154,30 @@ fn covers(change: &Change, kind: Kind) -> bool {
     }
 }
 
-/// Returns the top-level section and the object name of a path, or `None` for `x-` extensions.
-fn subject<'a>(path: &[Step<'a>]) -> Option<(&'a str, Option<&'a str>)> {
-    match path {
-        [Step::Key(section), ..] if section.starts_with("x-") => None,
-        [Step::Key(section), Step::Key(name), ..] => Some((section, Some(name))),
-        [Step::Key(section), ..] => Some((section, None)),
-        _ => Some(("", None)),
-    }
-}
-
 /// Checks that the specs sent to Docker differ only for objects whose YAML has changed.
 fn check_specs(
     before: &Specs,
     after: &Specs,
-    subjects: &BTreeSet<(String, Option<String>)>,
+    edited: &Edited,
     fixes: &[Candidate],
 ) -> Result<(), String> {
     if fixes.iter().all(|it| it.effect == Effect::None) {
         let same = before == after;
         return if same { Ok(()) } else { Err("a deploy would send something else".to_owned()) };
     }
+
     // A change outside of a single service can affect any service.
-    if subjects.iter().any(|it| it.0 != "services" || it.1.is_none()) {
+    if edited.has_others || edited.is_repaired {
         return Ok(());
     }
-    let intended: FxHashSet<_> = subjects.iter().filter_map(|it| it.1.as_ref()).collect();
+
     let names = before.services.keys().chain(after.services.keys());
-    for name in names.filter(|it| !intended.contains(it)) {
+    for name in names.filter(|it| !edited.services.contains(it.as_str())) {
         if before.services.get(name) != after.services.get(name) {
             return Err(format!("it would change the service `{name}`, too"));
         }
     }
+
     let same = before.secrets == after.secrets && before.configs == after.configs;
     if same { Ok(()) } else { Err("it would change secrets or configs, too".to_owned()) }
 }
@@ -171,17 +191,23 @@ fn check_resolved(before: &Analysis, after: &Analysis, fixes: &[Candidate]) -> R
         let all = listed.chain(analysis.unlisted.iter().map(|it| (it.rule, it.span)));
         count_by_key(all.filter(|(rule, _)| rules.contains(rule)), paths)
     };
+
     let new = count(after, &mut Paths::without_texts(&after.stack.files));
     if new.is_empty() {
         return Ok(());
     }
+
     let mut paths = Paths::without_texts(&before.stack.files);
     let resolved = count_by_key(resolved, &mut paths);
     let old = count(before, &mut paths);
-    let stays = |(key, least): (_, &usize)| {
-        new.get(key).is_some_and(|left| left + least > old.get(key).copied().unwrap_or_default())
-    };
-    if resolved.iter().any(stays) { Err("the finding would stay".to_owned()) } else { Ok(()) }
+
+    for (key, resolved) in &resolved {
+        let earlier = old.get(key).copied().unwrap_or_default();
+        if new.get(key).is_some_and(|left| left + resolved > earlier) {
+            return Err("the finding would stay".to_owned());
+        }
+    }
+    Ok(())
 }
 
 /// Counts findings, each given as its rule and span, by their rule and the path of their key.

@@ -75,29 +75,31 @@ pub fn fix(
     let mut now = fixer.state(sources.clone());
     let mut applied = Vec::new();
     let mut refused = Vec::new();
+
     for _ in 0..MAX_ROUNDS {
         let mut rejected = Vec::new();
-        let mut next = None;
-        for batch in batches(&now.analysis.diagnostics, files, most) {
-            if next.is_none() {
-                let mut round = Round { base: &now, accepted: Vec::new(), next: None };
-                fixer.accept_valid(&mut round, &batch, &mut rejected);
-                next = round.next.map(|it| (it, round.accepted));
-            }
-        }
-        let Some((state, accepted)) = next else {
-            for (at, reason) in rejected {
-                if let Some(it) = now.analysis.diagnostics.get_mut(at) {
-                    it.note(format!("not fixed: {reason}"));
-                    refused.push(at);
-                }
-            }
+        let Some((state, accepted)) = fixer.run_round(&now, most, &mut rejected) else {
+            refused = note_rejections(&mut now.analysis.diagnostics, rejected);
             break;
         };
+
         applied.extend(accepted.into_iter().map(Candidate::into_applied));
         now = state;
     }
+
     Fixed { sources: now.loaded, analysis: now.analysis, applied, refused }
+}
+
+/// Adds each reason to the finding with its index, and returns these indexes.
+fn note_rejections(findings: &mut [Diagnostic], rejected: Vec<(usize, String)>) -> Vec<usize> {
+    let mut noted = Vec::new();
+    for (at, reason) in rejected {
+        if let Some(finding) = findings.get_mut(at) {
+            finding.note(format!("not fixed: {reason}"));
+            noted.push(at);
+        }
+    }
+    noted
 }
 
 /// Returns whether the fix of the finding at index `at` makes its declared changes and no others.
@@ -125,14 +127,17 @@ pub(crate) fn sound(
     let bytes: usize = files.iter().map(|it| sources.get(*it).text.len()).sum();
     let mut fixer =
         Fixer { files, analyze, tries: (SEARCHED_BYTES / bytes.max(1)).clamp(4, MAX_TRIES) };
+
     let mut untried = analysis.diagnostics.clone();
     let mut sound = BTreeSet::new();
     let base = AnalyzedSources { texts: sources.clone(), loaded: Sources::default(), analysis };
+
     for _ in 0..MAX_ROUNDS {
         let Some(batch) = batches(&untried, files, Safety::Unsafe).next() else { break };
         let mut round = Round { base: &base, accepted: Vec::new(), next: None };
         fixer.accept_valid(&mut round, &batch, &mut Vec::new());
         sound.extend(round.accepted.into_iter().flat_map(|it| it.findings));
+
         let tried: BTreeSet<_> = batch.into_iter().flat_map(|it| it.findings).collect();
         untried.retain(|it| !tried.contains(&(it.rule, it.span)));
     }
@@ -179,6 +184,23 @@ impl Fixer<'_> {
         AnalyzedSources { texts, loaded, analysis }
     }
 
+    /// Applies the valid fixes of the first batch that has any. Returns the result, and these fixes.
+    fn run_round(
+        &mut self,
+        base: &AnalyzedSources,
+        most: Safety,
+        rejected: &mut Vec<(usize, String)>,
+    ) -> Option<(AnalyzedSources, Vec<Candidate>)> {
+        for batch in batches(&base.analysis.diagnostics, self.files, most) {
+            let mut round = Round { base, accepted: Vec::new(), next: None };
+            self.accept_valid(&mut round, &batch, rejected);
+            if let Some(next) = round.next {
+                return Some((next, round.accepted));
+            }
+        }
+        None
+    }
+
     /// Accepts the valid fixes of `batch`. Tries them all together, and bisects if that fails.
     fn accept_valid(
         &mut self,
@@ -191,10 +213,12 @@ impl Fixer<'_> {
             refused.extend(batch.iter().map(|it| (it.at, reason.to_owned())));
             return;
         }
+
         self.tries -= 1;
         let mut all = round.accepted.clone();
         all.extend_from_slice(batch);
         let state = self.state(select::apply(&round.base.texts, self.files, &all));
+
         match (guard::check(&round.base.analysis, &state.analysis, &all), batch) {
             (Ok(()), _) => {
                 round.accepted = all;

@@ -7,7 +7,7 @@ use swarm_plan_core::sentence::Sentence;
 use swarm_plan_core::source::{SourceId, Sources, Span};
 
 use crate::analysis::fix::Applied;
-use crate::rules::framework::diagnostic::{Change, Diagnostic, Edit, Effect, Safety};
+use crate::rules::framework::diagnostic::{Change, Diagnostic, Edit, Effect, Fix, Safety};
 
 /// A fix, and the findings that it resolves.
 #[derive(Clone, Debug)]
@@ -30,19 +30,36 @@ impl Candidate {
     /// Returns the place of the edit, the mapping and the key, if the fix only inserts an entry that
     /// other entries can directly follow.
     fn new_entry(&self) -> Option<(Span, Span, &str)> {
-        let ([edit], Some(change)) = (self.edits.as_slice(), self.changes.first()) else {
-            return None;
-        };
+        let [edit] = self.edits.as_slice() else { return None };
+        let change = self.changes.first()?;
+
         let text = &edit.replacement;
         let is_separated = text.ends_with('\n') || text.starts_with([',', '\r', '\n']);
-        let key =
-            change.adds.as_deref().filter(|_| is_separated && edit.span.range().is_empty())?;
-        Some((edit.span, change.span, key))
+        if !is_separated || !edit.span.range().is_empty() {
+            return None;
+        }
+        Some((edit.span, change.span, change.adds.as_deref()?))
+    }
+
+    /// Adds another finding whose `fix` has the same edits.
+    fn join(&mut self, finding: &Diagnostic, fix: &Fix) {
+        self.findings.push((finding.rule, finding.span));
+        self.changes.extend_from_slice(&fix.changes);
+        if fix.effect == Effect::Changed {
+            self.effect = Effect::Changed;
+        }
+
+        let may_change_any = self.services.is_empty() || fix.services.is_empty();
+        if may_change_any {
+            self.services.clear();
+        } else {
+            self.services.extend(fix.services.iter().cloned());
+        }
     }
 
     pub(super) fn into_applied(self) -> Applied {
         let source = self.edits.first().map(|it| it.span.source).unwrap_or_default();
-        let rule = self.findings.first().map_or("", |it| it.0);
+        let rule = self.findings.first().map_or("", |&(rule, _)| rule);
         Applied::new(rule, self.title, self.safety, source)
     }
 }
@@ -54,33 +71,24 @@ pub(super) fn select(
     most: Safety,
 ) -> Vec<Candidate> {
     let mut chosen: BTreeMap<Vec<Edit>, Candidate> = BTreeMap::new();
-    for (at, it) in diagnostics.iter().enumerate() {
-        let Some(fix) = &it.fix else { continue };
+    for (at, finding) in diagnostics.iter().enumerate() {
+        let Some(fix) = &finding.fix else { continue };
         let wanted = fix.safety == Safety::Safe || most == Safety::Unsafe;
         let ours = fix.edits.iter().all(|it| files.contains(&it.span.source));
         if !wanted || !ours || fix.edits.is_empty() {
             continue;
         }
+
         let mut edits = fix.edits.clone();
         edits.sort();
-        let finding = (it.rule, it.span);
-        // Several findings can share the same edits.
         if let Some(other) = chosen.get_mut(&edits) {
-            other.findings.push(finding);
-            let about_all = other.services.is_empty() || fix.services.is_empty();
-            other.services.extend(fix.services.iter().cloned());
-            if about_all {
-                other.services.clear();
-            }
-            other.changes.extend_from_slice(&fix.changes);
-            if fix.effect == Effect::Changed {
-                other.effect = Effect::Changed;
-            }
+            other.join(finding, fix);
             continue;
         }
+
         let candidate = Candidate {
             at,
-            findings: vec![finding],
+            findings: vec![(finding.rule, finding.span)],
             title: fix.title().clone(),
             safety: fix.safety,
             effect: fix.effect,
@@ -90,18 +98,29 @@ pub(super) fn select(
         };
         chosen.insert(edits, candidate);
     }
+
+    without_overlaps(chosen.into_values())
+}
+
+/// Keeps each candidate that overlaps none of those kept before it.
+fn without_overlaps(candidates: impl Iterator<Item = Candidate>) -> Vec<Candidate> {
     let mut claimed = ClaimedRanges::default();
     // The mapping and its new keys for each place at which entries are inserted.
     let mut inserted: BTreeMap<Span, (Span, BTreeSet<String>)> = BTreeMap::new();
-    let fits = |it: &Candidate| {
-        let Some((at, mapping, key)) = it.new_entry() else { return claimed.claim(&it.edits) };
+
+    let fits = |fix: &Candidate| {
+        let Some((at, mapping, key)) = fix.new_entry() else { return claimed.claim(&fix.edits) };
         if let Some((other, keys)) = inserted.get_mut(&at) {
             return *other == mapping && keys.insert(key.to_owned());
         }
-        claimed.claim(&it.edits)
-            && inserted.insert(at, (mapping, [key.to_owned()].into())).is_none()
+
+        let is_free = claimed.claim(&fix.edits);
+        if is_free {
+            inserted.insert(at, (mapping, [key.to_owned()].into()));
+        }
+        is_free
     };
-    chosen.into_values().filter(fits).collect()
+    candidates.filter(fits).collect()
 }
 
 /// The byte ranges claimed by selected fixes, as a map from source and start to end.
@@ -127,6 +146,7 @@ impl ClaimedRanges {
         let start = edit.span.start();
         let end = edit.span.end();
         let inserts = start == end;
+
         // Claimed ranges do not overlap, so the search can stop at the first that ends before
         // `start`.
         let near = self.0.range(..=(source, end)).rev();
@@ -141,10 +161,12 @@ impl ClaimedRanges {
 pub(super) fn apply(texts: &Sources, files: &[SourceId], chosen: &[Candidate]) -> Sources {
     let mut edits: Vec<&Edit> = chosen.iter().flat_map(|it| &it.edits).collect();
     edits.sort();
+
     let mut after = texts.clone();
     for &file in files {
         let own = edits.iter().filter(|it| it.span.source == file);
         let text = &texts.get(file).text;
+
         let mut new = String::with_capacity(text.len());
         let mut done = 0;
         for it in own {
@@ -152,6 +174,7 @@ pub(super) fn apply(texts: &Sources, files: &[SourceId], chosen: &[Candidate]) -
             new.push_str(&it.replacement);
             done = it.span.end().max(done);
         }
+
         if done > 0 || !new.is_empty() {
             new.push_str(text.get(done..).unwrap_or_default());
             after.replace(file, new);

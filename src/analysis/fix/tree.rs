@@ -63,7 +63,8 @@ impl<'a> Walk<'a> {
                 None => self.inside(step, |it| it.note(Kind::Removed(entry.key.span))),
             }
         }
-        for (entry, _) in matched(new, old).into_iter().filter(|it| it.1.is_none()) {
+
+        for (entry, _) in matched(new, old).into_iter().filter(|(_, other)| other.is_none()) {
             let key = entry.key.text.as_str();
             self.inside(Step::Key(key), |it| it.note(Kind::Added(node.span(), key)));
         }

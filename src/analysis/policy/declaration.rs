@@ -67,6 +67,7 @@ pub(crate) fn declarations(text: &str) -> Result<Vec<Declaration>, PolicyError> 
         message: error.message().replace(" field ", " key "),
         help: None,
     })?;
+
     let mut found: Vec<Declaration> = Vec::new();
     for table in file.policies {
         let id = table.id.get_ref().as_str();
@@ -79,6 +80,7 @@ pub(crate) fn declarations(text: &str) -> Result<Vec<Declaration>, PolicyError> 
         if rules::find(id).is_some() || rules::is_gone(id) || found.iter().any(|it| it.id == id) {
             return Err(invalid(&table.id, "is the id of another rule", "choose another id"));
         }
+
         let message = table.message.map(|it| it.split_whitespace().collect::<Vec<_>>().join(" "));
         found.push(Declaration {
             id: intern(id),

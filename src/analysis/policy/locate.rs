@@ -26,28 +26,35 @@ pub(super) fn locate(
     stack: &Stack,
 ) -> Located {
     let item = item_place(service, view, path);
-    let mut best = (0, Located { key: service.name.place, value: service.name.place });
+    let mut best = Located { key: service.name.place, value: service.name.place };
+    let mut best_depth = 0;
+
     for file in &stack.files {
         let Some(mut node) = file.tree().get("services").and_then(|it| it.get(&service.name.value))
         else {
             continue;
         };
+
         let mut merged = Some(&view.config);
         for (depth, segment) in (1..).zip(path) {
             merged = merged
                 .and_then(|it| it.get(segment).or_else(|| it.get(segment.parse::<usize>().ok()?)));
             let Some((key, child)) = child(node, segment, merged, item) else { break };
-            let is_scalar = !matches!(child.value, Value::List(_) | Value::Map(_) | Value::Null);
-            if depth >= best.0 {
-                best = (depth, Located { key, value: if is_scalar { child.place } else { key } });
+
+            if depth >= best_depth {
+                let is_scalar =
+                    !matches!(child.value, Value::List(_) | Value::Map(_) | Value::Null);
+                best = Located { key, value: if is_scalar { child.place } else { key } };
+                best_depth = depth;
             }
             node = child;
         }
     }
+
     match item {
         // The variable comes from an env file.
-        Some(place) if best.0 < 2 => Located { key: place, value: place },
-        _ => best.1,
+        Some(place) if best_depth < 2 => Located { key: place, value: place },
+        _ => best,
     }
 }
 
@@ -76,6 +83,7 @@ fn child<'a>(
         let entry = map.entry(segment)?;
         return Some((Place { via: entry.key.via, ..Place::at(entry.key.span) }, &entry.node));
     }
+
     let mut items = node.as_list()?.iter();
     let found = match (item, segment.parse::<usize>(), merged.and_then(Json::as_str)) {
         (Some(Place { span, .. }), ..) => items.find(|it| {

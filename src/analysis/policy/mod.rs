@@ -13,7 +13,7 @@ use indexmap::IndexMap;
 use jsonschema::error::ValidationErrorKind;
 use jsonschema::{PatternOptions, ValidationError, Validator};
 use serde_json::Value as Json;
-use swarm_plan_core::source::{self, Files, Named, SourceId, Sources, Span, Unreadable};
+use swarm_plan_core::source::{self, Files, Named, Place, SourceId, Sources, Span, Unreadable};
 use swarm_plan_core::stack::environment::Environment;
 use swarm_plan_core::stack::{self, Service, Stack};
 use swarm_plan_core::yaml::{self, Node, Value};
@@ -58,13 +58,7 @@ pub(crate) fn read_schemas(
 ) -> Vec<PolicyError> {
     let mut errors = Vec::new();
     for declaration in declared_in(sources) {
-        let bytes = disk.read(&directory.join(&declaration.schema)).map_err(|it| {
-            let help = "write the path of a local file, relative to the settings file";
-            declaration.error(&format!("cannot be read: {}", Unreadable::from(&it)), Some(help))
-        });
-        match bytes
-            .and_then(|it| source::decode(it).map_err(|_| declaration.error("is not text", None)))
-        {
+        match read_schema(&declaration, directory, disk) {
             Ok(text) => {
                 errors.extend(Policy::compile(&declaration, &text).err());
                 sources.add(declaration.schema, text);
@@ -75,11 +69,24 @@ pub(crate) fn read_schemas(
     errors
 }
 
+fn read_schema(
+    declaration: &Declaration,
+    directory: &Path,
+    disk: &dyn Files,
+) -> Result<String, PolicyError> {
+    let bytes = disk.read(&directory.join(&declaration.schema)).map_err(|error| {
+        let help = "write the path of a local file, relative to the settings file";
+        declaration.error(&format!("cannot be read: {}", Unreadable::from(&error)), Some(help))
+    })?;
+    source::decode(bytes).map_err(|_| declaration.error("is not text", None))
+}
+
 /// Returns the usable policies of a settings file whose schemas [`read_schemas`] has added.
 pub(crate) fn compile_all(sources: &Sources) -> Vec<Policy> {
     if sources.all().nth(1).is_none() {
         return Vec::new();
     }
+
     let compile = |declaration: &Declaration| {
         let (_, schema) = sources.all().skip(1).find(|(_, it)| it.name == declaration.schema)?;
         Policy::compile(declaration, &schema.text).ok()
@@ -99,23 +106,26 @@ impl Policy {
         if text.len() > MAX_SCHEMA_SIZE {
             return Err(error(format!("is larger than {} MiB", MAX_SCHEMA_SIZE >> 20), None));
         }
+
         let root: Json = serde_json::from_str(text.trim_start_matches('\u{feff}'))
             .map_err(|it| error(format!("is not valid JSON: {it}"), None))?;
         let schema = Schema::new(root).map_err(unusable)?;
+
         let patterns = PatternOptions::fancy_regex()
             .backtrack_limit(MAX_BACKTRACKS)
             .size_limit(MAX_PATTERN_SIZE);
         let options = jsonschema::options().with_pattern_options(patterns);
-        let validator = options.build(&schema.root).map_err(|it| {
-            if matches!(it.kind(), ValidationErrorKind::Referencing(_)) {
+        let validator = options.build(&schema.root).map_err(|fault| {
+            if matches!(fault.kind(), ValidationErrorKind::Referencing(_)) {
                 return unusable(Unusable::unresolved());
             }
-            let at = Some(it.instance_path().as_str()).filter(|it| !it.is_empty()).unwrap_or("/");
-            error(
-                format!("is not a valid JSON Schema at `{at}`: {}", it.masked_with("the value")),
-                None,
-            )
+
+            let path = fault.instance_path().as_str();
+            let at = if path.is_empty() { "/" } else { path };
+            let reason = fault.masked_with("the value");
+            error(format!("is not a valid JSON Schema at `{at}`: {reason}"), None)
         })?;
+
         Ok(Self {
             declaration: declaration.clone(),
             schema: Arc::new(schema),
@@ -131,8 +141,8 @@ impl Policy {
         stack: &Stack,
         budget: &mut Budget,
     ) -> Result<Vec<Diagnostic>, TooMuchWork> {
-        let Declaration { id, schema, message, level, .. } = &self.declaration;
         let doubts = survey::survey(&self.schema, view, budget)?;
+
         let mut findings: IndexMap<Span, (Diagnostic, usize)> = IndexMap::new();
         for error in self.validator.iter_errors(&view.config).filter(|it| !doubts.cover(it)) {
             let is_missing = matches!(error.kind(), ValidationErrorKind::Required { .. });
@@ -140,20 +150,13 @@ impl Policy {
             if is_missing && stack.unknown.partial.is_some() {
                 continue;
             }
+
             let located = locate::locate(service, &path_of(&error), view, stack);
             let place = if is_missing { located.key } else { located.value };
-            let (finding, notes) = findings.entry(place.span).or_insert_with(|| {
-                let name = &service.name.value;
-                let message = message.clone().unwrap_or_else(|| default_message(name, &error));
-                let mut finding =
-                    Diagnostic::new(id, level.unwrap_or(Severity::Error), place.span, message);
-                finding.service = Some(name.clone());
-                finding.help(format!("change the service so that it satisfies `{schema}`"));
-                if let Some(via) = place.via {
-                    finding.related(via, "used here");
-                }
-                (finding, 0)
-            });
+            let (finding, notes) = findings
+                .entry(place.span)
+                .or_insert_with(|| (self.violation(&service.name.value, place, &error), 0));
+
             *notes += 1;
             if *notes <= MAX_NOTES {
                 finding.note(describe(&error));
@@ -162,11 +165,27 @@ impl Policy {
         Ok(findings.into_values().map(|(finding, _)| finding).collect())
     }
 
+    /// The finding for the first violation at a place, without its notes.
+    fn violation(&self, service: &str, place: Place, error: &ValidationError) -> Diagnostic {
+        let Declaration { id, schema, message, level, .. } = &self.declaration;
+        let message = message.clone().unwrap_or_else(|| default_message(service, error));
+
+        let mut finding =
+            Diagnostic::new(id, level.unwrap_or(Severity::Error), place.span, message);
+        finding.service = Some(service.to_owned());
+        finding.help(format!("change the service so that it satisfies `{schema}`"));
+        if let Some(via) = place.via {
+            finding.related(via, "used here");
+        }
+        finding
+    }
+
     /// The finding for the service at which the policy ran out of steps.
     fn too_much_work(&self, service: &Named<Service>) -> Diagnostic {
         let Declaration { id, schema, level, .. } = &self.declaration;
         let name = &service.name.value;
         let message = format!("the policy takes too many steps to check `{name}`");
+
         let mut finding =
             Diagnostic::new(id, level.unwrap_or(Severity::Error), service.name.span(), message);
         finding.service = Some(name.clone());
@@ -188,21 +207,8 @@ pub(crate) fn check(
     if policies.is_empty() || stack.is_broken() {
         return Vec::new();
     }
-    let document = yaml::parse(SourceId::default(), &stack::show(stack));
-    let mut configs = document.root.get("services").map(to_json).unwrap_or_default();
-    let refusals = stack
-        .problems
-        .iter()
-        .chain(&stack.incomplete)
-        .filter(|it| it.refusal.is_some() && !it.lacks_variable);
-    let refused: rustc_hash::FxHashSet<_> =
-        refusals.filter_map(|it| it.service.as_deref()).collect();
-    let confidential = Confidential::new(stack, sources, environment);
-    let knowledge = Knowledge { stack, sources, confidential };
-    let services = stack.services.iter().filter(|it| !refused.contains(it.name.value.as_str()));
-    let views: Vec<_> = services
-        .filter_map(|it| Some((it, knowledge.view(it, configs.get_mut(&it.name.value)?.take())?)))
-        .collect();
+
+    let views = accepted_views(stack, sources, environment);
     let mut budget = Budget::default();
     let mut found = Collected::default();
     for policy in policies {
@@ -217,6 +223,30 @@ pub(crate) fn check(
         found.settle(first);
     }
     found.into_vec()
+}
+
+/// Returns each service that Docker accepts, with the part of it that policies can know.
+fn accepted_views<'a>(
+    stack: &'a Stack,
+    sources: &Sources,
+    environment: &Environment,
+) -> Vec<(&'a Named<Service>, View)> {
+    let document = yaml::parse(SourceId::default(), &stack::show(stack));
+    let mut configs = document.root.get("services").map(to_json).unwrap_or_default();
+
+    let problems = stack.problems.iter().chain(&stack.incomplete);
+    let refusals = problems.filter(|it| it.refusal.is_some() && !it.lacks_variable);
+    let refused: rustc_hash::FxHashSet<_> =
+        refusals.filter_map(|it| it.service.as_deref()).collect();
+
+    let confidential = Confidential::new(stack, sources, environment);
+    let knowledge = Knowledge { stack, sources, confidential };
+    let services = stack.services.iter().filter(|it| !refused.contains(it.name.value.as_str()));
+    let views = services.filter_map(|service| {
+        let config = configs.get_mut(&service.name.value)?.take();
+        Some((service, knowledge.view(service, config)?))
+    });
+    views.collect()
 }
 
 /// The keys and list indexes that lead to the value at fault, which can be a key that is not allowed.
@@ -253,6 +283,7 @@ fn describe(error: &ValidationError) -> String {
     let path: Vec<_> = error.instance_path().segments().map(|it| it.to_string()).collect();
     let subject =
         if path.is_empty() { "The service".to_owned() } else { format!("`{}`", path.join(".")) };
+
     match error.kind() {
         ValidationErrorKind::Required { property } => {
             format!("{subject} has no `{}`.", property.as_str().unwrap_or_default())

@@ -123,6 +123,7 @@ impl Schema {
     pub(super) fn new(root: Json) -> Result<Self, Unusable> {
         let mut parts = Vec::new();
         collect(&root, String::new(), &mut parts)?;
+
         let count = |(_, part): &(String, &Json)| {
             usize::from(part.get("pattern").is_some())
                 + part["patternProperties"].as_object().map_or(0, serde_json::Map::len)
@@ -130,8 +131,10 @@ impl Schema {
         if parts.iter().map(count).sum::<usize>() > MAX_PATTERNS {
             return Err(Unusable::too_large(format!("has more than {MAX_PATTERNS} patterns")));
         }
+
         let draft = Draft::default().detect(&root);
         parts.iter().try_for_each(|(pointer, part)| check_keywords(part, pointer, draft))?;
+
         let targets = targets(&parts);
         let schema = Self { root, targets };
         schema.expand(&schema.root, &mut Vec::new(), &mut 0)?;
@@ -156,9 +159,11 @@ impl Schema {
             let reason = "is too large once its references are replaced by their targets";
             return Err(Unusable::too_large(reason.to_owned()));
         }
+
         if open.iter().any(|it| std::ptr::eq(*it, part)) {
             return Ok(());
         }
+
         open.push(part);
         for (keyword, value) in part.as_object().into_iter().flatten() {
             if REFERENCES.contains(&keyword.as_str()) {
@@ -167,9 +172,9 @@ impl Schema {
                 }
                 self.resolve(value).try_for_each(|it| self.expand(it, open, count))?;
             } else if !DEFINITIONS.contains(&keyword.as_str()) {
-                children(keyword, value)
-                    .iter()
-                    .try_for_each(|it| self.expand(it.1, open, count))?;
+                for (_, child) in children(keyword, value) {
+                    self.expand(child, open, count)?;
+                }
             }
         }
         open.pop();
@@ -219,6 +224,7 @@ fn collect<'s>(
     if parts.len() >= MAX_PARTS {
         return Err(Unusable::too_large(format!("has more than {MAX_PARTS} parts")));
     }
+
     for (keyword, value) in part.as_object().into_iter().flatten() {
         for (rest, child) in children(keyword, value) {
             collect(child, format!("{pointer}/{keyword}{rest}"), parts)?;
@@ -233,6 +239,7 @@ fn check_keywords(part: &Json, pointer: &str, draft: Draft) -> Result<(), Unusab
     let Some(keyword) = keywords.find(|it| is_test(it) && !draft.is_known_keyword(it)) else {
         return Ok(());
     };
+
     let known = [REFERENCES, APPLICATORS, MAPPINGS, ASSERTIONS, ANNOTATIONS].concat();
     let help = if known.contains(&keyword) {
         "the version in `$schema` does not have this keyword; remove `$schema`".to_owned()
@@ -241,6 +248,7 @@ fn check_keywords(part: &Json, pointer: &str, draft: Draft) -> Result<(), Unusab
     } else {
         "write the keys of a service under `properties`, and notes under `$comment`".to_owned()
     };
+
     let at = if pointer.is_empty() { String::new() } else { format!(" at `{pointer}`") };
     let reason = format!("has the unknown keyword `{keyword}`{at}, which would check nothing");
     Err(Unusable { reason, help })
@@ -250,6 +258,7 @@ fn check_keywords(part: &Json, pointer: &str, draft: Draft) -> Result<(), Unusab
 /// targets, which only makes the estimates of [`super::survey`] more careful.
 fn targets(parts: &[(String, &Json)]) -> FxHashMap<String, Vec<String>> {
     let pointers: FxHashSet<&str> = parts.iter().map(|(it, _)| it.as_str()).collect();
+
     // The parts from which a JSON pointer can start, each with its `$id`.
     let mut resources = Vec::new();
     let mut anchors: FxHashMap<&str, Vec<String>> = FxHashMap::default();
@@ -259,23 +268,27 @@ fn targets(parts: &[(String, &Json)]) -> FxHashMap<String, Vec<String>> {
         if pointer.is_empty() || !id.is_empty() {
             resources.push((pointer.as_str(), id));
         }
+
         let names = [anchor, part["$anchor"].as_str(), part["$dynamicAnchor"].as_str()];
         for name in names.into_iter().flatten() {
             anchors.entry(name).or_default().push(pointer.clone());
         }
     }
+
     let file_name = |uri: &str| uri.rsplit('/').next().unwrap_or_default().to_owned();
     let resolve = |reference: &str| {
         let (uri, fragment) = reference.split_once('#').unwrap_or((reference, ""));
         if !fragment.is_empty() && !fragment.starts_with('/') {
             return anchors.get(fragment).cloned().unwrap_or_default();
         }
+
         let fragment = percent_encoding::percent_decode_str(fragment).decode_utf8_lossy();
         let named =
-            resources.iter().filter(|it| uri.is_empty() || file_name(it.1) == file_name(uri));
+            resources.iter().filter(|(_, id)| uri.is_empty() || file_name(id) == file_name(uri));
         let found = named.map(|(start, _)| format!("{start}{fragment}"));
         found.filter(|it| pointers.contains(it.as_str())).collect()
     };
+
     let references = parts.iter().flat_map(|(_, part)| REFERENCES.iter().map(|it| &part[*it]));
     let references: FxHashSet<&str> = references.filter_map(Json::as_str).collect();
     references.into_iter().map(|it| (it.to_owned(), resolve(it))).collect()

@@ -20,21 +20,23 @@ const STEPS_PER_VALUE: usize = 50;
 const STEPS_PER_LOOKAROUND: usize = 20;
 
 /// The number of steps that are left for one stack. A step applies a keyword to a value.
-pub(super) struct Budget(usize);
+pub(super) struct Budget {
+    left: usize,
+}
 
 /// The budget is used up.
 pub(super) struct TooMuchWork;
 
 impl Default for Budget {
     fn default() -> Self {
-        Self(STEPS)
+        Self { left: STEPS }
     }
 }
 
 impl Budget {
     fn spend(&mut self, steps: usize) -> Result<(), TooMuchWork> {
-        let left = self.0.checked_sub(steps);
-        self.0 = left.unwrap_or(0);
+        let left = self.left.checked_sub(steps);
+        self.left = left.unwrap_or(0);
         left.map(drop).ok_or(TooMuchWork)
     }
 }
@@ -50,6 +52,7 @@ impl Doubts {
         fn prefixes(pointer: &str) -> impl Iterator<Item = &str> {
             pointer.match_indices('/').map(|(at, _)| &pointer[..at]).chain([pointer])
         }
+
         !self.0.is_empty()
             && prefixes(error.instance_path().as_str()).any(|value| {
                 let mut keywords = prefixes(error.evaluation_path().as_str());
@@ -69,11 +72,12 @@ pub(super) fn survey(
     budget: &mut Budget,
 ) -> Result<Doubts, TooMuchWork> {
     // What a service leaves unused is not saved, so that memory stays bounded.
-    let before = budget.0;
-    budget.0 += STEPS_PER_VALUE * size(&view.config);
+    let before = budget.left;
+    budget.left += STEPS_PER_VALUE * size(&view.config);
+
     let mut survey = Survey { schema, view, budget, doubts: Doubts::default(), depth: 0 };
     survey.part(&schema.root, "", &view.config, "")?;
-    survey.budget.0 = survey.budget.0.min(before);
+    survey.budget.left = survey.budget.left.min(before);
     Ok(survey.doubts)
 }
 
@@ -97,20 +101,26 @@ impl Survey<'_> {
     ) -> Result<bool, TooMuchWork> {
         self.budget.spend(if self.depth > MAX_DEPTH { usize::MAX } else { 1 })?;
         self.depth += 1;
+
         // These keywords apply the rest of their schema a second time.
         let repeats =
             ["unevaluatedItems", "unevaluatedProperties"].iter().any(|it| part.get(it).is_some());
+        let passes = if repeats { 2 } else { 1 };
+
         let mut doubtful = Vec::new();
         let mut depends = false;
-        for _ in 0..=u8::from(repeats) {
-            for (keyword, argument) in
-                part.as_object().into_iter().flatten().filter(|it| is_test(it.0))
-            {
+        for _ in 0..passes {
+            for (keyword, argument) in part.as_object().into_iter().flatten() {
                 let keyword = keyword.as_str();
+                if !is_test(keyword) {
+                    continue;
+                }
+
                 self.budget.spend(cost(keyword, argument, value))?;
                 if self.tests_gap(keyword, argument, value, at) {
                     doubtful.push(keyword);
                 }
+
                 if self.below(part, keyword, &format!("{path}/{keyword}"), value, at)? {
                     depends = true;
                     match keyword {
@@ -122,11 +132,13 @@ impl Survey<'_> {
                 }
             }
         }
+
         depends |= !doubtful.is_empty();
         if depends && repeats {
             doubtful.extend(["unevaluatedItems", "unevaluatedProperties"]);
         }
         self.doubts.0.extend(doubtful.iter().map(|it| (at.to_owned(), format!("{path}/{it}"))));
+
         self.depth -= 1;
         Ok(depends)
     }
@@ -135,6 +147,7 @@ impl Survey<'_> {
     fn tests_gap(&self, keyword: &str, argument: &Json, value: &Json, at: &str) -> bool {
         let is_in_place = REFERENCES.contains(&keyword)
             || matches!(keyword, "allOf" | "anyOf" | "else" | "if" | "not" | "oneOf" | "then");
+
         match (self.view.gap(at), keyword) {
             _ if is_in_place => false,
             (Some(Gap::Tag), "pattern") => !argument.as_str().is_some_and(ends_before_tag),
@@ -163,17 +176,20 @@ impl Survey<'_> {
     ) -> Result<bool, TooMuchWork> {
         let argument = &part[keyword];
         let mut depends = self.view.gap(at) == Some(Gap::Members) && is_for_members(keyword);
+
         if REFERENCES.contains(&keyword) {
             for target in self.schema.resolve(argument) {
                 depends |= self.part(target, path, value, at)?;
             }
         }
+
         for (rest, child) in children(keyword, argument) {
             let path = format!("{path}{rest}");
             if !is_for_members(keyword) {
                 depends |= self.part(child, &path, value, at)?;
                 continue;
             }
+
             for (key, member) in members(part, keyword, &rest, value) {
                 depends |= if keyword == "propertyNames" {
                     // A key is always known, so it gets a pointer that no value has.
@@ -214,6 +230,7 @@ fn members<'v>(part: &Json, keyword: &str, rest: &str, value: &'v Json) -> Vec<(
         let key = rest.get(1..).unwrap_or_default().replace("~1", "/").replace("~0", "~");
         value.pointer(rest).map(|it| (key, it)).into_iter().collect()
     };
+
     match value {
         Json::Object(_) if keyword == "properties" => named(),
         Json::Object(entries) if is_for_entries(keyword) => {
@@ -222,7 +239,7 @@ fn members<'v>(part: &Json, keyword: &str, rest: &str, value: &'v Json) -> Vec<(
             };
             entries
                 .iter()
-                .filter(|it| !is_listed(it.0))
+                .filter(|(key, _)| !is_listed(key))
                 .map(|(key, it)| (key.clone(), it))
                 .collect()
         }
@@ -237,20 +254,15 @@ fn members<'v>(part: &Json, keyword: &str, rest: &str, value: &'v Json) -> Vec<(
 
 /// Returns the steps for applying one keyword, without the schemas below it.
 fn cost(keyword: &str, argument: &Json, value: &Json) -> usize {
-    let pattern = |it: &str| {
-        let has_reference =
-            it.as_bytes().windows(2).any(|it| matches!(it, [b'\\', b'1'..=b'9' | b'k']));
-        let backtracks = has_reference || it.replace("(?:", "").contains("(?");
-        if backtracks { STEPS_PER_LOOKAROUND } else { 1 }
-    };
     let length =
         |it: &Json| it.as_array().map(Vec::len).or(it.as_object().map(serde_json::Map::len));
+
     match (keyword, argument) {
         ("pattern", Json::String(it)) => {
-            pattern(it) * (1 + value.as_str().map_or(0, str::len) / 1024)
+            pattern_cost(it) * (1 + value.as_str().map_or(0, str::len) / 1024)
         }
         ("patternProperties", Json::Object(all)) => {
-            all.keys().map(|it| pattern(it)).sum::<usize>() * length(value).unwrap_or(1)
+            all.keys().map(|it| pattern_cost(it)).sum::<usize>() * length(value).unwrap_or(1)
         }
         // A violation of these holds a copy of the value or of the schema.
         ("anyOf" | "oneOf" | "uniqueItems", _) => {
@@ -260,6 +272,14 @@ fn cost(keyword: &str, argument: &Json, value: &Json) -> usize {
         ("dependencies" | "dependentRequired" | "required", _) => size(argument),
         _ => 1 + length(argument).unwrap_or(0) / 16,
     }
+}
+
+/// Returns the steps for matching a pattern once.
+fn pattern_cost(pattern: &str) -> usize {
+    let has_reference =
+        pattern.as_bytes().windows(2).any(|it| matches!(it, [b'\\', b'1'..=b'9' | b'k']));
+    let backtracks = has_reference || pattern.replace("(?:", "").contains("(?");
+    if backtracks { STEPS_PER_LOOKAROUND } else { 1 }
 }
 
 /// Counts the values in a document. A long string counts several times.
@@ -283,6 +303,7 @@ fn ends_before_tag(pattern: &str) -> bool {
         depth += i32::from(is_syntax && c == '(') - i32::from(is_syntax && c == ')');
         is_syntax && c == '|' && depth == 0
     });
+
     !pattern.replace("(?:", "").contains("(?")
         && alternatives
             .all(|it| ["/", "/.*", "/.+", "/.*$", "/.+$"].iter().any(|end| it.ends_with(end)))

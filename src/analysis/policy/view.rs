@@ -77,6 +77,7 @@ impl Knowledge<'_> {
         if written.iter().any(|it| self.confidential.has_file(it.span().source)) {
             return None;
         }
+
         let mut view = View { config, gaps: BTreeMap::new(), items: BTreeMap::new() };
         let mut paths = BTreeMap::new();
         for entry in written.iter().filter_map(|it| it.as_map()).flat_map(|it| &it.entries) {
@@ -88,7 +89,9 @@ impl Knowledge<'_> {
         for (path, gap) in paths {
             view.open(&path, gap);
         }
+
         self.hide_variables(service, &mut view);
+
         let lists: [(_, Vec<_>); 4] = [
             ("configs", service.configs.iter().map(|it| it.place).collect()),
             ("ports", service.ports.iter().map(|it| it.place).collect()),
@@ -116,11 +119,14 @@ impl Knowledge<'_> {
             self.find(child, path, is_merged, gaps);
             path.pop();
         };
-        let is_whole = match &node.value {
+
+        let is_all_unknown = match &node.value {
             Value::Map(map) if key != "extra_hosts" => {
                 map.entries.iter().for_each(|it| visit(&it.key.text, &it.node, gaps));
                 false
             }
+
+            // Docker turns these lists of `NAME=value` into mappings.
             Value::List(items) if matches!(key.as_str(), "args" | "labels" | "sysctls") => {
                 let mut has_unknown_name = false;
                 for item in items {
@@ -134,6 +140,8 @@ impl Knowledge<'_> {
                 }
                 has_unknown_name
             }
+
+            // An index is reliable only in a list that keeps its order.
             Value::List(items) if !is_merged && key != "networks" => {
                 items.iter().enumerate().for_each(|(at, it)| visit(&at.to_string(), it, gaps));
                 false
@@ -147,7 +155,8 @@ impl Knowledge<'_> {
                 false
             }
         };
-        if is_whole {
+
+        if is_all_unknown {
             gaps.insert(path.clone(), Gap::Value);
         }
     }
@@ -157,10 +166,12 @@ impl Knowledge<'_> {
         let path = |names: &[&str]| -> Vec<String> {
             ["environment"].iter().chain(names).map(|it| (*it).to_owned()).collect()
         };
+
         let has_unseen_file = !stack.files_elsewhere.is_empty()
             || stack.env_files.iter().any(|it| self.confidential.has_file(*it));
         let mut is_open =
             service.env_file.iter().any(|it| has_unseen_file || self.gap(it.place, it).is_some());
+
         for variable in service.environment.iter().filter(|it| self.hides(it)) {
             let name = &variable.name;
             if self.gap(name.place, name).is_none() || self.knows_name(variable.place, name) {
@@ -170,6 +181,7 @@ impl Knowledge<'_> {
                 is_open = true;
             }
         }
+
         if is_open {
             view.open(&path(&[]), Gap::Members);
         }
@@ -199,6 +211,7 @@ impl Knowledge<'_> {
             let at = place.span;
             !hidden.iter().any(|it| it.source == at.source && it.range().contains(&at.start()))
         };
+
         if !hidden.is_empty() {
             let all = view.config.get(key).and_then(Json::as_array).into_iter().flatten();
             let known = all.zip(&places).filter(|(_, it)| is_known(it)).map(|(it, _)| it.clone());
@@ -233,6 +246,7 @@ impl View {
             if value.is_null() {
                 *value = Map::new().into();
             }
+
             let index = key.parse::<usize>().ok().filter(|it| value.get(*it).is_some());
             value = match index {
                 Some(index) => &mut value[index],
@@ -244,6 +258,7 @@ impl View {
             };
             pointer += &segment(key);
         }
+
         match gap {
             Gap::Value => *value = Json::Null,
             Gap::Members if value.is_null() => *value = Map::new().into(),

@@ -61,31 +61,20 @@ impl Entrances {
     /// Finds the ways to the services of a deploy.
     pub(crate) fn new(prepared: &Prepared, sources: &Sources) -> Self {
         let stack = &prepared.stack;
-        let at_start = prepared.calls(sources).connections().filter(|it| it.stops_nginx());
-        let holders = at_start.filter_map(|call| {
-            let target = call
-                .target()
-                .filter(|it| it.answer == Answer::Tasks && it.service != call.caller)?;
-            Some((target.service.full_name(), call.caller.full_name()))
-        });
-        let mut holders: BTreeMap<String, String> = holders.collect();
-        let entrance = |service: &Named<Service>| {
-            let spec = prepared.specs.services.get(&service.name.value)?;
-            let view = traefik::table(stack)
-                .view_of(&service.name)
-                .filter(|_| !traefik::is_traefik(service));
-            let routed = || {
-                let reader = view.map(|it| (it, stack.surroundings.stack_name.as_str()));
-                through_traefik(&view?.entry(&service.name)?.labels, spec, reader)
+        let mut holders = address_holders(prepared, sources);
+
+        let mut entrances = BTreeMap::new();
+        for service in &stack.services {
+            let Some(spec) = prepared.specs.services.get(&service.name.value) else { continue };
+            let way = match holders.remove(&spec.name) {
+                Some(proxy) => Way::ResolvedOnce(proxy),
+                None => through_routing_table(service, spec, stack)
+                    .unwrap_or_else(|| through_ports(spec)),
             };
-            let way = holders.remove(&spec.name).map(Way::ResolvedOnce).or_else(routed);
-            let way = way.unwrap_or_else(|| through_ports(spec));
-            Some((
-                spec.name.clone(),
-                Entrance { way, has_health_check: is_checked(service, stack) },
-            ))
-        };
-        Self(stack.services.iter().filter_map(entrance).collect())
+            let has_health_check = is_checked(service, stack);
+            entrances.insert(spec.name.clone(), Entrance { way, has_health_check });
+        }
+        Self(entrances)
     }
 
     /// Adds those of another stack of the swarm.
@@ -111,6 +100,35 @@ impl Entrance {
     }
 }
 
+/// Returns, by the full name of a service, the proxy that resolves the addresses of its tasks only when it starts.
+fn address_holders(prepared: &Prepared, sources: &Sources) -> BTreeMap<String, String> {
+    let mut holders = BTreeMap::new();
+    for call in prepared.calls(sources).connections().filter(|it| it.stops_nginx()) {
+        if let Some(target) = call.target()
+            && target.answer == Answer::Tasks
+            && target.service != call.caller
+        {
+            holders.insert(target.service.full_name(), call.caller.full_name());
+        }
+    }
+    holders
+}
+
+/// Returns the way through Traefik, if the stack's routing table has the service.
+fn through_routing_table(
+    service: &Named<Service>,
+    spec: &ServiceSpec,
+    stack: &Stack,
+) -> Option<Way> {
+    let view = traefik::table(stack).view_of(&service.name)?;
+    if traefik::is_traefik(service) {
+        return None;
+    }
+
+    let labels = &view.entry(&service.name)?.labels;
+    through_traefik(labels, spec, Some((view, stack.surroundings.stack_name.as_str())))
+}
+
 fn is_checked(service: &Named<Service>, stack: &Stack) -> Option<bool> {
     let disables = service.disables_healthcheck();
     if disables.is_unknown() {
@@ -119,6 +137,7 @@ fn is_checked(service: &Named<Service>, stack: &Stack) -> Option<bool> {
     if stack.images.health_check(service).is_some() {
         return Some(true);
     }
+
     let mut tests = service.healthcheck.iter().filter_map(|it| it.test.first());
     let has_none = disables.is(|it| *it)
         || tests.any(|it| it.value == "NONE")
@@ -154,12 +173,14 @@ fn through_traefik(
     if labels.virtual_address().is_some() {
         return Some(Way::VirtualAddress);
     }
-    let proxy = reader.and_then(|it| it.0.proxy());
+
+    let proxy = reader.and_then(|(view, _)| view.proxy());
     let name = reader.and_then(|(view, own)| {
         let seen = view.seen.as_ref()?;
         let stack = seen.stack.as_deref().unwrap_or(own).to_owned();
         Some(ServiceId { stack, service: seen.proxy.service.name.value.clone() }.full_name())
     });
+
     let needs_tasks = spec.endpoint_spec.iter().any(|it| it.mode == "dnsrr")
         || labels.balancers().any(|it| it.node.has("loadbalancer.sticky"));
     // Traefik drops a service with labels of both providers, and its older releases know only `docker`.
@@ -174,5 +195,6 @@ fn through_traefik(
     } else {
         Edit::VirtualAddress { provider }
     };
+
     Some(Way::Traefik { refresh: proxy.and_then(Proxy::refresh).unwrap_or(REFRESH), edit })
 }

@@ -42,15 +42,7 @@ impl Entrance {
             Way::ResolvedOnce(_) => None,
             // The new task needs another node.
             Way::HostPort if update.start_first => None,
-            Way::HostPort => {
-                let pairs = update.tracks.iter().flat_map(|it| it.runs.windows(2));
-                let gaps: Vec<_> = pairs.map(|it| it[0].1..it[1].0).collect();
-                let all = gaps.iter().map(|it| it.end.saturating_sub(it.start)).max().unwrap_or(0);
-                let closed = gaps.into_iter().map(|listed| Life { listed, answers: 0..0 });
-                let lives: Vec<_> =
-                    closed.chain([Life { listed: 0..NEVER, answers: 0..NEVER }]).collect();
-                Some(Outage { all, ..sweep(&lives, |at| at) })
-            }
+            Way::HostPort => Some(of_host_ports(update)),
             Way::VirtualAddress => Some(sweep(&lives(update, unready, 0), |at| at)),
             Way::Traefik { refresh, .. } => {
                 let lives = lives(update, unready, CLOSING.min(assumptions.stop));
@@ -58,6 +50,18 @@ impl Entrance {
             }
         }
     }
+}
+
+/// Returns the outage of ports in host mode. Each is closed from the end of one task to the start of the next.
+fn of_host_ports(update: &Update) -> Outage {
+    let pairs = update.tracks.iter().flat_map(|it| it.runs.iter().zip(it.runs.iter().skip(1)));
+    let gaps: Vec<_> = pairs.map(|(&(_, end, _), &(start, ..))| end..start).collect();
+    let all = gaps.iter().map(|it| it.end.saturating_sub(it.start)).max().unwrap_or(0);
+
+    // Next to a task that always answers, only the gaps count as failures.
+    let closed = gaps.into_iter().map(|listed| Life { listed, answers: 0..0 });
+    let lives: Vec<_> = closed.chain([Life { listed: 0..NEVER, answers: 0..NEVER }]).collect();
+    Outage { all, ..sweep(&lives, |at| at) }
 }
 
 /// Returns the lives of the old and new tasks. A new one is listed `unready` before it answers, and an old one stops
@@ -68,6 +72,7 @@ fn lives(update: &Update, unready: u64, closing: u64) -> Vec<Life> {
     };
     let stops = first(Happens::Stops);
     let stopped = first(Happens::Stopped);
+
     let runs =
         update.tracks.iter().flat_map(|track| track.runs.iter().map(|it| (track.place, *it)));
     // All times are shifted, so that a proxy can read the tasks before the first event.
@@ -76,6 +81,7 @@ fn lives(update: &Update, unready: u64, closing: u64) -> Vec<Life> {
             let end = stopped.get(&place).map_or(NEVER, |it| it.saturating_sub(closing) + 1);
             return Life { listed: 0..stops.get(&place).map_or(end, |it| it + 1), answers: 0..end };
         }
+
         // With `start-first`, the old task stops as soon as the new one is listed.
         let listed = 1 + if update.start_first { start } else { start.saturating_sub(unready) };
         Life { listed: listed..NEVER, answers: listed.saturating_add(unready)..NEVER }
@@ -88,6 +94,7 @@ fn with_polling(lives: &[Life], period: u64) -> Outage {
     let is_event = |at: &u64| !matches!(*at, 0 | NEVER);
     let events = lives.iter().flat_map(|it| [it.listed.start, it.listed.end]).filter(is_event);
     let phases: BTreeSet<u64> = events.take(MAX_PHASES).map(|it| it % period).collect();
+
     // A reading misses an event that happens at the same moment.
     let outages = phases.into_iter().map(|phase| {
         sweep(lives, |at| {
@@ -98,6 +105,7 @@ fn with_polling(lives: &[Life], period: u64) -> Outage {
             }
         })
     });
+
     outages
         .fold(Outage::default(), |a, b| Outage { all: a.all.max(b.all), some: a.some.max(b.some) })
 }
@@ -110,19 +118,29 @@ fn sweep(lives: &[Life], noticed: impl Fn(u64) -> u64) -> Outage {
     for Life { listed, answers } in lives {
         let used = noticed(listed.start)..noticed(listed.end);
         let working = used.start.max(answers.start)..used.end.min(answers.end);
-        for (kind, range) in [used, working].into_iter().enumerate().filter(|it| !it.1.is_empty()) {
+        for (kind, range) in [used, working].into_iter().enumerate() {
+            if range.is_empty() {
+                continue;
+            }
             changes.entry(range.start).or_default()[kind] += 1;
             changes.entry(range.end).or_default()[kind] -= 1;
         }
     }
     changes.remove(&NEVER);
+
     let mut outage = Outage::default();
     let mut used = 0;
     let mut working = 0;
-    for ((from, change), until) in changes.iter().zip(changes.keys().skip(1)) {
-        (used, working) = (used + change[0], working + change[1]);
-        outage.all += if working == 0 { until - from } else { 0 };
-        outage.some += if working == 0 || working < used { until - from } else { 0 };
+    for ((from, [more_used, more_working]), until) in changes.iter().zip(changes.keys().skip(1)) {
+        used += more_used;
+        working += more_working;
+
+        if working == 0 {
+            outage.all += until - from;
+        }
+        if working == 0 || working < used {
+            outage.some += until - from;
+        }
     }
     outage
 }

@@ -52,13 +52,18 @@ impl Entrances {
                 }
                 _ => continue,
             };
+
             if has_gap && !can_overlap(spec) {
                 remedy.is_partial = true;
             } else {
-                edits
-                    .extend((entrance.has_health_check != Some(true)).then_some(Edit::HealthCheck));
-                edits.extend(has_gap.then_some(Edit::StartFirst));
+                if entrance.has_health_check != Some(true) {
+                    edits.push(Edit::HealthCheck);
+                }
+                if has_gap {
+                    edits.push(Edit::StartFirst);
+                }
             }
+
             for edit in edits {
                 remedy.edits.entry(edit).or_default().push(&spec.name);
             }

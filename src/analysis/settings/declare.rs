@@ -12,9 +12,11 @@ pub fn declare_given(text: &str, names: &[String]) -> Option<String> {
     let new = names.iter().filter(|it| before.given.iter().all(|own| own.value != **it));
     let new: Vec<String> = new.map(|it| format!("{it:?}")).collect();
     let new = new.join(", ");
+
     let (at, added) = insertion(text, &new)?;
     let mut declared = text.to_owned();
     declared.insert_str(at, &added);
+
     let (after, left) = parse(SourceId::default(), &declared);
     let has_all = names.iter().all(|it| after.given.iter().any(|own| own.value == *it));
     (has_all && left.len() == mistakes.len()).then_some(declared)
@@ -26,34 +28,37 @@ fn insertion(text: &str, names: &str) -> Option<(usize, String)> {
     if !errors.is_empty() {
         return None;
     }
+
     if let Some(value) = table.get_ref().get("given") {
         return match value.get_ref().as_array()?.iter().last() {
             Some(last) => Some((last.span().end, format!(", {names}"))),
             None => Some((value.span().start + 1, names.to_owned())),
         };
     }
+
     let line_break = if text.contains("\r\n") { "\r\n" } else { "\n" };
-    let line = format!("given = [{names}]{line_break}");
-    let mut at = 0;
-    // Insert after the example that `swarm-plan init` writes, or else after the last top-level key.
+    let at = offset_of_new_key(text);
+    let before = if at > 0 && !text[..at].ends_with('\n') { line_break } else { "" };
+    let after = if at == 0 && !text.is_empty() { line_break } else { "" };
+    Some((at, format!("{before}given = [{names}]{line_break}{after}")))
+}
+
+/// Returns the offset after the example that `swarm-plan init` writes, or else after the last top-level key.
+fn offset_of_new_key(text: &str) -> usize {
+    let mut end = 0;
     let mut example = None;
     let mut last = None;
-    for it in text.split_inclusive('\n') {
-        if it.starts_with('[') {
-            break;
+
+    for line in text.split_inclusive('\n').take_while(|it| !it.starts_with('[')) {
+        end += line.len();
+        if line.starts_with("# given =") {
+            example = Some(end);
         }
-        at += it.len();
-        if it.starts_with("# given =") {
-            example = Some(at);
-        }
-        if !it.trim().is_empty() && !it.starts_with('#') {
-            last = Some(at);
+        if !line.trim().is_empty() && !line.starts_with('#') {
+            last = Some(end);
         }
     }
-    let at = example.or(last).unwrap_or_default();
-    let is_alone = at == 0 && !text.is_empty();
-    let before = if at > 0 && !text[..at].ends_with('\n') { line_break } else { "" };
-    Some((at, format!("{before}{line}{}", if is_alone { line_break } else { "" })))
+    example.or(last).unwrap_or_default()
 }
 
 #[cfg(test)]

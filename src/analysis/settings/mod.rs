@@ -143,6 +143,7 @@ impl Settings {
         let docker = self.docker;
         let object_names = self.object_names.clone();
         let mut levels = Levels { preset, policy, docker, object_names, ..Levels::default() };
+
         levels.take(&self.rules);
         for it in &self.overrides {
             if files.iter().any(|file| it.files.is_match(file)) {
@@ -236,8 +237,8 @@ impl Levels {
     pub fn powerless(&self) -> impl Iterator<Item = &'static str> {
         let is_less = |it: &Level| !matches!(it, Level::At(Severity::Error));
         let refuses = |id: &str| rules::is_refusal(id, Severity::Error);
-        let all = self.by_rule.iter().filter(move |it| is_less(it.1) && refuses(it.0));
-        all.map(|it| *it.0)
+        let all = self.by_rule.iter().filter(move |(id, level)| is_less(level) && refuses(id));
+        all.map(|(id, _)| *id)
     }
 
     /// Returns the version of the Docker CLI that deploys: from the settings, or else that of the

@@ -35,24 +35,25 @@ pub(crate) fn parse_all(source: SourceId, text: &str) -> (Settings, DeploySettin
         mistakes: Vec::new(),
         policy_ids: Vec::new(),
     };
+
     let (table, errors) = DeTable::parse_recoverable(text);
     // Only the first syntax error is reported, because later ones are often caused by it.
-    for error in errors.into_iter().take(1) {
+    if let Some(error) = errors.first() {
         let at = error.span().unwrap_or(0..0);
         let message = error.message().lines().next().unwrap_or_default().to_owned();
         reader.mistake(at, message, None);
+        return (Settings::default(), reader.deploys, reader.mistakes);
     }
-    let settings = if reader.mistakes.is_empty() {
-        if table.get_ref().contains_key("policies") {
-            match policy::declarations(text) {
-                Ok(policies) => reader.policy_ids = policies.iter().map(|it| it.id).collect(),
-                Err(error) => reader.mistakes.push(Mistake::of_policy(source, error)),
-            }
+
+    // `[rules]` can name policies, so these are read first.
+    if table.get_ref().contains_key("policies") {
+        match policy::declarations(text) {
+            Ok(policies) => reader.policy_ids = policies.iter().map(|it| it.id).collect(),
+            Err(error) => reader.mistakes.push(Mistake::of_policy(source, error)),
         }
-        reader.settings(table.get_ref())
-    } else {
-        Settings::default()
-    };
+    }
+
+    let settings = reader.settings(table.get_ref());
     (settings, reader.deploys, reader.mistakes)
 }
 
@@ -87,6 +88,7 @@ impl Reader {
             "policies",
         ];
         self.known_keys(table, &known);
+
         self.deploys.tool = table.get("deployed-with").and_then(|it| self.tool(it));
         self.deploys.strict = table.get("strict").and_then(|it| self.boolean(it)) == Some(true);
         self.deploys.lists_all_stacks =
@@ -96,6 +98,7 @@ impl Reader {
         self.deploys.images = table.get("images").and_then(|it| self.boolean(it));
         self.deploys.baseline =
             table.get("baseline").and_then(|it| self.text(it)).map(|it| it.value);
+
         Settings {
             fail_on: table.get("fail-on").and_then(|it| self.severity(it)),
             preset: table.get("preset").and_then(|it| self.preset(it)),
@@ -182,6 +185,7 @@ impl Reader {
                 found.push(self.rule(id, value));
                 continue;
             }
+
             let Some(entry) = rules::find(name) else {
                 let help = rules::nearest(name).map(did_you_mean);
                 let help =
@@ -198,6 +202,7 @@ impl Reader {
         let Some(table) = value.get_ref().as_table() else {
             return RuleSetting { id, level: self.level(value), allow: None, require: None };
         };
+
         self.known_keys(table, &["level", "allow", "require"]);
         let names = |it: Vec<Spanned<String>>| it.into_iter().map(|it| it.value).collect();
         RuleSetting {
@@ -224,6 +229,7 @@ impl Reader {
                 "with-registry-auth",
             ],
         );
+
         let name = table.get("name").and_then(|it| self.text(it));
         let files = table.get("files").map(|it| self.texts(it)).unwrap_or_default();
         if name.is_none() && table.get("name").is_none() {
@@ -232,10 +238,12 @@ impl Reader {
         if files.is_empty() {
             self.mistake(span, "the stack has no `files`", None);
         }
+
         let env_files = table.get("env-files").map(|it| self.texts(it)).unwrap_or_default();
         let name = name.unwrap_or_default();
         let deploy = self.stack_deploy(table);
         self.deploys.stacks.push(deploy);
+
         if name.contains(WILDCARD) {
             self.check_patterns(&name, &files);
         }
@@ -267,21 +275,23 @@ impl Reader {
         Some(text.value)
     }
 
+    fn resolve_image(&mut self, value: &Value) -> Option<ResolveImage> {
+        let text = self.text(value)?;
+        let choice = ResolveImage::from_name(&text);
+        if choice.is_none() {
+            self.invalid_choice(value, &text, &["always", "changed", "never"]);
+        }
+        choice
+    }
+
     fn stack_deploy(&mut self, table: &DeTable) -> StackDeploy {
         let mut variables = std::collections::BTreeMap::new();
-        for (name, value) in
-            table.get("variables").and_then(|it| self.table(it)).into_iter().flatten()
-        {
+        let written = table.get("variables").and_then(|it| self.table(it));
+        for (name, value) in written.into_iter().flatten() {
             variables.extend(self.text(value).map(|it| (name.get_ref().to_string(), it.value)));
         }
-        let resolve_image = table.get("resolve-image").and_then(|value| {
-            let text = self.text(value)?;
-            let choice = ResolveImage::from_name(&text);
-            if choice.is_none() {
-                self.invalid_choice(value, &text, &["always", "changed", "never"]);
-            }
-            choice
-        });
+        let resolve_image = table.get("resolve-image").and_then(|it| self.resolve_image(it));
+
         StackDeploy {
             tool: table.get("deployed-with").and_then(|it| self.tool(it)),
             nodes: table.get("nodes").and_then(|it| self.text(it)).map(|it| it.value),
@@ -298,8 +308,10 @@ impl Reader {
     fn policy(&mut self, value: &Value) -> Policy {
         let Some(table) = self.table(value) else { return Policy::default() };
         self.known_keys(table, &["survive", "min-available"]);
+
         let survive = table.get("survive").map(|it| self.texts(it)).unwrap_or_default();
         let mut policy = Policy { survive, ..Policy::default() };
+
         let counts = table.get("min-available").and_then(|it| self.table(it));
         for (key, value) in counts.into_iter().flatten() {
             let number = value.get_ref().as_integer();
@@ -336,6 +348,7 @@ impl Reader {
             self.wrong_type(value, &format!("a list of tables, each under `[[{key}]]`"));
             return Vec::new();
         };
+
         let mut found = Vec::new();
         for item in items {
             if let Some(table) = self.table(item) {

@@ -58,24 +58,25 @@ impl Swarm {
             .collect()
     }
 
+    /// Returns today's version of a stack, with the services of its earlier version that its deploy removes.
+    fn over_earlier(&self, index: usize) -> Arc<Member> {
+        let mut member = Arc::clone(&self.entries[index].member);
+        if let Some(earlier) = self.past.members[index].get() {
+            let removed = member.clearance.removed(earlier.names().collect(), &member.specs);
+            if removed != member.removed {
+                Arc::make_mut(&mut member).removed = removed;
+            }
+        }
+        member
+    }
+
     fn transition(&self) -> &Transition {
         self.past.transition.get_or_init(|| {
-            let old = Self::new(
-                self.entries_with(|at| Arc::clone(self.earlier(at))),
-                Arc::clone(&self.before),
-            );
+            let old_entries = self.entries_with(|at| Arc::clone(self.earlier(at)));
+            let old = Self::new(old_entries, Arc::clone(&self.before));
             let before = Arc::new(old.certain().result());
-            let entries = self.entries_with(|at| {
-                let mut member = Arc::clone(&self.entries[at].member);
-                if let Some(earlier) = self.past.members[at].get() {
-                    let removed =
-                        member.clearance.removed(earlier.names().collect(), &member.specs);
-                    if removed != member.removed {
-                        Arc::make_mut(&mut member).removed = removed;
-                    }
-                }
-                member
-            });
+
+            let entries = self.entries_with(|at| self.over_earlier(at));
             let (changed, others): (BTreeSet<_>, _) =
                 (0..entries.len()).partition(|at| self.is_changed(*at));
             Transition {
@@ -131,6 +132,7 @@ impl EarlierSwarm {
             }
             _ => {}
         }
+
         let member = Member { specs: earlier.clone(), ..Member::default() };
         let StackInSwarm { swarm, index, .. } = StackInSwarm::of(member, nodes, in_swarm, false);
         let simulation = if swarm.entries[index].is_weak {
@@ -150,6 +152,7 @@ impl EarlierSwarm {
     pub(crate) fn place(&self, today: &StackInSwarm) -> StackInSwarm {
         let StackInSwarm { swarm, index, .. } = today;
         let starts_here = |it: &Swarm| Arc::ptr_eq(&it.before, &self.0);
+
         match swarm.past.transition.get().filter(|it| starts_here(&it.changed)) {
             Some(it) if swarm.is_changed(*index) => StackInSwarm::new(&it.changed, *index),
             Some(it) => StackInSwarm::new(&it.others, *index),
@@ -172,6 +175,7 @@ impl EarlierSwarm {
             .chain(nodes.services.iter().flatten().map(|it| &*it.name.value))
             .chain(nodes.tasks.iter().flatten().map(|it| &*it.service.value))
             .collect();
+
         let Cluster { services, tasks, .. } = &*self.0;
         Cluster {
             services: services.as_ref().map(|all| {
@@ -196,11 +200,13 @@ impl Prepared<'_> {
     ) -> Option<T> {
         let nodes = assume([(&self.stack, self.context.node_signs)].into_iter()).inventory();
         let (nodes, _) = inventory::read(SourceId::default(), &nodes);
+
         let running = self.context.running()?.services_of(self.context.request.stack_name);
         let services = running.map(|(name, it)| (name.to_owned(), it.spec.clone())).collect();
-        let before =
+        let EarlierSwarm(before) =
             EarlierSwarm::new(&Specs { services, ..Specs::default() }, None, &Arc::new(nodes));
-        let alone = StackInSwarm::of(Member::of(self, sources), &before.0, None, false);
+
+        let alone = StackInSwarm::of(Member::of(self, sources), &before, None, false);
         let simulation = alone.simulation();
         simulation
             .excess()

@@ -11,8 +11,9 @@ use std::sync::{Arc, OnceLock};
 use rustc_hash::FxHashSet;
 use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::plan::{self, Assumptions, Plan, Progress, WhatIf};
+use swarm_plan_core::scheduler::Scheduled;
 use swarm_plan_core::source::Sources;
-use swarm_plan_core::stack::{Problem, Step};
+use swarm_plan_core::stack::{Problem, Stack, Step};
 use swarm_plan_core::swarm::facts::SpecFacts;
 use swarm_plan_core::swarm::spec::Specs;
 
@@ -51,38 +52,24 @@ impl Member {
     pub(crate) fn of(prepared: &Prepared, sources: &Sources) -> Self {
         let Prepared { stack, context, .. } = prepared;
         let unparsed = UnparsedLines::new(stack, sources);
+
         // Omitting a service causes no false error: what does not fit without it does not fit with it.
-        let refused =
-            stack.problems.iter().chain(&stack.incomplete).filter(|it| it.refusal.is_some());
-        // A comparison also shows what would run if the manager did not stop the deploy.
-        let is_shown = |problem: &Problem| {
-            let spec = problem.service.as_ref().and_then(|it| prepared.specs.services.get(it));
-            context.running().is_some()
-                && problem.refusal.as_ref().is_some_and(|it| it.step == Step::Manager)
-                && spec.is_some_and(|it| !plan::reserves(it))
-        };
-        let refused = refused.filter(|it| it.service.is_some() && !is_shown(it));
+        let problems = stack.problems.iter().chain(&stack.incomplete);
+        let refused = problems.filter(|it| refuses_service(it, prepared));
         let has_refused_services = refused.clone().next().is_some();
-        let left_out: FxHashSet<&str> = refused
-            .filter(|it| !lacks_file_object(it))
-            .filter_map(|it| it.service.as_deref())
-            .collect();
+        let left_out = refused.filter(|it| !lacks_file_object(it));
+        let left_out: FxHashSet<&str> = left_out.filter_map(|it| it.service.as_deref()).collect();
 
         let mut specs = prepared.stored_specs().clone();
         specs
             .services
             .retain(|key, _| !left_out.contains(key.as_str()) && !unparsed.affects_service(key));
-        let incomplete =
-            stack.problems.iter().chain(&stack.incomplete).filter(|it| it.lacks_variable);
-        let disturbing = stack.services.iter().filter(|it| rules::disturbs_others(it));
-        let uncertain = disturbing
-            .map(|it| &it.name.value)
-            .chain(incomplete.filter_map(|it| it.service.as_ref()));
+
         let policy = context.request.levels.policy();
         Self {
             has_refused_services,
             name: context.request.stack_name.to_owned(),
-            uncertain: uncertain.filter(|it| specs.services.contains_key(*it)).cloned().collect(),
+            uncertain: uncertain_services(stack, &specs),
             facts: prepared.facts.clone(),
             removed: prepared.removed.clone(),
             clearance: Clearance::of(context),
@@ -102,6 +89,28 @@ impl Member {
     pub(super) fn names(&self) -> impl Iterator<Item = &str> {
         self.specs.services.values().map(|it| it.name.as_str())
     }
+}
+
+/// Whether the simulation takes a problem as the refusal of its service.
+fn refuses_service(problem: &Problem, prepared: &Prepared) -> bool {
+    let Some(refusal) = &problem.refusal else { return false };
+    let Some(service) = &problem.service else { return false };
+
+    // A comparison also shows what would run if the manager did not stop the deploy.
+    let is_shown = prepared.context.running().is_some()
+        && refusal.step == Step::Manager
+        && prepared.specs.services.get(service).is_some_and(|it| !plan::reserves(it));
+    !is_shown
+}
+
+/// Returns the keys of the services in `specs` whose unknown values decide how much room they take.
+fn uncertain_services(stack: &Stack, specs: &Specs) -> BTreeSet<String> {
+    let incomplete = stack.problems.iter().chain(&stack.incomplete).filter(|it| it.lacks_variable);
+    let incomplete = incomplete.filter_map(|it| it.service.as_ref());
+    let disturbing = stack.services.iter().filter(|it| rules::disturbs_others(it));
+
+    let keys = disturbing.map(|it| &it.name.value).chain(incomplete);
+    keys.filter(|it| specs.services.contains_key(*it)).cloned().collect()
 }
 
 /// A stack of a swarm, and how sure its place is.
@@ -143,6 +152,7 @@ impl Swarm {
         if let [only] = &mut entries[..] {
             only.is_weak = false;
         }
+
         let past = earlier::Past::of_size(entries.len());
         Arc::new(Self {
             entries,
@@ -154,10 +164,12 @@ impl Swarm {
         })
     }
 
+    /// Simulates the stacks with these indexes, each with its [`Part::is_whole`].
     fn simulate(&self, parts: impl Iterator<Item = (usize, bool)>) -> Simulation {
         let parts: Vec<_> = parts.collect();
-        let run = |it: &(usize, bool)| &self.entries[it.0].run;
+        let run = |&(at, _): &(usize, bool)| &self.entries[at].run;
         let is_ordered = parts.iter().all(|it| run(it).is_some() && run(it) == run(&parts[0]));
+
         let parts = parts.into_iter().map(|(at, is_whole)| Part {
             member: Arc::clone(&self.entries[at].member),
             is_whole,
@@ -199,6 +211,7 @@ impl Swarm {
             plan.keep(&names);
             plan
         };
+
         let plan = rows(self.whole());
         let has_weak = self.entries.iter().any(|it| it.is_weak);
         let is_certain = !has_weak || plan.succeeds() || !rows(self.certain()).succeeds();
@@ -229,22 +242,24 @@ impl StackInSwarm {
         known: Option<&Self>,
         is_same_state: bool,
     ) -> Self {
-        match known {
-            Some(in_swarm) if is_same_state && in_swarm.member().is_like(&member) => {
-                in_swarm.clone()
-            }
-            _ => {
-                let alone = || vec![Entry { member: Arc::default(), is_weak: false, run: None }];
-                let (mut entries, index) =
-                    known.map_or_else(|| (alone(), 0), |it| (it.swarm.entries.clone(), it.index));
-                entries[index].member = Arc::new(member);
-                let before = match known {
-                    Some(in_swarm) if is_same_state => Arc::clone(&in_swarm.swarm.before),
-                    _ => Arc::new(cluster.clone()),
-                };
-                Self::new(&Swarm::with_focus(entries, before, Some([index].into())), index)
-            }
+        let current = if is_same_state { known } else { None };
+        if let Some(current) = current
+            && current.member().is_like(&member)
+        {
+            return current.clone();
         }
+
+        let (mut entries, index) = match known {
+            Some(known) => (known.swarm.entries.clone(), known.index),
+            None => (vec![Entry { member: Arc::default(), is_weak: false, run: None }], 0),
+        };
+        entries[index].member = Arc::new(member);
+
+        let before = match current {
+            Some(current) => Arc::clone(&current.swarm.before),
+            None => Arc::new(cluster.clone()),
+        };
+        Self::new(&Swarm::with_focus(entries, before, Some([index].into())), index)
     }
 
     fn entry(&self) -> &Entry {
@@ -285,19 +300,21 @@ impl StackInSwarm {
         if swarm.entries.len() < 2 || !needs_room(&entry.member) {
             return None;
         }
+
         let is_earlier =
             |at: &usize| *at < own || entry.run.is_none() || swarm.entries[*at].run != entry.run;
         let earlier: Vec<usize> =
             swarm.strong().filter(|at| *at != own).filter(is_earlier).collect();
-        let later =
-            earlier.iter().filter(|at| **at > own).flat_map(|at| swarm.entries[*at].member.names());
-        let later: FxHashSet<&str> = later.collect();
-        let schedule = || swarm.certain().schedule();
-        let lacks_room = |it: &swarm_plan_core::scheduler::Scheduled| {
-            later.contains(it.name) && it.pending() > 0 && plan::reserves(it.spec)
-        };
-        let is_contested =
-            entry.is_weak || !later.is_empty() && schedule().services.iter().any(lacks_room);
+
+        // The order matters only if a stack that moves ahead of this one lacks room where it is now.
+        let moved = earlier.iter().filter(|at| **at > own);
+        let moved: FxHashSet<&str> =
+            moved.flat_map(|at| swarm.entries[*at].member.names()).collect();
+        let lacks_room =
+            |it: &Scheduled| moved.contains(it.name) && it.pending() > 0 && plan::reserves(it.spec);
+        let is_contested = entry.is_weak
+            || !moved.is_empty() && swarm.certain().schedule().services.iter().any(lacks_room);
+
         let parts = earlier.iter().map(|at| (*at, false)).chain([(own, true)]);
         is_contested.then(|| (swarm.simulate(parts), !entry.is_weak))
     }

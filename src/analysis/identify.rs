@@ -1,0 +1,91 @@
+//! Gives findings the identities by which two reports are compared.
+
+use std::collections::BTreeMap;
+
+use swarm_plan_core::image::repository;
+use swarm_plan_core::source::{Sources, Span};
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::stack::environment::Environment;
+
+use crate::models::subject::{Subject, step};
+use crate::rules;
+use crate::rules::framework::finding::{Finding, Origin};
+use crate::rules::framework::identity::{Identity, Marked};
+use crate::rules::framework::paths::Paths;
+use crate::rules::framework::rule::Stops;
+
+/// Gives each finding the subject that follows from its span, unless its rule has named one, and its identity.
+pub(super) fn identify(
+    findings: &mut [Finding],
+    stack: &Stack,
+    sources: &Sources,
+    environment: &Environment,
+) {
+    if findings.is_empty() {
+        return;
+    }
+
+    let mut paths = Paths::new(stack, sources, findings.iter().map(|it| it.span));
+    let values = value_hashes(stack, environment);
+    let images = image_hashes(stack);
+
+    for finding in findings {
+        let span = finding.span;
+        finding.is_new = finding.origin == Origin::Change;
+
+        // Each wrong value needs a correction of its own. Other findings are about the written text.
+        if finding.is_certain && finding.stops != Stops::Nothing {
+            finding.values ^= hash_around(span, &values).unwrap_or(0);
+        }
+
+        let (path, marked) = paths.locate(span, finding.service.as_deref());
+        if finding.subjects.is_empty() {
+            let subject = if rules::ONE_CAUSE.contains(&finding.rule) {
+                let name = sources.get(span.source).text.get(span.range()).unwrap_or_default();
+                Subject::named(name.trim_matches(['"', '\'']))
+            } else {
+                Subject::Key { service: finding.service.clone(), path }
+            };
+            finding.subjects.push(subject);
+        }
+
+        finding.identities =
+            finding.subjects.iter().map(|it| identity(it, marked, &images)).collect();
+    }
+}
+
+/// Returns a hash of the values of the variables in each string that has some.
+fn value_hashes(stack: &Stack, environment: &Environment) -> BTreeMap<Span, u64> {
+    let mut hashes = BTreeMap::new();
+    for variable in &stack.variables {
+        let hash = hashes.entry(variable.place.span).or_default();
+        *hash = step(*hash, environment.get(&variable.name).map_or("", String::as_str));
+    }
+    hashes
+}
+
+/// Returns the hash of the string that contains `span`.
+fn hash_around(span: Span, hashes: &BTreeMap<Span, u64>) -> Option<u64> {
+    let longest = Span::new(span.source, span.start(), u32::MAX as usize);
+    let (string, hash) = hashes.range(..=longest).next_back()?;
+    string.contains(span).then_some(*hash)
+}
+
+/// Returns a hash of the repository of each service's image, unless a variable hides it.
+fn image_hashes(stack: &Stack) -> BTreeMap<&str, u64> {
+    let hashes = stack.services.iter().filter_map(|service| {
+        let name = repository(&service.image.as_ref()?.value);
+        (!name.contains('$')).then(|| (service.name.value.as_str(), step(0, name)))
+    });
+    hashes.collect()
+}
+
+fn identity(subject: &Subject, marked: Marked, images: &BTreeMap<&str, u64>) -> Identity {
+    let image = match subject {
+        Subject::Key { service: Some(name), .. } if !marked.is_secret => {
+            images.get(name.as_str()).copied()
+        }
+        _ => None,
+    };
+    Identity { image, ..Identity::of(subject, marked) }
+}
