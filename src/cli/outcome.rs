@@ -8,3 +8,9 @@ pub enum Outcome {
     /// Exit code 1.
     Findings,
 }
+
+impl Outcome {
+    pub(super) fn clean_if(is_clean: bool) -> Self {
+        if is_clean { Self::Clean } else { Self::Findings }
+    }
+}

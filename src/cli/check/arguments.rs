@@ -111,6 +111,21 @@ impl Arguments {
         self
     }
 
+    /// Whether fixes are written, or shown as a patch.
+    pub(super) fn makes_fixes(&self) -> bool {
+        self.fix || self.diff
+    }
+
+    /// Whether the report has this optional section.
+    pub(super) fn shows(&self, section: Section, global: &Global) -> bool {
+        // Someone who selects a rule wants to see its findings.
+        if section == Section::Info && !self.rules.select.is_empty() {
+            return true;
+        }
+
+        global.verbose || self.show.contains(&section) || self.show.contains(&Section::All)
+    }
+
     /// Whether the findings of the base are listed too, although the new ones are marked.
     pub(in crate::cli) fn lists_old_findings(&self) -> bool {
         !self.job.gate_base.is_empty() && self.job.gate_only_new != "true"
@@ -129,6 +144,7 @@ impl Arguments {
         let Some(at) = self.paths.iter().position(|it| !it.exists() && !choose::is_file(it)) else {
             return Ok(self);
         };
+
         let name = self.paths[at].to_string_lossy().into_owned();
         let root = root_of(&deploy::directory_of(None)?, &Disk);
         if history::commit_of(&root, &name).is_some()

@@ -48,27 +48,18 @@ impl CheckedStack {
                 unshown.push(finding.diagnostic);
             }
         }
+
         let deploy = &chosen[report.index];
-        let is_unset = |it: &&mut Diagnostic| {
-            [id::UNSET_VARIABLE, id::REQUIRED_VARIABLE_MISSING].contains(&it.rule)
-        };
-        if deploy.is_named
-            && !deploy.strict
-            && let Some(worst) =
-                diagnostics.iter_mut().rev().filter(is_unset).max_by_key(|it| it.severity)
-        {
-            worst.note(NAMED_FILE);
+        if deploy.is_named && !deploy.strict {
+            explain_unset_variables(&mut diagnostics);
         }
-        let about = deploy.about();
-        let tool = deploy.method.tool();
-        let evidence = deploy.evidence;
-        let open_questions = OpenQuestions::about(deploy, chosen.len());
+
         Self {
             report,
-            about,
-            tool,
-            evidence,
-            open_questions,
+            about: deploy.about(),
+            tool: deploy.method.tool(),
+            evidence: deploy.evidence,
+            open_questions: OpenQuestions::about(deploy, chosen.len()),
             diagnostics,
             marks,
             unshown,
@@ -105,6 +96,15 @@ impl CheckedStack {
             accepted: self.accepted,
             ..Checked::new(&self.report.sources, &self.diagnostics)
         }
+    }
+}
+
+/// Adds [`NAMED_FILE`] to the first of the worst findings about an unset variable.
+fn explain_unset_variables(findings: &mut [Diagnostic]) {
+    let rules = [id::UNSET_VARIABLE, id::REQUIRED_VARIABLE_MISSING];
+    let unset = findings.iter_mut().filter(|it| rules.contains(&it.rule));
+    if let Some(worst) = unset.rev().max_by_key(|it| it.severity) {
+        worst.note(NAMED_FILE);
     }
 }
 

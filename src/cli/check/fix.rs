@@ -11,7 +11,7 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::model::is_true;
 
 use crate::analysis::Analysis;
-use crate::analysis::fix::{self, Applied, Fixed};
+use crate::analysis::fix::{self, Fixed};
 use crate::analysis::tally::Tally;
 use crate::cli::args::{Color, Global};
 use crate::cli::check::arguments::Arguments;
@@ -27,7 +27,8 @@ use crate::cli::terminal::{self, Terminal};
 use crate::cli::write;
 use crate::deploy::{self, Inputs, StackDeploy, Workspace, neighbors};
 use crate::output;
-use crate::rules::framework::diagnostic::{Diagnostic, Safety, Severity};
+use crate::repository::phase::Phase;
+use crate::rules::framework::diagnostic::{Safety, Severity};
 
 /// The content of standard output.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -69,16 +70,18 @@ pub(super) struct Fixer {
 impl Fixer {
     /// Returns `None` unless `--fix` or `--diff` was given.
     pub(super) fn from_args(args: &Arguments, global: &Global, least: Severity) -> Option<Self> {
-        let named = args.paths.iter().chain(&args.stack.files);
-        (args.fix || args.diff).then(|| Self {
+        if !args.makes_fixes() {
+            return None;
+        }
+
+        Some(Self {
             max_safety: if args.unsafe_fixes { Safety::Unsafe } else { Safety::Safe },
             least,
-
             diff: args.diff,
             show_secrets: args.stack.show_secrets,
             quiet: global.quiet,
             verbose: global.verbose,
-            reads_stdin: named.into_iter().any(|it| deploy::is_stdin(it)),
+            reads_stdin: args.paths.iter().chain(&args.stack.files).any(|it| deploy::is_stdin(it)),
             count: 0,
             files: BTreeSet::new(),
             patch: Patch::default(),
@@ -108,32 +111,37 @@ impl Fixer {
         &mut self,
         stacks: &mut Stacks,
         mut change: Option<&mut Change>,
-        (args, least): (&Arguments, Severity),
+        args: &Arguments,
+        least: Severity,
         terminal: &mut Terminal,
     ) -> (Report, Vec<Error>) {
+        let _phase = Phase::start("fixing");
+
         let mut before = Report::default();
-        if let Some(change) = change.as_deref_mut().filter(|_| args.new.is_some()) {
+        if args.new.is_some()
+            && let Some(change) = change.as_deref_mut()
+        {
             before = report_of(stacks, Some(change), args, true);
             change.compare(stacks, &mut before, least);
         } else {
             neighbors::link(&mut stacks.chosen, &stacks.others, &stacks.workspace);
         }
-        let mut seen = BTreeSet::new();
-        let files = stacks.chosen.iter().chain(&stacks.others).flat_map(|it| &it.files);
-        let shared: BTreeSet<_> =
-            files.filter(|it| !seen.insert(*it)).map(|it| it.display().to_string()).collect();
+
+        let shared = shared_files(stacks);
         let mut report = Report::default();
         let mut errors = Vec::new();
-        for (index, deploy) in
-            stacks.chosen.iter().enumerate().filter(|it| is_wanted(it.0, change.as_deref(), args))
-        {
-            let old =
-                before.stack(index).map(|it| Tally::of(it.findings.iter().filter(|it| !it.is_new)));
-            match self.apply((index, deploy.clone()), old.as_ref(), &shared, terminal) {
+        for (index, deploy) in stacks.chosen.iter().enumerate() {
+            if !is_wanted(index, change.as_deref(), args) {
+                continue;
+            }
+
+            let old = before.stack(index).map(old_findings);
+            match self.apply(index, deploy.clone(), old.as_ref(), &shared, terminal) {
                 Ok(stack) => report.stacks.push(stack),
                 Err(error) => errors.push(error),
             }
         }
+
         // Fixes have changed the files that were read.
         stacks.workspace = Workspace::disk();
         report.settle(&stacks.baselines);
@@ -144,7 +152,8 @@ impl Fixer {
     /// the findings that remain, and fails if a file cannot be read or written.
     fn apply(
         &mut self,
-        (index, deploy): (usize, StackDeploy),
+        index: usize,
+        deploy: StackDeploy,
         old: Option<&Tally>,
         shared: &BTreeSet<String>,
         terminal: &mut Terminal,
@@ -156,67 +165,77 @@ impl Fixer {
             paths.push(inputs.sources.get(file).name.clone().into());
             files.push(file);
         }
+
         let before = self.patch.applied_to(std::mem::take(&mut inputs.sources), &files);
-        let mut analyze = |sources: &mut Sources| {
-            let mut analyzed = inputs.findings(sources);
-            old.inspect(|it| it.mark_new(&mut analyzed.report.findings));
-            for it in &mut analyzed.report.findings {
-                let may_be_used = it.rule == rules::id::UNUSED_IGNORE
-                    && shared.contains(&sources.get(it.span.source).name);
-                if old.is_some() && !it.is_new || it.severity < self.least || may_be_used {
-                    it.fix = None;
-                }
-            }
-            Analysis::of(analyzed)
-        };
+        let mut analyze = |sources: &mut Sources| self.analyze(&inputs, sources, old, shared);
         let fixed = fix::fix(&before, &files, self.max_safety, &mut analyze);
-        // Validate all paths before writing any, so that a refused path leaves the whole stack
-        // unchanged.
-        for (path, file) in paths.iter().zip(&files) {
-            if text(&before, *file) != text(&fixed.sources, *file) {
-                write::check_inside(path)
-                    .map_err(|source| Error::Fix { path: path.clone(), source })?;
-            }
-        }
+        // A refused path must leave the whole stack unchanged, so this comes before any write.
+        check_paths(&paths, &files, &before, &fixed)?;
+
         let clues = self.clues(&inputs, &fixed.analysis.stack);
-        if fixed.applied.iter().any(|it| it.safety == Safety::Unsafe) {
-            inputs.sources = before.clone();
-            let old = external_secrets(&inputs.load());
-            let new = external_secrets(&fixed.analysis.stack);
-            self.secrets.extend(new.difference(&old).cloned());
-        }
+        self.record_new_secrets(&mut inputs, &before, &fixed);
         if self.diff {
             self.add_to_patch(&inputs, &before, &fixed, &clues.hidden(&fixed.sources));
         } else {
             self.write(&paths, &files, &before, &fixed, terminal)?;
         }
-        let changed = |it: &&Applied| text(&before, it.source) != text(&fixed.sources, it.source);
-        self.count += fixed.applied.iter().filter(changed).count();
-        let has_unsafe_fix = |(index, finding): &(usize, &Diagnostic)| {
-            let is_unsafe = finding.fix.as_ref().is_some_and(|it| it.safety == Safety::Unsafe);
-            is_unsafe && !fixed.refused.contains(index)
-        };
-        self.unsafe_count +=
-            fixed.analysis.diagnostics.iter().enumerate().filter(has_unsafe_fix).count();
-        let left = fixed.analysis.diagnostics.iter().map(|it| it.severity);
-        self.worst_left = left.chain(self.worst_left).max();
+
+        self.count_fixes(&before, &fixed);
         if self.verbose {
-            for applied in &fixed.applied {
-                let name = &fixed.sources.get(applied.source).name;
-                terminal::tell(&format!("{name}: {} [{}]", applied.title(), applied.rule));
+            list_applied(&fixed);
+        }
+        Ok(report_remaining(index, &inputs, before, &files, fixed, clues))
+    }
+
+    /// Analyzes one version of the files, and drops the fixes that this run must not make.
+    fn analyze(
+        &self,
+        inputs: &Inputs,
+        sources: &mut Sources,
+        old: Option<&Tally>,
+        shared: &BTreeSet<String>,
+    ) -> Analysis {
+        let mut analyzed = inputs.findings(sources);
+        if let Some(old) = old {
+            old.mark_new(&mut analyzed.report.findings);
+        }
+
+        for finding in &mut analyzed.report.findings {
+            let is_old = old.is_some() && !finding.is_new;
+            // Another stack with the same file can need the comment.
+            let may_be_used = finding.rule == rules::id::UNUSED_IGNORE
+                && shared.contains(&sources.get(finding.span.source).name);
+            if is_old || finding.severity < self.least || may_be_used {
+                finding.fix = None;
             }
         }
-        let mut after = before;
-        for file in files {
-            after.replace(file, text(&fixed.sources, file));
+        Analysis::of(analyzed)
+    }
+
+    /// Records the external secrets that unsafe fixes have introduced.
+    fn record_new_secrets(&mut self, inputs: &mut Inputs, before: &Sources, fixed: &Fixed) {
+        if !fixed.applied.iter().any(|it| it.safety == Safety::Unsafe) {
+            return;
         }
-        let mut analyzed = inputs.findings(&mut after);
-        for (finding, noted) in analyzed.report.findings.iter_mut().zip(fixed.analysis.diagnostics)
-        {
-            // This copy has the note that says why a fix was rejected.
-            finding.diagnostic = noted;
+
+        inputs.sources = before.clone();
+        let old = external_secrets(&inputs.load());
+        let new = external_secrets(&fixed.analysis.stack);
+        self.secrets.extend(new.difference(&old).cloned());
+    }
+
+    /// Adds the fixes and the remaining findings of a stack to the summary.
+    fn count_fixes(&mut self, before: &Sources, fixed: &Fixed) {
+        self.count +=
+            fixed.applied.iter().filter(|it| is_changed(it.source, before, fixed)).count();
+
+        for (index, finding) in fixed.analysis.diagnostics.iter().enumerate() {
+            let is_unsafe = finding.fix.as_ref().is_some_and(|it| it.safety == Safety::Unsafe);
+            if is_unsafe && !fixed.refused.contains(&index) {
+                self.unsafe_count += 1;
+            }
+            self.worst_left = self.worst_left.max(Some(finding.severity));
         }
-        Ok(StackReport::new(index, &inputs, fixed.sources, &mut analyzed, clues))
     }
 
     /// Writes the changed files. A file from standard input is printed, even if it is unchanged.
@@ -231,6 +250,7 @@ impl Fixer {
         for (path, file) in paths.iter().zip(files) {
             let old = text(before, *file);
             let new = text(&fixed.sources, *file);
+
             if deploy::is_stdin(path) {
                 // This is the user's own file, which redaction would corrupt.
                 terminal.finish()?;
@@ -241,6 +261,7 @@ impl Fixer {
                 write::replace(path, old, new)
                     .map_err(|source| Error::Fix { path: path.clone(), source })?;
             }
+
             if old != new {
                 self.files.insert(path.clone());
             }
@@ -252,15 +273,17 @@ impl Fixer {
     fn add_to_patch(&mut self, inputs: &Inputs, before: &Sources, fixed: &Fixed, hidden: &Hidden) {
         let changed: Vec<_> = before
             .all()
-            .map(|it| it.0)
-            .filter(|it| text(before, *it) != text(&fixed.sources, *it))
+            .map(|(file, _)| file)
+            .filter(|it| is_changed(*it, before, fixed))
             .collect();
         if changed.is_empty() {
             return;
         }
+
         let mut sources = before.clone();
         let stack = inputs.analyze(&mut sources).stack;
         let hidden_before = self.clues(inputs, &stack).hidden(&sources);
+
         for file in changed {
             let version = |sources: &Sources, hidden: &Hidden| Version {
                 text: text(sources, file).to_owned(),
@@ -281,6 +304,7 @@ impl Fixer {
     pub(super) fn finish(self, terminal: &mut Terminal) -> Result<(), Error> {
         let is_masked = self.patch.write(terminal.out())?;
         terminal.finish()?;
+
         if !self.quiet {
             terminal::tell(&self.summary());
         }
@@ -289,6 +313,7 @@ impl Fixer {
                 "the patch has masked secrets, so it does not apply; use `--fix`, or add `--show-secrets`",
             );
         }
+
         let verb = if self.diff { "would be" } else { "was" };
         for secret in &self.secrets {
             let create = Command::docker(&self.swarm, "secret create").argument(secret).text("-");
@@ -307,14 +332,16 @@ impl Fixer {
             0 => String::new(),
             unsafe_count => format!("; {unsafe_count} more with `--fix --unsafe-fixes`"),
         };
+
         // `--diff` prints no findings, but they decide its exit code.
-        let more = match self.worst_left.filter(|_| self.diff) {
-            Some(Severity::Error) => more + "; errors remain, see `swarm-plan check`",
-            Some(Severity::Warning) if self.count == 0 => {
+        let more = match self.worst_left {
+            Some(Severity::Error) if self.diff => more + "; errors remain, see `swarm-plan check`",
+            Some(Severity::Warning) if self.diff && self.count == 0 => {
                 more + "; warnings remain, see `swarm-plan check`"
             }
             _ => more,
         };
+
         match self.count {
             0 => format!("{verb} nothing{more}"),
             count => {
@@ -324,6 +351,65 @@ impl Fixer {
             }
         }
     }
+}
+
+/// Returns the names of the files that several stacks use.
+fn shared_files(stacks: &Stacks) -> BTreeSet<String> {
+    let mut seen = BTreeSet::new();
+    let files = stacks.chosen.iter().chain(&stacks.others).flat_map(|it| &it.files);
+    files.filter(|it| !seen.insert(*it)).map(|it| it.display().to_string()).collect()
+}
+
+fn old_findings(stack: &StackReport) -> Tally<'static> {
+    Tally::of(stack.findings.iter().filter(|it| !it.is_new))
+}
+
+/// Fails if a file that the fixes change must not be written.
+fn check_paths(
+    paths: &[PathBuf],
+    files: &[SourceId],
+    before: &Sources,
+    fixed: &Fixed,
+) -> Result<(), Error> {
+    for (path, file) in paths.iter().zip(files) {
+        if is_changed(*file, before, fixed) {
+            write::check_inside(path)
+                .map_err(|source| Error::Fix { path: path.clone(), source })?;
+        }
+    }
+    Ok(())
+}
+
+fn list_applied(fixed: &Fixed) {
+    for applied in &fixed.applied {
+        let name = &fixed.sources.get(applied.source).name;
+        terminal::tell(&format!("{name}: {} [{}]", applied.title(), applied.rule));
+    }
+}
+
+/// Puts the fixed `files` into the `sources` of a stack, and returns its report.
+fn report_remaining(
+    index: usize,
+    inputs: &Inputs,
+    mut sources: Sources,
+    files: &[SourceId],
+    fixed: Fixed,
+    clues: Clues,
+) -> StackReport {
+    for &file in files {
+        sources.replace(file, text(&fixed.sources, file));
+    }
+
+    let mut analyzed = inputs.findings(&mut sources);
+    for (finding, noted) in analyzed.report.findings.iter_mut().zip(fixed.analysis.diagnostics) {
+        // This copy has the note that says why a fix was rejected.
+        finding.diagnostic = noted;
+    }
+    StackReport::new(index, inputs, fixed.sources, &mut analyzed, clues)
+}
+
+fn is_changed(file: SourceId, before: &Sources, fixed: &Fixed) -> bool {
+    text(before, file) != text(&fixed.sources, file)
 }
 
 /// Returns the names of the stack's external secrets.

@@ -9,6 +9,7 @@ use crate::analysis::not_checked::NotChecked;
 use crate::cli::args::Global;
 use crate::cli::check::arguments::Arguments;
 use crate::cli::check::checked_stack::CheckedStack;
+use crate::cli::check::findings::Findings;
 use crate::cli::ci_base::{FILES_URL, WHY_NO_BASE};
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
@@ -16,6 +17,7 @@ use crate::cli::terminal::{self, Terminal};
 use crate::cli::write;
 use crate::deploy::read_text;
 use crate::output::{CheckExtras, CheckFormat, CheckView, GateReport};
+use crate::repository::phase::Phase;
 use crate::rules::framework::diagnostic::Severity;
 use crate::secrecy::mask::stream;
 
@@ -41,6 +43,7 @@ impl<'a> Gate<'a> {
         let mut report = GateReport::new(fail_on);
         report.why_no_base = read_text(&directory.join(WHY_NO_BASE)).ok();
         report.files_url = read_text(&directory.join(FILES_URL)).ok();
+
         if !args.job.gate_base.is_empty()
             && let Err(error) = compare(args, global, &mut report)
         {
@@ -49,6 +52,7 @@ impl<'a> Gate<'a> {
             }
             report.is_incomplete = true;
         }
+
         let stacks =
             checked.iter_mut().map(|it| (&it.report.sources, &mut it.diagnostics, &mut it.marks));
         report.join(stacks.collect());
@@ -59,32 +63,48 @@ impl<'a> Gate<'a> {
     ///
     /// # Errors
     ///
-    /// If a file cannot be written, or if reading a stack has `failed`.
+    /// If a file cannot be written, or if a stack could not be read.
     pub(super) fn finish(
         mut self,
-        view: CheckView,
-        checked: &[CheckedStack],
-        failed: bool,
+        findings: &Findings,
+        options: CheckView,
         terminal: &mut Terminal,
     ) -> Result<Outcome, Error> {
-        self.report.is_incomplete |= failed;
-        let stacks = in_parallel(checked.iter().collect(), CheckedStack::masked_view);
-        let marks: &Vec<_> = &checked.iter().map(|it| &it.marks[..]).collect();
-        let view = CheckView { stacks: &stacks, ..view };
-        let not_checked = &NotChecked::default();
+        let _phase = Phase::start("printing");
+        self.report.is_incomplete |= findings.is_incomplete;
+
+        let stacks = in_parallel(findings.stacks.iter().collect(), CheckedStack::masked_view);
+        let about: Vec<_> = findings.stacks.iter().map(|it| &it.about).collect();
+        let view = CheckView { stacks: &stacks, about: &about, ..options };
+
+        self.save_annotations(view, &findings.stacks)?;
+        let comment = self.report.write(view, terminal.text())?;
+        self.save("comment.md", &comment)?;
+        if self.report.is_touched() {
+            self.save("touched", "")?;
+        }
+
+        if self.report.fails && !findings.is_incomplete {
+            Ok(Outcome::Findings)
+        } else if self.report.is_incomplete {
+            terminal.finish().and(Err(Error::Told))
+        } else {
+            Ok(Outcome::Clean)
+        }
+    }
+
+    /// Saves the findings in each format that a CI system reads.
+    fn save_annotations(&self, view: CheckView, checked: &[CheckedStack]) -> Result<(), Error> {
+        let marks: Vec<_> = checked.iter().map(|it| &it.marks[..]).collect();
         let extras = CheckExtras {
             tools: &[],
             labels: &[],
             corrections: None,
-            not_checked,
-            marks,
+            not_checked: &NotChecked::default(),
+            marks: &marks,
             novelty: None,
         };
-        let save = |name: &str, text: &str| {
-            let path = self.directory.join(name);
-            let saved = write::public(&path, stream::for_log(text).as_bytes());
-            saved.map_err(|it| Error::usage(format!("cannot write {}: {it}", path.display())))
-        };
+
         for (name, format) in [
             ("annotations.txt", CheckFormat::Github),
             ("gl-code-quality-report.json", CheckFormat::Gitlab),
@@ -92,18 +112,14 @@ impl<'a> Gate<'a> {
         ] {
             let mut text = NoColor::new(Vec::new());
             format.write_with(view, Some(extras), &mut text)?;
-            save(name, &String::from_utf8_lossy(text.get_ref()))?;
+            self.save(name, &String::from_utf8_lossy(text.get_ref()))?;
         }
-        save("comment.md", &self.report.write(view, terminal.text())?)?;
-        if self.report.is_touched() {
-            save("touched", "")?;
-        }
-        if self.report.fails && !failed {
-            Ok(Outcome::Findings)
-        } else if self.report.is_incomplete {
-            terminal.finish().and(Err(Error::Told))
-        } else {
-            Ok(Outcome::Clean)
-        }
+        Ok(())
+    }
+
+    fn save(&self, name: &str, text: &str) -> Result<(), Error> {
+        let path = self.directory.join(name);
+        let saved = write::public(&path, stream::for_log(text).as_bytes());
+        saved.map_err(|it| Error::usage(format!("cannot write {}: {it}", path.display())))
     }
 }

@@ -44,7 +44,7 @@ pub(in crate::cli) fn enter(mut args: Arguments) -> Result<Option<Arguments>, Er
         return Ok(Some(args));
     }
 
-    let run = (args.changed && is_run_by_pre_commit()).then(Run::of_parent).flatten();
+    let run = if args.changed && is_run_by_pre_commit() { Run::of_parent() } else { None };
     match run.and_then(|it| it.batch(&root, &args.paths)) {
         Some(Batch::First(all)) => args.paths = all,
         Some(Batch::Later) => return Ok(None),
@@ -66,29 +66,33 @@ pub(in crate::cli) fn enter(mut args: Arguments) -> Result<Option<Arguments>, Er
     }
 
     // Fixes are for the files that the user edits.
-    if (is_commit || push.is_some()) && !args.fix && !args.diff {
+    if (is_commit || push.is_some()) && !args.makes_fixes() {
         args.judged.checkout = stored_tree(&root, push.as_ref())?;
     }
+
     let has_change = is_commit || push.as_ref().is_some_and(|it| it.old_tip.is_some());
     args.judged.push = push;
-    if has_change || !args.changed {
-        return Ok(Some(args));
+    if args.changed && !has_change {
+        adapt_to_work_tree(&mut args, &root, run);
     }
+    Ok(Some(args))
+}
 
+/// Adapts `--changed` to a run in which neither a commit nor a push defines the change.
+fn adapt_to_work_tree(args: &mut Arguments, root: &Path, run: Option<Run>) {
     if args.new == Some(None) && is_run_by_pre_commit() {
         // Only `--all-files` and `--files` pass a file that is not staged.
-        let staged = changed_since(&args.judged.checkout, &root, "HEAD");
-        if run == Some(Run::AllFiles)
-            || args.paths.iter().any(|it| !staged.contains(&full_path(it)))
-        {
+        let staged = changed_since(&args.judged.checkout, root, "HEAD");
+        let is_unstaged = |path: &PathBuf| !staged.contains(&full_path(path));
+        if run == Some(Run::AllFiles) || args.paths.iter().any(is_unstaged) {
             args.new = None;
         }
     }
-    if let Some(documents) = only_prose(&args, &root) {
+
+    if let Some(documents) = only_prose(args, root) {
         args.paths = documents;
-        args.judged.checkout = Checkout::without_untracked(&root);
+        args.judged.checkout = Checkout::without_untracked(root);
     }
-    Ok(Some(args))
 }
 
 /// Opens the last commit of a push, or else the index.
@@ -104,22 +108,28 @@ fn stored_tree(root: &Path, push: Option<&Push>) -> Result<Checkout, Error> {
 fn only_prose(args: &Arguments, root: &Path) -> Option<Vec<PathBuf>> {
     /// Each document costs a run of Git.
     const MAX_DOCUMENTS: usize = 10;
+
     if matches!(args.new, Some(Some(_))) || args.judged.push.is_some() || !has_many_files(root) {
         return None;
     }
+
     let paths: Vec<_> = if has_names(args, root) {
         args.paths.iter().map(|it| in_repository(it, root)).collect()
     } else {
         touched::since_head(root)?.iter().map(|it| root.join(it)).collect()
     };
-    let is_prose = |path: &PathBuf| {
-        let name = path.strip_prefix(root).ok().filter(|it| prose::is_document(it))?;
-        let object = format!("HEAD:{}", name.to_str()?.replace('\\', "/"));
-        let old = ask_git(root, &["cat-file", "blob", &object])?;
-        Some(prose::has_same_commands(old.as_bytes(), &Disk.read(path).ok()?))
-    };
+
     let is_few = (1..=MAX_DOCUMENTS).contains(&paths.len());
-    (is_few && paths.iter().all(|it| is_prose(it) == Some(true))).then_some(paths)
+    let is_prose = is_few && paths.iter().all(|it| keeps_commands(it, root) == Some(true));
+    is_prose.then_some(paths)
+}
+
+/// Whether a document has the commands of the last commit; `None` if it is not a document, or cannot be read.
+fn keeps_commands(path: &Path, root: &Path) -> Option<bool> {
+    let name = path.strip_prefix(root).ok().filter(|it| prose::is_document(it))?;
+    let object = format!("HEAD:{}", name.to_str()?.replace('\\', "/"));
+    let old = ask_git(root, &["cat-file", "blob", &object])?;
+    Some(prose::has_same_commands(old.as_bytes(), &Disk.read(path).ok()?))
 }
 
 /// Whether the caller provides the list of changed files. The list may be empty.
@@ -144,6 +154,7 @@ pub(super) fn bases(args: &Arguments, root: &Path) -> Result<Vec<String>, Error>
         }
         return history::merge_bases(root, name).map_err(Error::usage);
     }
+
     let Some(push) = &args.judged.push else {
         return Ok(if root.join(".git").exists() { history::parents(root) } else { Vec::new() });
     };
@@ -160,18 +171,21 @@ pub(super) fn given(args: &Arguments, root: &Path, bases: &[String]) -> Option<B
     if !args.changed {
         return None;
     }
+
     let mut named: BTreeSet<_> = args.paths.iter().map(|it| in_repository(it, root)).collect();
     let has_names = has_names(args, root);
     let changed = match (args.judged.checkout.tree_of(root), bases.first()) {
         (Some(_), Some(base)) => changed_since(&args.judged.checkout, root, base),
         _ => BTreeSet::new(),
     };
+
     if changed.is_empty() {
         return has_names.then_some(named);
     }
     if !has_names {
         return Some(changed);
     }
+
     // After a rebase, pre-commit also passes what the default branch has changed.
     if args.judged.push.is_some() {
         named.retain(|it| changed.contains(it));
@@ -185,6 +199,7 @@ fn in_repository(path: &Path, root: &Path) -> PathBuf {
     if path.starts_with(root) {
         return path;
     }
+
     let inside = path.ancestors().filter_map(|start| {
         let real = start.canonicalize().ok().filter(|it| it.starts_with(root))?;
         Some(full_path(&real.join(path.strip_prefix(start).ok()?)))

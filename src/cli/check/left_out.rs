@@ -85,6 +85,7 @@ pub(super) fn no_stacks_message(
     if left_out.len() > MAX_LISTED_FILES {
         let _ = write!(text, "\n  and {} more", left_out.len() - MAX_LISTED_FILES);
     }
+
     let given_up = projects.given_up(&projects.here.clone()).unwrap_or_default();
     let unfollowed: Vec<_> = given_up.iter().flat_map(|(_, gaps)| gaps).collect();
     for Gap { name, reason, .. } in unfollowed.iter().take(MAX_LISTED_FILES) {
@@ -101,6 +102,7 @@ pub(super) fn no_stacks_message(
     } else if left_out.iter().any(|it| it.reason == Reason::NoSign && !it.is_unlisted) {
         text.push_str("\n`swarm-plan convert` writes a stack file for a Compose project.");
     }
+
     if let Ok(project) = projects.around(&projects.here.clone(), Reach::Whole) {
         let files: BTreeSet<_> = project.stacks.iter().filter_map(|it| it.files.first()).collect();
         if !files.is_empty() {
@@ -111,6 +113,7 @@ pub(super) fn no_stacks_message(
             );
         }
     }
+
     if text.contains('\n') {
         format!("{text}\nTo check a file anyway, pass it: {usage}")
     } else {

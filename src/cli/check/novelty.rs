@@ -19,7 +19,9 @@ use crate::output::{Checked, Novelty, OldFailure, masked, place};
 use crate::repository::discovery::root_of;
 use crate::repository::disk::revision::TreeSource;
 use crate::repository::disk::{Disk, history};
+use crate::repository::phase::Phase;
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::Stops;
 
 /// Opens the change to `today`'s stacks.
@@ -29,35 +31,44 @@ use crate::rules::framework::rule::Stops;
 /// If the user names a revision that cannot be read.
 pub(super) fn open(
     today: &mut Stacks,
-    (args, global): (&Arguments, &Global),
+    args: &Arguments,
+    global: &Global,
     apply_options: &dyn Fn(&mut StackDeploy),
     projects: &mut Projects,
 ) -> Result<Change, Error> {
-    let names_stacks = !(args.changed || args.paths.is_empty() && args.stack.files.is_empty());
-    let first = today.chosen.first().filter(|_| names_stacks).and_then(|it| it.directory().ok());
+    let has_paths = !args.paths.is_empty() || !args.stack.files.is_empty();
+    let names_stacks = has_paths && !args.changed;
+    let first =
+        if names_stacks { today.chosen.first().and_then(|it| it.directory().ok()) } else { None };
     let directory = first.unwrap_or_else(|| projects.here.clone());
     let root = root_of(&directory, &Disk);
+
     let bases = hook::bases(args, &root)?;
     let given = hook::given(args, &root, &bases);
     let is_staged = |it: &String| !args.judged.checkout.since(&root, it).changed.is_empty();
+    let is_commit = given.is_some() || args.changed && bases.first().is_some_and(is_staged);
+    let searched_directory = if args.changed { &root } else { &directory };
     let mut request = Request {
-        is_commit: given.is_some() || args.changed && bases.first().is_some_and(is_staged),
+        is_commit,
         bases: bases.into_iter().map(TreeSource::Commit).collect(),
         given,
         counts_scripts: args.new.is_none(),
-        directory: (!names_stacks).then(|| if args.changed { &root } else { &directory }.clone()),
+        directory: (!names_stacks).then(|| searched_directory.clone()),
         settings: projects.named_settings.clone(),
         nodes: args.stack.nodes.clone(),
         baseline: args.baseline.clone(),
         searched: Arc::clone(&projects.texts),
         apply_options,
     };
-    let project =
-        projects.around(&directory, if names_stacks { Reach::Near } else { Reach::Whole })?;
+
+    let reach = if names_stacks { Reach::Near } else { Reach::Whole };
+    let project = projects.around(&directory, reach)?;
     let error = match Change::open(&request, today, project) {
         Ok(change) => return Ok(change),
         Err(error) => Error::from(error),
     };
+
+    // A base that the user did not name is optional: without it, all findings count.
     match args.new {
         Some(Some(_)) => return Err(error),
         Some(None) if !global.quiet && !history::is_unborn(&root) => terminal::complain(&format!(
@@ -75,47 +86,67 @@ pub(super) fn mark(
     change: &mut Change,
     today: &mut Stacks,
     report: &mut Report,
-    (args, least): (&Arguments, Severity),
+    args: &Arguments,
+    least: Severity,
 ) -> Option<Novelty> {
+    let _phase = Phase::start("comparing");
     let difference = change.compare(today, report, least);
-    for (label, error) in difference.unreadable.into_iter().filter(|_| args.new.is_some()) {
-        terminal::complain(&format!(
-            "cannot read the previous version of {label}, so all its findings count: {}",
-            Error::from(error)
-        ));
+    if args.new.is_some() {
+        for (label, error) in difference.unreadable {
+            terminal::complain(&format!(
+                "cannot read the previous version of {label}, so all its findings count: {}",
+                Error::from(error)
+            ));
+        }
     }
+
     // With `--diff`, the findings are those of files that were not written.
     let deploys = if args.diff {
         BTreeMap::new()
     } else {
         change.add_consequences(today, report, &difference.facts)
     };
-    report.unreadable.retain(|it| change.relations[it.0] > Relation::Bystander);
-    report.retain(|stack| {
-        if change.relations[stack.index] == Relation::Bystander {
-            stack.not_checked = NotChecked::default();
-            stack.findings.retain(|it| it.is_new);
-            return !stack.findings.is_empty();
-        }
-        if let Some(gaps) = difference.old_gaps.get(&stack.index).filter(|_| args.new.is_some()) {
+
+    for stack in &mut report.stacks {
+        if args.new.is_some()
+            && let Some(gaps) = difference.old_gaps.get(&stack.index)
+        {
             stack.not_checked.subtract(gaps);
         }
         if let Some(facts) = difference.facts.get(&stack.index) {
             stack.not_checked.add_lost(&facts.lost, &stack.label);
         }
-        true
-    });
+    }
+    reduce_bystanders(report, change);
+
     let is_named = |it: &StackReport| change.relations[it.index] == Relation::Named;
     let counts_all = !report.stacks.is_empty() && report.stacks.iter().all(is_named);
+    if args.new.is_none() || !change.has_base() || counts_all || args.lists_old_findings() {
+        return None;
+    }
+
     let failures = report.stacks.iter().filter_map(|it| old_failure(it, deploys.get(&it.index)));
-    (args.new.is_some() && change.has_base() && !counts_all && !args.lists_old_findings()).then(
-        || Novelty {
-            kept: Vec::new(),
-            failures: failures.collect(),
-            repaired: difference.repaired,
-            unnamed_harms: unnamed_harms(report),
-        },
-    )
+    Some(Novelty {
+        kept: Vec::new(),
+        failures: failures.collect(),
+        repaired: difference.repaired,
+        unnamed_harms: unnamed_harms(report),
+    })
+}
+
+/// Keeps only the new findings of bystanders, and drops the bystanders that have none.
+fn reduce_bystanders(report: &mut Report, change: &Change) {
+    report.unreadable.retain(|(index, _)| change.relations[*index] > Relation::Bystander);
+
+    report.retain(|stack| {
+        if change.relations[stack.index] != Relation::Bystander {
+            return true;
+        }
+
+        stack.not_checked = NotChecked::default();
+        stack.findings.retain(|it| it.is_new);
+        !stack.findings.is_empty()
+    });
 }
 
 /// Describes the harms that comments silence without naming them, each once.
@@ -138,23 +169,32 @@ fn old_failure(stack: &StackReport, deploy: Option<&Consequences>) -> Option<Old
     let old =
         old.filter(|it| it.stops != Stops::Tasks || !it.service.as_ref().is_some_and(is_idle));
     let worst = old.min_by_key(|it| it.stops != Stops::Deploy);
-    let is_explained =
-        || stack.findings.iter().any(|it| it.is_new && it.severity >= Severity::Warning);
-    (worst.is_some() || fails && !is_explained()).then(|| OldFailure {
+
+    let is_new_harm = |it: &Finding| it.is_new && it.severity >= Severity::Warning;
+    if worst.is_none() && (!fails || stack.findings.iter().any(is_new_harm)) {
+        return None;
+    }
+
+    Some(OldFailure {
         stack: stack.label.clone(),
         is_refusal: worst.is_some_and(|it| it.stops == Stops::Deploy),
-        finding: worst.map(|it| {
-            let line = place(&stack.sources, it.span, it.span.start()).0;
-            format!("{}:{line} {}", stack.file_of(it.span), it.rule)
-        }),
+        finding: worst.map(|it| place_and_rule(it, stack)),
     })
+}
+
+fn place_and_rule(finding: &Finding, stack: &StackReport) -> String {
+    let (line, _) = place(&stack.sources, finding.span, finding.span.start());
+    format!("{}:{line} {}", stack.file_of(finding.span), finding.rule)
 }
 
 /// Takes the findings that were there before out of the report, and counts them.
 pub(super) fn hide_kept(checked: &mut [CheckedStack], novelty: &mut Novelty) {
     for stack in checked {
-        let kept = stack.diagnostics.iter().zip(&stack.marks).filter(|it| !it.1.is_new);
-        novelty.kept.extend(kept.map(|it| it.0.severity).filter(|it| *it >= Severity::Warning));
+        for (finding, mark) in stack.diagnostics.iter().zip(&stack.marks) {
+            if !mark.is_new && finding.severity >= Severity::Warning {
+                novelty.kept.push(finding.severity);
+            }
+        }
         stack.hide(|_, mark| !mark.is_new);
     }
 }

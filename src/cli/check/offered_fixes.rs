@@ -4,14 +4,16 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use swarm_plan_core::parallel::in_parallel;
-use swarm_plan_core::source::Sources;
+use swarm_plan_core::source::{SourceId, Sources};
 
 use crate::analysis::{Analysis, Context, Depth, findings_of, fix};
+use crate::cli::check::arguments::Arguments;
 use crate::cli::check::checked_stack::CheckedStack;
 use crate::cli::write;
-use crate::deploy::is_stdin;
 use crate::deploy::report::Stacks;
+use crate::deploy::{Inputs, is_stdin};
 use crate::output::{CheckFormat, CheckView, Quoted};
+use crate::repository::phase::Phase;
 use crate::rules;
 use crate::rules::framework::diagnostic::{Diagnostic, Safety, Severity};
 use crate::rules::framework::rule::Group;
@@ -19,37 +21,51 @@ use crate::rules::framework::rule::Group;
 /// The rule and the bytes of a finding. A trial can number env files differently than the report.
 type Key = (&'static str, usize, usize);
 
-/// Takes the fix from each finding, unless a report in this format offers it and `--fix` would make it. `view` has the
-/// options of the report.
+/// Takes the fix from each finding, unless the report offers it and `--fix` would make it. `view` has the options of
+/// the report.
 pub(super) fn keep_sound(
     checked: &mut [CheckedStack],
     stacks: &Stacks,
-    format: CheckFormat,
+    args: &Arguments,
     view: CheckView,
 ) {
+    let _phase = Phase::start("trying the fixes");
+    let format = CheckFormat::from(args.format);
+
     let views: Vec<_> = checked.iter().map(CheckedStack::summary_view).collect();
     // A summary suggests how to see the findings, before any fix that needs a review.
     let is_summary = format.quoted(CheckView { stacks: &views, ..view }) != Quoted::All;
-    let least = if view.show.info { Severity::Hint } else { view.least };
-    let is_offered = |finding: &Diagnostic| {
-        finding.fix.as_ref().is_some_and(|fix| match format {
-            CheckFormat::Json | CheckFormat::Sarif => true,
-            CheckFormat::Human => {
-                view.again.is_some()
-                    && finding.severity >= least
-                    && (fix.safety == Safety::Safe || !is_summary)
-            }
-            _ => false,
-        })
-    };
     for stack in &mut *checked {
-        keep_fixes(&mut stack.diagnostics, is_offered);
+        keep_fixes(&mut stack.diagnostics, |it| is_offered(it, format, &view, is_summary));
     }
-    let fixable = checked.iter_mut().filter(|it| it.diagnostics.iter().any(|it| it.fix.is_some()));
+
+    let fixable =
+        checked.iter_mut().filter(|stack| stack.diagnostics.iter().any(|it| it.fix.is_some()));
     in_parallel(fixable.collect(), |stack: &mut CheckedStack| {
         let sound = sound(stack, stacks).unwrap_or_default();
         keep_fixes(&mut stack.diagnostics, |it| sound.contains(&key(it)));
     });
+}
+
+/// Whether a report in this format offers the fix of a finding.
+fn is_offered(
+    finding: &Diagnostic,
+    format: CheckFormat,
+    view: &CheckView,
+    is_summary: bool,
+) -> bool {
+    let Some(fix) = &finding.fix else { return false };
+
+    match format {
+        CheckFormat::Json | CheckFormat::Sarif => true,
+        CheckFormat::Human => {
+            let least = if view.show.info { Severity::Hint } else { view.least };
+            view.again.is_some()
+                && finding.severity >= least
+                && (fix.safety == Safety::Safe || !is_summary)
+        }
+        _ => false,
+    }
 }
 
 /// Returns the findings whose fix `--fix` would make, or `None` if the files can no longer be read.
@@ -58,22 +74,16 @@ fn sound(stack: &mut CheckedStack, stacks: &Stacks) -> Option<BTreeSet<Key>> {
         stack.diagnostics.iter().filter(|it| it.fix.is_some()).map(key).collect();
     let mut inputs =
         stacks.chosen.get(stack.report.index)?.clone().read_from(&stacks.workspace).ok()?;
-    // A trial asks only whether these findings stay. That of an unused comment depends on all other rules.
-    let mut asked: BTreeSet<_> = offered.iter().map(|(rule, ..)| *rule).collect();
-    if !asked.contains(rules::id::UNUSED_IGNORE) {
-        let covering = rules::COVERED.iter().filter(|(_, covered)| asked.contains(covered));
-        asked.extend(covering.map(|(rule, _)| *rule).collect::<Vec<_>>());
-        inputs.deploy.levels.choose(Some(&asked), &BTreeSet::new());
-    }
+    let asked = limit_rules(&mut inputs, &offered);
     let mut files = inputs.add_misread_files();
-    let mut groups = asked.iter().filter_map(|it| rules::find(it)).map(|it| it.rule.group);
-    let needs_secrets =
-        groups.any(|it| matches!(it, Group::Secrets | Group::Variables | Group::Suppressions));
-    let depth = if needs_secrets { Depth::Secrets } else { Depth::Surroundings };
+
+    let depth = depth_for(&asked);
     let mut analyze = |sources: &mut Sources| {
         let context = Context { depth, ..inputs.context() };
         Analysis::of(findings_of(vec![(sources, context)]).pop().unwrap_or_default())
     };
+
+    // The analysis of the report serves as the start, unless it lacks some files.
     let mut before = match stack.report.analyzed.take().and_then(Arc::into_inner) {
         Some(analyzed) if files.is_empty() => {
             let view = stack.summary_view();
@@ -84,14 +94,38 @@ fn sound(stack: &mut CheckedStack, stacks: &Stacks) -> Option<BTreeSet<Key>> {
         _ => analyze(&mut inputs.sources.clone()),
     };
     keep_fixes(&mut before.diagnostics, |it| offered.contains(&key(it)));
-    let paths = inputs.files.iter().zip(&inputs.deploy.files);
-    files.extend(
-        paths
-            .filter(|(_, path)| is_stdin(path) || write::check_inside(path).is_ok())
-            .map(|(file, _)| *file),
-    );
+
+    files.extend(writable_files(&inputs));
     let sound = fix::sound(&inputs.sources, before, &files, &mut analyze);
     Some(sound.into_iter().map(|(rule, span)| (rule, span.start(), span.end())).collect())
+}
+
+/// Turns off the rules that a trial of the `offered` fixes does not need. Returns the rules whose findings count.
+fn limit_rules(inputs: &mut Inputs, offered: &BTreeSet<Key>) -> BTreeSet<&'static str> {
+    let mut asked: BTreeSet<_> = offered.iter().map(|(rule, ..)| *rule).collect();
+
+    // A trial asks only whether these findings stay. That of an unused comment depends on all other rules.
+    if !asked.contains(rules::id::UNUSED_IGNORE) {
+        let covering = rules::COVERED.iter().filter(|(_, covered)| asked.contains(covered));
+        asked.extend(covering.map(|(rule, _)| *rule).collect::<Vec<_>>());
+        inputs.deploy.levels.choose(Some(&asked), &BTreeSet::new());
+    }
+    asked
+}
+
+/// Returns how far a stack must be prepared for the `asked` rules.
+fn depth_for(asked: &BTreeSet<&str>) -> Depth {
+    let mut groups = asked.iter().filter_map(|it| rules::find(it)).map(|it| it.rule.group);
+    let needs_secrets =
+        groups.any(|it| matches!(it, Group::Secrets | Group::Variables | Group::Suppressions));
+    if needs_secrets { Depth::Secrets } else { Depth::Surroundings }
+}
+
+fn writable_files(inputs: &Inputs) -> impl Iterator<Item = SourceId> {
+    let files = inputs.files.iter().zip(&inputs.deploy.files);
+    files
+        .filter(|(_, path)| is_stdin(path) || write::check_inside(path).is_ok())
+        .map(|(file, _)| *file)
 }
 
 fn keep_fixes(findings: &mut [Diagnostic], is_kept: impl Fn(&Diagnostic) -> bool) {

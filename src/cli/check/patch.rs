@@ -62,6 +62,7 @@ impl Patch {
                 output::write_starred_diff(&name, texts, shown, &mut out)?;
                 io::Result::Ok(String::from_utf8_lossy(out.get_ref()).into_owned())
             };
+
             is_masked |= stream::without_secrets(&plain(starred)?) != plain(texts)?;
             output::write_starred_diff(&name, texts, starred, out)?;
         }

@@ -32,6 +32,7 @@ impl Run {
     pub(super) fn of_parent() -> Option<Self> {
         let parent = Process::ancestors().next()?;
         let words: Vec<_> = parent.words.iter().map(String::as_str).collect();
+
         let is_config = |it: &&str| it.starts_with("-c") || it.starts_with("--con");
         if words.iter().any(|it| is_config(it) && *it != "--config=.pre-commit-config.yaml") {
             None
@@ -48,6 +49,7 @@ impl Run {
         if names.len() < MIN_BATCH || !passes_every_file(root) {
             return None;
         }
+
         let all = match self {
             Self::AllFiles => regular_files(root),
             Self::Commit if history::parents(root).len() > 1 => return None,
@@ -57,11 +59,13 @@ impl Run {
             }
         };
         let all: Vec<_> = all.into_iter().map(PathBuf::from).collect();
+
         // If pre-commit does not pass the first file by this name, no run takes its batch for the first.
         let first = all.first().filter(|it| !it.to_string_lossy().starts_with('-'))?;
         if !root.join(first).symlink_metadata().ok()?.is_file() {
             return None;
         }
+
         if names.contains(first) {
             return Some(Batch::First(all));
         }
@@ -80,12 +84,14 @@ fn our_hooks_all(configuration: &Document, test: impl Fn(&Node) -> bool) -> bool
     fn items<'a>(node: &'a Node, key: &str) -> &'a [Node] {
         node.get(key).and_then(Node::as_list).unwrap_or_default()
     }
+
     let hooks = items(&configuration.root, "repos").iter().flat_map(|it| items(it, "hooks"));
     let is_ours = |hook: &&Node| {
         let command = hook.get("entry").or_else(|| hook.get("id")).and_then(Node::as_text);
         let program = command.and_then(|it| it.split(' ').next()?.rsplit('/').next());
         matches!(program, Some("swarm-plan" | "swarm-plan-system"))
     };
+
     let mut ours = hooks.filter(is_ours).peekable();
     ours.peek().is_some() && ours.all(test)
 }

@@ -2,6 +2,7 @@
 //! given by name or by file.
 
 use std::collections::BTreeSet;
+use std::mem::ManuallyDrop;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -23,6 +24,7 @@ use crate::deploy::{self, StackDeploy, Workspace, lookups};
 use crate::output::About;
 use crate::remote::progress::Bar;
 use crate::repository::discovery::{DeployId, SkippedFile};
+use crate::repository::phase::Phase;
 use crate::rules::framework::diagnostic::Severity;
 
 /// Identifies a stack by the root of its repository and its identity there.
@@ -30,7 +32,8 @@ type StackKey = (PathBuf, Option<DeployId>);
 
 /// The stacks to check, and facts collected while searching for them.
 pub(super) struct Selected {
-    pub stacks: Stacks,
+    /// Never dropped: the process exits soon, which frees them faster.
+    pub stacks: ManuallyDrop<Stacks>,
     /// With `--changed` or `--new`, the change to these stacks.
     pub change: Option<Change>,
     /// The `fail-on` value of the settings. If the stacks have different settings, the lowest
@@ -58,84 +61,136 @@ struct StackSelection {
 ///
 /// Fails if there is no stack (except with `--changed`), or if the settings or a rule id are invalid.
 pub(super) fn select(args: &Arguments, global: &Global) -> Result<Selected, Error> {
+    let _phase = Phase::start("choosing the stacks");
+
     let mut projects = Projects::of(args.judged.checkout.clone(), global)?;
-    let (words, options) = if args.changed {
-        (args.paths.clone(), args.stack.clone())
-    } else {
-        projects.read_ahead(&args.paths);
-        choose::with_inventory(&args.paths, &args.stack, &projects)
-    };
-    let options = choose::with_stack_name(&words, &options)?;
+    let (words, options) = split_words(args, &mut projects)?;
     let StackSelection { deploys: mut chosen, mut left_out, given_up, .. } =
         search(args, &words, &options, global, &mut projects)?;
     let failed = !projects.unreadable.is_empty();
+
+    // The stacks of a change's base get the same options, so these are validated first.
     let policies: Vec<_> = chosen.iter().flat_map(|it| it.levels.policy_ids()).collect();
     args.rules.apply_with(&mut [], &policies)?;
     let live = live::wanted(&args.live, global)?;
     let apply = |deploy: &mut StackDeploy| {
-        // The names of the rules are valid.
+        // The names of the rules were validated above.
         let _ = args.rules.apply_with(std::slice::from_mut(deploy), &policies);
         global.apply_to(deploy);
         apply_options(deploy, args, &options);
         deploy.live.clone_from(&live);
     };
     chosen.iter_mut().for_each(apply);
+
     let mut stacks = Stacks {
         others: projects.others(&chosen, options.nodes.as_ref()),
         baselines: Baseline::all(args.baseline.as_deref(), &chosen, &args.judged.checkout)?,
         workspace: Workspace::of(projects.texts.clone()),
         chosen,
     };
-    let mut change = (args.changed || args.new.is_some())
-        .then(|| novelty::open(&mut stacks, (args, global), &apply, &mut projects))
-        .transpose()?;
-    if args.lists_old_findings() && !args.changed {
-        for relation in change.iter_mut().flat_map(|it| &mut it.relations) {
-            *relation = Relation::Reconfigured.max(*relation);
-        }
-    }
+    let change = open_change(&mut stacks, args, global, &apply, &mut projects)?;
+
     // A change can add the stacks of its base, or remove the last one.
     let has_removed = change.as_ref().is_some_and(|it| it.removed().next().is_some());
     if stacks.chosen.is_empty() && !args.changed && !has_removed {
-        return Err(Error::usage(left_out::no_stacks_message(
-            &left_out,
-            "swarm-plan check FILE",
-            &mut projects,
-        )));
+        let usage = "swarm-plan check FILE";
+        return Err(Error::usage(left_out::no_stacks_message(&left_out, usage, &mut projects)));
     }
+
     let mut skipped = given_up;
-    if let Some(change) = change.as_ref().filter(|it| args.changed || it.has_base()) {
-        let is_checked =
-            |path: &Path| stacks.chosen.iter().flat_map(|it| &it.files).any(|it| it == path);
-        left_out.retain(|it| {
-            let path = Path::new(&it.path);
-            change.edits(path)
-                && left_out::is_worth_naming(it, &args.judged.checkout)
-                && !is_checked(path)
-        });
+    if let Some(change) = &change
+        && (args.changed || change.has_base())
+    {
+        left_out.retain(|file| is_unchecked_edit(file, change, &stacks, args));
         skipped.clone_from(&change.gaps);
     }
     skipped.extend(&left_out::not_checked(&left_out));
-
-    let is_shown =
-        |at: usize| change.as_ref().is_none_or(|it| it.relations[at] > Relation::Bystander);
-    let indexes: Vec<_> = (0..stacks.chosen.len()).filter(|it| is_shown(*it)).collect();
-    let mut shown: Vec<_> =
-        indexes.iter().map(|it| std::mem::take(&mut stacks.chosen[*it])).collect();
     if global.verbose {
         left_out::report(&left_out);
+    }
+
+    let fail_on = set_up_shown(&mut stacks, change.as_ref(), args, global);
+    Ok(Selected { stacks: ManuallyDrop::new(stacks), change, fail_on, failed, skipped })
+}
+
+/// Returns the paths, and the options with the inventory and the stack name that the words give.
+fn split_words(args: &Arguments, projects: &mut Projects) -> Result<(Vec<PathBuf>, Stack), Error> {
+    let (words, options) = if args.changed {
+        (args.paths.clone(), args.stack.clone())
+    } else {
+        projects.read_ahead(&args.paths);
+        choose::with_inventory(&args.paths, &args.stack, projects)
+    };
+
+    let options = choose::with_stack_name(&words, &options)?;
+    Ok((words, options))
+}
+
+/// Opens the change, if `--changed` or `--new` asks for one.
+fn open_change(
+    stacks: &mut Stacks,
+    args: &Arguments,
+    global: &Global,
+    apply_options: &dyn Fn(&mut StackDeploy),
+    projects: &mut Projects,
+) -> Result<Option<Change>, Error> {
+    if !args.changed && args.new.is_none() {
+        return Ok(None);
+    }
+
+    let mut change = novelty::open(stacks, args, global, apply_options, projects)?;
+    if args.lists_old_findings() && !args.changed {
+        // The report would drop the old findings of a bystander.
+        for relation in &mut change.relations {
+            *relation = Relation::Reconfigured.max(*relation);
+        }
+    }
+    Ok(Some(change))
+}
+
+/// Whether the change edits a skipped file that the report has to name.
+fn is_unchecked_edit(
+    file: &SkippedFile,
+    change: &Change,
+    stacks: &Stacks,
+    args: &Arguments,
+) -> bool {
+    let path = Path::new(&file.path);
+    let mut checked = stacks.chosen.iter().flat_map(|it| &it.files);
+
+    change.edits(path)
+        && left_out::is_worth_naming(file, &args.judged.checkout)
+        && !checked.any(|it| it == path)
+}
+
+/// Announces the stacks that are not bystanders, and lets them look up images. Returns their lowest `fail-on`.
+fn set_up_shown(
+    stacks: &mut Stacks,
+    change: Option<&Change>,
+    args: &Arguments,
+    global: &Global,
+) -> Option<Severity> {
+    // The steps below take a slice, so these stacks leave their list for a moment.
+    let is_shown = |at: &usize| change.is_none_or(|it| it.relations[*at] > Relation::Bystander);
+    let indexes: Vec<_> = (0..stacks.chosen.len()).filter(is_shown).collect();
+    let mut shown: Vec<_> =
+        indexes.iter().map(|at| std::mem::take(&mut stacks.chosen[*at])).collect();
+
+    if global.verbose {
         describe(&shown);
     }
     if !global.quiet {
         ineffective_overrides::warn_about_rules(&shown);
     }
     lookups::enable(&mut shown, &stacks.workspace.files, args.deploy.images, None, global.quiet);
-    let level = |all: &[StackDeploy]| {
-        all.iter().filter_map(|it| it.settings.as_ref()?.settings.fail_on).min()
-    };
-    let fail_on = level(if shown.is_empty() { &stacks.chosen } else { &shown });
-    indexes.into_iter().zip(shown).for_each(|(at, it)| stacks.chosen[at] = it);
-    Ok(Selected { stacks, change, fail_on, failed, skipped })
+
+    let deciding = if shown.is_empty() { &stacks.chosen } else { &shown };
+    let fail_on = deciding.iter().filter_map(|it| it.settings.as_ref()?.settings.fail_on).min();
+
+    for (at, deploy) in indexes.into_iter().zip(shown) {
+        stacks.chosen[at] = deploy;
+    }
+    fail_on
 }
 
 /// Finds the stacks that the paths and the `options` name.
@@ -157,32 +212,18 @@ fn search(
     } else if words.is_empty() {
         let here = projects.here.clone();
         selection.add_directory(&here, name, projects)?;
+    } else {
+        selection.add_paths(words, name, projects)?;
     }
-    let paths = if args.changed || !args.stack.files.is_empty() { &[][..] } else { words };
-    let is_one_folder = paths.iter().all(|it| it.parent() == paths[0].parent());
-    // A stack is checked against the others of its repository, so all of these are needed anyway.
-    let is_alone = is_one_folder && !paths.first().is_some_and(|it| projects.is_in_repository(it));
-    let reach = if is_alone { Reach::Near } else { Reach::Several };
-    selection.deploys.reserve(paths.len());
-    selection.added.reserve(paths.len());
-    for path in paths {
-        if projects.texts.is_folder(path) {
-            selection.add_directory(
-                &deploy::directory_of(Some(&path.join("-")))?,
-                name,
-                projects,
-            )?;
-        } else if !selection.add_named(path, projects)? {
-            selection.add_file(path, reach, projects)?;
-        }
-    }
+
     for path in &projects.unreadable {
         terminal::complain(&format!("cannot read {path}"));
     }
     if selection.deploys.is_empty() && !projects.unreadable.is_empty() {
         return Err(Error::Told);
     }
-    let only_reads = !args.changed && args.paths.is_empty() && !args.fix && !args.diff;
+
+    let only_reads = !args.changed && args.paths.is_empty() && !args.makes_fixes();
     if selection.deploys.is_empty() && args.live.live && only_reads {
         selection.deploys = running_stacks::deploys(name, &args.live.engine, projects, global)?;
     }
@@ -203,8 +244,10 @@ pub(super) fn report_of(
     args: &Arguments,
     quiet: bool,
 ) -> Report {
+    let _phase = Phase::start("judging");
     let count = (0..stacks.chosen.len()).filter(|it| is_wanted(*it, change, args)).count();
     let bar = Bar::new("checking stacks", count, quiet || count < 2);
+
     let options = Options {
         show_secrets: args.stack.show_secrets,
         is_compared: change.is_some(),
@@ -219,20 +262,19 @@ fn describe(deploys: &[StackDeploy]) {
     let mut settings_files = BTreeSet::new();
     let mut inventories = BTreeSet::new();
     for deploy in deploys {
-        terminal::complain(&left_out::describe_checked(&About {
-            name: deploy.label(),
-            ..deploy.about()
-        }));
-        if let Some(nodes) = deploy.nodes.as_ref().filter(|it| inventories.insert(*it)) {
+        let about = About { name: deploy.label(), ..deploy.about() };
+        terminal::complain(&left_out::describe_checked(&about));
+
+        if let Some(nodes) = &deploy.nodes
+            && inventories.insert(nodes)
+        {
             terminal::complain(&format!("inventory: {}", shown(nodes)));
         }
-        if let Some(settings) =
-            deploy.settings.as_ref().filter(|it| settings_files.insert(&it.path))
+        if let Some(settings) = &deploy.settings
+            && settings_files.insert(&settings.path)
         {
-            terminal::complain(&format!(
-                "settings: {}",
-                shown(&deploy::relative(settings.path.clone()))
-            ));
+            let path = deploy::relative(settings.path.clone());
+            terminal::complain(&format!("settings: {}", shown(&path)));
         }
     }
 }
@@ -248,6 +290,32 @@ fn apply_options(deploy: &mut StackDeploy, args: &Arguments, options: &Stack) {
 }
 
 impl StackSelection {
+    /// Adds the stacks of each directory, name and file. `name` is the value of `-s`.
+    fn add_paths(
+        &mut self,
+        paths: &[PathBuf],
+        name: Option<&str>,
+        projects: &mut Projects,
+    ) -> Result<(), Error> {
+        let is_one_folder = paths.iter().all(|it| it.parent() == paths[0].parent());
+        // A stack is checked against the others of its repository, so all of these are needed anyway.
+        let is_alone =
+            is_one_folder && !paths.first().is_some_and(|it| projects.is_in_repository(it));
+        let reach = if is_alone { Reach::Near } else { Reach::Several };
+
+        self.deploys.reserve(paths.len());
+        self.added.reserve(paths.len());
+        for path in paths {
+            if projects.texts.is_folder(path) {
+                let directory = deploy::directory_of(Some(&path.join("-")))?;
+                self.add_directory(&directory, name, projects)?;
+            } else if !self.add_named(path, projects)? {
+                self.add_file(path, reach, projects)?;
+            }
+        }
+        Ok(())
+    }
+
     /// Adds the stacks under a directory, given as an absolute path. `name` is the value of `-s`.
     fn add_directory(
         &mut self,

@@ -12,6 +12,7 @@ use crate::cli::swarm_args::Live;
 use crate::output::views::order::OrderSections;
 use crate::output::{Reviewed, View};
 use crate::repository::disk::Overlay;
+use crate::rules::framework::diagnostic::Severity;
 
 #[derive(Debug, Args)]
 pub(in crate::cli) struct Arguments {
@@ -157,19 +158,33 @@ impl Arguments {
     }
 
     /// Whether a compared stack lets the command exit with code 0.
-    pub(super) fn accepts(&self, it: &Reviewed) -> bool {
-        let is_excused =
-            self.new && it.review.has_only_old_failures && it.review.adds_too_much.is_none();
-        (it.succeeds() || is_excused) && (!self.exit_code || it.diff.is_empty())
+    pub(super) fn accepts(&self, stack: &Reviewed) -> bool {
+        if self.exit_code && !stack.diff.is_empty() {
+            return false;
+        }
+
+        let review = stack.review;
+        let is_excused = self.new && review.has_only_old_failures && review.adds_too_much.is_none();
+        stack.succeeds() || is_excused
+    }
+
+    /// Whether a new finding of this severity reaches `--fail-on`.
+    pub(super) fn fails_on(&self, severity: Severity) -> bool {
+        self.fail_on.is_some_and(|level| severity >= level.into())
+    }
+
+    /// Whether the changes are saved, or compared with saved changes.
+    pub(super) fn is_saved(&self) -> bool {
+        self.output.is_some() || self.check.is_some()
+    }
+
+    fn names_stack(&self) -> bool {
+        self.stack.name.is_some() || !self.sides.is_empty() || !self.stack.files.is_empty()
     }
 
     /// Whether the whole swarm is compared with the repository.
     pub(super) fn is_whole(&self) -> bool {
-        let is_about_one = self.stack.name.is_some()
-            || !(self.sides.is_empty() && self.stack.files.is_empty())
-            || self.output.is_some()
-            || self.check.is_some();
-        self.live.live && !is_about_one
+        self.live.live && !self.names_stack() && !self.is_saved()
     }
 
     /// Whether the old side is a revision or a directory, whose stacks are all known.
@@ -182,9 +197,7 @@ impl Arguments {
 
     /// Whether the report is text about all stacks of a revision, so that it can say why Docker refuses one.
     pub(super) fn has_overview(&self) -> bool {
-        let is_named =
-            self.stack.name.is_some() || !(self.sides.is_empty() && self.stack.files.is_empty());
-        self.has_old_tree() && !is_named && !matches!(self.format, args::PlanFormat::Json)
+        self.has_old_tree() && !self.names_stack() && !matches!(self.format, args::PlanFormat::Json)
     }
 
     /// Returns whether the format is the one for terminals.

@@ -15,6 +15,7 @@ use crate::cli::diff::pair::{Old, Pair};
 use crate::cli::error::Error;
 use crate::cli::plan as planning;
 use crate::cli::{refusal, terminal};
+use crate::deploy::change::Effect;
 use crate::deploy::compare::Refused;
 use crate::deploy::footprint::Loaded;
 use crate::deploy::old_state::OldState;
@@ -57,24 +58,14 @@ pub(super) fn compare<T>(
         return Ok(Compared::Same);
     };
     let inputs = new.read_from(&workspace)?;
-    if !refusal::check_inventory(&inputs) {
-        return Err(Error::Told);
-    }
-    if let Some(cluster) = &inputs.cluster {
-        planning::check_policy(inputs.deploy.levels.policy(), cluster)?;
-    }
+    check_inventory(&inputs)?;
+
     // Without a report of the repository, nothing has listed these yet.
     if effect.is_none() && matches!(old, Old::File(_) | Old::Revision { .. }) {
         assumed.add(Kind::EarlierValues, inputs.outside_values(&inputs.clone().load()));
     }
-    let assumptions = planning::assumptions(&args.assume)?;
-    let simulation = Some(PlanRequest { assumptions, is_brief: false });
-    let mut options = Options {
-        simulation,
-        order: args.order_sections(global),
-        show_secrets: args.stack.show_secrets,
-        fail_on: args.fail_on.map(Into::into),
-    };
+
+    let mut options = options(args, global)?;
     let mut show = |reviewed: &Reviewed| {
         let mut review = reviewed.review.clone();
         if global.quiet && args.is_for_people() {
@@ -84,50 +75,26 @@ pub(super) fn compare<T>(
         }
         show(&Reviewed { review: &review, ..*reviewed }).map(Compared::Shown)
     };
-    if let (Old::Revision { name, .. }, Some(effect)) = (&old, &effect)
-        && (if_same != IfSame::Compare || args.changed)
+
+    if let Old::Revision { name, .. } = &old
+        && let Some(effect) = &effect
         && !effect.is_touched
+        && (if_same != IfSame::Compare || args.changed)
     {
-        let is_shown = if_same != IfSame::Count;
-        let is_harmless = || {
-            inputs.context().running().is_none() && !effect.findings.iter().any(Finding::is_concern)
-        };
-        if !is_shown && (args.changed || is_harmless()) {
-            return Ok(Compared::Same);
-        }
-        let parsed = Some(workspace.memory.load(&inputs));
-        let options = Options { simulation: simulation.filter(|_| is_shown), ..options };
-        let has_line = |it: &Reviewed| !it.review.concerns.is_empty();
-        let shown =
-            |it: &Reviewed| if is_shown || has_line(it) { show(it) } else { Ok(Compared::Same) };
-        let is_brief = !is_shown && !global.verbose && args.show.is_empty();
-        let how = Unchanged { old_name: name, parsed, with_calls: is_shown, is_brief };
-        match compare::unchanged(&inputs, how, options, shown) {
-            Some(compared) => return compared,
-            None if args.changed => return Ok(Compared::Same),
-            None if is_brief => {
-                let mut sources = inputs.sources.clone();
-                let prepared = prepare(&mut sources, inputs.context());
-                if let Err(refused) = Refused::unless(prepared, &sources) {
-                    let mut old = OldState::absent(name);
-                    old.effect = Some(effect.clone());
-                    return Ok(for_overview(&inputs, *refused, &old, args));
-                }
-            }
-            None => {}
+        let stack = Untouched { inputs: &inputs, workspace: &workspace, old_name: name, effect };
+        if let Some(compared) = stack.review(if_same, options, args, global, &mut show) {
+            return compared;
         }
     }
-    let context = Context { depth: Depth::Specs, ..inputs.context() };
-    let excess = || prepare(&mut inputs.sources.clone(), context).excess();
-    if let Some(message) = inputs.cluster.as_ref().and_then(|_| excess()) {
-        return Err(Error::usage(message));
-    }
+
+    check_size(&inputs)?;
     let mut old = old_state(old, &inputs, &workspace, args, global)?;
-    let is_sound = effect.as_ref().is_some_and(|it| !it.findings.iter().any(Finding::is_concern));
+    let is_sound = effect.as_ref().is_some_and(|it| !has_concern(it));
     old.effect = effect;
     if if_same == IfSame::Count && is_sound && old.skip_simulation(&inputs) {
         options.simulation = None;
     }
+
     compare::compare(&inputs, &old, options, show).unwrap_or_else(|refused| {
         if args.has_overview() {
             return Ok(for_overview(&inputs, *refused, &old, args));
@@ -137,6 +104,101 @@ pub(super) fn compare<T>(
     })
 }
 
+/// Fails if the inventory is invalid, or does not fit the settings.
+fn check_inventory(inputs: &Inputs) -> Result<(), Error> {
+    if !refusal::check_inventory(inputs) {
+        return Err(Error::Told);
+    }
+    if let Some(cluster) = &inputs.cluster {
+        planning::check_policy(inputs.deploy.levels.policy(), cluster)?;
+    }
+    Ok(())
+}
+
+/// Fails if the stack is too large to simulate on its nodes.
+fn check_size(inputs: &Inputs) -> Result<(), Error> {
+    let context = Context { depth: Depth::Specs, ..inputs.context() };
+    if inputs.cluster.is_some()
+        && let Some(message) = prepare(&mut inputs.sources.clone(), context).excess()
+    {
+        return Err(Error::usage(message));
+    }
+    Ok(())
+}
+
+/// Fails if `--assume` is invalid.
+fn options(args: &Arguments, global: &Global) -> Result<Options, Error> {
+    let assumptions = planning::assumptions(&args.assume)?;
+    Ok(Options {
+        simulation: Some(PlanRequest { assumptions, is_brief: false }),
+        order: args.order_sections(global),
+        show_secrets: args.stack.show_secrets,
+        fail_on: args.fail_on.map(Into::into),
+    })
+}
+
+fn has_concern(effect: &Effect) -> bool {
+    effect.findings.iter().any(Finding::is_concern)
+}
+
+/// A stack that the change since the revision `old_name` does not touch.
+struct Untouched<'a> {
+    inputs: &'a Inputs,
+    workspace: &'a Workspace,
+    old_name: &'a str,
+    effect: &'a Effect,
+}
+
+impl Untouched<'_> {
+    /// Reviews the stack without reading its old side. Returns `None` if it needs the full comparison.
+    fn review<T>(
+        &self,
+        if_same: IfSame,
+        mut options: Options,
+        args: &Arguments,
+        global: &Global,
+        mut show: impl FnMut(&Reviewed) -> Result<Compared<T>, Error>,
+    ) -> Option<Result<Compared<T>, Error>> {
+        let is_shown = if_same != IfSame::Count;
+        if !is_shown {
+            if args.changed || self.is_harmless() {
+                return Some(Ok(Compared::Same));
+            }
+            options.simulation = None;
+        }
+
+        let parsed = Some(self.workspace.memory.load(self.inputs));
+        let is_brief = !is_shown && !global.verbose && args.show.is_empty();
+        let how = Unchanged { old_name: self.old_name, parsed, with_calls: is_shown, is_brief };
+        let compared = compare::unchanged(self.inputs, how, options, |stack: &Reviewed| {
+            let has_line = is_shown || !stack.review.concerns.is_empty();
+            if has_line { show(stack) } else { Ok(Compared::Same) }
+        });
+
+        match compared {
+            Some(compared) => Some(compared),
+            None if args.changed => Some(Ok(Compared::Same)),
+            None if is_brief => self.refusal(args).map(Ok),
+            None => None,
+        }
+    }
+
+    fn is_harmless(&self) -> bool {
+        self.inputs.context().running().is_none() && !has_concern(self.effect)
+    }
+
+    /// Returns the entry for the overview, if Docker refuses the stack.
+    fn refusal<T>(&self, args: &Arguments) -> Option<Compared<T>> {
+        let mut sources = self.inputs.sources.clone();
+        let prepared = prepare(&mut sources, self.inputs.context());
+        let refused = Refused::unless(prepared, &sources).err()?;
+
+        let mut old = OldState::absent(self.old_name);
+        old.effect = Some(self.effect.clone());
+        Some(for_overview(self.inputs, *refused, &old, args))
+    }
+}
+
 fn for_overview<T>(
     inputs: &Inputs,
     refused: Refused,
@@ -144,9 +206,11 @@ fn for_overview<T>(
     args: &Arguments,
 ) -> Compared<T> {
     let show_secrets = args.stack.show_secrets;
-    Compared::Refused(Some(compare::refusal(inputs, refused, old, show_secrets, |it| {
-        refusal::describe(inputs, it, show_secrets).split_whitespace().collect::<Vec<_>>().join(" ")
-    })))
+    let in_one_line = |text: String| text.split_whitespace().collect::<Vec<_>>().join(" ");
+    let refusal = compare::refusal(inputs, refused, old, show_secrets, |refused| {
+        in_one_line(refusal::describe(inputs, refused, show_secrets))
+    });
+    Compared::Refused(Some(refusal))
 }
 
 fn old_state(
@@ -184,10 +248,12 @@ fn of_file(
     let name = path.display().to_string();
     let old = StackDeploy { files: vec![path], ..new.deploy.clone() };
     let old = old.before(&new.deploy, &new.name).read_from(workspace)?;
+
     let stack = new.load();
     if !global.quiet {
         report_shared_env_files(old.clone(), &new.service_env_files(&stack));
     }
+
     OldState::deployed(&old, &name, &new.object_files(&stack)).map_err(|refused| {
         terminal::complain(&refusal::describe(&old, *refused, args.stack.show_secrets));
         Error::Told

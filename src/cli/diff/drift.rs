@@ -20,7 +20,7 @@ use crate::deploy::drift::{self, Differences};
 use crate::deploy::history::Revisions;
 use crate::deploy::{CHANGED_BY_HAND, StackDeploy};
 use crate::output::{Drift, DriftExtras, Drifted, Reviewed, ServiceDrift, StackDrift};
-
+use crate::repository::phase::Phase;
 use crate::rules;
 
 /// Compares each stack with the swarm. Stacks that have files come first, then those that only run.
@@ -30,20 +30,26 @@ pub(super) fn drift(
     args: &Arguments,
     global: &Global,
 ) -> Result<Option<(Drift, DriftExtras)>, Error> {
+    let _phase = Phase::start("comparing");
     let Some(running) = running(pairs) else { return Ok(None) };
-    let mut stacks = stacks(&running);
-    let mut found = Vec::new();
     let settings = global.settings.as_ref().and_then(|it| std::path::absolute(it).ok());
     let mut revisions = Revisions::with_settings(settings);
+
     let swarm = args.live.engine.selection();
     let mut extras =
         DriftExtras { troubles: troubles(&swarm, &running), swarm, ..DriftExtras::default() };
     extras.troubles.extend(snapshot(pairs).into_iter().flat_map(of_managers));
     extras.lost_workers.extend(snapshot(pairs).into_iter().flat_map(of_workers));
-    for (old, deploy) in pairs.iter().filter_map(|it| Some((&it.old, it.new.as_ref()?))) {
+
+    let mut without_file = stacks(&running);
+    let mut found = Vec::new();
+    for Pair { old, new, .. } in pairs {
+        let Some(deploy) = new else { continue };
         let about = deploy.about();
-        let state = if stacks.remove(about.name.as_str()).is_some() || is_seen(&found, &about.name)
-        {
+        let runs =
+            without_file.remove(about.name.as_str()).is_some() || is_seen(&found, &about.name);
+
+        let state = if runs {
             // The deploy may have had variables that are not set here.
             let deploy = deploy.clone().with_unknown_variables();
             compared(old, &deploy, &mut extras, &mut revisions, args, global)?
@@ -52,7 +58,8 @@ pub(super) fn drift(
         };
         found.push(StackDrift { name: about.name, state });
     }
-    let left = stacks.into_iter().map(|(name, services)| StackDrift {
+
+    let left = without_file.into_iter().map(|(name, services)| StackDrift {
         name: name.to_owned(),
         state: Drifted::NoFile(services),
     });
@@ -76,6 +83,7 @@ pub(super) fn undeclared(pairs: &[Pair]) -> Undeclared {
     for deploy in pairs.iter().filter_map(|it| it.new.as_ref()) {
         stacks.remove(deploy.about().name.as_str());
     }
+
     let standalone = running.services.values().map(|it| &it.spec);
     let standalone = standalone.filter(|it| !it.labels.contains_key(NAMESPACE_LABEL));
     Undeclared {
@@ -137,6 +145,7 @@ fn compared(
         .unwrap_or_default();
     let origins =
         revisions.search(deploy, &swarm, &now.keys().map(String::as_str).collect::<Vec<_>>());
+
     let service = |(name, keys): (String, Vec<String>)| {
         let origin = origins.get(&name).map(|it| it.origin.clone()).unwrap_or_default();
         ServiceDrift { name, keys, origin }
@@ -149,9 +158,41 @@ fn differences(outcome: &Reviewed, extras: &mut DriftExtras) -> Differences {
     let diff = outcome.diff;
     let review = outcome.review;
     let mut differences = drift::differences(diff);
+
     let before = extras.troubles.len();
-    // The registry, and not the file, is the cause of these.
-    for (service, reason) in review.image_reasons.iter().filter(|it| *it.1 != CHANGED_BY_HAND) {
+    add_image_troubles(outcome, &mut differences, extras);
+    add_ended_servers(outcome, extras);
+    for name in drift::undeclared(diff) {
+        extras.troubles.push((name, "runs, but is not in the stack file".to_owned()));
+    }
+
+    // A failure always gets a line. A lesser verdict gets one only if nothing else explains it.
+    let sign = outcome.sign();
+    let is_own = |name: &String| diff.changes().any(|it| it.name == *name);
+    let is_told = !differences.is_empty()
+        || extras.troubles.len() > before
+        || extras.troubles.iter().any(|(name, _)| is_own(name));
+    let is_open = diff.changes().any(|it| !it.depends_on.is_empty());
+    let fails = sign == DeploySign::Fails || review.adds_too_much.is_some();
+    if fails || sign > DeploySign::Works && !is_told && !is_open {
+        extras.troubles.push((diff.name.to_owned(), format!("next deploy: {}", outcome.verdict())));
+    }
+
+    extras.sign = extras.sign.max(sign);
+    extras.adds_too_much |= review.adds_too_much.is_some();
+    extras.unread.extend(diff.changes().filter(|it| it.is_unread()).map(|it| it.name.clone()));
+    extras.not_checked.extend(&review.not_checked);
+    extras.not_checked.add(Kind::Variables, diff.changes().flat_map(|it| &it.depends_on));
+    differences
+}
+
+/// Turns the differences of images that the registry causes, and not the file, into troubles.
+fn add_image_troubles(outcome: &Reviewed, differences: &mut Differences, extras: &mut DriftExtras) {
+    for (service, reason) in &outcome.review.image_reasons {
+        if *reason == CHANGED_BY_HAND {
+            continue;
+        }
+
         extras.troubles.push((service.clone(), (*reason).to_owned()));
         if let Some(keys) = differences.get_mut(service) {
             keys.retain(|it| it != "image" && !it.contains("platforms"));
@@ -160,31 +201,16 @@ fn differences(outcome: &Reviewed, extras: &mut DriftExtras) -> Differences {
             }
         }
     }
+}
+
+/// Adds the servers whose tasks have ended, unless they have a trouble already.
+fn add_ended_servers(outcome: &Reviewed, extras: &mut DriftExtras) {
+    let diff = outcome.diff;
     for (name, service) in diff.running.services_of(diff.name) {
-        let is_new = |_: &_| extras.troubles.iter().all(|it| it.0 != name);
-        let ended = rules::ended_server(service, diff).filter(is_new);
-        extras
-            .troubles
-            .extend(ended.map(|it| (name.to_owned(), missing(&extras.swarm, service, &it))));
+        if let Some(ended) = rules::ended_server(service, diff)
+            && extras.troubles.iter().all(|(troubled, _)| troubled != name)
+        {
+            extras.troubles.push((name.to_owned(), missing(&extras.swarm, service, &ended)));
+        }
     }
-    let undeclared = drift::undeclared(diff).into_iter();
-    extras
-        .troubles
-        .extend(undeclared.map(|it| (it, "runs, but is not in the stack file".to_owned())));
-    let sign = outcome.sign();
-    let is_own = |name: &String| diff.changes().any(|it| it.name == *name);
-    let is_told = !differences.is_empty()
-        || extras.troubles.len() > before
-        || extras.troubles.iter().any(|it| is_own(&it.0));
-    let is_open = diff.changes().any(|it| !it.depends_on.is_empty());
-    let fails = sign == DeploySign::Fails || review.adds_too_much.is_some();
-    if fails || sign > DeploySign::Works && !is_told && !is_open {
-        extras.troubles.push((diff.name.to_owned(), format!("next deploy: {}", outcome.verdict())));
-    }
-    extras.sign = extras.sign.max(sign);
-    extras.adds_too_much |= review.adds_too_much.is_some();
-    extras.unread.extend(diff.changes().filter(|it| it.is_unread()).map(|it| it.name.clone()));
-    extras.not_checked.extend(&review.not_checked);
-    extras.not_checked.add(Kind::Variables, diff.changes().flat_map(|it| &it.depends_on));
-    differences
 }

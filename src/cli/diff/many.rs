@@ -5,6 +5,7 @@ use std::borrow::Cow;
 
 use termcolor::Buffer;
 
+use crate::analysis::not_checked::NotChecked;
 use crate::analysis::outcome::DeploySign;
 use crate::cli::args::Global;
 use crate::cli::diff::arguments::Arguments;
@@ -17,9 +18,9 @@ use crate::cli::outcome::Outcome;
 use crate::cli::terminal::Terminal;
 use crate::deploy::{StackDeploy, Texts, Workspace};
 use crate::output::{
-    Drift, DriftExtras, Drifted, Overview, PlanFormat, Reviewed, StackChange, View,
+    About, Drift, DriftExtras, Drifted, Overview, PlanFormat, Refusal, Reviewed, StackChange, View,
 };
-use crate::rules::framework::diagnostic::Severity;
+use crate::repository::phase::Phase;
 
 pub(super) fn run(
     pairs: Vec<Pair>,
@@ -28,35 +29,36 @@ pub(super) fn run(
     global: &Global,
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
-    let format = PlanFormat::from(args.format);
-    let is_saved = args.output.is_some() || args.check.is_some();
     let is_short = args.is_for_people() && !global.verbose && args.show.is_empty();
     if args.is_whole()
         && is_short
-        && !is_saved
         && let Some((drift, extras)) = drift(&pairs, args, global)?
     {
         return show_drift(&drift, &extras, args, global, terminal);
     }
-    let is_swarm = args.is_whole() && format == PlanFormat::Json;
-    let undeclared = is_swarm.then(|| undeclared(&pairs));
+
+    let format = PlanFormat::from(args.format);
+    let lists_undeclared = args.is_whole() && format == PlanFormat::Json;
+    let undeclared = lists_undeclared.then(|| undeclared(&pairs));
+
     let colors = terminal.out().supports_color();
     let view = args.view(global, terminal.room());
-    let Changes { stacks, as_json, clean } =
-        compare_all(pairs, rest, (args, global), view, colors)?;
-    if is_saved && !saved::check_and_save(args, &saved::of_several(&as_json)?)? {
+    let changes = compare_all(pairs, rest, args, global, view, colors)?;
+    if args.is_saved() && !saved::check_and_save(args, &saved::of_several(&changes.as_json)?)? {
         return Ok(Outcome::Findings);
     }
-    if !(global.quiet && clean && format == PlanFormat::Human) {
-        let is_human = format == PlanFormat::Human;
-        let out = if is_human { terminal.text() } else { terminal.out() };
-        let overview = Overview { stacks: &stacks };
-        match undeclared {
-            None => overview.write(format, view, out)?,
-            Some(it) => overview.json_with_standalone(&it.stacks, &it.services, out)?,
-        }
+    if changes.clean && global.quiet && args.is_for_people() {
+        return Ok(Outcome::Clean);
     }
-    Ok(if clean { Outcome::Clean } else { Outcome::Findings })
+
+    let _phase = Phase::start("printing");
+    let out = if args.is_for_people() { terminal.text() } else { terminal.out() };
+    let overview = Overview { stacks: &changes.stacks };
+    match undeclared {
+        None => overview.write(format, view, out)?,
+        Some(it) => overview.json_with_standalone(&it.stacks, &it.services, out)?,
+    }
+    Ok(Outcome::clean_if(changes.clean))
 }
 
 /// The result of comparing several stacks.
@@ -72,82 +74,129 @@ pub(super) struct Changes {
 pub(super) fn compare_all(
     pairs: Vec<Pair>,
     rest: &Remainder,
-    (args, global): (&Arguments, &Global),
+    args: &Arguments,
+    global: &Global,
     view: View,
     colors: bool,
 ) -> Result<Changes, Error> {
-    let format = PlanFormat::from(args.format);
-    let is_saved = args.output.is_some() || args.check.is_some();
-    let is_only = pairs.len() == 1;
-    let is_shown = format == PlanFormat::Json || is_only;
-    let if_same = match () {
-        () if is_saved => IfSame::Compare,
-        () if is_shown => IfSame::Show,
-        () => IfSame::Count,
+    let _phase = Phase::start("comparing");
+
+    let mut loose = rest.findings.iter().flat_map(|it| &it.report.findings);
+    let clean = !loose.any(|it| args.fails_on(it.severity) || it.fails_deploy());
+    let mut comparer = Comparer {
+        args,
+        global,
+        view,
+        colors,
+        gaps: &rest.gaps,
+        has_one_stack: pairs.len() == 1,
+        as_json: Vec::new(),
+        clean,
     };
-    let mut as_json = Vec::new();
-    let is_too_much = |level| args.fail_on.is_some_and(|it| Severity::from(it) <= level);
-    let mut clean = !rest
-        .findings
-        .iter()
-        .flat_map(|it| &it.report.findings)
-        .any(|it| is_too_much(it.severity) || it.fails_deploy());
+
     let mut stacks = Vec::new();
     for pair in pairs {
-        let about =
-            pair.new.as_ref().or(old_deploy(&pair)).map(StackDeploy::about).unwrap_or_default();
-        let label =
-            pair.new.as_ref().or(old_deploy(&pair)).map(StackDeploy::label).unwrap_or_default();
-        let is_new = matches!(pair.old, Old::Revision { deploy: None, .. });
-        if let (Old::Revision { deploy: Some(deploy), files, .. }, None) = (&pair.old, &pair.new) {
-            stacks.push(StackChange::removed(about, services(deploy, files)?).labeled(label));
-            continue;
+        stacks.push(comparer.compare(pair)?);
+    }
+    if let Some(first) = stacks.first_mut() {
+        first.add_remainder(&rest.gaps, &rest.findings);
+    }
+
+    let fails_for_removal = args.exit_code && stacks.iter().any(StackChange::is_gone);
+    Ok(Changes { stacks, as_json: comparer.as_json, clean: comparer.clean && !fails_for_removal })
+}
+
+/// Turns one pair after another into an entry of the overview.
+struct Comparer<'a> {
+    args: &'a Arguments,
+    global: &'a Global,
+    view: View,
+    colors: bool,
+    /// The gaps of the whole change.
+    gaps: &'a NotChecked,
+    has_one_stack: bool,
+    /// The entries so far, for `--output` and `--check`.
+    as_json: Vec<StackChange>,
+    /// Whether the command passes so far.
+    clean: bool,
+}
+
+impl Comparer<'_> {
+    fn compare(&mut self, pair: Pair) -> Result<StackChange, Error> {
+        let deploy = pair.new.as_ref().or(old_deploy(&pair));
+        let about = deploy.map(StackDeploy::about).unwrap_or_default();
+        let label = deploy.map(StackDeploy::label).unwrap_or_default();
+        if pair.new.is_none()
+            && let Old::Revision { deploy: Some(deploy), files, .. } = &pair.old
+        {
+            return Ok(StackChange::removed(about, services(deploy, files)?).labeled(label));
         }
-        let mut show = |it: &Reviewed| {
-            let mut review = Cow::Borrowed(it.review);
-            if is_only {
-                review.to_mut().not_checked.extend(&rest.gaps);
-            }
-            let it = &Reviewed { review: &review, ..*it };
-            let out = if colors { Buffer::ansi() } else { Buffer::no_color() };
-            clean &= args.accepts(it);
-            let about = about.clone();
-            if is_saved {
-                let how = (PlanFormat::Json, View::default());
-                let out = Buffer::no_color();
-                as_json.push(StackChange::reviewed(about.clone(), is_new, it, how, out)?);
-            }
-            Ok(StackChange::reviewed(about, is_new, it, (format, view), out)?
-                .excused_if(args.accepts(it)))
-        };
-        let is_excused = pair.is_refusal_excused(args);
+
+        let is_new = matches!(pair.old, Old::Revision { deploy: None, .. });
+        let is_excused = pair.is_refusal_excused(self.args);
         let assumed = pair.assumed.clone();
-        let mut stack = match compare(pair, if_same, args, global, &mut show)? {
+        let compared = compare(pair, self.if_same(), self.args, self.global, &mut |reviewed| {
+            self.render(reviewed, &about, is_new)
+        })?;
+
+        let mut stack = match compared {
             Compared::Shown(stack) => stack,
             Compared::Same => StackChange::same(about),
-            Compared::Refused(refusal) => {
-                let is_excused = is_excused
-                    && !refusal
-                        .iter()
-                        .flat_map(|it| &it.findings)
-                        .any(|it| it.is_new && is_too_much(it.severity));
-                clean &= is_excused;
-                match refusal {
-                    Some(mut it) => {
-                        // The problem of the only stack is the headline.
-                        it.is_untouched &= !is_only;
-                        StackChange::refused_for(about, it).excused_if(is_excused)
-                    }
-                    None => StackChange::refused(about),
-                }
-            }
+            Compared::Refused(refusal) => self.refused(refusal, about, is_excused),
         };
         stack.add_remainder(&assumed, &[]);
-        stacks.push(stack.labeled(label));
+        Ok(stack.labeled(label))
     }
-    clean &= !(args.exit_code && stacks.iter().any(StackChange::is_gone));
-    stacks.iter_mut().take(1).for_each(|it| it.add_remainder(&rest.gaps, &rest.findings));
-    Ok(Changes { stacks, as_json, clean })
+
+    fn if_same(&self) -> IfSame {
+        if self.args.is_saved() {
+            IfSame::Compare
+        } else if self.has_one_stack || PlanFormat::from(self.args.format) == PlanFormat::Json {
+            IfSame::Show
+        } else {
+            IfSame::Count
+        }
+    }
+
+    /// Returns the entry of a stack that Docker accepts.
+    fn render(
+        &mut self,
+        reviewed: &Reviewed,
+        about: &About,
+        is_new: bool,
+    ) -> Result<StackChange, Error> {
+        let mut review = Cow::Borrowed(reviewed.review);
+        if self.has_one_stack {
+            review.to_mut().not_checked.extend(self.gaps);
+        }
+        let reviewed = &Reviewed { review: &review, ..*reviewed };
+
+        let is_accepted = self.args.accepts(reviewed);
+        self.clean &= is_accepted;
+
+        let entry = |format, view, out| {
+            StackChange::reviewed(about.clone(), is_new, reviewed, (format, view), out)
+        };
+        if self.args.is_saved() {
+            self.as_json.push(entry(PlanFormat::Json, View::default(), Buffer::no_color())?);
+        }
+
+        let out = if self.colors { Buffer::ansi() } else { Buffer::no_color() };
+        Ok(entry(self.args.format.into(), self.view, out)?.excused_if(is_accepted))
+    }
+
+    /// Returns the entry of a stack that Docker refuses.
+    fn refused(&mut self, refusal: Option<Refusal>, about: About, is_excused: bool) -> StackChange {
+        let mut findings = refusal.iter().flat_map(|it| &it.findings);
+        let adds_too_much = findings.any(|it| it.is_new && self.args.fails_on(it.severity));
+        let is_excused = is_excused && !adds_too_much;
+        self.clean &= is_excused;
+
+        let Some(mut refusal) = refusal else { return StackChange::refused(about) };
+        // The problem of the only stack is the headline.
+        refusal.is_untouched &= !self.has_one_stack;
+        StackChange::refused_for(about, refusal).excused_if(is_excused)
+    }
 }
 
 /// Prints how the swarm differs from the files. A deploy that would fail fails even without `--exit-code`.
@@ -162,10 +211,11 @@ fn show_drift(
         drift.stacks.iter().all(|it| it.state == Drifted::No) && extras.troubles.is_empty();
     let clean =
         extras.sign < DeploySign::Fails && !extras.adds_too_much && (is_same || !args.exit_code);
+
     if !(global.quiet && clean) {
         drift.write_with(extras, terminal.room(), terminal.text())?;
     }
-    Ok(if clean { Outcome::Clean } else { Outcome::Findings })
+    Ok(Outcome::clean_if(clean))
 }
 
 fn old_deploy(pair: &Pair) -> Option<&StackDeploy> {

@@ -8,21 +8,22 @@ mod pair;
 mod revision;
 mod saved;
 mod sides;
+mod single;
 mod words;
 
 pub(super) use arguments::Arguments;
 
 use crate::cli::args::{self, Global};
-use crate::cli::diff::compare::{Compared, IfSame, compare};
 use crate::cli::diff::sides::sides;
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
 use crate::cli::project::Projects;
 use crate::cli::terminal::{Terminal, complain};
 use crate::cli::write;
-use crate::output::{GateReport, PlanFormat, Reviewed, View};
+use crate::output::{GateReport, View};
 use crate::rules::framework::diagnostic::Severity;
 
+/// Finds the two sides of each stack, compares them and prints the changes. Fails if a side cannot be read.
 pub(super) fn run(
     mut args: Arguments,
     global: &Global,
@@ -33,7 +34,15 @@ pub(super) fn run(
     }
 
     let mut projects = words::resolve(&mut args, global)?;
-    let outcome = report(&args, &mut projects, global, terminal)?;
+    let mut sides = sides(&args, &mut projects, global)?;
+
+    let outcome = if !sides.one {
+        many::run(sides.pairs, &sides.rest, &args, global, terminal)?
+    } else if let Some(pair) = sides.pairs.pop() {
+        single::run(pair, &args, global, terminal)?
+    } else {
+        Outcome::Clean
+    };
 
     if let Some(tip) = saved::tip_for_report(&args) {
         // Above a long report, the tip would scroll out of sight.
@@ -41,46 +50,6 @@ pub(super) fn run(
         complain(&tip);
     }
     Ok(outcome)
-}
-
-/// Compares the sides, and prints the changes.
-fn report(
-    args: &Arguments,
-    projects: &mut Projects,
-    global: &Global,
-    terminal: &mut Terminal,
-) -> Result<Outcome, Error> {
-    let mut sides = sides(args, projects, global)?;
-    if !sides.one {
-        return many::run(sides.pairs, &sides.rest, args, global, terminal);
-    }
-    let Some(pair) = sides.pairs.pop() else { return Ok(Outcome::Clean) };
-    let format = PlanFormat::from(args.format);
-    let view = args.view(global, terminal.room());
-    let is_swarm = args.is_whole() && format == PlanFormat::Json;
-    let undeclared = is_swarm.then(|| drift::undeclared(std::slice::from_ref(&pair)));
-    let mut show = |comparison: &Reviewed| {
-        let is_saved = args.output.is_some() || args.check.is_some();
-        if is_saved && !saved::check_and_save(args, &saved::of_one(comparison)?)? {
-            return Ok(Outcome::Findings);
-        }
-        let succeeds = args.accepts(comparison);
-        if !(global.quiet && succeeds && format == PlanFormat::Human) {
-            let is_human = format == PlanFormat::Human;
-            let out = if is_human { terminal.text() } else { terminal.out() };
-            match &undeclared {
-                None => comparison.show(format, view, out)?,
-                Some(it) => comparison.json_of_swarm(&it.stacks, &it.services, out)?,
-            }
-        }
-        Ok(if succeeds { Outcome::Clean } else { Outcome::Findings })
-    };
-    let is_excused = pair.is_refusal_excused(args);
-    Ok(match compare(pair, IfSame::Compare, args, global, &mut show)? {
-        Compared::Shown(outcome) => outcome,
-        Compared::Refused(_) if !is_excused => Outcome::Findings,
-        _ => Outcome::Clean,
-    })
 }
 
 /// Puts the comparison into the report of a CI job. Fails if a side cannot be read.
@@ -96,6 +65,7 @@ pub(super) fn for_gate(
     for deploy in sides.pairs.iter_mut().flat_map(|it| &mut it.new) {
         deploy.images.take_if(|is_on| !*is_on);
     }
+
     if args.new {
         let findings = sides.pairs.iter().flat_map(|it| &it.effect).flat_map(|it| &it.findings);
         report.old_errors = findings
@@ -104,9 +74,11 @@ pub(super) fn for_gate(
     }
 
     report.has_edit = sides.rest.gaps.iter().next().is_some()
-        || sides.pairs.iter().any(|it| it.effect.as_ref().is_none_or(|it| it.is_touched));
+        || sides.pairs.iter().any(|pair| pair.effect.as_ref().is_none_or(|it| it.is_touched));
+
     let changes =
-        many::compare_all(sides.pairs, &sides.rest, (&args, global), View::default(), false)?;
-    (report.stacks, report.fails) = (changes.stacks, !changes.clean);
+        many::compare_all(sides.pairs, &sides.rest, &args, global, View::default(), false)?;
+    report.stacks = changes.stacks;
+    report.fails = !changes.clean;
     Ok(())
 }

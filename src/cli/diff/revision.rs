@@ -19,6 +19,7 @@ use crate::deploy::report::{Options, Stacks};
 use crate::repository::discovery::{Reason, SkippedFile, root_of};
 use crate::repository::disk::revision::{Revision, TreeSource};
 use crate::repository::disk::{Checkout, Disk, history};
+use crate::repository::phase::Phase;
 use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::diagnostic::Severity;
 
@@ -31,29 +32,53 @@ use crate::rules::framework::diagnostic::Severity;
 pub(super) fn pairs(
     mut today: Stacks,
     is_named: bool,
-    (args, global): (&Arguments, &Global),
+    args: &Arguments,
+    global: &Global,
     projects: &mut Projects,
 ) -> Result<(Vec<Pair>, Remainder), Error> {
-    let directory = match today.chosen.first().filter(|_| is_named) {
-        Some(first) => first.directory()?,
-        None => projects.here.clone(),
+    let directory = match today.chosen.first() {
+        Some(first) if is_named => first.directory()?,
+        _ => projects.here.clone(),
     };
+    let (name, mut change) = open_change(&mut today, &directory, is_named, args, global, projects)?;
+
+    let least = args.fail_on.map_or(Severity::Warning, |it| Severity::Warning.min(it.into()));
+    let pairs = judge_and_pair(today, &mut change, name, least);
+
+    let gaps = if is_named {
+        NotChecked::default()
+    } else {
+        gaps_of_change(&change, &pairs, &directory, projects)?
+    };
+    Ok((pairs, Remainder { gaps, findings: change.loose }))
+}
+
+/// Returns the name of the old side, and the change from it to `today`'s stacks.
+fn open_change<'a>(
+    today: &mut Stacks,
+    directory: &Path,
+    is_named: bool,
+    args: &'a Arguments,
+    global: &Global,
+    projects: &mut Projects,
+) -> Result<(&'a str, Change), Error> {
     let options = choose::with_stack_name(&args.sides, &args.stack)?;
     let policies: Vec<_> = today.chosen.iter().flat_map(|it| it.levels.policy_ids()).collect();
+
     let checkout = projects.texts.checkout.clone();
     if matches!(checkout, Checkout::Side(_)) && args.show.contains(&Section::Steps) {
         terminal::complain(
             "the steps deploy the work tree, so check out the new side before you run them",
         );
     }
-    let (name, bases) = old_side(args, &root_of(&directory, &Disk), &checkout, global)?;
+    let (name, bases) = old_side(args, &root_of(directory, &Disk), &checkout, global)?;
 
     let request = Request {
         bases,
         given: None,
         is_commit: false,
         counts_scripts: false,
-        directory: (!is_named).then(|| directory.clone()),
+        directory: (!is_named).then(|| directory.to_owned()),
         settings: projects.named_settings.clone(),
         nodes: args.stack.nodes.clone(),
         baseline: args.baseline.clone(),
@@ -67,10 +92,22 @@ pub(super) fn pairs(
             deploy.levels.engine = args.engine;
         },
     };
-    let mut change = Change::open(&request, &mut today, projects.around(&directory, Reach::Near)?)?;
+    let change = Change::open(&request, today, projects.around(directory, Reach::Near)?)?;
+    Ok((name, change))
+}
+
+/// Returns a pair for each of `today`'s stacks, with the effect of the change on it, and then for each removed stack.
+/// A stack also counts as touched if it has a new finding from the level `least` on.
+fn judge_and_pair(
+    mut today: Stacks,
+    change: &mut Change,
+    name: &str,
+    least: Severity,
+) -> Vec<Pair> {
+    let _phase = Phase::start("judging");
+
     // Each stack is shown from its own comparison, which masks its secrets.
     let mut report = today.report(|_| true, Options { is_compared: true, ..Options::default() });
-    let least = args.fail_on.map_or(Severity::Warning, |it| Severity::Warning.min(it.into()));
     let mut difference = change.compare(&mut today, &mut report, least);
 
     let files = change.files().unwrap_or_else(|| Arc::new(Disk));
@@ -79,6 +116,7 @@ pub(super) fn pairs(
         files: Arc::clone(&files),
         name: name.to_owned(),
     };
+
     let mut reports = report.stacks.into_iter().peekable();
     let mut pairs = Vec::new();
     for (at, new) in today.chosen.into_iter().enumerate() {
@@ -101,23 +139,34 @@ pub(super) fn pairs(
         let workspace = today.workspace.clone();
         pairs.push(Pair { workspace, effect, assumed, ..Pair::new(old(before), Some(new)) });
     }
-    pairs.extend(change.removed().map(|(it, _)| Pair::new(old(Some(it.clone())), None)));
-    let mut gaps = NotChecked::default();
-    if !is_named {
-        let mut skipped = projects.left_out(&directory)?;
-        // "No changes" must not seem to cover the edit of a file that was taken for one of Compose.
-        let is_quiet = change.relations.iter().all(|it| *it < Relation::Touched);
-        let is_listed = |it: &SkippedFile| {
-            check::is_worth_naming(it, &checkout) || is_quiet && it.reason == Reason::Development
-        };
-        skipped.retain(|it| is_listed(it) && change.edits(Path::new(&it.path)));
-        gaps = check::skipped_files(&skipped);
-        let checked = || pairs.iter().flat_map(|it| &it.new).flat_map(|it| &it.files);
-        gaps.remove_files(|file| checked().any(|it| it == file));
-        gaps.extend(&projects.given_up(&directory)?);
-        gaps.extend(&change.gaps);
-    }
-    Ok((pairs, Remainder { gaps, findings: change.loose }))
+
+    pairs.extend(change.removed().map(|(deploy, _)| Pair::new(old(Some(deploy.clone())), None)));
+    pairs
+}
+
+/// Returns the edited files and the scripts below `directory` that none of the `pairs` covers.
+fn gaps_of_change(
+    change: &Change,
+    pairs: &[Pair],
+    directory: &Path,
+    projects: &mut Projects,
+) -> Result<NotChecked, Error> {
+    let mut skipped = projects.left_out(directory)?;
+    // "No changes" must not seem to cover the edit of a file that was taken for one of Compose.
+    let touches_nothing = change.relations.iter().all(|it| *it < Relation::Touched);
+    let is_listed = |file: &SkippedFile| {
+        check::is_worth_naming(file, &projects.texts.checkout)
+            || touches_nothing && file.reason == Reason::Development
+    };
+    skipped.retain(|it| is_listed(it) && change.edits(Path::new(&it.path)));
+
+    let mut gaps = check::skipped_files(&skipped);
+    let checked = || pairs.iter().flat_map(|it| &it.new).flat_map(|it| &it.files);
+    gaps.remove_files(|file| checked().any(|it| it == file));
+
+    gaps.extend(&projects.given_up(directory)?);
+    gaps.extend(&change.gaps);
+    Ok(gaps)
 }
 
 /// Returns the name of the old side in reports, and its trees.
@@ -157,7 +206,10 @@ fn bases(root: &Path, name: &str, global: &Global) -> Result<Vec<String>, Error>
     if name.contains("...") {
         return history::merge_bases(root, start).map_err(Error::usage);
     }
-    if let Some(commits) = (!global.quiet).then(|| history::commits_behind(root, start)).flatten() {
+
+    if !global.quiet
+        && let Some(commits) = history::commits_behind(root, start)
+    {
         terminal::complain(&format!(
             "this branch is {} behind `{start}`, so its deploy would also undo those changes\n\
              To see only the changes of the branch, compare with `{}`.",

@@ -20,13 +20,20 @@ use crate::secrecy::mask::stream;
 /// Verifies the changes in `document` against those of `--check`, and then writes them atomically to
 /// `--output`. Returns `false`, after saying why, if they differ.
 pub(super) fn check_and_save(args: &Arguments, document: &str) -> Result<bool, Error> {
-    let differences = args.check.as_ref().map(|it| differences(it, document)).transpose()?;
-    differences.iter().flatten().for_each(|it| terminal::complain(it));
-    let is_same = differences.is_none_or(|it| it.is_empty());
-    if let Some(path) = args.output.as_ref().filter(|_| is_same) {
+    if let Some(path) = &args.check {
+        let differences = differences(path, document)?;
+        for difference in &differences {
+            terminal::complain(difference);
+        }
+        if !differences.is_empty() {
+            return Ok(false);
+        }
+    }
+
+    if let Some(path) = &args.output {
         write::private(path, document)?;
     }
-    Ok(is_same)
+    Ok(true)
 }
 
 /// Returns a tip if the name of the `--output` file shows that the user expects the report in it.
@@ -56,32 +63,42 @@ fn differences(path: &Path, document: &str) -> Result<Vec<String>, Error> {
     if saved["schema"] != now["schema"] {
         return Err(no_changes(""));
     }
-    if !now["stacks"].is_array() {
-        return Ok(differences_of_stack(&saved, &now));
+
+    if now["stacks"].is_array() {
+        Ok(differences_of_several(&saved, &now))
+    } else {
+        Ok(differences_of_stack(&saved, &now))
     }
-    let by_name = |document: &Value| -> BTreeMap<String, Value> {
-        let stacks = document["stacks"].as_array().into_iter().flatten();
-        stacks.map(|it| (format!("{} {}", it["name"], it["files"]), it.clone())).collect()
-    };
-    let saved = by_name(&saved);
-    let now = by_name(&now);
+}
+
+fn differences_of_several(saved: &Value, now: &Value) -> Vec<String> {
+    let saved = stacks_by_name(saved);
+    let now = stacks_by_name(now);
     if saved.keys().ne(now.keys()) {
-        return Ok(vec!["the saved changes are for other stacks".to_owned()]);
+        return vec!["the saved changes are for other stacks".to_owned()];
     }
-    let of_stack = |(saved, now): (&Value, &Value)| {
-        let name = now["name"].as_str().unwrap_or_default().to_owned();
-        differences_of_stack(&saved["diff"], &now["diff"])
-            .into_iter()
-            .map(move |it| format!("{name}: {it}"))
-    };
-    Ok(saved.values().zip(now.values()).flat_map(of_stack).collect())
+
+    let mut messages = Vec::new();
+    for (saved, now) in saved.values().zip(now.values()) {
+        let name = now["name"].as_str().unwrap_or_default();
+        let differences = differences_of_stack(&saved["diff"], &now["diff"]);
+        messages.extend(differences.iter().map(|it| format!("{name}: {it}")));
+    }
+    messages
+}
+
+/// Returns the stacks of a document, by their name and files.
+fn stacks_by_name(document: &Value) -> BTreeMap<String, &Value> {
+    let stacks = document["stacks"].as_array().into_iter().flatten();
+    stacks.map(|it| (format!("{} {}", it["name"], it["files"]), it)).collect()
 }
 
 fn differences_of_stack(saved: &Value, now: &Value) -> Vec<String> {
     let mut messages = Vec::new();
-    let names = |it: &Value| -> BTreeSet<String> {
-        it["versions"].as_object().into_iter().flatten().map(|it| it.0.clone()).collect()
+    let names = |diff: &Value| -> BTreeSet<String> {
+        diff["versions"].as_object().into_iter().flat_map(|it| it.keys().cloned()).collect()
     };
+
     for name in names(saved).union(&names(now)) {
         let was = &saved["versions"][name];
         let is = &now["versions"][name];
@@ -95,6 +112,7 @@ fn differences_of_stack(saved: &Value, now: &Value) -> Vec<String> {
         };
         messages.push(text);
     }
+
     if messages.is_empty() && without_messages(&saved["steps"]) != without_messages(&now["steps"]) {
         messages.push("the deploy no longer makes the saved changes".to_owned());
     }
@@ -107,7 +125,7 @@ fn without_messages(steps: &Value) -> Value {
     match steps {
         Value::Array(items) => items.iter().map(without_messages).collect(),
         Value::Object(map) => {
-            let facts = map.iter().filter(|it| !MESSAGE_KEYS.contains(&it.0.as_str()));
+            let facts = map.iter().filter(|(key, _)| !MESSAGE_KEYS.contains(&key.as_str()));
             // The values of a field are user data, and can have keys such as `message`.
             let inner = |key: &str, it: &Value| {
                 if matches!(key, "old" | "new") { it.clone() } else { without_messages(it) }

@@ -21,6 +21,7 @@ use crate::repository::discovery::root_of;
 use crate::repository::disk::Disk;
 use crate::repository::disk::revision::TreeSource;
 use crate::repository::disk::shown;
+use crate::repository::phase::Phase;
 
 /// The stacks to compare.
 pub(super) struct Sides {
@@ -39,34 +40,9 @@ pub(super) fn sides(
 ) -> Result<Sides, Error> {
     let (old_file, words) = split_words(args)?;
     let workspace = Workspace::of(projects.texts.clone());
-    let mut old = old_file.map(|path| Old::File(path.to_owned()));
-    let mut deploys = match (&args.git, &args.path_side) {
-        (Some(name), Some(PathSide::NewFile(path))) => {
-            let root = root_of(&projects.here, &Disk);
-            let mut earlier = words::open(&root, &TreeSource::Commit(name.clone()), args, global)?;
-            let deploy = choose::one(&[], &args.stack, &mut earlier)?;
-            let new = StackDeploy {
-                files: vec![path.clone()],
-                name: Some(deploy.stack_name()),
-                ..deploy.clone()
-            };
-            old = Some(Old::Revision {
-                deploy: Some(Box::new(deploy)),
-                files: earlier.texts,
-                name: name.clone(),
-            });
-            vec![new]
-        }
-        _ if old.is_some() => vec![choose::one(words, &args.stack, projects)?],
-        _ => choose::all(words, &args.stack, projects)?,
-    };
-
-    for deploy in &mut deploys {
-        deploy.requested_flags = args.deploy.flags(args.prune);
-        deploy.levels.engine = args.engine;
-    }
-    args.rules.apply(&mut deploys)?;
+    let (old, mut deploys) = choose_stacks(old_file, words, args, projects, global)?;
     lookups::enable(&mut deploys, &workspace.files, args.deploy.images, None, global.quiet);
+
     if let Some(old) = old {
         let pair = Pair { workspace, ..Pair::new(old, deploys.pop()) };
         return Ok(Sides { pairs: vec![pair], one: true, rest: Remainder::default() });
@@ -79,7 +55,7 @@ pub(super) fn sides(
         let baselines = Baseline::all(args.baseline.as_deref(), &deploys, &projects.texts.checkout)
             .unwrap_or_default();
         let today = Stacks { chosen: deploys, others, baselines, workspace };
-        let (pairs, rest) = revision::pairs(today, is_named, (args, global), projects)?;
+        let (pairs, rest) = revision::pairs(today, is_named, args, global, projects)?;
         if pairs.is_empty() {
             return Err(check::no_stacks(&args.stack, projects));
         }
@@ -89,6 +65,71 @@ pub(super) fn sides(
     if deploys.is_empty() {
         return Err(check::no_stacks(&args.stack, projects));
     }
+    against_swarm(deploys, &others, &workspace, args, global)
+}
+
+/// Returns the old side if a single file is compared, and the stacks of the new side with the options applied.
+fn choose_stacks(
+    old_file: Option<&Path>,
+    words: &[PathBuf],
+    args: &Arguments,
+    projects: &mut Projects,
+    global: &Global,
+) -> Result<(Option<Old>, Vec<StackDeploy>), Error> {
+    let _phase = Phase::start("choosing the stacks");
+
+    let (old, mut deploys) = if let Some(name) = &args.git
+        && let Some(PathSide::NewFile(path)) = &args.path_side
+    {
+        let (old, new) = revision_and_file(name, path, args, projects, global)?;
+        (Some(old), vec![new])
+    } else if let Some(path) = old_file {
+        (Some(Old::File(path.to_owned())), vec![choose::one(words, &args.stack, projects)?])
+    } else {
+        (None, choose::all(words, &args.stack, projects)?)
+    };
+
+    for deploy in &mut deploys {
+        deploy.requested_flags = args.deploy.flags(args.prune);
+        deploy.levels.engine = args.engine;
+    }
+    args.rules.apply(&mut deploys)?;
+    Ok((old, deploys))
+}
+
+/// Returns the stack of the revision `name`, and the same deploy with the file at `path` instead of its own.
+fn revision_and_file(
+    name: &str,
+    path: &Path,
+    args: &Arguments,
+    projects: &Projects,
+    global: &Global,
+) -> Result<(Old, StackDeploy), Error> {
+    let root = root_of(&projects.here, &Disk);
+    let mut earlier = words::open(&root, &TreeSource::Commit(name.to_owned()), args, global)?;
+    let deploy = choose::one(&[], &args.stack, &mut earlier)?;
+
+    let new = StackDeploy {
+        files: vec![path.to_owned()],
+        name: Some(deploy.stack_name()),
+        ..deploy.clone()
+    };
+    let old = Old::Revision {
+        deploy: Some(Box::new(deploy)),
+        files: earlier.texts,
+        name: name.to_owned(),
+    };
+    Ok((old, new))
+}
+
+/// Pairs each deploy with the saved or the running swarm.
+fn against_swarm(
+    mut deploys: Vec<StackDeploy>,
+    others: &[StackDeploy],
+    workspace: &Workspace,
+    args: &Arguments,
+    global: &Global,
+) -> Result<Sides, Error> {
     let old = swarm(&mut deploys, args, global)?;
     if let Old::Live(snapshot) = &old {
         let manager = (args.live.engine.target()?, Running::of_snapshot(snapshot));
@@ -100,7 +141,8 @@ pub(super) fn sides(
             global.quiet,
         );
     }
-    neighbors::link(&mut deploys, &others, &workspace);
+    neighbors::link(&mut deploys, others, workspace);
+
     let is_overview = args.is_whole() && args.is_for_people();
     let one = deploys.len() == 1 && !is_overview;
     let pair = |new| Pair::new(old.clone(), Some(new));
@@ -117,6 +159,7 @@ fn split_words(args: &Arguments) -> Result<(Option<&Path>, &[PathBuf]), Error> {
     if has_old && args.live.live {
         return Err(Error::usage("`--live` cannot be used together with `--git` or `--snapshot`"));
     }
+
     let has_old = has_old || args.live.live;
     match (args.sides.as_slice(), args.stack.files.is_empty()) {
         ([old], false) if !has_old && old.is_file() => Ok((Some(old), &[])),
@@ -131,6 +174,8 @@ fn split_words(args: &Arguments) -> Result<(Option<&Path>, &[PathBuf]), Error> {
 
 /// Reads the saved or the running swarm, whose nodes replace the inventory of each deploy.
 fn swarm(deploys: &mut [StackDeploy], args: &Arguments, global: &Global) -> Result<Old, Error> {
+    let _phase = Phase::start("reading the swarm");
+
     if let Some(path) = &args.snapshot {
         let snapshot = Snapshot::read(&deploy::read_text(path)?).map_err(|reason| {
             Error::usage(format!("{} is not a snapshot: {reason}", shown(path)))
@@ -141,6 +186,7 @@ fn swarm(deploys: &mut [StackDeploy], args: &Arguments, global: &Global) -> Resu
         }
         return Ok(Old::Snapshot(Arc::new(snapshot), path.clone()));
     }
+
     let mut snapshot = match live::snapshot(&args.live.engine, global) {
         Err(Error::Engine(error)) if !args.live.live => {
             return Err(Error::usage(format!(
@@ -149,10 +195,12 @@ fn swarm(deploys: &mut [StackDeploy], args: &Arguments, global: &Global) -> Resu
         }
         snapshot => snapshot?,
     };
+
     if !args.stack.show_secrets {
         snapshot = snapshot.without_secrets();
     }
     snapshot.sort();
+
     let swarm = Arc::new(LiveSwarm::as_snapshot(&snapshot, args.live.engine.selection()));
     for deploy in deploys {
         deploy.live = Some(Arc::clone(&swarm));

@@ -42,6 +42,7 @@ pub(super) fn resolve<'a>(args: &mut Arguments, global: &'a Global) -> Result<Pr
     if !has_old && may_name_sides {
         new_tree = take_sides(args, &root, &mut projects)?;
     }
+
     if (args.changed || args.new) && !args.has_old_tree() {
         let option = if args.changed { "--changed" } else { "--new" };
         return Err(Error::usage(format!("`{option}` needs `--git REVISION`")));

@@ -18,6 +18,7 @@ pub(super) fn command(
         return (!reads_input && !has_secret(words))
             .then(|| Command::local("").words(words).into());
     }
+
     let deploy =
         deploy.filter(|it| it.script().is_none() && it.all_env_files().next().is_none())?;
     let command = Command::deploy(swarm, deploy.flags()).stack_files(&deploy.files);

@@ -7,6 +7,7 @@ use std::process::{Command, Stdio};
 use crate::cli::error::Error;
 use crate::cli::swarm_args::Engine;
 use crate::remote::engine::ClientOptions;
+use crate::repository::phase::Phase;
 
 /// The arguments of a `docker stack deploy` command.
 #[derive(Debug, Default, PartialEq, Eq)]
@@ -28,8 +29,11 @@ impl DeployCommand {
             name == "docker" || name.eq_ignore_ascii_case("docker.exe")
         };
         let program = words.iter().position(is_docker)?;
+
         let mut command = Self::default();
         let mut arguments = words[program + 1..].iter().map(String::as_str);
+
+        // The global options of `docker` end at `stack`.
         loop {
             match option(&mut arguments)? {
                 ("-H" | "--host", value) => command.host = Some(value?.to_owned()),
@@ -44,6 +48,8 @@ impl DeployCommand {
             }
         }
         command.apply_variables(&words[..program]);
+
+        // The same short option can mean something else after `deploy`.
         while !matches!(arguments.next()?, "deploy" | "up") {}
         while let Some((name, value)) = option(&mut arguments) {
             match name {
@@ -64,13 +70,15 @@ impl DeployCommand {
             let values = prefix.iter().filter_map(|it| it.strip_prefix(name)?.strip_prefix('='));
             values.rev().find(|it| !it.is_empty())
         };
+
         if self.client.config.is_none() {
             self.client.config = variable("DOCKER_CONFIG").map(|it| Path::new(it).to_owned());
         }
         if self.host.is_none() && self.context.is_none() {
             self.host = variable("DOCKER_HOST").map(str::to_owned);
-            self.context =
-                variable("DOCKER_CONTEXT").filter(|_| self.host.is_none()).map(str::to_owned);
+            if self.host.is_none() {
+                self.context = variable("DOCKER_CONTEXT").map(str::to_owned);
+            }
         }
     }
 
@@ -106,10 +114,15 @@ fn option<'w>(words: &mut impl Iterator<Item = &'w str>) -> Option<(&'w str, Opt
     if !word.starts_with('-') {
         return Some((word, None));
     }
+
     if WITH_VALUE.contains(&word) {
         return Some((word, words.next()));
     }
-    if let Some((name, value)) = word.split_at_checked(2).filter(|it| WITH_VALUE.contains(&it.0)) {
+
+    // A short option can have its value attached, as in `-cstack.yml`.
+    if let Some((name, value)) = word.split_at_checked(2)
+        && WITH_VALUE.contains(&name)
+    {
         return Some((name, Some(value.strip_prefix('=').unwrap_or(value))));
     }
     Some(word.split_once('=').map_or((word, None), |(name, value)| (name, Some(value))))
@@ -119,11 +132,14 @@ fn option<'w>(words: &mut impl Iterator<Item = &'w str>) -> Option<(&'w str, Opt
 /// error. Fails if the command cannot be started.
 pub(super) fn run(words: &[String], is_json: bool) -> Result<bool, Error> {
     let [program, args @ ..] = words else { return Ok(true) };
+    let _phase = Phase::start("the deploy command");
+
     let mut command = Command::new(program);
     command.args(args);
     if is_json {
         command.stdout(Stdio::from(std::io::stderr()));
     }
+
     let status = command.status().map_err(|error| match error.kind() {
         ErrorKind::NotFound => Error::usage(format!("cannot run {program}: no such program")),
         _ => Error::usage(format!("cannot run {program}: {error}")),

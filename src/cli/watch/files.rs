@@ -17,7 +17,9 @@ use crate::deploy::{Inputs, LiveSwarm, StackDeploy};
 use crate::repository::disk::clean;
 
 /// The stack files of a deploy, and the current state of the swarm.
-pub(super) struct DeclaredState(Inputs);
+pub(super) struct DeclaredState {
+    inputs: Inputs,
+}
 
 /// How the running services compare with the stack files.
 pub(super) struct Match {
@@ -33,6 +35,7 @@ pub(super) fn secret_contents(deploy: &StackDeploy) -> Vec<String> {
     let Ok(mut inputs) = deploy.without_nodes().with_unknown_variables().read() else {
         return Vec::new();
     };
+
     let stack = inputs.load();
     let files = stack.secrets.iter().filter_map(|it| it.value.file.as_ref());
     let directory = inputs.working_dir.join(&stack.working_dir);
@@ -56,15 +59,16 @@ impl DeclaredState {
         // so that they do not count as differences.
         let inputs =
             StackDeploy { live, ..deploy.without_nodes().with_unknown_variables() }.read()?;
-        Ok(refusal::check_inventory(&inputs).then_some(Self(inputs)))
+        Ok(refusal::check_inventory(&inputs).then_some(Self { inputs }))
     }
 
     /// Returns the estimated duration of each service's update, in milliseconds.
     pub(super) fn expected_durations(&self) -> BTreeMap<String, u64> {
-        let mut sources = self.0.sources.clone();
-        let prepared = prepare(&mut sources, self.0.context());
+        let mut sources = self.inputs.sources.clone();
+        let prepared = prepare(&mut sources, self.inputs.context());
         let simulation = Some(PlanRequest { assumptions: Assumptions::default(), is_brief: false });
         let outcome = judge(&prepared, &sources, Scope { rules: Rules::Verdict, simulation });
+
         let Some(plan) = outcome.plan else { return BTreeMap::new() };
         let updates = plan.updates.iter().filter_map(|update| {
             let service = plan.services.get(update.service)?;
@@ -75,12 +79,13 @@ impl DeclaredState {
 
     /// Compares the running services with the stack files. Returns `None` if Docker refuses the files.
     pub(super) fn compare(&self) -> Option<Match> {
-        let prepared = prepare(&mut self.0.sources.clone(), self.0.context());
+        let prepared = prepare(&mut self.inputs.sources.clone(), self.inputs.context());
         let diff = prepared.diff()?;
         let is_exact = |change: &Change| {
             change.depends_on.is_empty()
                 && !change.remarks.iter().any(|it| matches!(it, Remark::NotRunning { .. }))
         };
+
         Some(Match {
             differences: drift::differences(&diff),
             is_exact: diff.changes().all(is_exact),

@@ -20,6 +20,7 @@ use crate::cli::watch::show::ProgressPrinter;
 use crate::cli::watch::versions::Versions;
 use crate::output::{Evidence, SwarmState, TaskLog, WatchEnd, has_log};
 use crate::remote::engine::{List, Session, Target};
+use crate::repository::phase::Phase;
 
 /// The time between two polls.
 const INTERVAL: Duration = Duration::from_millis(500);
@@ -52,59 +53,97 @@ pub(super) fn follow(
     printer: &mut ProgressPrinter,
     terminal: &mut Terminal,
 ) -> Result<(WatchEnd, Duration), Error> {
+    let _phase = Phase::start("following");
     let ids: Vec<String> = services.iter().map(|it| it.id.clone()).collect();
     let mut watch = Watch::new(services);
     let start = Instant::now();
     manager.session.set_deadline(timeout.and_then(|it| start.checked_add(it + LAST_POLL)));
+
     let mut latest: Vec<Progress> = Vec::new();
-    let mut answered_at = start;
+    let mut silence = Silence::since(start);
     let mut failed_at = None;
-    let mut has_warned = false;
     loop {
         let answers = manager.poll(&ids);
         let now = start.elapsed();
         let is_late = timeout.is_some_and(|it| now >= it);
+
         match answers {
             Ok(answers) => {
-                (answered_at, has_warned) = (Instant::now(), false);
+                silence = Silence::since(Instant::now());
                 let reports = watch.observe(now.as_millis() as u64, &answers, &manager.context);
                 printer.progress(now, &reports, &manager.node_names, terminal)?;
+
                 latest = reports.iter().map(|(progress, _)| progress.clone()).collect();
                 if latest.iter().all(|it| it.state == State::Converged) {
                     return Ok((WatchEnd::Converged, now));
                 }
+
                 let has_failure = latest.iter().any(|it| it.state.is_bad());
                 failed_at = if has_failure { failed_at.or(Some(now)) } else { None };
-                let is_over = latest.iter().all(|it| it.state.is_final());
-                let is_rolling_back = latest.iter().any(|it| it.state == State::RollingBack);
-                let grace = if is_rolling_back { ROLLBACK_GRACE } else { GRACE };
-                if failed_at.is_some_and(|it| is_over || is_late || now.saturating_sub(it) >= grace)
-                {
+                if failed_at.is_some_and(|it| is_late || now.saturating_sub(it) >= grace(&latest)) {
                     return Ok((WatchEnd::Failed(latest), now));
                 }
+
                 if timeout.is_none() && is_hopeless(&reports) {
                     printer.notice("the deploy makes no progress; to wait longer, set `--timeout`");
                     return Ok((WatchEnd::TimedOut(latest), now));
                 }
             }
-            Err(error) if answered_at.elapsed() >= MAX_SILENCE => return Err(error),
             Err(error) if is_late && latest.is_empty() => return Err(error),
-            Err(_) if is_late => {
-                let seconds = answered_at.elapsed().as_secs().max(1);
-                printer.notice(&format!(
-                    "the manager does not answer; the last known state is {seconds}s old"
-                ));
-            }
-            Err(error) if !has_warned && answered_at.elapsed() >= SILENCE_NOTICE => {
-                has_warned = true;
-                printer.notice(&format!("the manager does not answer, still trying: {error}"));
-            }
-            Err(_) => {}
+            Err(error) => silence.tolerate(error, is_late, printer)?,
         }
+
         if is_late {
             return Ok((WatchEnd::TimedOut(latest), now));
         }
         sleep(INTERVAL);
+    }
+}
+
+/// Returns how long services in these states are followed after the first failure.
+fn grace(services: &[Progress]) -> Duration {
+    if services.iter().all(|it| it.state.is_final()) {
+        Duration::ZERO
+    } else if services.iter().any(|it| it.state == State::RollingBack) {
+        ROLLBACK_GRACE
+    } else {
+        GRACE
+    }
+}
+
+/// The time since the manager's last response.
+struct Silence {
+    answered_at: Instant,
+    has_warned: bool,
+}
+
+impl Silence {
+    fn since(answered_at: Instant) -> Self {
+        Self { answered_at, has_warned: false }
+    }
+
+    /// Tells the user about a failed poll if that is due. Returns its `error` once the silence is too long.
+    fn tolerate(
+        &mut self,
+        error: Error,
+        is_late: bool,
+        printer: &ProgressPrinter,
+    ) -> Result<(), Error> {
+        let length = self.answered_at.elapsed();
+        if length >= MAX_SILENCE {
+            return Err(error);
+        }
+
+        if is_late {
+            let seconds = length.as_secs().max(1);
+            printer.notice(&format!(
+                "the manager does not answer; the last known state is {seconds}s old"
+            ));
+        } else if !self.has_warned && length >= SILENCE_NOTICE {
+            self.has_warned = true;
+            printer.notice(&format!("the manager does not answer, still trying: {error}"));
+        }
+        Ok(())
     }
 }
 
@@ -195,32 +234,42 @@ impl<'a> Manager<'a> {
         if self.nodes_read_at.is_none_or(|it| it.elapsed() >= NODE_INTERVAL) {
             self.read_nodes()?;
         }
+
         let values = self.session.need(List::ServicesOf(ids))?;
         self.context.set_services(&values);
         let services: Vec<Service> = values.iter().filter_map(Service::read).collect();
+
         // A filter that names a removed service makes the whole request fail.
         let existing: Vec<String> = services.iter().map(|it| it.id.clone()).collect();
         if existing.is_empty() {
             return Ok(Answers::default());
         }
+
         let mut tasks = self.session.need(List::TasksOf(&existing))?;
         swarm_plan_core::cluster::hide::in_task_errors(&values, &mut tasks, |_| "***".to_owned());
         let current = self.session.need(List::CurrentTasksOf(&existing))?;
-        for spec in values.iter().flat_map(|it| [it.get("PreviousSpec"), it.get("Spec")]).flatten()
-        {
-            let known = self.specs.entry(text(spec, "/Name").unwrap_or_default()).or_default();
-            known.retain(|it| it != spec);
-            known.push(spec.clone());
-        }
+
+        self.remember_specs(&values);
         self.context.set_tasks(&tasks);
         self.context.set_time(self.session.now());
         self.services = values;
         self.tasks = tasks;
+
         Ok(Answers {
             services,
             tasks: self.tasks.iter().filter_map(Task::read).collect(),
             current: current.iter().filter_map(|it| text(it, "/ID")).collect(),
         })
+    }
+
+    /// Adds the previous and the current spec of each service to those that it had.
+    fn remember_specs(&mut self, services: &[Value]) {
+        let specs = services.iter().flat_map(|it| [it.get("PreviousSpec"), it.get("Spec")]);
+        for spec in specs.flatten() {
+            let known = self.specs.entry(text(spec, "/Name").unwrap_or_default()).or_default();
+            known.retain(|it| it != spec);
+            known.push(spec.clone());
+        }
     }
 
     /// Reads the last `count` lines of one failed task for each service whose program ran. `files` has the
@@ -235,26 +284,40 @@ impl<'a> Manager<'a> {
         let failed = end.unconverged().into_iter().filter_map(|progress| {
             let cause = progress.cause.as_ref().filter(|it| has_log(it))?;
             let id = evidence.details.get(&progress.service)?.failed_task.as_deref()?;
-            Some((id, (progress, cause, self.specs.get(&progress.service)?)))
+            let specs = self.specs.get(&progress.service)?;
+            Some(FailedTask { id, name: &cause.task, service: &progress.service, specs })
         });
-        let (ids, failed): (Vec<_>, Vec<_>) = failed.unzip();
-        let bodies = self.session.logs(&ids, count).into_iter().zip(ids);
-        let logs = bodies.zip(failed).map(|((body, id), (progress, cause, specs))| {
-            let log = body.map(|it| Log::read(&it, LogSecrets { specs, files }, count));
-            let task = self.tasks.iter().find(|it| it["ID"] == id);
-            let driver = task.and_then(|it| unreadable_driver(&it["Spec"]["LogDriver"]));
-            let problem = match (&log, driver) {
-                (Ok(Log { lines, .. }), Some(driver)) if lines.is_empty() => {
-                    Some(format!("with the log driver `{driver}`, Docker keeps no copy of it"))
-                }
-                (Ok(log), _) => log.error.as_ref().map(|it| format!("the manager says \"{it}\"")),
-                (Err(error), _) => Some(error.to_string()),
+        let failed: Vec<_> = failed.collect();
+
+        let ids: Vec<_> = failed.iter().map(|it| it.id).collect();
+        let bodies = self.session.logs(&ids, count);
+
+        let mut logs = Vec::new();
+        for (task, body) in failed.iter().zip(bodies) {
+            let log = body.map(|it| Log::read(&it, LogSecrets { specs: task.specs, files }, count));
+            let problem = match &log {
+                Ok(log) => self.problem_of(log, task.id),
+                Err(error) => Some(error.to_string()),
             };
-            let service = progress.service.clone();
-            let task = cause.task.clone();
-            TaskLog { service, task, lines: log.unwrap_or_default().lines, problem }
-        });
-        logs.collect()
+            logs.push(TaskLog {
+                service: task.service.to_owned(),
+                task: task.name.to_owned(),
+                lines: log.unwrap_or_default().lines,
+                problem,
+            });
+        }
+        logs
+    }
+
+    /// Returns why the log of the task with this id is empty or incomplete.
+    fn problem_of(&self, log: &Log, id: &str) -> Option<String> {
+        let task = self.tasks.iter().find(|it| it["ID"] == id);
+        match task.and_then(|it| unreadable_driver(&it["Spec"]["LogDriver"])) {
+            Some(driver) if log.lines.is_empty() => {
+                Some(format!("with the log driver `{driver}`, Docker keeps no copy of it"))
+            }
+            _ => log.error.as_ref().map(|it| format!("the manager says \"{it}\"")),
+        }
     }
 
     fn read_nodes(&mut self) -> Result<(), Error> {
@@ -266,6 +329,15 @@ impl<'a> Manager<'a> {
         self.nodes_read_at = Some(Instant::now());
         Ok(())
     }
+}
+
+/// A task whose log is shown.
+struct FailedTask<'a> {
+    id: &'a str,
+    name: &'a str,
+    service: &'a str,
+    /// All specs that its service had.
+    specs: &'a [Value],
 }
 
 fn text(value: &Value, path: &str) -> Option<String> {

@@ -43,6 +43,11 @@ impl Scope {
         Self { own: if own.is_empty() { rest } else { own }, untouched, ..Self::default() }
     }
 
+    /// Returns the services that the command deploys, or may deploy.
+    pub(super) fn followed(&self) -> Vec<Service> {
+        [&self.own[..], &self.unattributed].concat()
+    }
+
     /// Sorts the `changed` services by what the command, its scripts and the repository say.
     pub(super) fn new(changed: Vec<Service>, command: &[String], global: &Global) -> Self {
         let scripts = Scripts::read(command);
@@ -52,11 +57,13 @@ impl Scope {
         if scripts.has_deploy || deploys.iter().any(|it| scripts.run(it)) {
             deploys.retain(|it| scripts.run(it));
         }
+
         let is_own = |service: &Service| {
             service.stack.iter().chain([&service.name]).any(|it| scripts.names.contains(it))
                 || deploys.iter().any(|it| it.name.is_some() && it.name == service.stack)
         };
         let (own, others): (Vec<_>, Vec<_>) = changed.into_iter().partition(is_own);
+
         // If none of the expected stacks has changed, a variable may have given one another name.
         if own.is_empty() || deploys.iter().any(|it| it.name.is_none()) {
             Self { own, unattributed: others, ..Self::default() }
@@ -89,6 +96,7 @@ impl Scripts {
         let line = command.join(" ");
         let mut scripts =
             Self { names: words(&line).map(str::to_owned).collect(), ..Self::default() };
+
         let mut unread = vec![(PathBuf::new(), line)];
         while let Some((directory, text)) = unread.pop() {
             let text = text.replace('\r', "").replace("\\\n", " ");
@@ -112,13 +120,18 @@ impl Scripts {
         if !is_script || self.paths.len() >= MAX_SCRIPTS {
             return None;
         }
-        let is_small = |it: &PathBuf| {
-            it.metadata().is_ok_and(|it| it.is_file() && (1..MAX_SCRIPT).contains(&it.len()))
+
+        let is_small = |path: &PathBuf| {
+            path.metadata().is_ok_and(|it| it.is_file() && (1..MAX_SCRIPT).contains(&it.len()))
         };
         // A script often reaches its neighbors through a variable.
         let places = [written.to_owned(), directory.join(written.file_name()?)];
         let path = places.into_iter().find(is_small)?.canonicalize().ok()?;
-        let text = self.paths.insert(path.clone()).then(|| std::fs::read_to_string(&path))?.ok()?;
+        if !self.paths.insert(path.clone()) {
+            return None;
+        }
+
+        let text = std::fs::read_to_string(&path).ok()?;
         Some((path.parent()?.to_owned(), text))
     }
 

@@ -5,12 +5,14 @@ use std::io::{IsTerminal, stderr, stdout};
 use std::time::Duration;
 
 use indicatif::{MultiProgress, ProgressBar, ProgressStyle};
-use swarm_plan_core::watch::{Details, Earlier, Progress, State};
+use swarm_plan_core::watch::{Details, Earlier, Progress, Service, State};
 
-use crate::cli::args::{Global, ListFormat};
+use crate::cli::args::ListFormat;
 use crate::cli::error::Error;
 use crate::cli::terminal::{self, Terminal};
+use crate::cli::watch::deploy::WatchedDeploy;
 use crate::output::{Evidence, WatchEnd, WatchNote, WatchView, abbreviated, escaped};
+use crate::repository::phase::Phase;
 
 pub(super) struct ProgressPrinter {
     view: WatchView,
@@ -25,23 +27,29 @@ pub(super) struct ProgressPrinter {
 }
 
 impl ProgressPrinter {
+    /// `expected` has the estimated duration of each service's update, in milliseconds.
     pub(super) fn new(
-        name: &str,
+        deploy: &WatchedDeploy,
+        services: &[Service],
         expected: BTreeMap<String, u64>,
-        format: ListFormat,
-        global: &Global,
     ) -> Self {
+        let mut evidence = Evidence { swarm: deploy.engine.selection(), ..Evidence::default() };
+        evidence.release.was_run = deploy.has_command();
+
+        let format = deploy.args.format;
+        let global = deploy.global;
         let is_interactive = format == ListFormat::Human
             && !global.quiet
             && stdout().is_terminal()
             && stderr().is_terminal();
+
         Self {
-            view: WatchView { name: name.to_owned(), expected, nodes: BTreeMap::new() },
+            view: WatchView { name: deploy.title(services), expected, nodes: BTreeMap::new() },
             format,
             is_quiet: global.quiet,
             bars: is_interactive.then(|| (MultiProgress::new(), BTreeMap::new())),
             last: BTreeMap::new(),
-            evidence: Evidence::default(),
+            evidence,
         }
     }
 
@@ -55,15 +63,18 @@ impl ProgressPrinter {
     ) -> Result<(), Error> {
         self.view.nodes.clone_from(nodes);
         self.evidence.progress = reports.iter().map(|(progress, _)| progress.clone()).collect();
+
         let millis = now.as_millis() as u64;
         let widths = reports.iter().map(|(progress, _)| progress.service.chars().count());
         let width = widths.max().unwrap_or_default();
+
         for (progress, details) in reports {
             let service = &progress.service;
             self.evidence.details.insert(service.clone(), details.clone());
             if self.is_idle(progress, details) {
                 continue;
             }
+
             let text = self.view.timed_line(millis, progress, Some(details));
             let line = format!("{service:width$}  {}", abbreviated(&text, progress));
             if let Some((all, bars)) = &mut self.bars {
@@ -71,15 +82,10 @@ impl ProgressPrinter {
                 bar.set_message(escaped(&line).into_owned());
                 continue;
             }
-            let description = self.view.describe(progress, Some(details));
-            // JSON also reports changes that the text does not show.
-            let is_unchanged = self.last.get(service).is_some_and(|(last, printed)| {
-                *printed == description && (self.format == ListFormat::Human || last == progress)
-            });
-            if is_unchanged {
+            if !self.record(progress, details) {
                 continue;
             }
-            self.last.insert(service.clone(), (progress.clone(), description));
+
             match self.format {
                 ListFormat::Json => {
                     self.view.detailed_event(millis, progress, Some(details), terminal.out())?;
@@ -92,6 +98,21 @@ impl ProgressPrinter {
             terminal.finish()?;
         }
         Ok(())
+    }
+
+    /// Remembers the state of a service. Returns whether it differs from the last printed one.
+    fn record(&mut self, progress: &Progress, details: &Details) -> bool {
+        let description = self.view.describe(progress, Some(details));
+        // JSON also reports changes that the text does not show.
+        let is_unchanged = self.last.get(&progress.service).is_some_and(|(last, printed)| {
+            *printed == description && (self.format == ListFormat::Human || last == progress)
+        });
+        if is_unchanged {
+            return false;
+        }
+
+        self.last.insert(progress.service.clone(), (progress.clone(), description));
+        true
     }
 
     /// Whether a service needs no line: the command has sent the same spec, and its tasks have run ever since.
@@ -121,9 +142,11 @@ impl ProgressPrinter {
         notes: &[WatchNote],
         terminal: &mut Terminal,
     ) -> Result<(), Error> {
+        let _phase = Phase::start("printing");
         if let Some((all, _)) = self.bars.take() {
             all.clear()?;
         }
+
         let millis = elapsed.as_millis() as u64;
         match self.format {
             ListFormat::Json => {

@@ -1,5 +1,7 @@
 //! Tells which services a command has written to.
 
+use std::collections::BTreeSet;
+
 use rustc_hash::FxHashMap;
 use serde_json::Value;
 use swarm_plan_core::watch::Service;
@@ -32,6 +34,15 @@ impl Versions {
 
     pub(super) fn has(&self, service: &Service) -> bool {
         self.by_id.contains_key(&service.id)
+    }
+
+    /// Returns the names of all services but the `followed` ones.
+    pub(super) fn names_except(&self, followed: &[Service]) -> BTreeSet<&str> {
+        let mut names: BTreeSet<&str> = self.services.iter().map(|it| &*it.name).collect();
+        for service in followed {
+            names.remove(service.name.as_str());
+        }
+        names
     }
 
     /// Whether someone has created or updated a service since `before`. Its version also rises when

@@ -1,0 +1,128 @@
+//! Judges the selected stacks, and decides which of their findings `check` lists.
+
+use std::mem;
+
+use crate::analysis::not_checked::NotChecked;
+use crate::cli::args::Global;
+use crate::cli::check::arguments::Arguments;
+use crate::cli::check::checked_stack::CheckedStack;
+use crate::cli::check::fix::Fixer;
+use crate::cli::check::levels::Levels;
+use crate::cli::check::stack_selection::{Selected, report_of};
+use crate::cli::check::{ineffective_overrides, novelty};
+use crate::cli::error::Error;
+use crate::cli::outcome::Outcome;
+use crate::cli::terminal::{self, Terminal};
+use crate::deploy::report::{Report, StackReport};
+use crate::output::Novelty;
+use crate::rules::framework::diagnostic::Severity;
+
+/// The result of checking all selected stacks.
+pub(super) struct Findings {
+    pub stacks: Vec<CheckedStack>,
+    /// The verdict about a change; `None` if all findings count.
+    pub novelty: Option<Novelty>,
+    /// The gaps that belong to no stack, such as skipped files.
+    pub skipped: NotChecked,
+    /// Whether an input could not be read or fixed. The error has already been printed.
+    pub is_incomplete: bool,
+    /// Whether `--diff` shows fixes that have not been written.
+    has_pending_fixes: bool,
+    fail_on: Severity,
+}
+
+/// Judges the stacks, after fixing them if there is a `fixer`, and compares them with the base of the change.
+pub(super) fn judge(
+    selected: &mut Selected,
+    mut fixer: Option<&mut Fixer>,
+    levels: Levels,
+    args: &Arguments,
+    global: &Global,
+    terminal: &mut Terminal,
+) -> Findings {
+    let Selected { stacks, change, .. } = selected;
+    let (mut report, mut errors) = match &mut fixer {
+        Some(fixer) => fixer.apply_to_all(stacks, change.as_mut(), args, levels.compared, terminal),
+        None => (report_of(stacks, change.as_ref(), args, global.quiet), Vec::new()),
+    };
+
+    let novelty = match change {
+        Some(change) => novelty::mark(change, stacks, &mut report, args, levels.compared),
+        None => None,
+    };
+
+    // The verdict about a change, and the report of a CI job, name these themselves.
+    if novelty.is_none() && args.job.gate.is_none() && !global.quiet {
+        warn_about_ignored_harms(&report);
+    }
+    errors.extend(report.unreadable.into_iter().map(|(_, error)| Error::from(error)));
+    for error in &errors {
+        terminal::complain(&error.to_string());
+    }
+    if novelty.is_none() && report.refused_in_baseline > 0 && !global.quiet {
+        ineffective_overrides::warn_about_baseline(report.refused_in_baseline);
+    }
+
+    let mut findings = Findings {
+        stacks: checked_stacks(report.stacks, selected),
+        novelty,
+        skipped: mem::take(&mut selected.skipped),
+        is_incomplete: selected.failed || !errors.is_empty(),
+        has_pending_fixes: fixer.is_some_and(|it| it.has_pending_fixes()),
+        fail_on: levels.fail_on,
+    };
+    findings.hide_unwanted(global);
+    findings
+}
+
+fn warn_about_ignored_harms(report: &Report) {
+    for harm in novelty::unnamed_harms(report) {
+        terminal::complain(&format!("a comment ignores that {harm}"));
+    }
+}
+
+/// Returns the `reports`, followed by the findings of the change that belong to none of today's stacks.
+fn checked_stacks(reports: Vec<StackReport>, selected: &mut Selected) -> Vec<CheckedStack> {
+    let chosen = &selected.stacks.chosen;
+    let mut checked: Vec<_> = reports.into_iter().map(|it| CheckedStack::new(it, chosen)).collect();
+
+    if let Some(change) = &mut selected.change {
+        for loose in mem::take(&mut change.loose) {
+            checked.push(CheckedStack::new(loose.report, &[loose.deploy]));
+        }
+    }
+    checked
+}
+
+impl Findings {
+    /// Hides the findings that the change does not add, and with `--quiet` those that do not fail.
+    fn hide_unwanted(&mut self, global: &Global) {
+        if let Some(novelty) = &mut self.novelty {
+            novelty::hide_kept(&mut self.stacks, novelty);
+        }
+
+        if global.quiet {
+            for stack in &mut self.stacks {
+                stack.hide(|finding, _| finding.severity < self.fail_on);
+            }
+        }
+    }
+
+    /// Whether a listed finding reaches the level of `--fail-on`.
+    pub(super) fn has_failure(&self) -> bool {
+        self.stacks.iter().flat_map(|it| &it.diagnostics).any(|it| it.severity >= self.fail_on)
+    }
+
+    /// Decides the exit code. Fails if an input could not be read or fixed.
+    pub(super) fn into_outcome(self, terminal: &mut Terminal) -> Result<Outcome, Error> {
+        let fails = self.has_failure() || self.has_pending_fixes;
+        // The process is about to exit, which frees the memory faster than dropping the results.
+        mem::forget(self.stacks);
+
+        if self.is_incomplete {
+            terminal.finish()?;
+            return Err(Error::Told);
+        }
+        Ok(Outcome::clean_if(!fails))
+    }
+}

@@ -1,0 +1,119 @@
+//! The command-line arguments of `swarm-plan plan`.
+
+use std::path::PathBuf;
+
+use clap::{Args, ValueEnum};
+use swarm_plan_core::plan::Assumptions;
+use swarm_plan_core::value::duration;
+
+use crate::cli::args::{self, DeployWords, Global, Stack};
+use crate::cli::error::Error;
+use crate::cli::swarm_args::Live;
+use crate::output::{PlanSection, PlanView};
+
+#[derive(Debug, Args)]
+pub(in crate::cli) struct Arguments {
+    /// Stack files, directories or names of stacks; by default all stacks that the repository
+    /// deploys. After `-c`, the name of the stack
+    #[arg(value_name = "STACK")]
+    pub words: Vec<PathBuf>,
+    #[command(flatten)]
+    pub stack: Stack,
+    #[command(flatten)]
+    pub deploy: DeployWords,
+    /// Remove services that are not in the file any more
+    #[arg(long, num_args = 0..=1, require_equals = true, default_missing_value = "true")]
+    pub prune: Option<bool>,
+    #[command(flatten)]
+    pub live: Live,
+    /// Show what happens if this node fails, or all with a zone or label such as `zone=b`; with `--live` now, otherwise after the deploy
+    #[arg(long, value_name = "NODE", value_delimiter = ',')]
+    pub down: Vec<String>,
+    /// Show what happens if this node is drained; with `--live` now, otherwise after the deploy
+    #[arg(long, value_name = "NODE", value_delimiter = ',')]
+    pub drain: Vec<String>,
+    /// Show the steps that drain, reboot and restore each node in turn
+    #[arg(long, conflicts_with_all = ["down", "drain", "show"])]
+    pub maintenance: bool,
+    /// Add nodes before the deploy, such as `2x4cpu8GiB,storage=ssd`
+    #[arg(long, value_name = "SPEC")]
+    pub add: Vec<String>,
+    /// The times that containers need in an update, such as `pull=45s,start=20s,stop=5s`
+    #[arg(long, value_name = "TIMES", value_delimiter = ',')]
+    pub assume: Vec<String>,
+    /// Show more than the problems and 1 row for each service; `-v` shows all
+    #[arg(long, value_name = "SECTION", value_delimiter = ',')]
+    pub show: Vec<Section>,
+    /// The format of the plan
+    #[arg(long, value_name = "FORMAT", default_value = "human")]
+    pub format: args::PlanFormat,
+}
+
+impl Arguments {
+    /// Whether `--down` or `--drain` is given.
+    pub(super) fn names_nodes(&self) -> bool {
+        !self.down.is_empty() || !self.drain.is_empty()
+    }
+
+    /// Returns the sections and the width of the report.
+    pub(super) fn view(&self, global: &Global, width: usize) -> PlanView {
+        let all = if global.verbose { &[Section::All][..] } else { &[] };
+        let sections = self.show.iter().chain(all).flat_map(|it| it.shown()).copied().collect();
+        PlanView { sections, width }
+    }
+}
+
+/// The values of `--show`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
+pub(in crate::cli) enum Section {
+    /// How the tasks of each service are replaced, and how long it takes
+    Updates,
+    /// What happens when a node, a zone or 2 managers fail
+    Failures,
+    /// What runs on each node, and why there
+    Nodes,
+    /// How many addresses the networks have
+    Addresses,
+    /// How many more tasks of each service fit
+    Capacity,
+    /// Every section, and every service
+    All,
+}
+
+impl Section {
+    /// Returns the output sections that this value selects.
+    fn shown(self) -> &'static [PlanSection] {
+        match self {
+            Self::Updates => &[PlanSection::Updates],
+            Self::Failures => &[PlanSection::Failures],
+            Self::Nodes => &[PlanSection::Nodes],
+            Self::Addresses => &[PlanSection::Addresses],
+            Self::Capacity => &[PlanSection::Capacity],
+            Self::All => &PlanSection::ALL,
+        }
+    }
+}
+
+/// Parses the values of `--assume`, such as `pull=45s`.
+pub(in crate::cli) fn assumptions(texts: &[String]) -> Result<Assumptions, Error> {
+    let mut assumptions = Assumptions::default();
+    for text in texts {
+        let usage = || {
+            Error::usage(format!(
+                "--assume `{text}`: write pull=45s, start=20s, stop=5s or work=1m"
+            ))
+        };
+        let (name, value) = text.split_once('=').ok_or_else(usage)?;
+        let nanoseconds = duration::read(value).map_err(|_| usage())?;
+        let milliseconds = u64::try_from(nanoseconds / 1_000_000).map_err(|_| usage())?;
+
+        match name {
+            "pull" => assumptions.pull = milliseconds,
+            "start" => assumptions.start = milliseconds,
+            "stop" => assumptions.stop = milliseconds,
+            "work" => assumptions.work = milliseconds,
+            _ => return Err(usage()),
+        }
+    }
+    Ok(assumptions)
+}

@@ -1,0 +1,136 @@
+//! `swarm-plan plan`: simulates a deploy on the live, given or assumed nodes.
+
+mod arguments;
+mod named_nodes;
+mod planner;
+mod prepare;
+
+pub(super) use arguments::{Arguments, assumptions};
+pub(super) use named_nodes::check_policy;
+
+use crate::cli::args::Global;
+use crate::cli::check::no_stacks;
+use crate::cli::error::Error;
+use crate::cli::outcome::Outcome;
+use crate::cli::plan::named_nodes::{Failures, with_named_nodes};
+use crate::cli::plan::planner::{Planner, Target};
+use crate::cli::project::Projects;
+use crate::cli::swarm::Joining;
+use crate::cli::terminal::Terminal;
+use crate::cli::{choose, running_stacks, swarm};
+use crate::deploy::StackDeploy;
+use crate::deploy::chosen::Deploys;
+use crate::output::PlanFormat;
+use crate::output::views::pages::Pages;
+use crate::repository::phase::Phase;
+
+/// Groups the stacks by swarm, and prints the plan of each swarm. Fails if an input cannot be read.
+pub(super) fn run(
+    args: &Arguments,
+    global: &Global,
+    terminal: &mut Terminal,
+) -> Result<Outcome, Error> {
+    let mut projects = Projects::new(global)?;
+    let deploys = choose_stacks(args, global, &mut projects)?;
+
+    let swarms = swarm::group(deploys, &args.stack, &args.live, &mut projects);
+    let (swarms, failures): (Vec<_>, Vec<_>) = with_named_nodes(swarms, args)?.into_iter().unzip();
+
+    let mut planner = Planner { args, global, projects, width: terminal.room() };
+    let succeeds = if PlanFormat::from(args.format) == PlanFormat::Html && swarms.len() > 1 {
+        plan_on_one_page(swarms, &failures, &mut planner, terminal)?
+    } else {
+        plan_in_turn(swarms, &failures, &mut planner, terminal)?
+    };
+    Ok(Outcome::clean_if(succeeds))
+}
+
+/// Returns the stacks that the arguments name. Fails if there is none.
+fn choose_stacks(
+    args: &Arguments,
+    global: &Global,
+    projects: &mut Projects,
+) -> Result<Vec<StackDeploy>, Error> {
+    let _phase = Phase::start("choosing the stacks");
+
+    let mut deploys = choose::all(&args.words, &args.stack, projects)?;
+    if deploys.is_empty() && args.live.live {
+        let name = args.stack.name.as_deref();
+        deploys = running_stacks::deploys(name, &args.live.engine, projects, global)?;
+    }
+    if deploys.is_empty() {
+        return Err(no_stacks(&args.stack, projects));
+    }
+
+    for deploy in &mut deploys {
+        deploy.requested_flags = args.deploy.flags(args.prune);
+    }
+
+    if args.live.live && (args.maintenance || args.names_nodes()) {
+        return from_what_runs(deploys, args, projects, global);
+    }
+    Ok(deploys)
+}
+
+/// Replaces the deploys of the files with the stacks as they run, which is what a node takes with it. If none
+/// of them runs, the plan can only be that of their first deploy.
+fn from_what_runs(
+    chosen: Vec<StackDeploy>,
+    args: &Arguments,
+    projects: &mut Projects,
+    global: &Global,
+) -> Result<Vec<StackDeploy>, Error> {
+    let is_whole =
+        args.words.is_empty() && args.stack.files.is_empty() && args.stack.name.is_none();
+    let of_files = |name: &str| chosen.iter().find(|it| it.stack_name() == name);
+    let is_wanted = |name: &str| is_whole || of_files(name).is_some();
+
+    let mut running = running_stacks::as_they_run(is_wanted, &args.live.engine, projects, global)?;
+    for deploy in &mut running {
+        let Some(files) = of_files(&deploy.stack_name()) else { continue };
+        // The swarm does not know the settings, or which directories the nodes share.
+        deploy.levels = files.levels.clone();
+        deploy.shared_paths.clone_from(&files.shared_paths);
+        deploy.nodes.clone_from(&files.nodes);
+    }
+
+    Ok(if running.is_empty() { chosen } else { running })
+}
+
+/// Writes one HTML page with the plans of all swarms. Returns whether all deploys succeed.
+fn plan_on_one_page(
+    swarms: Vec<Deploys>,
+    failures: &[Failures],
+    planner: &mut Planner,
+    terminal: &mut Terminal,
+) -> Result<bool, Error> {
+    let mut pages = Pages::new(&swarms);
+    let mut succeeds = true;
+    for (index, deploys) in swarms.into_iter().enumerate() {
+        succeeds &= planner.plan(deploys, &failures[index], Target::Page(&mut pages, index))?;
+    }
+
+    pages.write(terminal.out())?;
+    Ok(succeeds)
+}
+
+/// Writes the plan of one swarm after another. Returns whether all deploys succeed.
+fn plan_in_turn(
+    swarms: Vec<Deploys>,
+    failures: &[Failures],
+    planner: &mut Planner,
+    terminal: &mut Terminal,
+) -> Result<bool, Error> {
+    let joining = match PlanFormat::from(planner.args.format) {
+        PlanFormat::Human => Joining::Text,
+        PlanFormat::Markdown | PlanFormat::Html => Joining::Markdown,
+        PlanFormat::Json => Joining::Json,
+    };
+
+    let mut next = 0;
+    swarm::report_each(swarms, joining, terminal, |deploys, out| {
+        let own = &failures[next];
+        next += 1;
+        planner.plan(deploys, own, Target::Stream { out, is_followed: next < failures.len() })
+    })
+}

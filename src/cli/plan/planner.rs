@@ -1,0 +1,231 @@
+//! Simulates one swarm, gives its plan a sign, and prints it.
+
+use swarm_plan_core::plan::{self, Plan};
+use termcolor::WriteColor;
+
+use crate::analysis::not_checked::NotChecked;
+use crate::analysis::outcome::{self, DeploySign, PlanBasis};
+use crate::analysis::simulation;
+use crate::cli::args::Global;
+use crate::cli::error::{Error, shown};
+use crate::cli::maintenance;
+use crate::cli::plan::arguments::{Arguments, assumptions};
+use crate::cli::plan::named_nodes::Failures;
+use crate::cli::plan::prepare::{Prepared, prepare};
+use crate::cli::project::Projects;
+use crate::deploy::chosen::Deploys;
+use crate::output::views::pages::Pages;
+use crate::output::{PlanExtras, PlanFormat, ShownConcern, few};
+use crate::remote::progress::Bar;
+use crate::repository::phase::Phase;
+
+/// Where the plan of one swarm goes.
+pub(super) enum Target<'a> {
+    /// It `is_followed` if the plan of another swarm comes next.
+    Stream { out: &'a mut dyn WriteColor, is_followed: bool },
+    /// The page of several swarms, and the index of this one.
+    Page(&'a mut Pages, usize),
+}
+
+/// Makes the plans of one run.
+pub(super) struct Planner<'a> {
+    pub args: &'a Arguments,
+    pub global: &'a Global,
+    pub projects: Projects<'a>,
+    /// The width of the output in columns.
+    pub width: usize,
+}
+
+impl Planner<'_> {
+    /// Writes the plan of one swarm, and returns whether its deploys succeed.
+    ///
+    /// # Errors
+    ///
+    /// If an input cannot be read, an option is invalid, or the swarm is too large.
+    pub(super) fn plan(
+        &mut self,
+        deploys: Deploys,
+        failures: &Failures,
+        target: Target,
+    ) -> Result<bool, Error> {
+        let prepared = prepare(deploys, failures, self.args, self.global, &mut self.projects)?;
+        if prepared.planned.accepted.is_empty() {
+            return Ok(false);
+        }
+        if let Some(message) = prepared.planned.swarm.whole().excess() {
+            return Err(Error::usage(message));
+        }
+
+        let title = simulation::title(prepared.planned.names().into_iter());
+        let (mut plan, is_certain) = self.simulate(&prepared)?;
+        plan.stack = &title;
+
+        let verdict = Verdict::new(&plan, is_certain, &prepared);
+        if verdict.succeeds() && self.is_brief() && !self.args.maintenance {
+            return Ok(true);
+        }
+        self.print(&plan, &verdict, &prepared, target)
+    }
+
+    /// Returns the plan, and whether its failures are certain.
+    fn simulate<'p>(&self, prepared: &'p Prepared) -> Result<(Plan<'p>, bool), Error> {
+        let _phase = Phase::start("simulating");
+        let bar = Bar::new(label(plan::Stage::Placing), 0, self.global.quiet);
+        let show = |it: plan::Progress| bar.show(label(it.stage), it.done, it.of);
+
+        let Prepared { planned, what_if, .. } = prepared;
+        let accepted: Vec<usize> = planned.accepted.iter().map(|it| it.index).collect();
+        Ok(planned.swarm.plan(&accepted, what_if, assumptions(&self.args.assume)?, &show))
+    }
+
+    /// Prints the plan, or the steps of `--maintenance`. Returns whether they succeed.
+    fn print(
+        &self,
+        plan: &Plan,
+        verdict: &Verdict,
+        prepared: &Prepared,
+        target: Target,
+    ) -> Result<bool, Error> {
+        let _phase = Phase::start("printing");
+        let Prepared { planned, source, selection, .. } = prepared;
+
+        let stacks = planned.names();
+        let half_read = source.half_read().map(shown);
+        let entrances = &planned.connections.entrances;
+        let advice = if verdict.succeeds() { entrances.advice_for(plan) } else { None };
+        let closed_ports = if verdict.has_closed_ports { planned.closed_ports() } else { None };
+        let not_checked =
+            if self.is_brief() { NotChecked::default() } else { planned.not_checked() };
+
+        let extras = PlanExtras {
+            stacks: if stacks.len() == 1 { &[] } else { &stacks },
+            labels: &planned.labels(),
+            draft_inventory: prepared.draft_inventory.as_deref(),
+            inventory: prepared.inventory.as_deref(),
+            half_read_inventory: half_read.as_deref(),
+            not_checked: &not_checked,
+            blockers: &blockers(&prepared.refused),
+            closed_ports: closed_ports.as_ref(),
+            sign: verdict.sign,
+            is_certain: verdict.is_certain,
+            assumed_nodes: source.assumed(),
+            assumed: &verdict.unknown,
+            concerns: &verdict.concerns,
+            concerns_by_stack: &planned.concerns_by_stack(),
+            broken: &planned.broken(),
+            recovery_varies: verdict.recovery_varies,
+            is_followed: matches!(target, Target::Stream { is_followed: true, .. }),
+            connections: &planned.connections,
+            entrances,
+            advice: advice.as_deref(),
+        };
+
+        if self.args.maintenance {
+            return self.print_maintenance(plan, extras, prepared, target);
+        }
+        match target {
+            Target::Stream { out, .. } => {
+                let view = self.args.view(self.global, self.width);
+                self.format().write_with(plan, selection, &view, Some(extras), out)?;
+            }
+            Target::Page(pages, index) => pages.set(index, plan, selection, extras)?,
+        }
+        Ok(verdict.succeeds())
+    }
+
+    fn print_maintenance(
+        &self,
+        plan: &Plan,
+        extras: PlanExtras,
+        prepared: &Prepared,
+        target: Target,
+    ) -> Result<bool, Error> {
+        let format = self.format();
+        let facts = prepared.planned.swarm.whole().facts();
+        let report =
+            maintenance::report(plan, &prepared.selection, facts, extras, &self.args.live, format)?;
+
+        let is_silent = self.is_brief() && report.succeeds();
+        if !is_silent && let Target::Stream { out, .. } = target {
+            report.write(format, self.width, out)?;
+        }
+        Ok(report.succeeds())
+    }
+
+    fn format(&self) -> PlanFormat {
+        self.args.format.into()
+    }
+
+    /// Whether only a failure is printed.
+    fn is_brief(&self) -> bool {
+        self.global.quiet && self.format() == PlanFormat::Human
+    }
+}
+
+/// The sign of a plan, and the facts that decide it.
+struct Verdict {
+    sign: DeploySign,
+    /// Whether the failures of the plan rest on no assumption.
+    is_certain: bool,
+    /// The unknown values that decide how many tasks run, or where.
+    unknown: Vec<String>,
+    /// Whether chance decides how the swarm recovers.
+    recovery_varies: bool,
+    concerns: Vec<ShownConcern>,
+    has_closed_ports: bool,
+}
+
+impl Verdict {
+    fn new(plan: &Plan, is_simulation_certain: bool, prepared: &Prepared) -> Self {
+        let Prepared { planned, refused, source, .. } = prepared;
+
+        let mut unknown = planned.unknown_placement();
+        if source.half_read().is_some() {
+            unknown.push("the unknown keys of the inventory".to_owned());
+        }
+        let recovery_varies = !plan.left_to_chance().is_empty();
+
+        let concerns = planned.concerns();
+        let doubted = concerns.iter().filter_map(|it| it.doubted_service.as_deref());
+        let knows_nodes = source.assumed().is_none() && source.half_read().is_none();
+        let is_certain =
+            is_simulation_certain && knows_nodes && !outcome::fails_only_for(plan, doubted);
+
+        let basis = PlanBasis {
+            stacks: planned.accepted.iter().map(|it| it.sign).max().unwrap_or_default(),
+            has_refused: !refused.is_empty(),
+            has_unknown: !unknown.is_empty()
+                || recovery_varies
+                || plan.without_node().next().is_some(),
+            is_certain,
+        };
+        let mut sign = outcome::sign_of_plan(plan, basis);
+
+        let has_closed_ports = planned.closed_ports().is_some();
+        if has_closed_ports {
+            sign = sign.max(DeploySign::of_concern(false));
+        }
+
+        Self { sign, is_certain, unknown, recovery_varies, concerns, has_closed_ports }
+    }
+
+    fn succeeds(&self) -> bool {
+        self.sign < DeploySign::Fails
+    }
+}
+
+fn blockers(refused: &[String]) -> Vec<String> {
+    if refused.is_empty() {
+        return Vec::new();
+    }
+    vec![format!("the plan leaves out {}, which Docker refuses", few(refused))]
+}
+
+/// Names a stage in the progress bar.
+fn label(stage: plan::Stage) -> &'static str {
+    match stage {
+        plan::Stage::Placing => "placing tasks",
+        plan::Stage::Updates => "simulating updates",
+        plan::Stage::Losses => "simulating failures",
+    }
+}

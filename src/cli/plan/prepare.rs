@@ -1,0 +1,101 @@
+//! Reads the nodes of one swarm, and judges its deploys on them.
+
+use std::sync::Arc;
+
+use swarm_plan_core::cluster::Cluster;
+use swarm_plan_core::plan::{self, WhatIf};
+
+use crate::cli::args::Global;
+use crate::cli::error::{Error, shown};
+use crate::cli::plan::arguments::Arguments;
+use crate::cli::plan::named_nodes::{Failures, check_policy};
+use crate::cli::project::Projects;
+use crate::cli::swarm::{self, NodeSource};
+use crate::cli::terminal;
+use crate::deploy::chosen::Deploys;
+use crate::deploy::{StackDeploy, Workspace, lookups};
+use crate::deployers::command::SwarmSelection;
+use crate::output::views::planned::Planned;
+use crate::repository::discovery::SkippedInventory;
+use crate::repository::phase::Phase;
+
+/// A swarm that is ready for its plan.
+pub(super) struct Prepared {
+    pub planned: Planned,
+    /// The names of the stacks that Docker refuses.
+    pub refused: Vec<String>,
+    pub source: NodeSource,
+    pub what_if: WhatIf,
+    /// The path of the inventory, as reports show it.
+    pub inventory: Option<String>,
+    /// The same for an inventory that was skipped because its nodes are only assumed.
+    pub draft_inventory: Option<String>,
+    /// The swarm that suggested commands reach.
+    pub selection: Arc<SwarmSelection>,
+}
+
+/// Reads the nodes, applies the options that name them, and judges the deploys on them.
+pub(super) fn prepare(
+    mut deploys: Deploys,
+    failures: &Failures,
+    args: &Arguments,
+    global: &Global,
+    projects: &mut Projects,
+) -> Result<Prepared, Error> {
+    let _phase = Phase::start("judging");
+    let draft_inventory = deploys.chosen().find_map(draft_inventory);
+    let inventory = deploys.chosen().find_map(|it| it.nodes.as_deref()).map(shown);
+    let scripted = SwarmSelection::common(deploys.chosen().filter_map(StackDeploy::swarm));
+    let selection = args.live.selection().or(scripted).unwrap_or_default();
+
+    let (mut cluster, source) =
+        swarm::nodes(&mut deploys, &args.stack, &args.live, projects, global)?;
+    enable_lookups(&mut deploys, &cluster, args, global)?;
+
+    for text in &args.add {
+        plan::add_nodes(&mut cluster, text).map_err(|it| Error::usage(format!("--add {it}")))?;
+    }
+    if cluster.nodes.is_empty() {
+        terminal::complain("the inventory has no nodes");
+    }
+
+    let what_if = failures.resolve(&cluster, &source)?;
+    if source.assumed().is_none() {
+        for deploy in deploys.chosen() {
+            check_policy(deploy.levels.policy(), &cluster)?;
+        }
+    }
+
+    let (planned, refused) = swarm::judge(deploys, cluster, &source, &args.stack, |_| {})?;
+    Ok(Prepared { planned, refused, source, what_if, inventory, draft_inventory, selection })
+}
+
+fn draft_inventory(deploy: &StackDeploy) -> Option<String> {
+    match &deploy.skipped_nodes {
+        Some(SkippedInventory::Assumed(path)) => Some(shown(path)),
+        _ => None,
+    }
+}
+
+/// Lets the chosen deploys look up their images.
+fn enable_lookups(
+    deploys: &mut Deploys,
+    cluster: &Cluster,
+    args: &Arguments,
+    global: &Global,
+) -> Result<(), Error> {
+    let manager = match cluster.running.as_deref() {
+        Some(running) if args.live.live => Some((args.live.engine.target()?, running.clone())),
+        _ => None,
+    };
+
+    let mut chosen: Vec<_> = deploys.chosen().cloned().collect();
+    let files = Workspace::disk().files;
+    lookups::enable(&mut chosen, &files, args.deploy.images, manager, global.quiet);
+
+    let originals = deploys.all.iter_mut().filter(|(_, is_chosen)| *is_chosen);
+    for ((original, _), enabled) in originals.zip(chosen) {
+        *original = enabled;
+    }
+    Ok(())
+}

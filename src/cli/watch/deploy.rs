@@ -1,0 +1,151 @@
+//! Describes the watched deploy, from the options of `watch` and from the command that it runs.
+
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
+
+use swarm_plan_core::watch::Service;
+
+use crate::cli::args::{Global, Stack};
+use crate::cli::choose;
+use crate::cli::error::Error;
+use crate::cli::project::Projects;
+use crate::cli::swarm_args::Engine;
+use crate::cli::watch::again;
+use crate::cli::watch::arguments::Arguments;
+use crate::cli::watch::command::DeployCommand;
+use crate::cli::watch::files::DeclaredState;
+use crate::cli::watch::scope::Scope;
+use crate::cli::watch::versions::Versions;
+use crate::deploy::StackDeploy;
+use crate::output::Release;
+use crate::repository::phase::Phase;
+
+/// The facts about a deploy that are known before its command runs.
+pub(super) struct WatchedDeploy<'a> {
+    pub args: &'a Arguments,
+    pub global: &'a Global,
+    pub engine: Engine,
+    /// The name of the stack; `None` for a script.
+    pub name: Option<String>,
+    /// The values of `-c`.
+    files: Vec<PathBuf>,
+    /// The stack that the name or the files lead to.
+    stack: Option<StackDeploy>,
+}
+
+impl<'a> WatchedDeploy<'a> {
+    /// Fails if the command can wait forever, or if its stack files cannot be found.
+    pub(super) fn new(args: &'a Arguments, global: &'a Global) -> Result<Self, Error> {
+        let _phase = Phase::start("choosing the stacks");
+        let command_line = DeployCommand::read(&args.command).unwrap_or_default();
+        if command_line.waits {
+            return Err(Error::usage(
+                "`docker stack deploy --detach=false` can wait forever; leave `--detach` out, as \
+                 `swarm-plan watch` waits for the services",
+            ));
+        }
+
+        let mut deploy = Self {
+            args,
+            global,
+            engine: command_line.engine(&args.engine),
+            name: args.stack.clone().or(command_line.name),
+            files: if args.files.is_empty() { command_line.files } else { args.files.clone() },
+            stack: None,
+        };
+        deploy.stack = deploy.find_stack(deploy.name.as_deref())?;
+        Ok(deploy)
+    }
+
+    pub(super) fn has_command(&self) -> bool {
+        !self.args.command.is_empty()
+    }
+
+    /// Reads the stack files and the swarm, if the files are known.
+    pub(super) fn declared_state(&self) -> Result<Option<DeclaredState>, Error> {
+        let Some(stack) = &self.stack else { return Ok(None) };
+        DeclaredState::read(stack, &self.engine, self.global)
+    }
+
+    /// Tells from the services `before` and `after` the command which belong to the deploy.
+    pub(super) fn scope(&self, before: &Versions, after: &Versions) -> Scope {
+        if let Some(name) = &self.name {
+            return Scope::of_stack(name, before, after);
+        }
+
+        let changed = after.services.iter().filter(|it| after.is_written_since(before, it));
+        Scope::new(changed.cloned().collect(), &self.args.command, self.global)
+    }
+
+    /// Returns the name of the stack, or else those of the stacks of the followed `services`.
+    pub(super) fn title(&self, services: &[Service]) -> String {
+        self.name.clone().unwrap_or_else(|| Vec::from_iter(stack_names(services)).join(", "))
+    }
+
+    /// Returns the stacks of the followed `services`. A stack that is not found is left out, or has no files.
+    pub(super) fn stacks(&self, services: &[Service]) -> Result<Vec<StackDeploy>, Error> {
+        if self.name.is_some() {
+            return Ok(Vec::from_iter(self.stack.clone()));
+        }
+
+        // A script does not name its stacks, so they are known only now.
+        let names = stack_names(services);
+        if names.is_empty() || !self.args.files.is_empty() {
+            return Ok(Vec::from_iter(self.find_stack(names.first().copied())?));
+        }
+
+        let find = |name| self.find_stack(Some(name)).ok().flatten().unwrap_or_default();
+        Ok(names.into_iter().map(find).collect())
+    }
+
+    /// Describes what the command did to the followed `services`, and how to repeat it.
+    pub(super) fn release(&self, scope: Scope, services: &[Service], before: &Versions) -> Release {
+        let was_run = self.has_command();
+        let created = services.iter().filter(|it| !before.has(it));
+        let swarm = self.engine.selection();
+        let title = self.title(services);
+
+        Release {
+            created: created.map(|it| it.name.clone()).collect(),
+            untouched: if was_run { scope.untouched } else { BTreeSet::new() },
+            unattributed: scope.unattributed.into_iter().map(|it| it.name).collect(),
+            was_run,
+            again: again::command(&swarm, &self.args.command, self.stack.as_ref(), &title),
+        }
+    }
+
+    /// Returns the options that name the stack files and env files of the deploy, for another command.
+    pub(super) fn file_options(&self) -> Vec<String> {
+        let files = self.files.iter().map(|it| ("-c", it));
+        let all = files.chain(self.args.env_files.iter().map(|it| ("--env-file", it)));
+        all.flat_map(|(option, path)| [option.to_owned(), path.to_string_lossy().into_owned()])
+            .collect()
+    }
+
+    /// Finds the stack files to compare with. Returns `None` if they are unknown or came from standard
+    /// input.
+    fn find_stack(&self, name: Option<&str>) -> Result<Option<StackDeploy>, Error> {
+        let files = &self.files;
+        let reads_stdin = files.iter().any(|it| it == Path::new("-"));
+        if reads_stdin || (files.is_empty() && name.is_none()) {
+            return Ok(None);
+        }
+
+        let stack = Stack {
+            files: files.clone(),
+            name: name.map(str::to_owned),
+            env_files: self.args.env_files.clone(),
+            nodes: None,
+            show_secrets: false,
+        };
+        match choose::one(&[], &stack, &mut Projects::new(self.global)?) {
+            Ok(stack) => Ok(Some(stack)),
+            Err(Error::Usage(_)) if files.is_empty() => Ok(None),
+            Err(error) => Err(error),
+        }
+    }
+}
+
+fn stack_names(services: &[Service]) -> BTreeSet<&str> {
+    services.iter().filter_map(|it| it.stack.as_deref()).collect()
+}

@@ -1,0 +1,159 @@
+//! Verifies the result of a watched deploy, and collects the evidence and the notes that explain it.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use swarm_plan_core::cluster::Cluster;
+use swarm_plan_core::watch::State;
+
+use crate::analysis::waiting;
+use crate::cli::args::Global;
+use crate::cli::error::Error;
+use crate::cli::live;
+use crate::cli::swarm_args::Engine;
+use crate::cli::watch::deploy::WatchedDeploy;
+use crate::cli::watch::files::{DeclaredState, Match, secret_contents};
+use crate::cli::watch::follow::Manager;
+use crate::cli::watch::scope::{Scope, owners};
+use crate::deploy::StackDeploy;
+use crate::deployers::command::Command;
+use crate::output::{Evidence, NodeRefusal, WatchEnd, WatchNote, node_refusals};
+use crate::remote::engine;
+use crate::repository::phase::Phase;
+use crate::rules::advice::{Action, Workload};
+
+/// A program that exits with 0 after more milliseconds than this may be a server.
+const LONG_LIFE: u64 = 10 * 60_000;
+
+/// Once the services have converged or rolled back, replaces `end` with how they compare with the files of the
+/// `stacks`. The services that are `left_out` do not count. Fails if the swarm or a file cannot be read.
+pub(super) fn verify(
+    end: &mut WatchEnd,
+    stacks: &[StackDeploy],
+    left_out: &BTreeSet<&str>,
+    deploy: &WatchedDeploy,
+) -> Result<Option<WatchNote>, Error> {
+    let rolled_back = rolled_back(end);
+    if *end != WatchEnd::Converged && rolled_back.is_empty() {
+        return Ok(None);
+    }
+
+    let Some(mut found) = compare(stacks, deploy)? else { return Ok(None) };
+    found.differences.retain(|name, _| !left_out.contains(name.as_str()));
+    let is_same = found.differences.is_empty();
+    let as_declared = WatchEnd::AsDeclared { with_networks: found.sees_networks };
+
+    if rolled_back.is_empty() {
+        *end = if is_same { as_declared } else { WatchEnd::Differs(found.differences) };
+    } else if is_same && found.is_exact {
+        // The files describe the version that Swarm went back to, as after a revert.
+        *end = as_declared;
+        return Ok(Some(WatchNote::RolledBack(rolled_back)));
+    }
+    Ok(None)
+}
+
+/// Returns the services whose update was rolled back, if all others have converged.
+fn rolled_back(end: &WatchEnd) -> Vec<String> {
+    let WatchEnd::Failed(all) = end else { return Vec::new() };
+    let others = all.iter().filter(|it| it.state != State::Converged);
+    let names = others.map(|it| (it.state == State::RolledBack).then(|| it.service.clone()));
+    names.collect::<Option<_>>().unwrap_or_default()
+}
+
+/// Compares the running services with the files of all `stacks`. Returns `None` if those of any stack are unknown or
+/// invalid.
+fn compare(stacks: &[StackDeploy], deploy: &WatchedDeploy) -> Result<Option<Match>, Error> {
+    let _phase = Phase::start("comparing");
+    if stacks.is_empty() || stacks.iter().any(|it| it.files.is_empty()) {
+        return Ok(None);
+    }
+
+    let quiet = Global { quiet: true, ..deploy.global.clone() };
+    let mut all = Match { differences: BTreeMap::new(), is_exact: true, sees_networks: true };
+    for stack in stacks {
+        let declared = DeclaredState::read(stack, &deploy.engine, &quiet)?;
+        let Some(found) = declared.and_then(|it| it.compare()) else { return Ok(None) };
+
+        all.differences.extend(found.differences);
+        all.sees_networks &= found.sees_networks;
+        all.is_exact &= found.is_exact;
+    }
+    Ok(Some(all))
+}
+
+/// Adds the last state of the swarm, the logs of failed tasks, and why tasks are pending.
+pub(super) fn add_evidence(
+    evidence: &mut Evidence,
+    end: &WatchEnd,
+    stacks: &[StackDeploy],
+    deploy: &WatchedDeploy,
+    manager: &mut Manager,
+) {
+    let _phase = Phase::start("collecting the evidence");
+    evidence.state = manager.last_state(!end.unconverged().is_empty());
+
+    if !end.is_good()
+        && let Some(count) = deploy.args.logs
+    {
+        let secrets: Vec<String> = stacks.iter().flat_map(secret_contents).collect();
+        evidence.logs = manager.logs(end, evidence, &secrets, count.into());
+    }
+
+    evidence.refusals = refusals(end, &deploy.engine);
+    evidence.file_options = deploy.file_options();
+}
+
+/// Returns why each node refuses the pending tasks, by service. A swarm that cannot be read gives no
+/// reasons.
+fn refusals(end: &WatchEnd, engine: &Engine) -> BTreeMap<String, Vec<NodeRefusal>> {
+    let pending = end.unconverged().into_iter().filter(|it| it.state == State::Pending);
+    let names: Vec<&str> = pending.map(|it| it.service.as_str()).collect();
+    if names.is_empty() {
+        return BTreeMap::new();
+    }
+
+    let Some(cluster) = read_cluster(engine) else { return BTreeMap::new() };
+    waiting::explain(&cluster, &names, node_refusals)
+}
+
+fn read_cluster(engine: &Engine) -> Option<Cluster> {
+    let target = engine.target().ok()?;
+    live::cluster(&engine::read(&target).ok()?.snapshot).ok()
+}
+
+/// Returns the notes on what has happened around the deploy.
+pub(super) fn remarks(
+    end: &WatchEnd,
+    scope: &Scope,
+    manager: &Manager,
+    evidence: &Evidence,
+) -> Vec<WatchNote> {
+    let mut notes = Vec::new();
+    if end.is_good() {
+        notes.extend(manager.moved_data(&evidence.state).into_iter().map(WatchNote::Moved));
+    }
+
+    for (name, details) in &evidence.details {
+        if let Some(life) = details.completed_after
+            && life > LONG_LIFE
+        {
+            notes.push(WatchNote::Ended(name.clone(), life));
+        }
+    }
+
+    for (name, details) in evidence.details.iter().filter(|(_, it)| it.may_be_forgotten) {
+        let restart = Action::Restart(Workload::of_spec(&details.spec))
+            .advise(format!("run `{}`", Command::restart_service(&evidence.swarm, name)));
+        notes.push(WatchNote::Forgotten { service: name.clone(), restart });
+    }
+
+    if !manager.lost_managers().is_empty() {
+        notes.push(WatchNote::LostManagers(manager.lost_managers().to_vec()));
+    }
+
+    notes.extend(owners(&scope.foreign).map(WatchNote::Foreign));
+    if !end.unconverged().is_empty() {
+        notes.extend(owners(&scope.unattributed).map(WatchNote::Unattributed));
+    }
+    notes
+}
