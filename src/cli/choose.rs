@@ -38,6 +38,7 @@ pub(super) fn one(
             shortened(&names, MAX_NAMED, "and")
         )));
     }
+
     deploys.pop().ok_or_else(|| none(args))
 }
 
@@ -47,7 +48,7 @@ fn distinct(deploys: Vec<StackDeploy>) -> Result<Vec<StackDeploy>, Error> {
     for deploy in &deploys {
         by_name.entry(deploy.stack_name()).or_default().push(deploy);
     }
-    match by_name.iter().find(|it| it.1.len() > 1) {
+    match by_name.iter().find(|(_, alternatives)| alternatives.len() > 1) {
         Some((name, alternatives)) => Err(ambiguous(name, alternatives)),
         None => Ok(deploys),
     }
@@ -62,6 +63,7 @@ pub(super) fn all(
 ) -> Result<Vec<StackDeploy>, Error> {
     let (words, args) = &with_inventory(words, args, projects);
     let args = &with_stack_name(words, args)?;
+
     let mut deploys = Vec::new();
     if !args.files.is_empty() {
         deploys.push(of_files(args, projects)?);
@@ -72,6 +74,7 @@ pub(super) fn all(
         for file in files {
             of_file(file, args, projects)?.into_iter().for_each(|it| push_new(&mut deploys, it));
         }
+
         let chosen: Vec<String> = deploys.iter().map(StackDeploy::stack_name).collect();
         for word in others {
             let found = of_name_or_directory(word, args, projects)?;
@@ -80,6 +83,7 @@ pub(super) fn all(
             }
         }
     }
+
     for deploy in &mut deploys {
         with_options(deploy, args);
     }
@@ -93,7 +97,7 @@ pub(super) fn with_inventory(
     projects: &Projects,
 ) -> (Vec<PathBuf>, Stack) {
     let (words, mut inventories) = Inventories::split(words, &*projects.texts);
-    let only = inventories.pop().filter(|_| inventories.is_empty());
+    let only = if inventories.len() == 1 { inventories.pop() } else { None };
     (words, Stack { nodes: args.nodes.clone().or(only), ..args.clone() })
 }
 
@@ -132,21 +136,32 @@ pub(super) fn is_file(word: &Path) -> bool {
 /// Returns the stacks called `name` below the current directory. If no stack or path has that name, returns the
 /// stacks whose labels contain it as a word.
 pub(super) fn named(name: &Path, projects: &mut Projects) -> Result<Vec<StackDeploy>, Error> {
+    // Only a label, which ends with its qualifier in parentheses, can contain a slash.
     let Some(word) = name.to_str().filter(|it| !it.contains(['/', '\\']) || it.ends_with(')'))
     else {
         return Ok(Vec::new());
     };
+
     let here = projects.here.clone();
     let project = &*projects.around(&here, Reach::Whole)?;
     let root = project.root.clone();
     let below = indexes_below(project, &here);
+
+    // The first test that some stack passes decides.
     let tests: [&dyn Fn(usize) -> bool; 3] = [
         &|at| name_of(&root, &project.stacks[at]).as_deref() == Some(word),
         &|at| project.label(at) == word,
         &|at| is_in_label(word, &project.label(at)) && !name.exists(),
     ];
-    let mut found = tests.iter().map(|test| below.iter().copied().filter(|at| test(*at)).collect());
-    let found: Vec<usize> = found.find(|it: &Vec<usize>| !it.is_empty()).unwrap_or_default();
+
+    let mut found = Vec::new();
+    for test in tests {
+        found = below.iter().copied().filter(|at| test(*at)).collect();
+        if !found.is_empty() {
+            break;
+        }
+    }
+
     found.into_iter().map(|it| projects.deploy_at(&root, it)).collect()
 }
 
@@ -178,7 +193,10 @@ pub(super) fn below_directory(
     let project = projects.around(directory, Reach::Whole)?;
     let root = project.root.clone();
     let mut indexes = indexes_below(project, directory);
-    if let Some(name) = name.filter(|_| !indexes.is_empty()) {
+
+    if !indexes.is_empty()
+        && let Some(name) = name
+    {
         let has_name = |at: &usize| name_of(&root, &project.stacks[*at]).as_deref() == Some(name);
         let is_known = indexes.iter().any(has_name);
         indexes
@@ -187,21 +205,22 @@ pub(super) fn below_directory(
             return Err(unknown(name, projects));
         }
     }
+
     indexes.into_iter().map(|it| projects.deploy_at(&root, it)).collect()
 }
 
 /// Returns the stacks that use a file, or only those with the name that the user gave.
 fn of_file(path: &Path, args: &Stack, projects: &mut Projects) -> Result<Vec<StackDeploy>, Error> {
     if deploy::is_stdin(path) {
-        return Ok(vec![of_files(
-            &Stack { files: vec![path.to_owned()], ..args.clone() },
-            projects,
-        )?]);
+        let args = Stack { files: vec![path.to_owned()], ..args.clone() };
+        return Ok(vec![of_files(&args, projects)?]);
     }
+
     let mut deploys = using_file(path, Reach::Near, projects)?;
     if args.name.is_some() && deploys.iter().any(|it| it.name == args.name) {
         deploys.retain(|it| it.name == args.name);
     }
+
     // If a stack is deployed both with and without further files, choose the deploy without them.
     let alone: Vec<_> =
         deploys.iter().filter(|it| it.files.len() == 1).map(StackDeploy::stack_name).collect();
@@ -218,6 +237,7 @@ pub(super) fn using_file(
     let absolute = disk::absolute(path)?;
     let project = projects.around(absolute.parent().unwrap_or(&absolute), reach)?;
     let root = project.root.clone();
+
     let indexes: Vec<_> =
         project.stacks_with(&absolute).filter_map(|it| project.index_of(it)).collect();
     let found = if indexes.is_empty() {
@@ -226,6 +246,7 @@ pub(super) fn using_file(
     } else {
         indexes.into_iter().map(|it| projects.deploy_at(&root, it)).collect()
     };
+
     let mut deploys = Vec::new();
     for deploy in found {
         let mut deploy = deploy?;
@@ -233,6 +254,7 @@ pub(super) fn using_file(
         if deploy.from == Some(Origin::Look) {
             deploy = StackDeploy { is_named: true, ..deploy.with_known_inputs() };
         }
+
         // Show the path as the user typed it.
         for file in &mut deploy.files {
             if file.as_os_str() != path && disk::absolute(file)? == absolute {
@@ -251,10 +273,12 @@ pub(super) fn of_files(args: &Stack, projects: &mut Projects) -> Result<StackDep
     let directory = deploy::directory_of(given.first().map(PathBuf::as_path))?;
     let project = projects.around(&directory, Reach::Near)?;
     let root = project.root.clone();
+
     let mut files = Vec::new();
     for file in &given {
         files.push(project.relative(&std::path::absolute(file)?));
     }
+
     let same: Vec<_> = project.stacks.iter().filter(|it| it.files == files).collect();
     let named = same.iter().find(|it| args.name.is_some() && it.name == args.name);
     let known = named.or(same.first()).and_then(|it| project.index_of(it));

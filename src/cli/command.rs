@@ -39,11 +39,16 @@ impl Arguments {
     pub(super) fn invocation(&self) -> Invocation {
         let Global { settings, docker, strict, .. } = &self.global;
         let mut global = Vec::new();
-        global.extend(
-            settings.iter().flat_map(|it| ["--settings".to_owned(), it.display().to_string()]),
-        );
-        global.extend(docker.iter().flat_map(|it| ["--docker".to_owned(), it.to_string()]));
-        global.extend(strict.then(|| "--strict".to_owned()));
+        if let Some(path) = settings {
+            global.extend(["--settings".to_owned(), path.display().to_string()]);
+        }
+        if let Some(version) = docker {
+            global.extend(["--docker".to_owned(), version.to_string()]);
+        }
+        if *strict {
+            global.push("--strict".to_owned());
+        }
+
         let (stack_options, stacks) = match &self.command {
             Command::Plan(args) => (args.stack.options(), &args.words[..]),
             Command::Ports(args) => (args.stack.options(), &args.words[..]),
@@ -53,6 +58,7 @@ impl Arguments {
             }
             _ => (Vec::new(), &[][..]),
         };
+
         let stacks = stacks.iter().map(|it| it.display().to_string()).collect();
         Invocation { global, stack_options, stacks }
     }

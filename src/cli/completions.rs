@@ -45,6 +45,7 @@ pub(super) fn run(
         }
         shell => script(shell, NAME, all),
     };
+
     write!(terminal.out(), "{text}")?;
     Ok(Outcome::Clean)
 }
@@ -70,10 +71,11 @@ fn rule_names() -> impl Iterator<Item = &'static str> {
 fn offered(all: &Command) -> Command {
     let commands = all.get_subcommands().filter(|it| !it.is_hide_set()).cloned();
     let names = |argument, names: Vec<&'static str>| {
-        move |it: Command| {
-            it.mut_arg(argument, |it| it.value_parser(PossibleValuesParser::new(names)))
+        move |command: Command| {
+            command.mut_arg(argument, |it| it.value_parser(PossibleValuesParser::new(names)))
         }
     };
+
     Command::new(NAME)
         .version(env!("CARGO_PKG_VERSION"))
         .args(all.get_arguments().cloned())
@@ -97,10 +99,12 @@ pub(super) fn manual(
 ) -> Result<Outcome, Error> {
     let mut command = in_full(help::complete(all).disable_help_subcommand(true));
     command.build();
+
     if let Some(folder) = &args.output {
         pages(&command, folder)?;
         return Ok(Outcome::Clean);
     }
+
     let out = &mut terminal.out();
     Man::new(command.clone()).render(out)?;
     exit_codes(out)?;
@@ -125,6 +129,7 @@ fn pages(command: &Command, folder: &Path) -> Result<(), Error> {
         crate::cli::write::public(&path, &text)
     };
     write().map_err(|source| Error::Create { path: path.clone(), source })?;
+
     let mut shown = command.get_subcommands().filter(|it| !it.is_hide_set());
     shown.try_for_each(|it| pages(it, folder))
 }
@@ -151,11 +156,13 @@ fn part(command: &Command, above: &str, out: &mut dyn io::Write) -> io::Result<(
     if command.is_hide_set() {
         return Ok(());
     }
+
     let name = format!("{above}{}", command.get_name().to_uppercase());
     writeln!(out, ".SH \"{name}\"")?;
     let man = Man::new(command.clone());
     man.render_synopsis_section(out)?;
     man.render_description_section(out)?;
     man.render_options_section(out)?;
+
     command.get_subcommands().try_for_each(|it| part(it, &format!("{name} "), out))
 }

@@ -33,6 +33,7 @@ pub(super) fn run(args: &Arguments, _: &Global, terminal: &mut Terminal) -> Resu
         writeln!(terminal.out(), "{:#?}", discovery::find(&Tree::new(root, files, &Disk)))?;
         return Ok(Outcome::Clean);
     }
+
     let mut inputs =
         StackDeploy { files: vec![args.file.clone()], ..StackDeploy::default() }.read()?;
     let out = terminal.out();

@@ -48,12 +48,10 @@ pub(super) fn run(
     if let [id] = args.text.as_slice()
         && (rules::find(id).is_some() || rules::is_gone(id))
     {
-        return listing::run(
-            &listing::Arguments { id: Some(id.clone()), format: args.format },
-            global,
-            terminal,
-        );
+        let args = listing::Arguments { id: Some(id.clone()), format: args.format };
+        return listing::run(&args, global, terminal);
     }
+
     let text = if args.text == ["-"] { standard_input()? } else { args.text.join(" ") };
     let found = matches(SwarmSelection::DEFAULT, &text);
     if found.is_empty() {
@@ -62,6 +60,7 @@ pub(super) fn run(
              --no-trunc`",
         ));
     }
+
     let width = terminal.width().clamp(40, 100);
     let out = terminal.out();
     match args.format {
@@ -89,6 +88,7 @@ fn print(found: &Match, width: usize, out: &mut dyn WriteColor) -> io::Result<()
     let Explanation { text, means, why, todo, rule } = &found.explanation;
     terminal::bold(out, &escaped(text))?;
     writeln!(out, "\n")?;
+
     paragraph("What", &escaped(means), width, out)?;
     if found.causes.is_empty() {
         paragraph("Why", &escaped(why), width, out)?;
@@ -99,6 +99,7 @@ fn print(found: &Match, width: usize, out: &mut dyn WriteColor) -> io::Result<()
         }
     }
     paragraph("Do", &escaped(todo), width, out)?;
+
     let Some(rule) = rule else { return Ok(()) };
     let finds = match found.condition {
         Some(condition) => format!("reports this only {condition}"),
@@ -125,6 +126,7 @@ fn json(found: &[Match], out: &mut dyn WriteColor) -> io::Result<()> {
         other_rules,
     });
     let rows: Vec<_> = rows.collect();
+
     let list = serde_json::json!({ "schema": "swarm-plan/explain/1", "errors": rows });
     serde_json::to_writer_pretty(&mut *out, &list)?;
     writeln!(out)

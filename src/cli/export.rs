@@ -42,22 +42,11 @@ pub(super) fn run(
     if snapshot.services.is_none() {
         return Err(engine::Error::forbids("/services", source).into());
     }
+
     let mut exporter = Exporter::new(&snapshot);
     let names: Vec<String> = exporter.stacks().into_iter().map(str::to_owned).collect();
-    let running: Vec<&str> = names.iter().map(String::as_str).collect();
-    let stacks = match (args.stack.as_deref(), &args.output) {
-        _ if running.is_empty() => return Err(Error::usage(format!("{source} shows no stack"))),
-        (Some(name), _) if running.contains(&name) => vec![name],
-        (Some(name), _) => {
-            let text = format!("{source} shows no stack `{name}`; it shows {}", few(&running));
-            return Err(Error::usage(text));
-        }
-        (None, Some(_)) => running,
-        (None, None) => {
-            let text = format!("name a stack ({}), or write all with `-o DIR`", few(&running));
-            return Err(Error::usage(text));
-        }
-    };
+    let stacks = choose_stacks(args, names.iter().map(String::as_str).collect(), source)?;
+
     let unfinished = exporter.use_running_versions(&stacks);
     if !unfinished.is_empty() && !global.quiet {
         let names: Vec<&str> = unfinished.iter().map(String::as_str).collect();
@@ -66,10 +55,12 @@ pub(super) fn run(
             few(&names)
         ));
     }
+
     let Some(directory) = &args.output else {
         terminal.out().write_all(exporter.export(stacks[0], args.show_secrets).as_bytes())?;
         return Ok(Outcome::Clean);
     };
+
     let paths = paths(directory, &stacks)?;
     std::fs::create_dir_all(directory)
         .map_err(|source| Error::Create { path: directory.clone(), source })?;
@@ -79,6 +70,7 @@ pub(super) fn run(
             terminal::tell(&format!("wrote {}", shown(&path)));
         }
     }
+
     let standalone: Vec<&str> = exporter.services(None).iter().map(|it| it.name.as_str()).collect();
     if args.stack.is_none() && !standalone.is_empty() && !global.quiet {
         terminal::tell(&format!(
@@ -87,6 +79,22 @@ pub(super) fn run(
         ));
     }
     Ok(Outcome::Clean)
+}
+
+/// Returns those of the `running` stacks that the arguments ask for. `source` names the swarm.
+fn choose_stacks<'a>(
+    args: &'a Arguments,
+    running: Vec<&'a str>,
+    source: &str,
+) -> Result<Vec<&'a str>, Error> {
+    let problem = match args.stack.as_deref() {
+        _ if running.is_empty() => format!("{source} shows no stack"),
+        Some(name) if running.contains(&name) => return Ok(vec![name]),
+        Some(name) => format!("{source} shows no stack `{name}`; it shows {}", few(&running)),
+        None if args.output.is_some() => return Ok(running),
+        None => format!("name a stack ({}), or write all with `-o DIR`", few(&running)),
+    };
+    Err(Error::usage(problem))
 }
 
 /// Returns the file of each stack. Fails if one exists and is not an earlier export.
@@ -101,6 +109,7 @@ fn paths(directory: &Path, stacks: &[&str]) -> Result<Vec<PathBuf>, Error> {
         while name.is_empty() || !taken.insert(name.to_lowercase()) {
             name.push('_');
         }
+
         let path = directory.join(format!("{name}.yml"));
         let is_export = Disk.read(&path).is_ok_and(|it| it.starts_with(HEADER.as_bytes()));
         if path.symlink_metadata().is_ok() && !is_export {

@@ -18,11 +18,14 @@ pub(super) fn compare(
     let words: Vec<_> = args.job.gate_diff.split_whitespace().collect();
     let parsed = command::Arguments::try_parse_from([&["swarm-plan", "diff"], &words[..]].concat());
     let parsed = parsed.map_err(|it| Error::usage(it.to_string()))?;
+
     let (mut diff, global) = match parsed.command {
         Command::Diff(own) if !words.is_empty() => (own, &parsed.global),
         _ => (diff::Arguments::from(args.clone()), global),
     };
-    (diff.git, diff.changed) = (Some(args.job.gate_base.clone()), true);
+
+    diff.git = Some(args.job.gate_base.clone());
+    diff.changed = true;
     diff.new = !args.lists_old_findings();
     diff.deploy.images = diff.deploy.images.or(args.deploy.images);
     diff::for_gate(diff, global, report)

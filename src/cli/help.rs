@@ -189,6 +189,7 @@ fn template(program: &Command) -> String {
     let literal = program.get_styles().get_literal();
     let commands = || program.get_subcommands().filter(|it| !it.is_hide_set());
     let width = commands().map(|it| it.get_name().len()).max().unwrap_or_default();
+
     let mut text = "{about-with-newline}\n{usage-heading} {usage}\n".to_owned();
     for command in commands() {
         let name = command.get_name();
@@ -198,6 +199,7 @@ fn template(program: &Command) -> String {
         }
         let _ = writeln!(text, "  {literal}{name:width$}{literal:#}  {about}");
     }
+
     format!("{text}\n{header}Global options:{header:#}\n{{options}}{{after-help}}")
 }
 
@@ -207,6 +209,7 @@ fn complete_command(command: Command, path: &str) -> Command {
         let path = if path == "swarm-plan" { name.to_owned() } else { format!("{path} {name}") };
         complete_command(subcommand, &path)
     });
+
     let Some((_, examples)) = EXAMPLES.iter().find(|(name, _)| *name == path) else {
         return command;
     };
@@ -215,6 +218,7 @@ fn complete_command(command: Command, path: &str) -> Command {
     for (description, arguments) in *examples {
         let _ = write!(text, "\n  # {description}\n  swarm-plan {arguments}");
     }
+
     if let Some((_, common)) = SHORT_HELP.iter().find(|(name, _)| *name == path) {
         let more = format!("All options, and examples: swarm-plan {path} --help");
         return command.mut_args(|it| shortened(it, common)).after_help(more).after_long_help(text);
@@ -224,7 +228,7 @@ fn complete_command(command: Command, path: &str) -> Command {
 
 /// Leaves a rare option, and the long description of a common one, to `--help`.
 fn shortened(option: Arg, common: &[Common]) -> Arg {
-    match common.iter().find(|it| option.get_id() == it.0) {
+    match common.iter().find(|(id, _)| option.get_id() == *id) {
         None => option.hide_short_help(true),
         Some((_, None)) => option,
         Some((_, Some(short))) => {

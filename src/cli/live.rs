@@ -30,6 +30,7 @@ pub(super) fn asked_for(
             LiveSwarm::as_inventory(cluster(&snapshot)?, &snapshot.source, engine.selection());
         return Ok(Some(Arc::new(swarm)));
     }
+
     if engine.host.is_some() || engine.context.is_some() {
         return Err(Error::usage("`--host` and `--context` need `--live`"));
     }
@@ -40,7 +41,11 @@ pub(super) fn asked_for(
 pub(super) fn snapshot(args: &Engine, global: &Global) -> Result<Snapshot, Error> {
     let target = args.target()?;
     let found = engine::read(&target)?;
-    for it in found.unknown.iter().filter(|_| !global.quiet) {
+    if global.quiet {
+        return Ok(found.snapshot);
+    }
+
+    for it in &found.unknown {
         let list = it.list;
         let status = it.status;
         terminal::complain(&format!(
@@ -55,8 +60,10 @@ pub(super) fn cluster(snapshot: &Snapshot) -> Result<Cluster, Error> {
     if snapshot.nodes.is_none() {
         return Err(engine::Error::forbids("/nodes", &snapshot.source).into());
     }
+
     let text = serde_json::to_string(snapshot).map_err(std::io::Error::from)?;
     let (cluster, problems) = inventory::read(SourceId::default(), &text);
+
     // Duplicate nodes are not an error: Swarm keeps the old entry of a node that joined again.
     let is_broken = |it: &&Problem| matches!(it.kind, Kind::Syntax | Kind::BadSpec);
     match problems.iter().find(is_broken) {

@@ -16,5 +16,5 @@ pub(super) fn run(global: &Global) -> Result<Outcome, Error> {
         folder: std::env::current_dir().unwrap_or_default(),
     };
     let ending = lsp::serve(BufReader::new(io::stdin()), io::stdout(), options);
-    Ok(if ending == Ending::Orderly { Outcome::Clean } else { Outcome::Findings })
+    Ok(Outcome::clean_if(ending == Ending::Orderly))
 }

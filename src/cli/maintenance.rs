@@ -28,6 +28,7 @@ pub(super) fn report<'a>(
     if extras.assumed_nodes.is_some() {
         return Err(Error::usage("`--maintenance` needs your nodes: add `--live` or `-n FILE`"));
     }
+
     let (leader, has_autolock) = if live.live {
         let target = live.engine.target()?;
         let mut session = Session::open(&target)?;
@@ -36,6 +37,7 @@ pub(super) fn report<'a>(
         (None, false)
     };
     let leader = leader.and_then(|id| plan.cluster.node(&id)).map(|it| it as u32);
+
     let maintenance = plan.maintenance(facts, leader).ok_or_else(|| {
         Error::usage(
             "the swarm is too large for `--maintenance`; use `--drain NODE` for single nodes",

@@ -6,6 +6,7 @@ use swarm_plan_core::cluster::{Cluster, export};
 use swarm_plan_core::hidden::{self, Hidden};
 use swarm_plan_core::source::{SourceId, Sources};
 
+use crate::analysis::settings::Levels;
 use crate::cli::args::{FindingsFormat, Global, Level, Preset};
 use crate::cli::error::Error;
 use crate::cli::error::shown;
@@ -15,7 +16,7 @@ use crate::cli::project::Projects;
 use crate::cli::swarm_args::{Compared, Engine, Written};
 use crate::cli::terminal::{self, Terminal};
 use crate::cli::write;
-use crate::deploy::{self, StackDeploy};
+use crate::deploy::{self, LiveSwarm, StackDeploy};
 use crate::deployers::command::Command;
 use crate::output::{self, About, CheckFormat, CheckView, Checked};
 use crate::repository::discovery::SkippedInventory;
@@ -92,10 +93,12 @@ fn export(args: &NodesExport, global: &Global, terminal: &mut Terminal) -> Resul
             shown(path)
         )));
     }
+
     let snapshot = live::snapshot(&args.engine, global)?;
     // Node labels can contain secrets too.
     let snapshot = if args.written.show_secrets { snapshot } else { snapshot.without_secrets() };
     let text = export::inventory(&live::cluster(&snapshot)?, &snapshot.source);
+
     match output {
         Some(path) => write::private(path, &text)?,
         None => terminal.out().write_all(text.as_bytes())?,
@@ -112,12 +115,14 @@ fn inventories(
     if let Some(file) = &args.file {
         return Ok(vec![file.clone()]);
     }
+
     let all: Vec<_> = projects.inventories(folder)?.into_iter().collect();
     if all.len() > 1 && args.live.live {
         let names: Vec<_> = all.iter().map(|it| shown(it)).collect();
         let names = output::shortened(&names, MAX_NAMED, "or");
         return Err(Error::usage(format!("pass the inventory of the running swarm: {names}")));
     }
+
     match projects.search_nodes(folder)? {
         _ if !all.is_empty() => Ok(all),
         Some(Err(SkippedInventory::Assumed(path))) => {
@@ -151,9 +156,11 @@ fn check(args: &NodesCheck, global: &Global, terminal: &mut Terminal) -> Result<
     let settings = projects.settings(&folder)?;
     let files = inventories(args, &folder, &mut projects)?;
     let swarm = live::asked_for(args.live.live, &args.live.engine, global)?;
+
     let fail_on = args.fail_on.map(Severity::from);
     let fail_on =
         fail_on.or(settings.as_ref().and_then(|it| it.settings.fail_on)).unwrap_or(Severity::Error);
+
     let mut all = Vec::new();
     for file in files {
         let absolute = std::path::absolute(&file)?;
@@ -161,47 +168,77 @@ fn check(args: &NodesCheck, global: &Global, terminal: &mut Terminal) -> Result<
         if let Some(preset) = args.preset {
             levels.preset = preset.into();
         }
-        let mut ready =
-            StackDeploy { nodes: Some(file), levels, ..StackDeploy::default() }.read()?;
-        let mut sources = std::mem::take(&mut ready.sources);
-        let source = SourceId::default();
-        if let (Some(swarm), Some(cluster)) = (&swarm, &ready.cluster) {
-            let live = swarm.cluster(&mut Sources::default());
-            ready.inventory.extend(drift(cluster, source, &live));
-            ready.deploy.method.swarm = Some(Arc::clone(&swarm.selection));
+
+        let mut inventory = CheckedInventory::read(file, levels, swarm.as_deref())?;
+        if global.quiet {
+            inventory.found.retain(|it| it.severity >= fail_on);
         }
-        let mut found = ready.analyze(&mut sources).diagnostics;
+        all.push(inventory);
+    }
+
+    let fails = all.iter().flat_map(|it| &it.found).any(|it| it.severity >= fail_on);
+    let format = CheckFormat::from(args.format);
+    if !global.quiet || fails || format.is_document() {
+        write_all(&all, format, &folder, global, terminal)?;
+    }
+    Ok(Outcome::clean_if(!fails))
+}
+
+impl CheckedInventory {
+    /// Reads and checks an inventory, and compares it with the running `swarm` if there is one.
+    fn read(file: PathBuf, levels: Levels, swarm: Option<&LiveSwarm>) -> Result<Self, Error> {
+        let mut inputs =
+            StackDeploy { nodes: Some(file), levels, ..StackDeploy::default() }.read()?;
+        let mut sources = std::mem::take(&mut inputs.sources);
+        let source = SourceId::default();
+
+        if let Some(swarm) = swarm
+            && let Some(cluster) = &inputs.cluster
+        {
+            let live = swarm.cluster(&mut Sources::default());
+            inputs.inventory.extend(drift(cluster, source, &live));
+            inputs.deploy.method.swarm = Some(Arc::clone(&swarm.selection));
+        }
+
+        let mut found = inputs.analyze(&mut sources).diagnostics;
         // No stack is loaded, so findings about stacks are meaningless.
         found.retain(|it| it.span.source == source && is_about_nodes(it.rule));
-        if global.quiet {
-            found.retain(|it| it.severity >= fail_on);
-        }
+
         let hidden = if stream::shows_secrets() {
             Hidden::default()
         } else {
             hidden::in_inventory(source, &sources)
         };
-        all.push(CheckedInventory { sources, cluster: ready.cluster, found, hidden });
+        Ok(Self { sources, cluster: inputs.cluster, found, hidden })
     }
-    let fails = all.iter().flat_map(|it| &it.found).any(|it| it.severity >= fail_on);
-    let format = CheckFormat::from(args.format);
-    if format == CheckFormat::Human {
-        for (at, it) in all.iter().filter(|it| !global.quiet || !it.found.is_empty()).enumerate() {
-            if at > 0 {
-                writeln!(terminal.text())?;
-            }
-            write_text(it, &folder, global, terminal)?;
+
+    fn view(&self) -> Checked<'_> {
+        Checked { hidden: &self.hidden, ..Checked::new(&self.sources, &self.found) }
+    }
+}
+
+/// Writes a text for each inventory, or one report of all for a program.
+fn write_all(
+    all: &[CheckedInventory],
+    format: CheckFormat,
+    folder: &Path,
+    global: &Global,
+    terminal: &mut Terminal,
+) -> Result<(), Error> {
+    if format != CheckFormat::Human {
+        let stacks: Vec<_> = all.iter().map(CheckedInventory::view).collect();
+        let report = CheckView { folder, width: terminal.width(), ..CheckView::of(&stacks) };
+        return Ok(format.write(report, terminal.out())?);
+    }
+
+    let shown = all.iter().filter(|it| !global.quiet || !it.found.is_empty());
+    for (at, inventory) in shown.enumerate() {
+        if at > 0 {
+            writeln!(terminal.text())?;
         }
-    } else if !global.quiet || fails || format.is_document() {
-        let stacks: Vec<_> = all
-            .iter()
-            .map(|it| Checked { hidden: &it.hidden, ..Checked::new(&it.sources, &it.found) })
-            .collect();
-        let report =
-            CheckView { folder: &folder, width: terminal.width(), ..CheckView::of(&stacks) };
-        format.write(report, terminal.out())?;
+        write_text(inventory, folder, global, terminal)?;
     }
-    Ok(if fails { Outcome::Findings } else { Outcome::Clean })
+    Ok(())
 }
 
 /// Writes the findings of an inventory, or the table of its nodes if it has none.
@@ -212,14 +249,18 @@ fn write_text(
     terminal: &mut Terminal,
 ) -> Result<(), Error> {
     let name = sources.get(SourceId::default()).name.clone();
-    if let Some(cluster) = cluster.as_ref().filter(|_| found.is_empty()) {
+    if found.is_empty()
+        && let Some(cluster) = cluster
+    {
         return Ok(output::write_nodes(&name, cluster, terminal.room(), terminal.text())?);
     }
+
     let about = &[&About { files: vec![name], ..About::default() }];
     let stacks = [Checked { hidden, ..Checked::new(sources, found) }];
     let report = CheckView { about, folder, width: terminal.width(), ..CheckView::of(&stacks) };
     let out = terminal.text();
     CheckFormat::Human.write(report, out)?;
+
     // Without the table, this line shows whether the whole file was read.
     let nodes = cluster.iter().flat_map(|it| &it.nodes);
     let names: Vec<_> = nodes.map(|it| output::escaped(&it.name.value).into_owned()).collect();

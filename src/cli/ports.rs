@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
+use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::ports;
 use swarm_plan_core::swarm::spec::Specs;
 use termcolor::WriteColor;
@@ -117,8 +118,10 @@ pub(super) fn run(
     if deploys.is_empty() && args.stack.name.is_some() {
         return Err(choose::none(&args.stack));
     }
+
     let swarms = swarm::group(deploys, &args.stack, &args.live, &mut projects);
     let running = exposed_on_swarm(&swarms, args, global, &mut projects)?;
+
     let succeeds = if let Some(firewall) = args.rules {
         write_rules(firewall, swarms, running, args, global, &mut projects, terminal)?
     } else {
@@ -129,13 +132,7 @@ pub(super) fn run(
         };
         let view = PortsView {
             // Rules are for one swarm.
-            next: (inventories(&swarms).len() <= 1).then(|| {
-                let stacks = args.words.iter().map(|it| it.to_string_lossy());
-                let ports =
-                    Command::swarm_plan(&args.live.selection().unwrap_or_default(), "ports")
-                        .with_same_inputs();
-                ports.text("--as nftables").arguments(stacks).into()
-            }),
+            next: (inventories(&swarms).len() <= 1).then(|| command_for_rules(args)),
             notes: global.verbose || !args.show.is_empty(),
             width: terminal.room(),
             ..PortsView::default()
@@ -144,7 +141,15 @@ pub(super) fn run(
             list(deploys, &running, args, global, &mut projects, &view, out)
         })?
     };
-    Ok(if succeeds { Outcome::Clean } else { Outcome::Findings })
+    Ok(Outcome::clean_if(succeeds))
+}
+
+/// Returns the command that writes firewall rules for the same stacks.
+fn command_for_rules(args: &Arguments) -> String {
+    let stacks = args.words.iter().map(|it| it.to_string_lossy());
+    let ports =
+        Command::swarm_plan(&args.live.selection().unwrap_or_default(), "ports").with_same_inputs();
+    ports.text("--as nftables").arguments(stacks).into()
 }
 
 /// The stacks of one swarm on their nodes.
@@ -156,6 +161,50 @@ struct Published {
     /// Whether two services certainly publish the same port.
     has_conflict: bool,
     exposed: Vec<ExposedPort>,
+}
+
+impl Published {
+    /// Returns why the list of ports is wrong or incomplete.
+    fn problem(&self) -> Option<&'static str> {
+        if self.has_conflict {
+            Some("two services publish the same port")
+        } else if self.refused.is_empty() {
+            None
+        } else {
+            Some("the list lacks the stacks that Docker refuses")
+        }
+    }
+
+    /// Returns the name of the stack, if there is exactly one.
+    fn only_stack(&self) -> Option<&str> {
+        if let [only] = self.planned.names()[..] { Some(only) } else { None }
+    }
+
+    /// Returns the labels of the stacks, unless they are just their names.
+    fn labels(&self) -> Vec<&str> {
+        let labels = self.planned.labels();
+        if labels == self.planned.names() { Vec::new() } else { labels }
+    }
+
+    /// Returns what the list does not cover. Some ports depend on the `unknown` values.
+    fn gaps(&self, unknown: BTreeSet<String>) -> NotChecked {
+        let mut gaps = self.planned.not_checked();
+        gaps.keep(Kind::PartialStack);
+        gaps.add(Kind::Ports, unknown);
+        gaps.add(Kind::RefusedStacks, &self.refused);
+        gaps
+    }
+
+    /// Completes the `common` view of all swarms for this one.
+    fn view(&self, common: &PortsView, cluster: &Cluster) -> PortsView {
+        let inventory = match &self.source {
+            NodeSource::File { path, .. } => error::shown(path),
+            _ => "the swarm".to_owned(),
+        };
+        // Rules need the address of each node.
+        let next = if Peers::of(cluster).is_ok() { common.next.clone() } else { None };
+        PortsView { inventory, next, ..*common }
+    }
 }
 
 /// Returns the inventories of the chosen stacks.
@@ -174,6 +223,7 @@ fn exposed_on_swarm(
     if !args.live.live {
         return Ok(exposed);
     }
+
     let names: BTreeSet<String> =
         chosen.iter().flat_map(Deploys::chosen).map(StackDeploy::stack_name).collect();
     let quiet = Global { quiet: true, ..global.clone() };
@@ -182,6 +232,7 @@ fn exposed_on_swarm(
     if others.is_empty() {
         return Ok(exposed);
     }
+
     for mut deploys in swarm::group(others, &args.stack, &args.live, projects) {
         let (cluster, _) = swarm::nodes(&mut deploys, &args.stack, &args.live, projects, &quiet)?;
         deploys.judge(cluster, false, |it| exposed.extend(exposed_ports(&it)))?;
@@ -189,6 +240,7 @@ fn exposed_on_swarm(
     Ok(exposed)
 }
 
+/// Judges the chosen stacks of a swarm on its nodes, and reports their conflicts.
 fn published(
     mut deploys: Deploys,
     args: &Arguments,
@@ -199,11 +251,13 @@ fn published(
     if deploys.all.is_empty() && cluster.services.is_none() && !global.quiet {
         terminal::complain("no stack found, so no published port is included; add `-c FILE`");
     }
-    deploys.all.retain(|it| it.1);
+
+    deploys.all.retain(|(_, is_chosen)| *is_chosen);
     let mut exposed = Vec::new();
     let (planned, refused) = swarm::judge(deploys, cluster, &source, &args.stack, |it| {
         exposed.extend(exposed_ports(it));
     })?;
+
     let concerns = planned.concerns().into_iter();
     let conflicts: Vec<_> = concerns
         .filter(|it| it.breaks && it.rule == rules::id::PORT_HELD_BY_ANOTHER_SERVICE)
@@ -211,6 +265,7 @@ fn published(
     for it in &conflicts {
         terminal::complain(&output::escaped(&format!("{}:{}: {}", it.path, it.line, it.message)));
     }
+
     let has_conflict = !conflicts.is_empty();
     Ok(Published { planned, source, refused, has_conflict, exposed })
 }
@@ -225,72 +280,97 @@ fn list(
     view: &PortsView,
     out: &mut dyn WriteColor,
 ) -> Result<bool, Error> {
-    let Published { planned, source, refused, has_conflict, exposed } =
-        published(deploys, args, global, projects)?;
+    let swarm = published(deploys, args, global, projects)?;
+    let Published { planned, source, refused, exposed, .. } = &swarm;
     if planned.accepted.is_empty() && !refused.is_empty() {
         return Ok(false);
     }
+
     let mut specs = Specs::default();
     let unknown = planned.add_published(&mut specs);
-    let names = planned.names();
     let simulation = planned.swarm.whole();
-    let stack = names.first().copied().filter(|_| names.len() == 1);
+    let stack = swarm.only_stack();
     let services: Vec<_> = specs.services.values().collect();
     let mut matrix =
         ports::matrix_of(stack, &specs, simulation.cluster(), &services, &[simulation.schedule()]);
+
     let objections = Objections([&exposed[..], running].concat());
     objections.join_ranges(&mut matrix);
+
+    let succeeds = matrix.is_open() && swarm.problem().is_none();
     let format = output::PortsFormat::from(args.format);
-    if !(global.quiet && matrix.is_open() && format == output::PortsFormat::Human) {
-        let view = PortsView {
-            inventory: if let NodeSource::File { path, .. } = &source {
-                error::shown(path)
-            } else {
-                "the swarm".to_owned()
-            },
-            // Rules need the address of each node.
-            next: view.next.clone().filter(|_| Peers::of(matrix.cluster).is_ok()),
-            ..*view
-        };
-        let mut gaps = planned.not_checked();
-        gaps.keep(Kind::PartialStack);
-        gaps.add(Kind::Ports, unknown);
-        gaps.add(Kind::RefusedStacks, &refused);
-        gaps.extend(&skipped_files(args, projects)?);
-        let problem = if has_conflict {
-            Some("two services publish the same port")
-        } else {
-            (!refused.is_empty()).then_some("the list lacks the stacks that Docker refuses")
-        };
-        let labels = Some(planned.labels()).filter(|it| *it != names).unwrap_or_default();
-        let on_host = services
-            .iter()
-            .filter(|it| it.task_template.networks.iter().any(|it| it.target == "host"));
-        let on_host_network = on_host.map(|it| it.name.as_str()).collect();
-        let extras = PortsExtras {
-            gaps,
-            assumed: source.assumed(),
-            problem,
-            objections,
-            labels,
-            on_host_network,
-        };
-        format.write_with(&matrix, &view, &extras, out)?;
+    if global.quiet && matrix.is_open() && format == output::PortsFormat::Human {
+        return Ok(succeeds);
     }
-    Ok(matrix.is_open() && refused.is_empty() && !has_conflict)
+
+    let mut gaps = swarm.gaps(unknown);
+    gaps.extend(&skipped_files(args, projects)?);
+    let extras = PortsExtras {
+        gaps,
+        assumed: source.assumed(),
+        problem: swarm.problem(),
+        objections,
+        labels: swarm.labels(),
+        on_host_network: on_host_network(&specs).collect(),
+    };
+    format.write_with(&matrix, &swarm.view(view, matrix.cluster), &extras, out)?;
+    Ok(succeeds)
+}
+
+/// Returns the names of the services that use the network of their node.
+fn on_host_network(specs: &Specs) -> impl Iterator<Item = &str> {
+    let services = specs.services.values();
+    let on_host =
+        services.filter(|spec| spec.task_template.networks.iter().any(|it| it.target == "host"));
+    on_host.map(|it| it.name.as_str())
 }
 
 /// Writes the rules of a firewall for all stacks that may run on the nodes, alternatives included.
 /// `exposed` has the ports of other running stacks that `check` objects to.
 fn write_rules(
     firewall: Firewall,
-    mut swarms: Vec<Deploys>,
+    swarms: Vec<Deploys>,
     mut exposed: Vec<ExposedPort>,
     args: &Arguments,
     global: &Global,
     projects: &mut Projects,
     terminal: &mut Terminal,
 ) -> Result<bool, Error> {
+    let all = published_on_nodes(swarms, args, global, projects)?;
+    if all.iter().any(|it| it.problem().is_some()) {
+        // A firewall without the ports of one stack would cut that stack off.
+        return Ok(false);
+    }
+
+    let known: Vec<_> = all.iter().filter(|it| it.source.assumed().is_none()).collect();
+    let Some(first) = known.first() else {
+        return Err(Error::usage(
+            "firewall rules need your real nodes: write them with `swarm-plan nodes export -o nodes.yml`, or add `--live`",
+        ));
+    };
+
+    let specs = joint_specs(&all)?;
+    let stack = if all.len() == 1 { first.only_stack() } else { None };
+    let cluster = first.planned.swarm.whole().cluster();
+    let schedules: Vec<_> = known.iter().map(|it| it.planned.swarm.whole().schedule()).collect();
+    let services: Vec<_> = specs.services.values().collect();
+    let mut matrix = ports::matrix_of(stack, &specs, cluster, &services, &schedules);
+
+    exposed.extend(all.iter().flat_map(|it| it.exposed.iter().cloned()));
+    let objections = Objections(exposed);
+    objections.join_ranges(&mut matrix);
+
+    print_rules(firewall.into(), &matrix, &objections, args, terminal)?;
+    Ok(true)
+}
+
+/// Judges all stacks that share the nodes, also those that are not chosen. Fails if there are several inventories.
+fn published_on_nodes(
+    mut swarms: Vec<Deploys>,
+    args: &Arguments,
+    global: &Global,
+    projects: &mut Projects,
+) -> Result<Vec<Published>, Error> {
     let inventories = inventories(&swarms);
     if inventories.len() > 1 {
         let names: Vec<_> = inventories.iter().map(|it| error::shown(it)).collect();
@@ -299,24 +379,22 @@ fn write_rules(
             output::few(&names)
         )));
     }
+
     if swarms.iter().flat_map(Deploys::chosen).any(|it| it.is_stray) && !args.live.live {
         terminal::complain(
             "the rules cover only these files; without `-c`, they cover all stacks of the swarm",
         );
     }
+
     // The rules apply to the nodes, so they would cut off any stack that they do not cover.
-    swarms.iter_mut().flat_map(|it| &mut it.all).for_each(|it| it.1 = true);
-    let all = swarms.into_iter().map(|it| published(it, args, global, projects));
-    let all: Vec<Published> = all.collect::<Result<_, _>>()?;
-    if all.iter().any(|it| it.has_conflict || !it.refused.is_empty()) {
-        // A firewall without the ports of one stack would cut that stack off.
-        return Ok(false);
+    for (_, is_chosen) in swarms.iter_mut().flat_map(|it| &mut it.all) {
+        *is_chosen = true;
     }
-    let Some(first) = all.iter().find(|it| it.source.assumed().is_none()) else {
-        return Err(Error::usage(
-            "firewall rules need your real nodes: write them with `swarm-plan nodes export -o nodes.yml`, or add `--live`",
-        ));
-    };
+    swarms.into_iter().map(|it| published(it, args, global, projects)).collect()
+}
+
+/// Returns the specs of all stacks. Fails if their ports depend on unknown values.
+fn joint_specs(all: &[Published]) -> Result<Specs, Error> {
     let mut specs = Specs::default();
     let unknown: Vec<_> = all.iter().flat_map(|it| it.planned.add_published(&mut specs)).collect();
     if !unknown.is_empty() {
@@ -325,24 +403,24 @@ fn write_rules(
             output::few(&unknown)
         )));
     }
-    let names = first.planned.names();
-    let simulation = first.planned.swarm.whole();
-    let stack = names.first().copied().filter(|_| names.len() == 1 && all.len() == 1);
-    let cluster = simulation.cluster();
-    let known = all.iter().filter(|it| it.source.assumed().is_none());
-    let schedules: Vec<_> = known.map(|it| it.planned.swarm.whole().schedule()).collect();
-    let services: Vec<_> = specs.services.values().collect();
-    let mut matrix = ports::matrix_of(stack, &specs, cluster, &services, &schedules);
-    exposed.extend(all.iter().flat_map(|it| it.exposed.iter().cloned()));
-    let objections = Objections(exposed);
-    objections.join_ranges(&mut matrix);
-    let firewall = output::Firewall::from(firewall);
+    Ok(specs)
+}
+
+/// Prints the rules and their remarks. Fails if an address of a client or a node is invalid or missing.
+fn print_rules(
+    firewall: output::Firewall,
+    matrix: &ports::Matrix,
+    objections: &Objections,
+    args: &Arguments,
+    terminal: &mut Terminal,
+) -> Result<(), Error> {
     let clients = Clients::read(&args.clients).map_err(|address| {
         Error::usage(format!(
             "`{address}` is not valid for --clients; use an address, or a subnet such as 10.0.0.0/8"
         ))
     })?;
-    let peers = match Peers::of(cluster) {
+
+    let peers = match Peers::of(matrix.cluster) {
         Ok(it) => it,
         Err(_) if !firewall.needs_addresses() => Peers::default(),
         Err(without) => {
@@ -352,9 +430,12 @@ fn write_rules(
             )));
         }
     };
-    firewall.write_with(&matrix, &objections, &peers, &clients, terminal.out())?;
-    firewall.remarks(&matrix, &objections).iter().for_each(|it| terminal::complain(it));
-    Ok(true)
+
+    firewall.write_with(matrix, objections, &peers, &clients, terminal.out())?;
+    for remark in firewall.remarks(matrix, objections) {
+        terminal::complain(&remark);
+    }
+    Ok(())
 }
 
 /// Returns the files that the search for stacks skipped, unless the arguments name the stacks.
@@ -362,6 +443,7 @@ fn skipped_files(args: &Arguments, projects: &mut Projects) -> Result<NotChecked
     if !args.words.is_empty() || !args.stack.files.is_empty() || args.stack.name.is_some() {
         return Ok(NotChecked::default());
     }
+
     let here = projects.here.clone();
     Ok([check::skipped_files(&projects.left_out(&here)?), projects.given_up(&here)?]
         .iter()

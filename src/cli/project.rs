@@ -73,6 +73,7 @@ impl<'a> Projects<'a> {
         let here = deploy::directory_of(None)?;
         let named_settings = global.settings.as_ref().map(std::path::absolute).transpose()?;
         let settings = SettingsCache::new(named_settings.clone());
+
         Ok(Self {
             global,
             here,
@@ -99,6 +100,7 @@ impl<'a> Projects<'a> {
             }
             disk
         });
+
         for disk in parts {
             self.disk.append(disk);
         }
@@ -118,25 +120,36 @@ impl<'a> Projects<'a> {
             // Limit the first search to its directory. A second directory suggests that more
             // follow.
             let is_one = reach == Reach::Near && known.is_none();
-            let asked = folder.strip_prefix(&root).ok().filter(|_| is_one);
-            let asked = asked.map(|it| it.display().to_string().replace('\\', "/"));
-            let is_shallow = reach != Reach::Whole && !is_repository(&root, &self.disk);
-            let (files, unreadable) =
-                if is_shallow { self.disk.beside(&root) } else { self.texts.checkout.files(&root) };
-            let here = || format!("{}/", self.here.display());
-            let shown = |it: String| it.strip_prefix(&here()).map(str::to_owned).unwrap_or(it);
-            let unreadable: Vec<_> = unreadable.into_iter().map(shown).collect();
-            self.unreadable.retain(|it| !unreadable.contains(it));
-            self.unreadable.extend(unreadable);
-            let asked = asked.into_iter().collect();
-            let tree = Tree { root: root.clone(), files, texts: &*self.texts, asked };
-            let settings = self.settings.for_folder(&root, &self.disk);
-            let project = settings.and_then(|it| Project::open_with(&tree, it));
-            let project = project.map_err(unreadable_settings)?;
+            let asked = if is_one { folder.strip_prefix(&root).ok() } else { None };
+            let project = self.search(&root, asked, reach)?;
             self.by_root.insert(root.clone().into(), Box::new(project));
         }
+
         // The entry exists; `or_default` only avoids an `unwrap`.
         Ok(self.by_root.entry(root.into()).or_default())
+    }
+
+    /// Searches the tree at `root` for stacks: all of them, or those of the directory `asked`, relative to it.
+    fn search(
+        &mut self,
+        root: &Path,
+        asked: Option<&Path>,
+        reach: Reach,
+    ) -> Result<Project, Error> {
+        let is_shallow = reach != Reach::Whole && !is_repository(root, &self.disk);
+        let (files, unreadable) =
+            if is_shallow { self.disk.beside(root) } else { self.texts.checkout.files(root) };
+
+        let here = || format!("{}/", self.here.display());
+        let shown = |it: String| it.strip_prefix(&here()).map(str::to_owned).unwrap_or(it);
+        let unreadable: Vec<_> = unreadable.into_iter().map(shown).collect();
+        self.unreadable.retain(|it| !unreadable.contains(it));
+        self.unreadable.extend(unreadable);
+
+        let asked = asked.iter().map(|it| it.display().to_string().replace('\\', "/")).collect();
+        let tree = Tree { root: root.to_owned(), files, texts: &*self.texts, asked };
+        let settings = self.settings.for_folder(root, &self.disk);
+        settings.and_then(|it| Project::open_with(&tree, it)).map_err(unreadable_settings)
     }
 
     /// Returns the files under `folder` that the search for stacks skipped, with paths relative to the
@@ -164,6 +177,7 @@ impl<'a> Projects<'a> {
             path: deploy::relative(project.path(&it.path)).display().to_string(),
             ..*it
         };
+
         let mut gaps = NotChecked::default();
         gaps.add(Kind::UnreadParts, below.map(shown));
         Ok(gaps)
@@ -211,12 +225,13 @@ impl<'a> Projects<'a> {
         let first = stack.files.first().map(|it| root.join(it));
         let directory = deploy::directory_of(first.as_deref())?;
         let configuration = self.configuration(&directory)?;
-        if let (Some(Configuration { file, .. }), Origin::Settings { path, .. }) =
-            (configuration.as_deref(), &stack.from)
+        if let Some(Configuration { file, .. }) = configuration.as_deref()
+            && let Origin::Settings { path, .. } = &stack.from
             && file.path == root.join(path)
         {
             self.check_listed_files(file, root, stack)?;
         }
+
         let project = self.by_root.entry(root.into()).or_default();
         let stack = index.map_or(stack, |it| &project.stacks[it]);
         let deploy = StackDeploy::found(project, stack, configuration.as_deref());
@@ -235,6 +250,8 @@ impl<'a> Projects<'a> {
         for deploy in chosen.iter().filter(|it| it.from.is_some() && it.root.is_absolute()) {
             roots.entry(&deploy.root).or_default().extend(&deploy.id);
         }
+
+        // An unreadable path that only this search meets must not fail the command.
         let mut others = Vec::new();
         let unreadable = self.unreadable.clone();
         for (root, known) in roots {
@@ -242,12 +259,14 @@ impl<'a> Projects<'a> {
             if !is_whole && !is_repository(root, &self.disk) {
                 continue;
             }
+
             let Ok(project) = self.around(root, Reach::Whole) else { continue };
             let indexes = (0..project.stacks.len()).filter(|it| !known.contains(project.id(*it)));
             let indexes = indexes.collect();
             others.extend(self.readable_deploys(root, indexes));
         }
         self.unreadable = unreadable;
+
         for other in &mut others {
             other.nodes = nodes.cloned().or(other.nodes.take());
         }
@@ -323,6 +342,7 @@ impl<'a> Projects<'a> {
         if mistakes.is_empty() {
             return Ok(());
         }
+
         self.report(&settings.sources, &mistakes)?;
         Err(Error::Told)
     }
@@ -359,6 +379,7 @@ fn report_mistakes(sources: &Sources, mistakes: &[Mistake], global: &Global) -> 
         file,
         deploy::relative(sources.get(file).name.clone().into()).display().to_string(),
     );
+
     let diagnostics: Vec<_> = mistakes.iter().map(|it| diagnostic(it, sources)).collect();
     let hidden = &crate::output::hidden_in_settings(&sources.get(SourceId::default()).text);
     let stacks = &[Checked { hidden, ..Checked::new(sources, &diagnostics) }];

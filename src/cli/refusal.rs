@@ -58,7 +58,8 @@ fn suggest_check(inputs: &Inputs, args: &args::Stack) {
     let files = inputs.files.iter().map(|id| PathBuf::from(&inputs.sources.get(*id).name));
     let mut options = args::Stack { files: files.collect(), ..args.clone() }.options();
     // Standard input cannot be read again.
-    options.retain(|it| it.1 != "<stdin>");
+    options.retain(|(_, value)| value != "<stdin>");
+
     let check = Command::swarm_plan(&inputs.deploy.swarm().cloned().unwrap_or_default(), "check");
     let check = options.iter().fold(check, |it, (name, value)| it.option(name, value));
     terminal::tell(&format!("run `{check}` to see all problems and how to fix them"));
@@ -69,6 +70,7 @@ pub(super) fn describe(inputs: &Inputs, refused: Refused, show_secrets: bool) ->
     let Refused { sources, stack, verdict } = refused;
     let docker = verdict.sentence();
     let location = verdict.at.map(|span| format!("{}: ", location(&sources, span)));
+
     // If only this program rejects the text, Docker has no error for it.
     let mut errors = stack.files.iter().flat_map(|it| &it.document.errors);
     let own = errors.find(|it| it.docker().is_empty()).map(|it| it.message().clone());
@@ -76,6 +78,7 @@ pub(super) fn describe(inputs: &Inputs, refused: Refused, show_secrets: bool) ->
         Some(own) if docker.is_empty() => own.to_string(),
         _ => format!("Docker's error: {docker}"),
     };
+
     if !show_secrets {
         for problem in &stack.problems {
             // An unreadable line of an env file may hold a secret, whatever it looks like.
@@ -85,9 +88,11 @@ pub(super) fn describe(inputs: &Inputs, refused: Refused, show_secrets: bool) ->
                 message = message.replace(line, "***");
             }
         }
+
         let hidden = &inputs.secrets(&sources, &stack);
         message = output::masked(&Checked { hidden, ..Checked::new(&sources, &[]) }, &message);
     }
+
     format!("{}{}", location.unwrap_or_default(), message.trim_end())
 }
 
@@ -98,12 +103,14 @@ pub(super) fn check_inventory(inputs: &Inputs) -> bool {
         let at = location(&inputs.sources, problem.span);
         terminal::complain(&format!("{at}: {}", problem.message()));
         is_usable &= !(problem.kind.is_unreadable() || is_misspelled(&problem.kind));
+
         if let Some(cause) = Invisible::at(&inputs.sources, problem.span) {
             let at = location(&inputs.sources, cause.span);
             terminal::complain(&format!("{at}: this is {cause}; {}", cause.help()));
             is_usable &= !matches!(problem.kind, Kind::UnknownKey { .. });
         }
     }
+
     if inputs.inventory.iter().any(|it| matches!(it.kind, Kind::UnknownKey { .. })) {
         terminal::complain("start a key of your own with `x-`");
     }

@@ -44,10 +44,14 @@ impl RuleOptions {
         deploys: &mut [StackDeploy],
         policies: &[&'static str],
     ) -> Result<(), Error> {
-        let selected =
-            (!self.select.is_empty()).then(|| resolve_ids(&self.select, policies)).transpose()?;
-        let selected = selected.map(|it| it.into_iter().chain([ALWAYS_SELECTED]).collect());
+        let mut selected = None;
+        if !self.select.is_empty() {
+            let mut ids = resolve_ids(&self.select, policies)?;
+            ids.insert(ALWAYS_SELECTED);
+            selected = Some(ids);
+        }
         let ignored = resolve_ids(&self.ignore, policies)?;
+
         for levels in deploys.iter_mut().map(|it| &mut it.levels) {
             levels.preset = self.preset.map_or(levels.preset, Into::into);
             levels.choose(selected.as_ref(), &ignored);

@@ -63,11 +63,14 @@ pub(super) fn run(
     let query = args.id.as_deref();
     let exact = query.and_then(rules::find);
     let is_gone = query.is_some_and(rules::is_gone);
-    if let Some(id) = query.filter(|_| exact.is_none() && !is_gone)
+    if exact.is_none()
+        && !is_gone
+        && let Some(id) = query
         && describe_policy(id, args.format, global, terminal)?
     {
         return Ok(Outcome::Clean);
     }
+
     let chosen: Vec<&Entry> = match (query, exact) {
         (_, Some(entry)) => vec![entry],
         (None, _) => rules::ALL.iter().collect(),
@@ -76,6 +79,7 @@ pub(super) fn run(
             Some(search(query)).filter(|it| !it.is_empty()).ok_or_else(|| unknown(query))?
         }
     };
+
     let width = terminal.width().clamp(40, 100);
     // In a pipe, a rule has one line if possible.
     let list_width = terminal.room().clamp(40, 100);
@@ -108,6 +112,7 @@ fn describe_policy(
     let Some(policy) = policies.iter().map(|it| &it.declaration).find(|it| it.id == id) else {
         return Ok(false);
     };
+
     let file = shown(&settings.path);
     let schema = shown(&settings.path(&policy.schema));
     let row = Row {
@@ -121,12 +126,14 @@ fn describe_policy(
             "This is a policy in {file}. Every service must satisfy the JSON Schema in {schema}."
         ),
     };
+
     let width = terminal.width().clamp(40, 100);
     let out = terminal.out();
     if format == ListFormat::Json {
         json(&[row], out)?;
         return Ok(true);
     }
+
     terminal::bold(out, id)?;
     writeln!(out, "\n{} · {}", row.severity, row.group)?;
     for paragraph in [row.summary, &row.documentation] {
@@ -146,6 +153,7 @@ fn search(query: &str) -> Vec<&'static Entry> {
         };
         rules::ALL.iter().filter(matches).collect()
     };
+
     let by_title = matching(&|it| [it.rule.id, it.rule.group.word(), it.rule.summary].join(" "));
     if by_title.is_empty() { matching(&Entry::documentation) } else { by_title }
 }
@@ -228,6 +236,7 @@ fn page(entry: &Entry, width: usize, out: &mut dyn WriteColor) -> io::Result<()>
         write!(out, " · with the preset {}", rule.preset.word())?;
     }
     writeln!(out)?;
+
     // The parts between fences are alternately prose and examples.
     for (index, part) in entry.documentation().split("\n```").enumerate() {
         if index % 2 == 1 {
@@ -256,6 +265,7 @@ fn example(block: &str, out: &mut dyn WriteColor) -> io::Result<()> {
 fn prose(markdown: &str, width: usize, out: &mut dyn WriteColor) -> io::Result<()> {
     static LINK: LazyLock<Option<Regex>> =
         LazyLock::new(|| Regex::new(r"\[([^\]]+)\]\((http[^)]+)\)").ok());
+
     if let Some(heading) = markdown.strip_prefix("## ") {
         terminal::bold(out, heading)?;
         return writeln!(out);
@@ -263,6 +273,7 @@ fn prose(markdown: &str, width: usize, out: &mut dyn WriteColor) -> io::Result<(
     if markdown.starts_with('|') {
         return writeln!(out, "{markdown}");
     }
+
     let text = LINK.as_ref().map_or(markdown.into(), |it| it.replace_all(markdown, "$1 <$2>"));
     for (index, item) in text.split("\n- ").enumerate() {
         let item = item.split_whitespace().collect::<Vec<_>>().join(" ");

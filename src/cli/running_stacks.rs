@@ -35,6 +35,7 @@ pub(super) fn deploys(
             "no stack files found, and {source} shows no stack{name}"
         )));
     }
+
     if !global.quiet {
         terminal::tell(
             "no stack files found; using the running stacks, as `swarm-plan export` prints them",

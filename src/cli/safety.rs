@@ -34,15 +34,18 @@ pub(super) fn start(arguments: &Arguments) -> Terminal {
         Command::Export(_) => Terminal::verbatim(color),
         _ => Terminal::new(color),
     };
+
     let text = |it: OsString| it.to_string_lossy().into_owned();
     let variables = env::vars_os().map(|(name, value)| (text(name), text(value)));
     let words: Vec<_> =
         env::args_os().chain(env::current_dir().map(Into::into)).map(text).collect();
     stream::enable(variables, &words.join(" "), &VOCABULARY, || COMMAND_LINE.shows_secrets);
+
     boundary::enforce(|| NamedPaths {
         projects: COMMAND_LINE.paths.projects.clone(),
         files: COMMAND_LINE.paths.files.clone(),
     });
+
     if !arguments.global.quiet {
         terminal.on_close(explain_stars);
     }
@@ -74,6 +77,7 @@ static COMMAND_LINE: LazyLock<CommandLine> = LazyLock::new(|| {
     let mut found = CommandLine::default();
     let mut root = Arguments::command();
     let Ok(matches) = usage::parse(&mut root) else { return found };
+
     let mut level = Some((&root, &matches));
     while let Some((command, matches)) = level {
         for argument in command.get_arguments() {
@@ -87,6 +91,7 @@ static COMMAND_LINE: LazyLock<CommandLine> = LazyLock::new(|| {
                 found.paths.files.extend(paths.cloned());
             }
         }
+
         let next = matches.subcommand();
         level = next.and_then(|(name, matches)| Some((command.find_subcommand(name)?, matches)));
     }

@@ -54,7 +54,7 @@ const SCHEMAS: &[(&str, &str, &str)] = &[
 ];
 
 pub(super) fn names() -> impl Iterator<Item = &'static str> {
-    SCHEMAS.iter().map(|it| it.0)
+    SCHEMAS.iter().map(|(name, ..)| *name)
 }
 
 pub(super) fn run(args: &Arguments, terminal: &mut Terminal) -> Result<Outcome, Error> {
@@ -65,13 +65,15 @@ pub(super) fn run(args: &Arguments, terminal: &mut Terminal) -> Result<Outcome, 
         }
         return Ok(Outcome::Clean);
     };
-    let Some((_, _, text)) = SCHEMAS.iter().find(|it| it.0 == wanted) else {
+
+    let Some((_, _, text)) = SCHEMAS.iter().find(|(name, ..)| name == wanted) else {
         let help = match rules::near(wanted, names()) {
             Some(near) => format!("did you mean `{near}`?"),
             None => "run `swarm-plan schema` to list all schemas".to_owned(),
         };
         return Err(Error::usage(format!("unknown schema `{wanted}`; {help}")));
     };
+
     write!(out, "{text}")?;
     Ok(Outcome::Clean)
 }

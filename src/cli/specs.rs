@@ -50,16 +50,19 @@ pub(super) fn run(
     let deploy = choose::one(args.word.as_slice(), &args.stack, &mut Projects::new(global)?)?;
     // Docker treats a variable that is not in the environment as unset, so none is unknown here.
     let inputs = StackDeploy { given: Given::default(), ..deploy.with_known_inputs() }.read()?;
+
     // The inventory only gives the version of the client: specs do not depend on what exists.
     let request = Request { existing: &Existing::default(), cluster: None, ..inputs.request() };
     let context = Context { request, contents: Contents::Read, ..inputs.context() };
     let mut sources = inputs.sources.clone();
     let Prepared { stack, specs, verdict, .. } = prepare(&mut sources, context);
+
     // The specs show what the client sends, whether or not the manager accepts it.
     if let Some(verdict) = verdict.filter(|it| it.step < Step::Manager) {
         refusal::report(&inputs, Refused { sources, stack, verdict }, &args.stack);
         return Ok(Outcome::Findings);
     }
+
     let printed = Printed {
         schema: "swarm-plan/specs/1",
         services: &specs.services,

@@ -14,11 +14,13 @@ pub(super) fn write(report: CheckView, took: Duration, out: &mut dyn Write) -> i
     for it in report.stacks.iter().flat_map(|it| it.diagnostics) {
         *rules.entry(it.rule).or_default() += 1;
     }
+
     let mut rules: Vec<_> = rules.into_iter().collect();
     rules.sort_by_key(|(id, count)| (std::cmp::Reverse(*count), *id));
     for (id, count) in rules {
         writeln!(out, "{count:7}  {id}")?;
     }
+
     let texts = report.stacks.iter().flat_map(|it| it.sources.all()).map(|(_, it)| it);
     let mut files = 0_usize;
     let mut lines = 0_usize;
@@ -28,6 +30,7 @@ pub(super) fn write(report: CheckView, took: Duration, out: &mut dyn Write) -> i
         lines += it.lines() - usize::from(it.text.is_empty() || it.text.ends_with('\n'));
         bytes += it.text.len();
     }
+
     let stacks = plural::count(report.stacks.len(), "stack");
     let files = plural::count(files, "file");
     let lines = plural::count(lines, "line");

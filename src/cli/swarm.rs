@@ -56,25 +56,33 @@ pub(super) fn group(
     let mut others = projects.others(&chosen, args.nodes.as_ref());
     let memory = Arc::new(Memory::of_whole_stacks());
     let workspace = Workspace { memory, ..Workspace::of(projects.texts.clone()) };
-    for deploy in chosen.iter_mut().chain(&mut others).filter(|_| live.live) {
-        deploy.read_shared_paths(&workspace);
-        // An empty path stands for the running swarm.
-        deploy.nodes = Some(PathBuf::new());
-        deploy.skipped_nodes = None;
+
+    if live.live {
+        for deploy in chosen.iter_mut().chain(&mut others) {
+            deploy.read_shared_paths(&workspace);
+            // An empty path stands for the running swarm.
+            deploy.nodes = Some(PathBuf::new());
+            deploy.skipped_nodes = None;
+        }
     }
-    let swarms = neighbors::swarms(&mut chosen, &others, &workspace);
+
+    let mut swarms = neighbors::swarms(&mut chosen, &others, &workspace);
     let is_alone = live.live || chosen.iter().any(|it| it.is_stray);
+
+    // The indexes in `swarms` count the chosen stacks first, and then the others.
     let count = chosen.len();
+    let is_chosen = |at: &usize| *at < count;
+    if count > 0 {
+        swarms.retain(|swarm| swarm.iter().any(is_chosen));
+    }
+
     let all = [chosen, others].concat();
     let strongest = all.iter().map(|it| it.evidence).max().unwrap_or_default();
-    let deploys = swarms
-        .into_iter()
-        .filter(|it| count == 0 || it.iter().any(|at| *at < count))
-        .map(|swarm| {
-            let deploys = swarm.into_iter().filter(|at| *at < count || !is_alone);
-            let all = deploys.map(|at| (all[at].clone(), at < count)).collect();
-            Deploys { all, strongest, workspace: workspace.clone(), is_inventory_half_read: false }
-        });
+    let deploys = swarms.into_iter().map(|swarm| {
+        let members = swarm.iter().filter(|at| is_chosen(at) || !is_alone);
+        let all = members.map(|at| (all[*at].clone(), is_chosen(at))).collect();
+        Deploys { all, strongest, workspace: workspace.clone(), is_inventory_half_read: false }
+    });
     deploys.collect()
 }
 
@@ -97,43 +105,50 @@ pub(super) fn nodes(
             deploy.method.swarm = Some(Arc::clone(&live.selection));
         }
     }
+
     let path = match deploys.all.first() {
         _ if live.is_some() => None,
         Some((first, _)) => first.nodes.clone(),
-        None => args
-            .nodes
-            .clone()
-            .map_or_else(|| projects.nodes(&projects.here.clone()), |it| Ok(Some(it)))?,
+        None if args.nodes.is_some() => args.nodes.clone(),
+        None => projects.nodes(&projects.here.clone())?,
     };
     if live.is_none() && path.is_none() {
         return Ok(with_assumed_nodes(Cluster::default(), deploys));
     }
+
     let inputs = StackDeploy { nodes: path.clone(), live, ..StackDeploy::default() }.read()?;
-    let is_usable = refusal::check_inventory(&inputs);
+    if !refusal::check_inventory(&inputs) {
+        return Err(Error::Told);
+    }
+    let cluster = inputs.cluster.map(Arc::unwrap_or_clone).ok_or(Error::Told)?;
     let is_whole = !inputs.inventory.iter().any(|it| it.kind.loses_value());
     deploys.is_inventory_half_read = !is_whole;
-    let cluster =
-        inputs.cluster.filter(|_| is_usable).map(Arc::unwrap_or_clone).ok_or(Error::Told)?;
-    let is_snapshot = cluster.running.as_ref().is_some_and(|it| it.is_whole);
-    deploys.all.retain(|it| it.1 || !is_snapshot);
-    for (deploy, _) in deploys.all.iter_mut().filter(|_| path.is_some()) {
+
+    // A snapshot already shows what the other stacks do.
+    if cluster.running.as_ref().is_some_and(|it| it.is_whole) {
+        deploys.all.retain(|(_, is_chosen)| *is_chosen);
+    }
+
+    let Some(path) = path else { return Ok((cluster, NodeSource::Live)) };
+    for (deploy, _) in &mut deploys.all {
         deploy.shared_paths.clone_from(&inputs.deploy.shared_paths);
     }
 
     // An inventory may list only what exists. An empty one that the user passes is a start for `--add`.
     let has_objects =
         cluster.secrets.is_some() || cluster.configs.is_some() || cluster.networks.is_some();
-    let lacks_nodes = path.is_some() && cluster.nodes.is_empty() && cluster.running.is_none();
+    let lacks_nodes = cluster.nodes.is_empty() && cluster.running.is_none();
     if lacks_nodes && (has_objects || args.nodes.is_none()) {
         return Ok(with_assumed_nodes(cluster, deploys));
     }
 
-    Ok((cluster, path.map_or(NodeSource::Live, |path| NodeSource::File { path, is_whole })))
+    Ok((cluster, NodeSource::File { path, is_whole }))
 }
 
 /// Gives a swarm without nodes the fewest that can run the deploys.
 fn with_assumed_nodes(mut cluster: Cluster, deploys: &Deploys) -> (Cluster, NodeSource) {
-    let nodes = together::assumed_nodes(deploys.all.iter().map(|it| &it.0), &deploys.workspace);
+    let nodes =
+        together::assumed_nodes(deploys.all.iter().map(|(deploy, _)| deploy), &deploys.workspace);
     let (assumed, _) = inventory::read(SourceId::default(), &nodes.inventory());
     cluster.nodes = assumed.nodes;
 
@@ -145,7 +160,8 @@ fn with_assumed_nodes(mut cluster: Cluster, deploys: &Deploys) -> (Cluster, Node
 /// Returns the nodes of a swarm that does not run, without reporting their mistakes. `None` if the inventory
 /// cannot be read, or only once.
 pub(super) fn peek_at_nodes(deploys: &Deploys) -> Option<Arc<Cluster>> {
-    if let Some(path) = &deploys.all.first()?.0.nodes {
+    let (first, _) = deploys.all.first()?;
+    if let Some(path) = &first.nodes {
         if !path.is_file() {
             return None;
         }
@@ -175,6 +191,7 @@ pub(super) fn judge(
 ) -> Result<(Planned, Vec<String>), Error> {
     let mut planned =
         Planned::new(deploys, cluster, source.assumed().is_some(), args.show_secrets, inspect)?;
+
     let mut names = Vec::new();
     for rejected in std::mem::take(&mut planned.rejected) {
         names.push(rejected.inputs.deploy.label());
@@ -205,8 +222,10 @@ pub(super) fn report_each(
     let mut documents = Vec::new();
     let out = if joining == Joining::Text { terminal.text() } else { terminal.out() };
     let titles = Deploys::titles(&swarms);
+
     for (index, (deploys, names)) in swarms.into_iter().zip(titles).enumerate() {
         let gap = if index == 0 { "" } else { "\n" };
+        // JSON is held back, because the documents of all swarms become one.
         let mut held = NoColor::new(Vec::new());
         let target: &mut dyn WriteColor = match joining {
             _ if is_one => out,
@@ -220,9 +239,11 @@ pub(super) fn report_each(
             }
             Joining::Json => &mut held,
         };
+
         succeeds &= report(deploys, target)?;
         documents.extend(serde_json::from_slice::<Value>(held.get_ref()).ok());
     }
+
     if let [first, others @ ..] = &mut documents[..] {
         first["other_swarms"] = others.to_vec().into();
         write_json(out, first)?;

@@ -5,6 +5,7 @@ use std::io::{self, BufWriter, IsTerminal, Write};
 use std::panic::PanicHookInfo;
 
 use termcolor::{Ansi, ColorSpec, NoColor, WriteColor};
+use terminal_size::Width;
 
 use crate::cli::args::Color;
 use crate::cli::error::Error;
@@ -60,8 +61,8 @@ impl Terminal {
     /// Returns the width of the terminal in columns, or `None` for a pipe or a file.
     #[expect(clippy::unused_self, reason = "it is the terminal that has a width")]
     pub(super) fn columns(&self) -> Option<usize> {
-        let size = terminal_size::terminal_size_of(io::stdout())?;
-        Some(usize::from(size.0.0)).filter(|it| *it > 0)
+        let (Width(columns), _) = terminal_size::terminal_size_of(io::stdout())?;
+        (columns > 0).then_some(usize::from(columns))
     }
 
     /// Returns the maximum length of a line: the width of the terminal, or else `COLUMNS`, or else
@@ -139,7 +140,7 @@ pub(super) fn tell(text: &str) {
 /// Returns a message as standard error shows it: escaped, redacted, and wrapped in a terminal.
 fn fitted(text: &str) -> String {
     let size = terminal_size::terminal_size_of(io::stderr());
-    let width = size.map_or(usize::MAX, |it| usize::from(it.0.0).max(1));
+    let width = size.map_or(usize::MAX, |(Width(columns), _)| usize::from(columns).max(1));
     let lines = text.lines().map(|it| wrap_to(&escaped(it), 0, 0, width));
     stream::for_log(&lines.collect::<Vec<_>>().join("\n"))
 }

@@ -125,7 +125,7 @@ const FEWEST_LETTERS: usize = 4;
 
 /// Returns our command for the command of another tool.
 pub(super) fn synonym(typed: &str) -> Option<&'static str> {
-    SYNONYMS.iter().find(|(words, _)| words.contains(&typed)).map(|it| it.1)
+    SYNONYMS.iter().find(|(words, _)| words.contains(&typed)).map(|(_, ours)| *ours)
 }
 
 /// Returns the tip for an unknown command.
@@ -133,7 +133,7 @@ pub(super) fn for_command(typed: &str) -> Option<String> {
     if rules::find(typed).is_some() {
         return Some(format!("`swarm-plan rules {typed}` explains this rule"));
     }
-    FOR_COMMANDS.iter().find(|(words, _)| words.contains(&typed)).map(|it| it.1.to_owned())
+    FOR_COMMANDS.iter().find(|(words, _)| words.contains(&typed)).map(|&(_, tip)| tip.to_owned())
 }
 
 /// Returns the tip for an argument that `command` does not know.
@@ -144,7 +144,7 @@ pub(super) fn for_argument(command: &str, typed: &str) -> Option<String> {
     let row = FOR_OPTIONS.iter().find(|(commands, options, _)| {
         (*commands == ANY || commands.contains(&command)) && options.contains(&typed)
     });
-    row.map(|it| it.2.to_owned())
+    row.map(|&(.., tip)| tip.to_owned())
 }
 
 /// Returns the tip for a value that an option of `command` does not take. A missing value is empty.

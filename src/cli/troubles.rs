@@ -19,8 +19,10 @@ pub(super) fn troubles(swarm: &SwarmSelection, running: &Running) -> Vec<(String
         if !service.spec.labels.contains_key(NAMESPACE_LABEL) {
             found.push((name.clone(), "was created by hand, and no file has it".to_owned()));
         }
+
         let shortfall = service.shortfall_among(None, Some(running));
         found.extend(shortfall.map(|it| (name.clone(), missing(swarm, service, &it))));
+
         if service.tasks.iter().flat_map(|it| &it.all).any(RunningTask::may_be_forgotten) {
             let restart = Command::restart_service(swarm, name);
             found.push((
@@ -29,6 +31,7 @@ pub(super) fn troubles(swarm: &SwarmSelection, running: &Running) -> Vec<(String
                     .advise(format!("once a node can take its task, run `{restart}`")),
             ));
         }
+
         found.extend(unfinished_update(service).map(|it| (name.clone(), it)));
     }
     found
@@ -59,6 +62,7 @@ pub(super) fn missing(
     if !shortfall.has_ended {
         return text;
     }
+
     Action::Restart(Workload::of_spec(&service.spec)).advise(format!(
         "{text}; run `{}`, and use `condition: any`",
         Command::restart_service(swarm, &service.spec.name)
@@ -75,6 +79,7 @@ fn unfinished_update(service: &RunningService) -> Option<String> {
         _ if service.is_half_updated() => "its update has not finished",
         _ => return None,
     };
+
     let tasks = || service.tasks.iter().flat_map(|it| &it.all);
     let old = service.outdated_tasks().filter(|it| it.is_up()).count();
     let versions = (old > 0).then(|| format!(", with {} of another version", count(old, "task")));

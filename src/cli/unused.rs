@@ -32,6 +32,7 @@ pub(super) fn run(
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
     let (declared, stacks) = declared(global)?;
+
     let target = args.engine.target()?;
     let mut session = Session::open(&target)?;
     let place = target.to_string();
@@ -41,23 +42,14 @@ pub(super) fn run(
              if you use the key of an administrator",
         );
     }
-    // Read the objects before their users, so that one that is created in between is never listed
-    // as unused.
-    let configs = session.ask(List::Configs)?;
-    let secrets = session.ask(List::Secrets)?;
-    let networks = session.ask(List::Networks)?;
-    // Without the services or the tasks, any object could be in use.
-    let services = session.need(List::Services)?;
-    let tasks = session.need(List::Tasks)?;
+
+    let swarm = read_swarm(&mut session)?;
     let nodes = session.ask(List::Nodes)?.unwrap_or_default();
-    let swarm = Swarm { services, tasks, configs, secrets, networks };
-    let lists =
-        [("configs", &swarm.configs), ("secrets", &swarm.secrets), ("networks", &swarm.networks)];
-    let mut unknown: Vec<_> =
-        lists.into_iter().filter(|it| it.1.is_none()).map(|it| it.0).collect();
-    for it in &unknown {
-        terminal::complain(&format!("cannot read the {it}: {place} forbids GET /{it}"));
+    let mut unknown = forbidden_lists(&swarm);
+    for list in &unknown {
+        terminal::complain(&format!("cannot read the {list}: {place} forbids GET /{list}"));
     }
+
     let mut users = Users::new(&swarm, &nodes, &declared);
     let mut unused = removable(&swarm);
     UnusedReport::keep_harmless(&mut unused, &users);
@@ -71,9 +63,8 @@ pub(super) fn run(
             unknown.push("secrets");
         }
     }
-    let name = |it: &Value| Some(it.pointer("/Description/Hostname")?.as_str()?.to_owned());
-    let mut nodes: Vec<String> = nodes.iter().filter_map(name).collect();
-    nodes.sort();
+
+    let nodes = host_names(&nodes);
     let report =
         UnusedReport { source: &place, unused: &unused, unknown: &unknown, nodes: &nodes, stacks };
     let swarm = args.engine.selection();
@@ -85,6 +76,34 @@ pub(super) fn run(
     Ok(Outcome::Clean)
 }
 
+/// Reads the objects, and the services and tasks that can use them.
+fn read_swarm(session: &mut Session) -> Result<Swarm, Error> {
+    // Read the objects before their users, so that one that is created in between is never listed
+    // as unused.
+    let configs = session.ask(List::Configs)?;
+    let secrets = session.ask(List::Secrets)?;
+    let networks = session.ask(List::Networks)?;
+
+    // Without the services or the tasks, any object could be in use.
+    let services = session.need(List::Services)?;
+    let tasks = session.need(List::Tasks)?;
+    Ok(Swarm { services, tasks, configs, secrets, networks })
+}
+
+fn forbidden_lists(swarm: &Swarm) -> Vec<&'static str> {
+    let lists =
+        [("configs", &swarm.configs), ("secrets", &swarm.secrets), ("networks", &swarm.networks)];
+    lists.into_iter().filter(|(_, list)| list.is_none()).map(|(name, _)| name).collect()
+}
+
+/// Returns the sorted host names of the items of `GET /nodes`.
+fn host_names(nodes: &[Value]) -> Vec<String> {
+    let name = |it: &Value| Some(it.pointer("/Description/Hostname")?.as_str()?.to_owned());
+    let mut names: Vec<String> = nodes.iter().filter_map(name).collect();
+    names.sort();
+    names
+}
+
 /// Returns the objects that the stack files of the repository declare, and the number of stacks.
 fn declared(global: &Global) -> Result<(Declared, usize), Error> {
     let mut projects = Projects::new(global)?;
@@ -93,9 +112,12 @@ fn declared(global: &Global) -> Result<(Declared, usize), Error> {
     let root = project.root.clone();
     let stacks = project.stacks.clone();
     let left_out: Vec<_> = project.left_out.iter().map(|it| root.join(&it.path)).collect();
+
+    // A file that is skipped or cannot be loaded can still name an object, so its text counts.
     let mut declared = Declared::default();
     let texts = left_out.iter().filter_map(|it| Disk.read(it).ok());
     texts.for_each(|it| declared.add_text(String::from_utf8_lossy(&it).into_owned()));
+
     for it in &stacks {
         let deploy = projects.deploy(&root, it)?;
         let mut inputs = deploy.without_nodes().with_unknown_variables().read()?;

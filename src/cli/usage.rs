@@ -64,19 +64,28 @@ fn subcommand<'c>(words: &[OsString], command: &'c clap::Command) -> Option<&'c 
 /// whether it did.
 fn replace_habit(words: &mut Vec<OsString>, error: &clap::Error, command: &clap::Command) -> bool {
     let Some(typed) = unknown_word(error) else { return false };
-    let Some((habit, ours)) = HABITS.iter().find(|it| it.0 == typed) else { return false };
-    let chosen = subcommand(words, command).unwrap_or(command);
-    let is_ours = |it: &clap::Arg| {
-        it.get_long() == ours[0].strip_prefix("--") && it.get_long().is_some()
-            || it.get_short().is_some_and(|it| ours[0] == format!("-{it}"))
+    let Some((habit, ours)) = HABITS.iter().find(|(habit, _)| *habit == typed) else {
+        return false;
     };
+    let chosen = subcommand(words, command).unwrap_or(command);
+    if !chosen.get_arguments().any(|it| is_spelled(it, ours[0])) {
+        return false;
+    }
+
     let value =
         |word: &OsString| word.to_str()?.strip_prefix(habit)?.strip_prefix('=').map(OsString::from);
     let at = words.iter().position(|it| it == habit || value(it).is_some());
-    let Some(at) = at.filter(|_| chosen.get_arguments().any(is_ours)) else { return false };
+    let Some(at) = at else { return false };
+
     let value = value(&words[at]);
     words.splice(at..=at, ours.iter().map(OsString::from).chain(value));
     true
+}
+
+/// Whether `word` is the long or the short name of an option, with its hyphens.
+fn is_spelled(option: &clap::Arg, word: &str) -> bool {
+    option.get_long().is_some_and(|long| word.strip_prefix("--") == Some(long))
+        || option.get_short().is_some_and(|short| word == format!("-{short}"))
 }
 
 /// Prints the requested help, or the error with the same prefix as our other errors, and exits.
@@ -123,13 +132,15 @@ fn with_tips(mut error: clap::Error, words: &[OsString], command: &clap::Command
         // The word is meant as a part of that command, as in `nodes ls`.
         return error;
     }
+
     // clap explains how to pass an unknown option as a value, which is hardly ever the intention.
     if error.get(ContextKind::Suggested).is_some_and(|it| it.to_string().contains("as a value")) {
         error.remove(ContextKind::Suggested);
     }
-    if let Some(ours) = tips::synonym(&typed).filter(|_| is_command) {
+    if is_command && let Some(ours) = tips::synonym(&typed) {
         error.insert(ContextKind::SuggestedSubcommand, ContextValue::String(ours.to_owned()));
     }
+
     let tip = if is_command {
         tips::for_command(&typed)
     } else {

@@ -31,6 +31,7 @@ pub(super) fn replace(path: &Path, read: &str, text: &str) -> io::Result<()> {
     if metadata.permissions().readonly() {
         return Err(io::Error::new(ErrorKind::PermissionDenied, "the file is read-only"));
     }
+
     let before = Disk.read(&path)?;
     let bytes = encode(text, &before);
     if decode(before).ok().as_deref() != Some(read) {
@@ -38,6 +39,7 @@ pub(super) fn replace(path: &Path, read: &str, text: &str) -> io::Result<()> {
             "another program changed it meanwhile; run the command again",
         ));
     }
+
     atomically(&path, &bytes, Readers::Owner, |file| {
         keep_owner(&metadata, file.path())?;
         file.as_file().set_permissions(metadata.permissions())?;
@@ -88,6 +90,7 @@ pub(super) fn spare_stack_file(path: &Path) -> Result<(), Error> {
     if !path.is_file() {
         return Ok(());
     }
+
     let text = deploy::read_text(path).unwrap_or_default();
     // Earlier output is JSON, and can be large.
     if text.starts_with('{') && text.contains("\"swarm-plan/") {
@@ -144,6 +147,7 @@ fn atomically(
     );
     #[cfg(not(unix))]
     let _ = readers;
+
     uninterrupted(|| {
         let directory = directory.unwrap_or(Path::new("."));
         let mut file = Builder::new().make_in(directory, |it| options.open(it))?;
@@ -178,14 +182,17 @@ fn uninterrupted<T>(work: impl FnOnce() -> T) -> T {
                 |_| flag::register_usize(signal, signals.pending.clone(), signal as usize),
             );
         }
+
         // With a handler, a write over the file size limit fails instead of ending the process.
         #[cfg(unix)]
         let _ = flag::register(signal_hook::consts::SIGXFSZ, Arc::default());
         signals
     });
+
     SIGNALS.is_idle.store(false, Ordering::SeqCst);
     let result = work();
     SIGNALS.is_idle.store(true, Ordering::SeqCst);
+
     let signal = SIGNALS.pending.load(Ordering::SeqCst);
     if signal != 0 {
         let _ = low_level::emulate_default_handler(signal as i32);
@@ -214,6 +221,7 @@ fn keep_owner(was: &Metadata, path: &Path) -> io::Result<()> {
     if owner.is_none() && group.is_none() {
         return Ok(());
     }
+
     chown(path, owner, group).map_err(|error| {
         let text = "it belongs to another user, and the fixed file would belong to you";
         io::Error::new(error.kind(), text)

@@ -41,6 +41,7 @@ impl Event {
         let field = |pointer| json.pointer(pointer).and_then(Value::as_str).map(str::to_owned);
         let name = variable("GITHUB_EVENT_NAME").unwrap_or_default();
         let reference = variable("GITHUB_REF").or_else(|| field("/ref")).unwrap_or_default();
+
         Self {
             target: commit(
                 field("/pull_request/base/sha").or_else(|| field("/merge_group/base_sha")),
@@ -63,6 +64,7 @@ impl Event {
         // Only pipelines for merged results and merge trains have the first two.
         let head = variable("CI_MERGE_REQUEST_SOURCE_BRANCH_SHA");
         let target = variable("CI_MERGE_REQUEST_TARGET_BRANCH_SHA");
+
         Self {
             target: commit(target.or_else(|| variable("CI_MERGE_REQUEST_DIFF_BASE_SHA"))),
             head,

@@ -47,6 +47,7 @@ pub(super) fn run(args: &Arguments, terminal: &mut Terminal) -> Result<Outcome, 
         System::Gitlab => Event::of_gitlab(),
     };
     let checkout = JobClone::at(root_of(&deploy::directory_of(None)?, &Disk));
+
     let has = |commit: &String| *commit == checkout.head || checkout.parents.contains(commit);
     if event.checks_out_target && !event.head.as_ref().is_some_and(has) {
         return Err(Error::usage(
@@ -112,11 +113,11 @@ impl JobClone {
             (event.before.as_ref().and_then(|it| self.with_past(it)), "the commit before the push")
         };
         let is_default = event.branch.is_some() && event.branch == event.default_branch;
-        if is_default && event.is_push
-            || (is_default || event.is_protected) && event.before.is_some()
-        {
+        let is_long_lived = is_default || event.is_protected;
+        if is_default && event.is_push || is_long_lived && event.before.is_some() {
             return before_push();
         }
+
         let fork = if is_default { Some(self.head.clone()) } else { self.fork(event) };
         let tree =
             |commit: &str| ask_git(&self.root, &["rev-parse", &format!("{commit}^{{tree}}")]);
@@ -133,9 +134,8 @@ impl JobClone {
     /// Returns the commit at which the checkout left the default branch.
     fn fork(&self, event: &Event) -> Option<String> {
         let branch = event.default_branch.as_deref();
-        let tip = if self
-            .fetch(&["origin", &branch.map_or("HEAD".to_owned(), |it| format!("refs/heads/{it}"))])
-        {
+        let reference = branch.map_or("HEAD".to_owned(), |it| format!("refs/heads/{it}"));
+        let tip = if self.fetch(&["origin", &reference]) {
             "FETCH_HEAD".to_owned()
         } else {
             format!("refs/remotes/origin/{}", branch.unwrap_or("HEAD"))

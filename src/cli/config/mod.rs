@@ -55,11 +55,13 @@ pub(super) fn run(
         StackDeploy { given: Given::default(), ..deploy.with_known_inputs() }.read()?;
     let mask = mask_for_terminal(&inputs, &args.stack);
     let stack = if args.skip_interpolation { inputs.load_uninterpolated() } else { inputs.load() };
+
     if let Some(verdict) = stack::config_verdict(&stack.problems) {
         let sources = inputs.sources.clone();
         refusal::report(&inputs, Refused { sources, stack, verdict }, &args.stack);
         return Ok(Outcome::Findings);
     }
+
     write!(terminal.out(), "{}", mask.values(&stack::show(&stack)))?;
     Ok(Outcome::Clean)
 }
@@ -85,6 +87,7 @@ pub(super) fn mask_for_terminal(inputs: &Inputs, args: &Stack) -> Mask {
     if !io::stdout().is_terminal() || args.show_secrets {
         return Mask::default();
     }
+
     let mut sources = inputs.sources.clone();
     let stack = prepare(&mut sources, inputs.context()).stack;
     Mask::new([(&sources, &inputs.secrets(&sources, &stack))].into_iter(), &VOCABULARY)

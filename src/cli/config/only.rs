@@ -35,6 +35,7 @@ pub(super) fn run(
         refusal::report(inputs, Refused { sources, stack: whole.stack, verdict }, &args.stack);
         return Ok(Outcome::Findings);
     }
+
     let keys = args.only.iter().map(|it| key(it, &whole.stack, &inputs.name));
     let keys = keys.collect::<Result<Vec<_>, _>>()?;
     let text = stack::show_deployable(&whole.stack, &keys);
@@ -42,6 +43,7 @@ pub(super) fn run(
         terminal::complain(&format!("the stack is not ready to deploy: {reason}"));
         return Ok(Outcome::Findings);
     }
+
     if io::stdout().is_terminal() && !args.stack.show_secrets {
         let hidden = inputs.secrets(&sources, &whole.stack);
         if !hidden.spans.is_empty()
@@ -53,6 +55,7 @@ pub(super) fn run(
             ));
         }
     }
+
     write!(terminal.out(), "{text}")?;
     Ok(Outcome::Clean)
 }
@@ -63,6 +66,7 @@ fn key<'a>(name: &str, stack: &'a Stack, stack_name: &str) -> Result<&'a str, Er
     if let Some(service) = stack.service(name).or_else(by_full_name) {
         return Ok(&service.name.value);
     }
+
     let near = rules::near(name, stack.services.iter().map(|it| it.name.value.as_str()));
     let help = near.map(|it| format!("; did you mean `{it}`?")).unwrap_or_default();
     Err(Error::usage(format!("the stack has no service `{name}`{help}")))
@@ -83,22 +87,31 @@ fn unknown(stack: &Stack, keys: &[&str]) -> Option<String> {
     if !stack.unknown.marks.is_empty() {
         return Some(format!("its deploy replaces {}", few(&stack.unknown.marks)));
     }
+
+    let names = Vec::from_iter(variables_without_value(stack, keys));
+    if names.is_empty() {
+        return None;
+    }
+    let names = few(&names);
+    Some(format!("no value is known for {names}; export it, even if empty, or pass `--env-file`"))
+}
+
+/// Returns the unset and unknown variables that the printed services, their env files or the stack's objects use.
+fn variables_without_value<'a>(stack: &'a Stack, keys: &[&str]) -> BTreeSet<&'a String> {
     let unset = stack.variables.iter().filter(|it| !it.is_set && !it.has_default);
-    let printed = unset.chain(stack.unknown_uses()).filter(|it| match &it.path[..] {
+    let printed = unset.chain(stack.unknown_uses()).filter(|variable| match &variable.path[..] {
         [section, key, field, ..] if section == "services" => {
             keys.contains(&key.as_str()) && field != "build"
         }
         path => !path.first().is_some_and(|it| it.starts_with("x-")),
     });
-    let of_env_files = (keys.iter().filter_map(|it| stack.service(it)))
-        .flat_map(|it| &it.environment)
-        .filter(|it| it.env_file.is_some() && it.value.iter().any(|it| it.place.is_unset()));
-    let names: BTreeSet<&String> =
-        printed.map(|it| &it.name).chain(of_env_files.map(|it| &it.name.value)).collect();
-    (!names.is_empty()).then(|| {
-        let names = few(&Vec::from_iter(names));
-        format!("no value is known for {names}; export it, even if empty, or pass `--env-file`")
-    })
+
+    let services = keys.iter().filter_map(|it| stack.service(it));
+    let of_env_files = services.flat_map(|it| &it.environment).filter(|variable| {
+        variable.env_file.is_some() && variable.value.iter().any(|it| it.place.is_unset())
+    });
+
+    printed.map(|it| &it.name).chain(of_env_files.map(|it| &it.name.value)).collect()
 }
 
 /// Reads the printed `text` as Docker does, and names what it would deploy differently.
@@ -107,15 +120,18 @@ fn altered(whole: &Prepared, text: &str, keys: &[&str]) -> Option<String> {
     let files = &[sources.add("<stdin>", text)];
     let environment = &Environment::new().with_release(whole.stack.release);
     let request = Request { files, environment, ..whole.context.request };
+
     let neighbors = Neighborhood::default();
     let plain = Context::plain(request, &neighbors);
     let part =
         prepare(&mut sources, Context { contents: Contents::Read, depth: Depth::Specs, ..plain });
+
     let own = &part.specs;
     let all = &whole.specs;
     let has_same_objects = (&own.secrets, &own.configs) == (&all.secrets, &all.configs)
         && own.networks.iter().all(|(name, it)| all.networks.get(name) == Some(it));
     let is_sound = has_same_objects && part.verdict.iter().all(|it| it.step >= Step::Manager);
+
     let key =
         keys.iter().find(|it| !is_sound || own.services.get(**it) != all.services.get(**it))?;
     Some(format!("one file cannot give `{key}` the same spec; deploy the whole stack"))

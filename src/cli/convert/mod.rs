@@ -2,7 +2,7 @@
 
 mod rules;
 
-use std::ffi::OsString;
+use std::ffi::{OsStr, OsString};
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::{env, fs};
@@ -54,49 +54,19 @@ pub(super) fn run(
     global: &Global,
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
-    let files = if args.files.is_empty() { &args.paths } else { &args.files };
-    if files.iter().chain([&args.output]).any(|it| it == Path::new("-")) {
-        return Err(Error::usage(
-            "`convert` needs the names of files, because paths start at them",
-        ));
-    }
-    let directory =
-        env::current_dir().map_err(|source| Error::Read { path: ".".into(), source })?;
-    let absolute = |path: &PathBuf| clean(&directory.join(path));
-    let variables =
-        env::vars_os().filter_map(|it| Some((it.0.into_string().ok()?, it.1.into_string().ok()?)));
-    let mut request = Request {
-        files: files.iter().map(absolute).collect(),
-        env_files: args.env_files.iter().map(absolute).collect(),
-        profiles: &args.profiles,
-        output: absolute(&args.output),
-        directory: directory.clone(),
-        variables: variables.collect(),
-        disk: &Disk,
-        is_executable,
-        check: rules::check,
-    };
-    let mut sources = Sources::default();
+    let mut request = request(args)?;
     if let Some((program, arguments)) = args.command.split_first() {
-        convert::read_variables(&mut request, &mut sources).map_err(|it| located(it, &sources))?;
-        let added = request.variables.iter().filter(|it| env::var_os(it.0).is_none());
-        let status = Command::new(program).args(arguments).envs(added).status();
-        let status = status.map_err(|error| {
-            Error::usage(format!("cannot run {}: {error}", shown(Path::new(program))))
-        })?;
-        return Ok(if status.success() { Outcome::Clean } else { Outcome::Findings });
+        return run_with_variables(program, arguments, request);
     }
+
+    let mut sources = Sources::default();
     let converted = convert::convert(&mut request, &mut sources);
-    // The words of the Compose files are public, such as a service whose name is also a password.
-    let mut public = Sources::default();
-    for source in converted.iter().flat_map(|it| &it.compose_files).map(|it| sources.get(*it)) {
-        public.add(source.name.clone(), source.text.clone());
-    }
-    let name = converted.as_ref().map_or("", |it| &it.name);
-    stream::add_stack(name, &Environment::from(request.variables), &public);
+    hide_secrets(converted.as_ref().ok(), &Environment::from(request.variables), &sources);
     let conversion = converted.map_err(|it| located(it, &sources))?;
+
     check_targets(&conversion, args.force)?;
     write_all(&conversion.files)?;
+
     let report = ConversionReport { conversion: &conversion, sources: &sources };
     let must_decide = conversion.notes.iter().any(|it| it.kind == Kind::Decision);
     match args.format {
@@ -107,7 +77,64 @@ pub(super) fn run(
             report.write_human(terminal.text(), width, global.verbose)?;
         }
     }
-    Ok(if must_decide { Outcome::Findings } else { Outcome::Clean })
+    Ok(Outcome::clean_if(!must_decide))
+}
+
+/// Returns the inputs of the conversion, with absolute paths and the variables of this process.
+fn request(args: &Arguments) -> Result<Request<'_>, Error> {
+    let files = if args.files.is_empty() { &args.paths } else { &args.files };
+    if files.iter().chain([&args.output]).any(|it| it == Path::new("-")) {
+        return Err(Error::usage(
+            "`convert` needs the names of files, because paths start at them",
+        ));
+    }
+
+    let directory =
+        env::current_dir().map_err(|source| Error::Read { path: ".".into(), source })?;
+    let absolute = |path: &PathBuf| clean(&directory.join(path));
+    let variables = env::vars_os()
+        .filter_map(|(name, value)| Some((name.into_string().ok()?, value.into_string().ok()?)));
+
+    Ok(Request {
+        files: files.iter().map(absolute).collect(),
+        env_files: args.env_files.iter().map(absolute).collect(),
+        profiles: &args.profiles,
+        output: absolute(&args.output),
+        directory: directory.clone(),
+        variables: variables.collect(),
+        disk: &Disk,
+        is_executable,
+        check: rules::check,
+    })
+}
+
+/// Runs a command with the variables that Compose reads from its env files.
+fn run_with_variables(
+    program: &OsStr,
+    arguments: &[OsString],
+    mut request: Request,
+) -> Result<Outcome, Error> {
+    let mut sources = Sources::default();
+    convert::read_variables(&mut request, &mut sources).map_err(|it| located(it, &sources))?;
+
+    let added = request.variables.iter().filter(|(name, _)| env::var_os(name).is_none());
+    match Command::new(program).args(arguments).envs(added).status() {
+        Ok(status) => Ok(Outcome::clean_if(status.success())),
+        Err(error) => {
+            Err(Error::usage(format!("cannot run {}: {error}", shown(Path::new(program)))))
+        }
+    }
+}
+
+/// Keeps the secret values of the project's variables out of the output, also if the conversion has failed.
+fn hide_secrets(converted: Option<&Conversion>, variables: &Environment, sources: &Sources) {
+    // The words of the Compose files are public, such as a service whose name is also a password.
+    let mut public = Sources::default();
+    for source in converted.iter().flat_map(|it| &it.compose_files).map(|it| sources.get(*it)) {
+        public.add(source.name.clone(), source.text.clone());
+    }
+
+    stream::add_stack(converted.map_or("", |it| &it.name), variables, &public);
 }
 
 fn located(Invalid { span, message }: Invalid, sources: &Sources) -> Error {
@@ -120,6 +147,7 @@ fn located(Invalid { span, message }: Invalid, sources: &Sources) -> Error {
 fn check_targets(conversion: &Conversion, force: bool) -> Result<(), Error> {
     let inputs: Vec<_> =
         conversion.inputs.iter().filter_map(|it| fs::canonicalize(it).ok()).collect();
+
     for file in conversion.files.iter().rev().filter(|it| it.path.symlink_metadata().is_ok()) {
         let name = shown(Path::new(if file.shown.is_empty() { "." } else { &file.shown }));
         let problem = if fs::canonicalize(&file.path).is_ok_and(|it| inputs.contains(&it)) {
@@ -144,31 +172,49 @@ fn write_all(files: &[NewFile]) -> Result<(), Error> {
         let path_shown = || Path::new(&files[0].shown).parent().unwrap_or(path).to_owned();
         fs::create_dir(path).map_err(|source| Error::Create { path: path_shown(), source })?;
     }
-    let mut written = Vec::new();
-    let result = files.iter().try_for_each(|file| {
-        let path = Path::new(&file.shown);
-        let before = fs::read(path).ok().zip(fs::metadata(path).ok());
-        if file.is_private {
-            write::private_verbatim(path, &file.text)?;
-        } else {
-            let done = write::public(path, file.text.as_bytes());
-            done.map_err(|source| Error::Create { path: path.to_owned(), source })?;
+
+    let mut written: Vec<Backup> = Vec::new();
+    for file in files {
+        let backup = Backup::of(Path::new(&file.shown));
+        if let Err(error) = write_one(file) {
+            // The first error is the one to report, even if undoing fails too.
+            for backup in written {
+                let _ = backup.restore();
+            }
+            let _ = created.map(fs::remove_dir);
+            return Err(error);
         }
-        written.push((path, before));
-        Ok(())
-    });
-    if result.is_err() {
-        // The first error is the one to report, even if undoing fails too.
-        for (path, before) in written {
-            let _ = match before {
-                Some((bytes, metadata)) => fs::write(path, bytes)
-                    .and_then(|()| fs::set_permissions(path, metadata.permissions())),
-                None => fs::remove_file(path),
-            };
-        }
-        let _ = created.map(fs::remove_dir);
+        written.push(backup);
     }
-    result
+    Ok(())
+}
+
+fn write_one(file: &NewFile) -> Result<(), Error> {
+    let path = Path::new(&file.shown);
+    if file.is_private {
+        return write::private_verbatim(path, &file.text);
+    }
+    write::public(path, file.text.as_bytes())
+        .map_err(|source| Error::Create { path: path.to_owned(), source })
+}
+
+/// A file as it was before it was written.
+struct Backup<'a> {
+    path: &'a Path,
+    /// `None` if it could not be read, as for a new file.
+    content: Option<(Vec<u8>, fs::Metadata)>,
+}
+
+impl<'a> Backup<'a> {
+    fn of(path: &'a Path) -> Self {
+        Self { path, content: fs::read(path).ok().zip(fs::metadata(path).ok()) }
+    }
+
+    fn restore(self) -> std::io::Result<()> {
+        let Some((bytes, metadata)) = self.content else { return fs::remove_file(self.path) };
+        fs::write(self.path, bytes)?;
+        fs::set_permissions(self.path, metadata.permissions())
+    }
 }
 
 #[cfg(unix)]

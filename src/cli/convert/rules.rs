@@ -1,6 +1,6 @@
 //! Runs the rules of `check` on the result of a conversion.
 
-use swarm_plan_core::source::Sources;
+use swarm_plan_core::source::{Sources, Span};
 use swarm_plan_core::swarm::convert::Existing;
 
 use crate::analysis::settings::Levels;
@@ -35,35 +35,43 @@ pub(super) fn check(draft: &Draft) -> Vec<DraftFinding> {
         inventory: &[],
     };
     let analysis = analysis::analyze(&mut sources, &request);
+
     let refused = analysis.stack.problems.iter().filter(|it| it.refusal.is_some());
     let refused: Vec<_> = refused.map(|it| it.span).collect();
-    let finding = |it: Diagnostic| {
-        let rule = &rules::find(it.rule)?.rule;
-        let is_error = it.severity == Severity::Error;
-        let is_under_compose_too =
-            matches!(rule.group, Group::Secrets | Group::Security) || it.rule == UNSET_VARIABLE;
-        let is_refused = || refused.iter().any(|span| span.contains(it.span));
-        let concern = if it.rule == REPEATED_JOB {
-            Concern::RepeatedJob
-        } else if DIFFERENCES.contains(&it.rule)
-            || is_error && (!is_under_compose_too || is_refused())
-        {
-            Concern::Difference
-        } else {
-            Concern::Unrelated
-        };
-        Some(DraftFinding {
-            concern,
-            is_error,
-            rule: it.rule,
-            summary: rule.summary,
-            help: it.help,
-            range: (it.span.source == file).then(|| it.span.range()),
-            service: it.service,
-        })
-    };
-    let is_serious = |it: &Diagnostic| matches!(it.severity, Severity::Error | Severity::Warning);
-    analysis.diagnostics.into_iter().filter(is_serious).filter_map(finding).collect()
+
+    let mut findings = Vec::new();
+    for found in analysis.diagnostics.into_iter().filter(|it| it.severity >= Severity::Warning) {
+        let Some(entry) = rules::find(found.rule) else { continue };
+        findings.push(DraftFinding {
+            concern: concern_of(&found, entry.rule.group, &refused),
+            is_error: found.severity == Severity::Error,
+            rule: found.rule,
+            summary: entry.rule.summary,
+            help: found.help,
+            range: (found.span.source == file).then(|| found.span.range()),
+            service: found.service,
+        });
+    }
+    findings
+}
+
+/// Tells whether a finding comes from the move to Swarm. Docker refuses the spans in `refused`.
+fn concern_of(finding: &Diagnostic, group: Group, refused: &[Span]) -> Concern {
+    if finding.rule == REPEATED_JOB {
+        return Concern::RepeatedJob;
+    }
+    if DIFFERENCES.contains(&finding.rule) {
+        return Concern::Difference;
+    }
+
+    let is_under_compose_too =
+        matches!(group, Group::Secrets | Group::Security) || finding.rule == UNSET_VARIABLE;
+    let is_refused = || refused.iter().any(|span| span.contains(finding.span));
+    if finding.severity == Severity::Error && (!is_under_compose_too || is_refused()) {
+        Concern::Difference
+    } else {
+        Concern::Unrelated
+    }
 }
 
 #[test]

@@ -5,8 +5,8 @@ mod stack_list;
 
 use clap::Args;
 use std::collections::BTreeSet;
-use std::io::ErrorKind;
-use std::path::PathBuf;
+use std::io::{self, ErrorKind, Write};
+use std::path::{Path, PathBuf};
 use swarm_plan_core::source::Files;
 use swarm_plan_core::value::interpolation::{Operator, substitute};
 
@@ -44,45 +44,56 @@ pub(super) fn run(
     global: &Global,
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
-    let out = terminal.out();
     let folder = deploy::directory_of(Some(&args.folder.join("-")))?;
     let mut projects = Projects::new(global)?;
     let mut deploys = choose::below_directory(&folder, None, &mut projects).unwrap_or_default();
     let workspace = Workspace::disk();
     let swarms = swarms_without_inventory(&mut deploys, &workspace);
+
     let project = projects.around(&folder, Reach::Whole)?;
     let stacks = stack_list::write(project, &folder);
     let settings = format!("{stacks}{}{SETTINGS}", given(project));
     let nodes = assumed_nodes(&deploys, &workspace).inventory();
     let nodes = mark_as_assumed(&NODES.replace("nodes: {}\n", &nodes));
-    let mut has_assumed_nodes = false;
-    for (name, text) in [("swarm-plan.toml", settings.as_str()), ("nodes.yml", &nodes)] {
-        let path = args.folder.join(name);
-        match write::create(&path, text) {
-            Ok(()) => {
-                has_assumed_nodes |= text == nodes;
-                writeln!(out, "wrote {}", shown(&path))?;
-            }
-            Err(error) if error.kind() == ErrorKind::AlreadyExists => {
-                writeln!(out, "kept {}", shown(&path))?;
-                if text == settings && deploys.iter().any(StackDeploy::is_guessed) {
-                    writeln!(out, "to correct the stacks, start it with these lines:\n\n{stacks}")?;
-                }
-            }
-            Err(source) => return Err(Error::Create { path, source }),
-        }
+
+    let out = terminal.out();
+    let has_guesses = deploys.iter().any(StackDeploy::is_guessed);
+    let has_new_settings = create_or_keep(&args.folder.join("swarm-plan.toml"), &settings, out)?;
+    if has_guesses && !has_new_settings {
+        writeln!(out, "to correct the stacks, start it with these lines:\n\n{stacks}")?;
     }
-    if deploys.iter().any(StackDeploy::is_guessed) {
+    let has_assumed_nodes = create_or_keep(&args.folder.join("nodes.yml"), &nodes, out)?;
+
+    if has_guesses {
         writeln!(out, "next: correct the list in swarm-plan.toml, then run swarm-plan check")?;
     } else {
         writeln!(out, "next: swarm-plan check")?;
     }
+
     if has_assumed_nodes {
         writeln!(
             out,
             "the nodes in nodes.yml are assumed until you change them or remove its first line"
         )?;
     }
+    suggest_inventories(&swarms, out)?;
+    Ok(Outcome::Clean)
+}
+
+/// Creates a file unless it exists, and says which it did. Returns whether the file is new.
+fn create_or_keep(path: &Path, text: &str, out: &mut dyn Write) -> Result<bool, Error> {
+    let is_new = match write::create(path, text) {
+        Ok(()) => true,
+        Err(error) if error.kind() == ErrorKind::AlreadyExists => false,
+        Err(source) => return Err(Error::Create { path: path.to_owned(), source }),
+    };
+
+    let verb = if is_new { "wrote" } else { "kept" };
+    writeln!(out, "{verb} {}", shown(path))?;
+    Ok(is_new)
+}
+
+fn suggest_inventories(swarms: &[Swarm], out: &mut dyn Write) -> io::Result<()> {
     if !swarms.is_empty() {
         writeln!(out, "nodes.yml is for one swarm; for several, set `nodes` for each stack:")?;
     }
@@ -92,7 +103,7 @@ pub(super) fn run(
     if swarms.len() > MAX_SWARMS {
         writeln!(out, "  and {} more", swarms.len() - MAX_SWARMS)?;
     }
-    Ok(Outcome::Clean)
+    Ok(())
 }
 
 /// One of several swarms.
@@ -105,19 +116,24 @@ struct Swarm {
 /// Returns the swarms that have no inventory, unless the deploys all run on one.
 fn swarms_without_inventory(deploys: &mut [StackDeploy], workspace: &Workspace) -> Vec<Swarm> {
     let mut groups = neighbors::swarms(deploys, &[], workspace);
-    let is_one = groups.len() < 2;
-    groups.retain(|all| !is_one && all.iter().all(|at| deploys[*at].nodes.is_none()));
+    if groups.len() < 2 {
+        return Vec::new();
+    }
+    groups.retain(|group| group.iter().all(|at| deploys[*at].nodes.is_none()));
+
     let mut names = BTreeSet::new();
     let swarms = groups.iter().map(|group| {
         let all = || group.iter().map(|at| &deploys[*at]);
         let name = all().find_map(|it| it.qualifier.clone());
         let name = name.or_else(|| all().next().map(StackDeploy::stack_name)).unwrap_or_default();
+
         let words: Vec<_> =
             name.split(|it: char| !it.is_alphanumeric()).filter(|it| !it.is_empty()).collect();
         let mut name = words.join("-");
         while !names.insert(name.clone()) {
             name = format!("{name}-{}", names.len() + 1);
         }
+
         Swarm {
             inventory: format!("{name}-nodes.yml"),
             labels: all().map(StackDeploy::label).collect(),
@@ -128,17 +144,14 @@ fn swarms_without_inventory(deploys: &mut [StackDeploy], workspace: &Workspace) 
 
 /// Returns the variables that the stacks need and that no env file sets, as a comment.
 fn given(project: &Project) -> String {
-    let lines = |files: &[String]| -> Vec<String> {
-        let texts = files.iter().filter_map(|it| Disk.read(&project.path(it)).ok());
-        let text = String::from_utf8_lossy(&texts.collect::<Vec<_>>().join(&b'\n')).into_owned();
-        text.lines().map(str::trim).filter(|it| !it.starts_with('#')).map(str::to_owned).collect()
-    };
     let mut names = BTreeSet::new();
     for stack in &project.stacks {
         let texts = stack.env_files.iter().filter_map(|it| Disk.read(&project.path(it)).ok());
         let files = texts.map(|it| shell_file::as_meant(&String::from_utf8_lossy(&it)));
         let set: BTreeSet<String> = files.flat_map(|it| it.assignments).map(|it| it.name).collect();
-        for variable in lines(&stack.files).iter().flat_map(|it| substitute(it, &|_| None).uses) {
+
+        let lines = lines_without_comments(&stack.files, project);
+        for variable in lines.iter().flat_map(|it| substitute(it, &|_| None).uses) {
             let has_default = matches!(
                 variable.operator,
                 Some(Operator::DefaultIfEmpty | Operator::DefaultIfUnset)
@@ -148,8 +161,16 @@ fn given(project: &Project) -> String {
             }
         }
     }
+
     if names.is_empty() {
         return String::new();
     }
     format!("\n# Variables that only the deploy sets.\n# given = {}\n", stack_list::array(&names))
+}
+
+/// Returns the trimmed lines of those `files` that can be read.
+fn lines_without_comments(files: &[String], project: &Project) -> Vec<String> {
+    let texts = files.iter().filter_map(|it| Disk.read(&project.path(it)).ok());
+    let text = String::from_utf8_lossy(&texts.collect::<Vec<_>>().join(&b'\n')).into_owned();
+    text.lines().map(str::trim).filter(|it| !it.starts_with('#')).map(str::to_owned).collect()
 }

@@ -119,6 +119,7 @@ fn flags(method: &Method) -> Vec<String> {
             keys.push(format!("{key} = {value}"));
         }
     }
+
     match flags.resolve_image {
         Some(ResolveImage::Changed) => keys.push(r#"resolve-image = "changed""#.to_owned()),
         Some(ResolveImage::Never) => keys.push(r#"resolve-image = "never""#.to_owned()),
