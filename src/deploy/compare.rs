@@ -1,5 +1,7 @@
 //! Judges a deploy that follows an earlier state.
 
+use std::collections::BTreeSet;
+
 use rustc_hash::FxHashSet;
 use swarm_plan_core::plan::diff::{self, Diff, Object};
 use swarm_plan_core::source::Sources;
@@ -221,20 +223,28 @@ fn started_services<'a>(diff: &'a Diff) -> FxHashSet<&'a str> {
 }
 
 /// Judges a deploy whose earlier version, `old_name`, is the same, without reading that version. Passes the
-/// outcome to `work`. `parsed` is the stack if it has been loaded.
+/// outcome to `work`. `parsed` is the stack if it has been loaded. `reported` are its findings in the report of the
+/// repository.
 ///
 /// Returns `None` if it has a problem that only [`judge_after`] can decide.
 pub(crate) fn judge_unchanged<T>(
     inputs: &Inputs,
+    reported: &[Finding],
     old_name: &str,
     parsed: Option<(Sources, Stack)>,
     simulation: Option<PlanRequest>,
     work: impl FnOnce(&Prepared, &Judgment, &Sources) -> Option<T>,
 ) -> Option<T> {
     let (mut sources, stack) = inputs.to_prepare(parsed);
-    let context = Context { contents: Contents::Read, loaded: Some(&stack), ..inputs.context() };
-    let prepared = analysis::prepare(&mut sources, context);
+    let mut context =
+        Context { contents: Contents::Read, loaded: Some(&stack), ..inputs.context() };
 
+    // A rule that found nothing for that report finds nothing in the same files again.
+    let mut levels = context.request.levels.clone();
+    levels.run_only(rules_behind(reported));
+    context.request.levels = &levels;
+
+    let prepared = analysis::prepare(&mut sources, context);
     if prepared.verdict.is_some() || context.running().is_some() {
         return None;
     }
@@ -255,6 +265,17 @@ pub(crate) fn judge_unchanged<T>(
 
     outcome.report.change = Some(ChangeFacts { is_asked: true, ..ChangeFacts::default() }.into());
     work(&prepared, &outcome, &sources)
+}
+
+/// Returns the rules of some findings, and those whose findings these can have replaced.
+fn rules_behind(findings: &[Finding]) -> BTreeSet<&'static str> {
+    let mut ids: BTreeSet<_> = findings.iter().map(|it| it.rule).collect();
+    for (specific, general) in rules::COVERED {
+        if ids.contains(specific) {
+            ids.insert(general);
+        }
+    }
+    ids
 }
 
 /// Returns the checks that could not be made for the services that change.

@@ -19,7 +19,7 @@ use swarm_plan_core::value::release::{Release, Version};
 use crate::analysis::policy::{self, PolicyError};
 use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Options, Preset, Rule};
+use crate::rules::framework::rule::{Group, Options, Preset, Rule};
 
 pub use declare::declare_given;
 pub(crate) use deploys::{DeploySettings, StackDeploy, WILDCARD};
@@ -181,6 +181,21 @@ impl Levels {
             self.selected = Some(selected.clone());
         }
         self.by_rule.extend(ignored.iter().map(|id| (*id, Level::Off)));
+    }
+
+    /// Turns off all rules but the `wanted` ones.
+    pub(crate) fn run_only(&mut self, mut wanted: BTreeSet<&'static str>) {
+        // Whether a comment is used depends on all other rules.
+        let mut entries = wanted.iter().filter_map(|id| rules::find(id));
+        if entries.any(|it| it.rule.group == Group::Suppressions) {
+            return;
+        }
+
+        wanted.retain(|id| match rules::find(id) {
+            Some(entry) => !self.is_off(entry.rule),
+            None => self.active_policies().iter().any(|it| it.declaration.id == *id),
+        });
+        self.choose(Some(&wanted), &BTreeSet::new());
     }
 
     /// Returns the effective severity of a finding, or `None` if its rule is off.

@@ -169,7 +169,13 @@ impl Untouched<'_> {
 
         let parsed = Some(self.workspace.memory.load(self.inputs));
         let is_brief = !is_shown && !global.verbose && args.show.is_empty();
-        let how = Unchanged { old_name: self.old_name, parsed, with_calls: is_shown, is_brief };
+        let how = Unchanged {
+            old_name: self.old_name,
+            parsed,
+            reported: &self.effect.findings,
+            with_calls: is_shown,
+            is_brief,
+        };
         let compared = compare::unchanged(self.inputs, how, options, |stack: &Reviewed| {
             let has_line = is_shown || !stack.review.concerns.is_empty();
             if has_line { show(stack) } else { Ok(Compared::Same) }

@@ -4,30 +4,12 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use rustc_hash::FxHashSet;
 
-use crate::analysis::settings::Levels;
 use crate::analysis::tally::{Entry, Tally, is_of_leaks};
 use crate::deploy::change::Relation;
 use crate::deploy::change::base::{Base, Past};
 use crate::deploy::report::{Options, Report, StackReport, Stacks};
 use crate::models::subject::Subject;
-use crate::rules;
 use crate::rules::framework::finding::Finding;
-use crate::rules::framework::rule::Group;
-
-/// Turns off all rules but the `wanted` ones.
-fn run_only(levels: &mut Levels, mut wanted: BTreeSet<&'static str>) {
-    // Whether a comment is used depends on all other rules.
-    if wanted.iter().filter_map(|it| rules::find(it)).any(|it| it.rule.group == Group::Suppressions)
-    {
-        return;
-    }
-
-    wanted.retain(|id| match rules::find(id) {
-        Some(entry) => !levels.is_off(entry.rule),
-        None => levels.active_policies().iter().any(|it| it.declaration.id == *id),
-    });
-    levels.choose(Some(&wanted), &BTreeSet::new());
-}
 
 /// The findings of a base. The home of each is the index of today's stack in which it is looked for.
 #[derive(Default)]
@@ -74,7 +56,7 @@ impl Base {
         // A baseline would take the findings of the other rules for moved.
         if self.stacks.baselines.is_empty() {
             for (index, rules) in wanted.iter().filter(|(index, _)| !whole.contains(index)) {
-                run_only(&mut self.stacks.chosen[*index].levels, rules.clone());
+                self.stacks.chosen[*index].levels.run_only(rules.clone());
             }
         }
 

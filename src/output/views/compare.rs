@@ -15,6 +15,7 @@ use crate::output::views::{concerns, connections};
 use crate::output::{Checked, Comparison, Refusal, Review, Reviewed, ShownConcern};
 use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::Stops;
 
 /// How a comparison is made.
@@ -201,6 +202,8 @@ pub(crate) struct Unchanged<'a> {
     pub old_name: &'a str,
     /// The stack and its sources, if it has been loaded.
     pub parsed: Option<(Sources, Stack)>,
+    /// Its findings in the report of the repository.
+    pub reported: &'a [Finding],
     /// Whether the calls are listed.
     pub with_calls: bool,
     /// Whether the stack gets at most one line, which names its worst problem.
@@ -213,39 +216,46 @@ pub(crate) struct Unchanged<'a> {
 /// Returns `None` if it has a problem that only [`compare`] can describe.
 pub(crate) fn unchanged<T>(
     inputs: &Inputs,
-    Unchanged { old_name, parsed, with_calls, is_brief }: Unchanged,
+    Unchanged { old_name, parsed, reported, with_calls, is_brief }: Unchanged,
     options: Options,
     show: impl FnOnce(&Reviewed) -> T,
 ) -> Option<T> {
-    judge_unchanged(inputs, old_name, parsed, options.simulation, |prepared, outcome, sources| {
-        let has_concern = !outcome.concerns().is_empty();
-        if has_concern && !is_brief {
-            return None;
-        }
+    judge_unchanged(
+        inputs,
+        reported,
+        old_name,
+        parsed,
+        options.simulation,
+        |prepared, outcome, sources| {
+            let has_concern = !outcome.concerns().is_empty();
+            if has_concern && !is_brief {
+                return None;
+            }
 
-        let is_masked = !options.show_secrets && (has_concern || with_calls);
-        let hidden = is_masked.then(|| inputs.secrets(sources, &prepared.stack));
-        let diff = outcome.diff.as_ref()?;
-        let plan = outcome.plan.as_ref();
-        // No value is shown, so there is nothing to mask.
-        let comparison = Comparison { diff, plan, sources, hidden: Some(&[]) };
+            let is_masked = !options.show_secrets && (has_concern || with_calls);
+            let hidden = is_masked.then(|| inputs.secrets(sources, &prepared.stack));
+            let diff = outcome.diff.as_ref()?;
+            let plan = outcome.plan.as_ref();
+            // No value is shown, so there is nothing to mask.
+            let comparison = Comparison { diff, plan, sources, hidden: Some(&[]) };
 
-        let concerns = concerns::describe(outcome, sources, hidden.as_ref(), inputs);
-        let label = Some(inputs.deploy.label());
-        let swarm = inputs.deploy.swarm().cloned().unwrap_or_default();
-        let mut review = Review {
-            label,
-            concerns,
-            swarm,
-            is_untouched: true,
-            has_only_old_failures: true,
-            ..Review::default()
-        };
+            let concerns = concerns::describe(outcome, sources, hidden.as_ref(), inputs);
+            let label = Some(inputs.deploy.label());
+            let swarm = inputs.deploy.swarm().cloned().unwrap_or_default();
+            let mut review = Review {
+                label,
+                concerns,
+                swarm,
+                is_untouched: true,
+                has_only_old_failures: true,
+                ..Review::default()
+            };
 
-        if with_calls {
-            review.connections =
-                connections::describe(prepared, sources, hidden.as_ref(), inputs, &[]);
-        }
-        Some(show(&Reviewed { comparison, review: &review }))
-    })
+            if with_calls {
+                review.connections =
+                    connections::describe(prepared, sources, hidden.as_ref(), inputs, &[]);
+            }
+            Some(show(&Reviewed { comparison, review: &review }))
+        },
+    )
 }
