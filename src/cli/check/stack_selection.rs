@@ -338,7 +338,10 @@ impl StackSelection {
         let named = choose::named(word, projects)?;
         if named.is_empty() {
             // The tree that is checked can have a file that the disk lacks.
-            if word.components().count() > 1 || projects.texts.read(word).is_ok() {
+            if word.components().count() > 1
+                || word.is_symlink()
+                || projects.texts.read(word).is_ok()
+            {
                 return Ok(false);
             }
             return Err(choose::unknown(&word.to_string_lossy(), projects));
