@@ -404,7 +404,7 @@ const tests = {
     const folder = mkdtempSync(join(work, "stacks-"));
     writeFileSync(join(folder, "nodes.yml"), "nodes: {m1: {role: manager}, w1: {}}\n");
     writeFileSync(join(folder, "deploy.sh"), "docker stack deploy -c a.yml shop\ndocker stack deploy -c b.yml blog\n");
-    for (const file of ["a.yml", "b.yml"]) writeFileSync(join(folder, file), "services: {db: {image: 'db:1', deploy: {placement: {constraints: [node.hostname == w1]}}}}\n");
+    for (const file of ["a.yml", "b.yml"]) writeFileSync(join(folder, file), "services: {db: {image: 'store:1', deploy: {placement: {constraints: [node.hostname == w1]}}}}\n");
     const { page, done } = await open("stacks", spawnSync(program, ["plan", "--down", "w1", "--format", "html"], { cwd: folder, encoding: "utf8" }).stdout);
     await openAll(page);
     assert.deepEqual(await page.locator("#nowhere .task").allInnerTexts(), ["shop_db", "blog_db"]);
@@ -422,7 +422,7 @@ const tests = {
     const order = await page.locator("main > *").evaluateAll((them) => them.map((it) => it.id || it.localName));
     assert.deepEqual(order.slice(0, 5), ["header", "div", "map", "problems", "services"]);
     assert.ok((await page.locator(".map").boundingBox()).y < 400);
-    assert.match(await page.locator("#services").innerText(), /A safe order: db → web0/);
+    assert.match(await page.locator("#services").innerText(), /A safe order: db → \(web0/);
     assert.equal(await page.locator("#together .lane").count(), 21);
     assert.match(await page.locator('.box[data-name="shop_db"]').innerText(), /✗ see the error/);
     await page.evaluate(() => { location.hash = "without=m1"; });

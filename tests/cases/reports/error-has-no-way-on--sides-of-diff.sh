@@ -10,4 +10,4 @@ run diff v1:stack.yml stack.yml; exits 2; says '`swarm-plan diff v1`'
 git tag shop
 run diff v1 shop; exits 0; says '1\.4 → 1\.5'
 run diff --detailed-exitcode; exits 2; says '`--exit-code`'
-run plan --inventory nodes.yml; exits 2; says '`--nodes FILE`'
+run plan --inventory nodes.yml; exits 2; says 'cannot read nodes.yml'

@@ -14,7 +14,7 @@ stack 1.5 | sed '/app21/s/RELEASE/DB_PASSWORD: Xk29fjq0Zr81LmA, &/' > stack.yml
 
 run diff HEAD
 [ "$(wc -l <<< "$out")" -le 30 ] || fail 'the report is long'
-for name in app{10..20}; do says "shop_$name image 1.4 → 1.5[^↻]*with downtime"; done
+for name in app{10..20}; do says "shop_$name image 1.4 → 1.5[^;]*; with downtime"; done
 says 'DB_PASSWORD added'; says 'diff -v'
 
 run diff HEAD -v
