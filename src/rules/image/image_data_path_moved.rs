@@ -71,6 +71,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         let version = known.major().unwrap_or(18);
         let at = code(target_path);
         let message = format!("PostgreSQL {version} does not start with a volume at {at}");
+
         let finding = found.draft().assuming(unchanged_copy(service)).report(target, message);
         if known.major().is_none() {
             let name = code(name);

@@ -51,7 +51,11 @@ pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some((written, image)) = reference(service) else { return };
-    let name = image.path.strip_prefix("library/").filter(|_| image.domain == "docker.io");
+    if image.domain != "docker.io" {
+        return;
+    }
+
+    let name = image.path.strip_prefix("library/");
     let Some((name, successor)) = name.and_then(|it| program(it)?.without_latest.get_key_value(it))
     else {
         return;
@@ -60,19 +64,17 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     if image.digest.is_some() || tag.is_some_and(|it| it.text != "latest") {
         return;
     }
+
     // Prefer the registry's answer to the table. `image-not-found` reports a missing tag.
     if stack.images.facts(service).is_some_and(|it| it.exists() || it.access == Access::Missing) {
         return;
     }
+
     let at = tag.map_or(written.place.span, |it| written.place.part(it.range.start, it.range.end));
     let data = if service.volumes.is_empty() { "" } else { " that can read its data" };
-    found
-        .report(
-            at,
-            format!(
-                "nodes cannot pull {}, because this tag does not exist",
-                code(&format!("{name}:latest"))
-            ),
-        )
-        .help(format!("use a version of {}{data}", code(successor)));
+    let message = format!(
+        "nodes cannot pull {}, because this tag does not exist",
+        code(&format!("{name}:latest"))
+    );
+    found.report(at, message).help(format!("use a version of {}{data}", code(successor)));
 }

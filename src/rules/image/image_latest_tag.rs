@@ -74,16 +74,18 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
-    let Some((written, image)) = reference(service).filter(|it| it.1.digest.is_none()) else {
-        return;
-    };
-    if written.place.is_interpolated() && ends_with_default(found.text(written.span()), written) {
+    let Some((written, image)) = reference(service) else { return };
+    if image.digest.is_some() {
         return;
     }
+
+    let deploy_can_set_tag =
+        written.place.is_interpolated() && ends_with_default(found.text(written.span()), written);
+    if deploy_can_set_tag || is_built(service, stack) {
+        return;
+    }
+
     let name = repository(&written.value);
-    if is_built(service, stack) {
-        return;
-    }
     let shown = code(&written.value);
     let with = |tag: &str| code(&format!("{name}:{tag}"));
     let finding = match &image.tag {
@@ -100,6 +102,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             .help(format!("replace `latest` with the version that runs now: {}", with("VERSION"))),
         Some(_) => return,
     };
+
     // The rule has the lower level, so that a level in the settings applies to all images.
     if is_database_with_data(service) {
         finding.severity = Severity::Warning;
@@ -111,6 +114,7 @@ fn is_database_with_data(service: &Service) -> bool {
     if let Some(known) = known(service) {
         return known.product.kind == Kind::Database && !service.volumes.is_empty();
     }
+
     let targets = known_items(service.volumes.iter().flat_map(|it| &it.target));
     let mut products = targets.filter_map(|it| keeping(it.value.trim_end_matches('/')));
     // A plain image such as `busybox` only prepares or copies the data.
@@ -122,6 +126,6 @@ fn is_database_with_data(service: &Service) -> bool {
 fn ends_with_default(written: &str, value: &str) -> bool {
     let written = written.trim_matches(['"', '\'']);
     let expression = written.strip_suffix('}').and_then(|it| it.rsplit_once("${"));
-    let default = expression.and_then(|it| it.1.split_once('-'));
+    let default = expression.and_then(|(_, inside)| inside.split_once('-'));
     default.is_some_and(|(_, default)| !default.is_empty() && value.ends_with(default))
 }

@@ -65,9 +65,11 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             .help("use a new tag for each build, such as the commit, or push the image to a registry");
         return;
     }
+
     if image.domain != "docker.io" || written.value.contains('/') {
         return;
     }
+
     // A service that is pinned to one node can use an image that was built on that node.
     let moves = stack.surroundings.nodes.let_move(service);
     if moves == Holds::No {
@@ -76,6 +78,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     if service.build.is_none() && stack.images.facts(service).is_some_and(ImageFacts::exists) {
         return;
     }
+
     let name = repository(&written.value);
     let problem = if service.build.is_some() {
         "is built on this machine"
@@ -84,6 +87,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     } else {
         return;
     };
+
     found
         .given(moves)
         .report(written, format!("{} {problem}, so other nodes cannot pull it", code(name)))

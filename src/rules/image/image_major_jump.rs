@@ -53,6 +53,7 @@
 use swarm_plan_core::image;
 use swarm_plan_core::image::upgrade::Jump;
 use swarm_plan_core::plan::diff::{Diff, Object};
+use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::field::has_unknown;
 use swarm_plan_core::stack::model::text;
 use swarm_plan_core::swarm::spec::ServiceSpec;
@@ -60,7 +61,7 @@ use swarm_plan_core::swarm::spec::ServiceSpec;
 use crate::models::mounts::data_mount;
 use crate::models::services;
 use crate::rules::framework::assumption::Assumption;
-use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::image::image_data_path_moved::refuses_target;
 use crate::rules::shared::data::{chosen_directory, gets_same_data};
@@ -89,18 +90,12 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         };
 
         let field = change.fields.iter().find(|it| it.path == "TaskTemplate.ContainerSpec.Image");
+        let running = diff.running.services.get(&change.name);
+        if running.is_some() && field.is_none() {
+            continue;
+        }
         // Under a new name, it can get the data of a service that has left.
-        let writers: Vec<_> = match diff.running.services.get(&change.name) {
-            Some(_) if field.is_none() => continue,
-            Some(own) => vec![own],
-            None => {
-                let left = diff
-                    .running
-                    .services_of(diff.name)
-                    .filter(|(name, _)| diff.specs.services.values().all(|it| it.name != *name));
-                left.map(|(_, it)| it).collect()
-            }
-        };
+        let writers = running.map_or_else(|| removed_services(diff), |own| vec![&own.spec]);
 
         // The specs lack a mount with an unknown source, but the fields show whether it changes.
         let path = format!("Mounts[{}]", text(data.target.as_ref()));
@@ -108,34 +103,50 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
             && has_unknown(&data.source)
             && !change.fields.iter().any(|it| it.path.contains(&path));
         let mut writers = writers
-            .iter()
-            .map(|it| &it.spec)
+            .into_iter()
             .filter(|old| (keeps_unknown_mount || gets_same_data(old, new)) && can_start(old));
-        let Some(Jump { from: was, to: is, skipped }) =
-            writers.find_map(|old| jump(&old.task_template.container_spec.image, image))
-        else {
-            continue;
-        };
 
-        let product = known.title();
-        let span = field.and_then(|it| it.span).unwrap_or(image.span());
-        // The comment of an earlier upgrade to this version must not accept the way back to it.
-        let version = if is < was { format!("{was}-to-{is}") } else { is.to_string() };
-        // A copy in a private registry may migrate the data itself.
-        let finding = found
-            .draft()
-            .giving_up([version])
-            .assuming_if(known.is_copy(), Assumption::Likely)
-            .report(
-                span,
-                format!("{product} {is} does not start with the data of {product} {was}"),
-            );
-        finding.service.clone_from(&change.key);
-        finding.help(match skipped {
-            Some(step) => format!("deploy {product} {step} first, and let it upgrade the data"),
-            None => "dump the data with the old version, and load it into a new volume".to_owned(),
-        });
+        if let Some(jump) =
+            writers.find_map(|old| jump(&old.task_template.container_spec.image, image))
+        {
+            let span = field.and_then(|it| it.span).unwrap_or(image.span());
+            report(span, &known, &jump, found).service.clone_from(&change.key);
+        }
     }
+}
+
+/// Returns the specs of the running services that the stack no longer has.
+fn removed_services<'a>(diff: &'a Diff) -> Vec<&'a ServiceSpec> {
+    diff.running
+        .services_of(diff.name)
+        .filter(|(name, _)| diff.specs.services.values().all(|spec| spec.name != *name))
+        .map(|(_, service)| &service.spec)
+        .collect()
+}
+
+fn report<'f>(
+    span: Span,
+    known: &image::Known,
+    jump: &Jump,
+    found: &'f mut Findings,
+) -> &'f mut Diagnostic {
+    let Jump { from: was, to: is, skipped } = jump;
+    let product = known.title();
+    let message = format!("{product} {is} does not start with the data of {product} {was}");
+    let help = match skipped {
+        Some(step) => format!("deploy {product} {step} first, and let it upgrade the data"),
+        None => "dump the data with the old version, and load it into a new volume".to_owned(),
+    };
+
+    // The comment of an earlier upgrade to this version must not accept the way back to it.
+    let version = if is < was { format!("{was}-to-{is}") } else { is.to_string() };
+    // A copy in a private registry may migrate the data itself.
+    found
+        .draft()
+        .giving_up([version])
+        .assuming_if(known.is_copy(), Assumption::Likely)
+        .report(span, message)
+        .help(help)
 }
 
 /// Whether a version starts with its mounts. If not, it has written no data.
@@ -153,6 +164,7 @@ fn jump(old: &str, new: &str) -> Option<Jump> {
     if was.program().origin() != is.program().origin() {
         return None;
     }
+
     let from = image::version(was.tag?);
     let to = match image::newest(new) {
         // `latest` may be newer than the table says, so it is never a step back.

@@ -32,7 +32,9 @@
 
 use swarm_plan_core::image::{program, repository};
 use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::value::image::Image;
 
 use crate::models::services::reference;
 use crate::models::words::code;
@@ -56,22 +58,36 @@ pub(crate) const TRAITS: Traits =
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let Some((written, image)) = reference(service) else { return };
-    let name = repository(&written.value);
-    let renamed = program(name).and_then(|it| it.moved.get(name));
-    if let Some(successor) = renamed.filter(|_| image.domain == "docker.io") {
-        // The new repository might not have the old versions, so offer a fix only for `latest`.
-        let is_newest = image.tag.as_ref().is_none_or(|it| it.text == "latest");
-        let patch =
-            is_newest.then(|| Patch::part(written.place, &(0..image.path_range.end), successor));
-        found
-            .draft()
-            .mild_unless_added()
-            .report(written, format!("{} gets no more updates", code(name)))
-            .help(format!("use a version of {}", code(successor)))
-            .fix(Patch::risky(patch.flatten(), format!("use {}", code(successor))));
+    if image.domain == "docker.io" {
+        check_renamed(written, image, found);
+        check_bitnami(written, image, found);
     }
-    let name = image.path.strip_prefix("bitnami/").filter(|_| image.domain == "docker.io");
-    let (Some(name), Some(tag)) = (name, &image.tag) else { return };
+}
+
+fn check_renamed(written: &Text, image: &Image, found: &mut Findings) {
+    let name = repository(&written.value);
+    let Some(successor) = program(name).and_then(|it| it.moved.get(name)) else { return };
+
+    // The new repository might not have the old versions, so offer a fix only for `latest`.
+    let is_newest = image.tag.as_ref().is_none_or(|it| it.text == "latest");
+    let patch = if is_newest {
+        Patch::part(written.place, &(0..image.path_range.end), successor)
+    } else {
+        None
+    };
+
+    found
+        .draft()
+        .mild_unless_added()
+        .report(written, format!("{} gets no more updates", code(name)))
+        .help(format!("use a version of {}", code(successor)))
+        .fix(Patch::risky(patch, format!("use {}", code(successor))));
+}
+
+fn check_bitnami(written: &Text, image: &Image, found: &mut Findings) {
+    let Some(name) = image.path.strip_prefix("bitnami/") else { return };
+    let Some(tag) = &image.tag else { return };
+
     if tag.text != "latest" && image.digest.is_none() {
         let legacy = format!("bitnamilegacy/{name}");
         let patch = Patch::part(written.place, &(0..image.path_range.end), &legacy);

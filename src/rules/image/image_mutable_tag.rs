@@ -54,22 +54,23 @@ pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let Some((written, image)) = reference(service) else { return };
-    let Some(tag) = image.tag.as_ref().filter(|_| image.digest.is_none()) else { return };
-    // `image-latest-tag` already reports this tag.
-    if tag.text == "latest" {
+    let Some(tag) = &image.tag else { return };
+    // `image-latest-tag` already reports `latest`.
+    if image.digest.is_some() || tag.text == "latest" {
         return;
     }
+
     let has_digit = |it: &str| it.bytes().any(|it| it.is_ascii_digit());
     let is_distribution = |it: &str| DISTRIBUTIONS.iter().any(|name| it.starts_with(name));
     // Tags without a version include channels (`stable`), variants (`slim`) and branches (`main`).
     let has_version = tag.text.split('-').any(|it| has_digit(it) && !is_distribution(it));
     let is_major = tag.text.bytes().all(|it| it.is_ascii_digit()) && tag.text.len() <= 2;
+
     if !has_version || is_major {
+        let message =
+            format!("{} is a different image after the next release", code(&written.value));
         found
-            .report(
-                written.place.part(tag.range.start, tag.range.end),
-                format!("{} is a different image after the next release", code(&written.value)),
-            )
+            .report(written.place.part(tag.range.start, tag.range.end), message)
             .help("use a tag with the minor version, or add a digest");
     }
 }

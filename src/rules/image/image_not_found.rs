@@ -60,10 +60,11 @@ pub(crate) const TRAITS: Traits = Traits { needs_registry: true, ..Traits::STOPS
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let is_missing = stack.images.facts(service).is_some_and(|it| it.access == Access::Missing);
-    let Some((written, image)) = reference(service).filter(|_| is_missing) else { return };
-    if stack.images.is_built(service) {
+    let Some((written, image)) = reference(service) else { return };
+    if !is_missing || stack.images.is_built(service) {
         return;
     }
+
     let version = match (&image.digest, &image.tag) {
         (Some(_), _) => "with this digest".to_owned(),
         (None, tag) => {
@@ -71,6 +72,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         }
     };
     let name = code(&image.familiar_name());
+
     // A variable in the name can have a different value in the real deploy.
     let may_exist = !is_certainly_missing(stack, service);
     let finding = found

@@ -89,6 +89,7 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
     if (may_be_avoided && !is_total) || replicas(service) == Some(0) {
         return;
     }
+
     let offered: Vec<String> = facts.platforms.iter().map(ToString::to_string).collect();
     let message = format!(
         "the image of {} is for {}, but {} are {}",
@@ -97,6 +98,7 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
         if is_total { "its nodes" } else { "some of its nodes" },
         together(platforms.iter().map(String::as_str))
     );
+
     // The next build can replace the image in the registry.
     let may_run = !is_avoided || deployment.stack.images.is_built(service);
     let finding =
@@ -109,6 +111,7 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
             "build the image for all platforms, or add a constraint on `node.platform.arch`",
         )
     });
+
     if is_avoided {
         finding.note("The tasks stay pending. An update stops the old task first, and never ends.");
     } else {
@@ -134,6 +137,7 @@ fn mismatch<'a>(service: &Named<Service>, deployment: &Deployment<'a>) -> Option
     let is_avoided = !known.deploy.never_resolves
         && !sent.is_empty()
         && sent.iter().all(|it| !it.architecture.is_empty());
+
     let nodes = eligible(service, deployment.cluster);
     let platforms: Vec<_> = nodes.iter().filter_map(|it| platform_of(it)).collect();
     let runs_on = |node: &ImagePlatform| {
@@ -143,7 +147,11 @@ fn mismatch<'a>(service: &Named<Service>, deployment: &Deployment<'a>) -> Option
             .any(|image| image == node || (!is_avoided && is_compatible(image, node)))
     };
     let unfit: Vec<_> = platforms.iter().filter(|it| !runs_on(it)).collect();
-    (!unfit.is_empty()).then(|| Mismatch {
+    if unfit.is_empty() {
+        return None;
+    }
+
+    Some(Mismatch {
         facts,
         is_total: unfit.len() == nodes.len(),
         platforms: unfit.iter().map(ToString::to_string).collect(),

@@ -51,21 +51,14 @@ pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let Some((written, image)) = reference(service) else { return };
     if image.tag.is_some() && image.digest.is_none() {
-        found
-            .report(
-                written,
-                format!(
-                    "the image behind {} can change, because it has no digest",
-                    code(&written.value)
-                ),
-            )
-            .help(format!(
-                "run {}, and add the digest that it prints",
-                advice(
-                    &Command::local("docker buildx imagetools inspect")
-                        .argument(&written.value)
-                        .to_string()
-                )
-            ));
+        let inspect = Command::local("docker buildx imagetools inspect").argument(&written.value);
+        let message = format!(
+            "the image behind {} can change, because it has no digest",
+            code(&written.value)
+        );
+        found.report(written, message).help(format!(
+            "run {}, and add the digest that it prints",
+            advice(&inspect.to_string())
+        ));
     }
 }

@@ -70,11 +70,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let is_decided = stack.images.deploy.with_registry_auth == Some(true)
         || stack.images.facts(service).is_some_and(|it| it.access != Access::Unknown);
     if !is_public && !is_decided && !found.allows(&image.domain) {
-        found
-            .report(
-                written,
-                format!("nodes might need credentials to pull from {}", code(&image.domain)),
-            )
-            .help("deploy with `--with-registry-auth`");
+        let message = format!("nodes might need credentials to pull from {}", code(&image.domain));
+        found.report(written, message).help("deploy with `--with-registry-auth`");
     }
 }

@@ -64,6 +64,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         return;
     }
     let Some((written, image)) = reference(service) else { return };
+
     let name = || code(&image.familiar_name());
     let lacks_flag = deploy.with_registry_auth == Some(false);
     let (message, is_likely) = match stack.images.facts(service).map(|it| it.access) {
@@ -75,12 +76,8 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             format!("{} is private or does not exist, so nodes need a login to pull it", name()),
             lacks_flag,
         ),
-        // If the service is pinned to one node, the script might log in and pull on that node.
         None | Some(Access::Unknown)
-            if lacks_flag
-                && deploy.logins.iter().any(|login| is_for(login, image))
-                && (service.constraints().is_empty()
-                    || stack.surroundings.nodes.let_move(service) != Holds::No) =>
+            if lacks_flag && may_need_script_login(service, image, stack) =>
         {
             let registry = code(&image.domain);
             let message =
@@ -91,6 +88,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         }
         _ => return,
     };
+
     let finding =
         found.draft().assuming_if(!is_likely, Assumption::Possible).report(written, message);
     if lacks_flag {
@@ -98,6 +96,15 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     } else {
         finding.help("deploy with `--with-registry-auth`, after `docker login`");
     }
+}
+
+/// Whether the deploy logs in for an image that other nodes may have to pull.
+fn may_need_script_login(service: &Named<Service>, image: &Image, stack: &Stack) -> bool {
+    // If the service is pinned to one node, the script might log in and pull on that node.
+    let is_pinned = || {
+        !service.constraints().is_empty() && stack.surroundings.nodes.let_move(service) == Holds::No
+    };
+    stack.images.deploy.logins.iter().any(|login| is_for(login, image)) && !is_pinned()
 }
 
 /// Returns whether the login might be needed to pull the image. On Docker Hub, the user must also

@@ -55,11 +55,16 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits::EXPOSES;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    let Some(image) = image(service).filter(|_| found.has_allowed()) else { return };
+    if !found.has_allowed() {
+        return;
+    }
+
+    let Some(image) = image(service) else { return };
     let name = full_name(&image.value);
     if found.allows(&name) || found.allows(repository(&image.value)) {
         return;
     }
+
     let registry = name.split('/').next().unwrap_or_default();
     found
         .report(image, format!("the settings do not allow images from {}", code(registry)))

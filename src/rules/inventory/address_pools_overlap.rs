@@ -62,30 +62,30 @@ fn check(deployment: &Deployment, found: &mut Findings) {
     let pools = &deployment.cluster.settings.default_addr_pool;
     let known: Vec<_> =
         pools.iter().filter_map(|it| Some((it, Subnet::read(&it.value)?))).collect();
-    let subnets: Vec<Subnet> = known.iter().map(|it| it.1).collect();
+    let subnets: Vec<Subnet> = known.iter().map(|(_, subnet)| *subnet).collect();
     let help = "use address pools that only the swarm uses";
+
     for (one, other) in overlaps(&subnets) {
-        let at = known[one.max(other)].0;
-        let with = known[one.min(other)].0;
+        let (at, _) = known[one.max(other)];
+        let (with, _) = known[one.min(other)];
         found
             .report(at, format!("address pool {} overlaps {}", code(&at.value), code(&with.value)))
             .related(with.place.span, "the other pool")
             .help(help);
     }
+
     if pools.iter().all(|it| it.value == DEFAULT_POOL) {
         check_default_pool(deployment, found);
     }
-    for (pool, subnet) in known.iter().filter(|it| it.0.value != DEFAULT_POOL) {
+    for (pool, subnet) in known.iter().filter(|(pool, _)| pool.value != DEFAULT_POOL) {
         let Some(node) = node_in(*subnet, deployment.cluster) else { continue };
+        let message = format!(
+            "address pool {} contains the address of node {}",
+            code(&pool.value),
+            code(&node.name.value)
+        );
         found
-            .report(
-                *pool,
-                format!(
-                    "address pool {} contains the address of node {}",
-                    code(&pool.value),
-                    code(&node.name.value)
-                ),
-            )
+            .report(*pool, message)
             .related(node.address.place.span, "the address of the node")
             .help(help);
     }
@@ -97,14 +97,13 @@ fn check_default_pool(deployment: &Deployment, found: &mut Findings) {
     if cluster.settings.subnet_size.as_ref().is_some_and(|it| it.value != 24) {
         return;
     }
+
     let ingress = cluster.networks.iter().flatten().find(|it| it.name.value == "ingress");
     let first = usize::from(ingress.is_some_and(|it| it.subnet.is_some()));
-    let declared = deployment.stack.networks.iter();
-    let last = deployment
-        .all
-        .networks
-        .len()
-        .saturating_sub(declared.filter(|it| !it.subnets.is_empty()).count());
+    let with_own_subnet =
+        deployment.stack.networks.iter().filter(|it| !it.subnets.is_empty()).count();
+    let last = deployment.all.networks.len().saturating_sub(with_own_subnet);
+
     for index in first..=last.min(255) {
         let range = format!("10.0.{index}.0/24");
         let Some(node) = Subnet::read(&range).and_then(|it| node_in(it, cluster)) else { continue };

@@ -46,9 +46,11 @@ pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 fn check(deployment: &Deployment, found: &mut Findings) {
     let nodes = &deployment.cluster.nodes;
-    let Some(first) = nodes.first().filter(|_| !nodes.iter().any(|it| it.is_ready())) else {
+    let Some(first) = nodes.first() else { return };
+    if nodes.iter().any(|it| it.is_ready()) {
         return;
-    };
+    }
+
     let is_inactive = first.availability.value != Availability::Active;
     let at = if is_inactive { first.availability.place } else { first.state.place };
     let how = match first.availability.value {
@@ -57,6 +59,7 @@ fn check(deployment: &Deployment, found: &mut Findings) {
         Availability::Active => first.state.value.as_str(),
     };
     let rest = if nodes.len() == 1 { "" } else { ", and no other node accepts new tasks" };
+
     let swarm = found.swarm();
     found.report(at, format!("node {} is {how}{rest}", code(&first.name.value))).help(format!(
         "run `{}`",

@@ -54,6 +54,7 @@ fn check(deployment: &Deployment, found: &mut Findings) {
     if !quorum.is_kept() {
         return;
     }
+
     let all = quorum.managers.len();
     let here = quorum.reachable.len();
     let managers = managers(deployment.cluster).into_iter();

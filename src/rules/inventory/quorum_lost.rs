@@ -49,9 +49,12 @@ pub(crate) const TRAITS: Traits = Traits::STOPS_DEPLOY;
 
 fn check(deployment: &Deployment, found: &mut Findings) {
     let quorum = Quorum::of(deployment.cluster);
+    if quorum.is_kept() {
+        return;
+    }
     let managers = managers(deployment.cluster);
-    let away = managers.iter().find(|it| !it.has_vote());
-    let Some(away) = away.filter(|_| !quorum.is_kept()) else { return };
+    let Some(away) = managers.iter().find(|it| !it.has_vote()) else { return };
+
     let all = quorum.managers.len();
     let here = quorum.reachable.len();
     let verb = if here == 1 { "is" } else { "are" };

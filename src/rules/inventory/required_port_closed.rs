@@ -42,11 +42,14 @@
 //! [Open protocols and ports between the
 //! hosts](https://docs.docker.com/engine/swarm/swarm-tutorial/).
 
+use std::collections::{BTreeMap, BTreeSet};
+
+use rustc_hash::FxHashSet;
 use swarm_plan_core::cluster::firewall::{Ports, Transport};
 use swarm_plan_core::cluster::{Cluster, Node};
 use swarm_plan_core::ports::{self, Row, lets_clients_in};
 use swarm_plan_core::scheduler::Fate;
-use swarm_plan_core::source::{Named, Span};
+use swarm_plan_core::source::{Named, Place, Span};
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::swarm::spec::PortConfig;
 
@@ -55,8 +58,6 @@ use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::shared::amounts::nodes_named;
 use crate::rules::shared::inventory_facts::published_places;
-use rustc_hash::FxHashSet;
-use std::collections::{BTreeMap, BTreeSet};
 
 pub(crate) const RULE: Rule = Rule {
     id: "required-port-closed",
@@ -75,15 +76,14 @@ fn check(deployment: &Deployment, found: &mut Findings) {
         return;
     }
 
-    between_nodes(deployment, found);
+    check_between_nodes(deployment, found);
     for service in &deployment.stack.services {
-        published(service, deployment, found);
+        check_published(service, deployment, found);
     }
 }
 
 /// Reports each node that blocks others, once for all ports that it closes to the same nodes.
-fn between_nodes(deployment: &Deployment, found: &mut Findings) {
-    let nodes = &deployment.cluster.nodes;
+fn check_between_nodes(deployment: &Deployment, found: &mut Findings) {
     let rows = ports::between_nodes(deployment.specs, deployment.cluster);
 
     let mut blocked: BTreeMap<(u32, &[u32]), Vec<&Row>> = BTreeMap::new();
@@ -94,76 +94,121 @@ fn between_nodes(deployment: &Deployment, found: &mut Findings) {
     }
 
     for ((node, from), rows) in blocked {
-        let name = &nodes[node as usize].name;
-        let ports: Vec<_> = rows.iter().map(|it| it.ports.to_string()).collect();
-        let others = if from.len() > 1 && from.len() + 1 == nodes.len() {
-            "the other nodes".to_owned()
-        } else {
-            nodes_named(from.iter().map(|it| nodes[*it as usize].name.value.as_str()))
-        };
-
-        let message = format!(
-            "the firewall of {} blocks {} from {others}",
-            code(&name.value),
-            ports.join(", ")
-        );
-        let finding = found.report(name, message);
-        for row in rows {
-            finding.note(format!("{}: {}", row.ports, row.purpose.traffic()));
-        }
-        finding.help("allow these ports with `from: cluster`");
+        report_between_nodes(node, from, &rows, deployment.cluster, found);
     }
 }
 
+/// Reports that `node` closes the ports of `rows` to the nodes `from`. Nodes are given by their index.
+fn report_between_nodes(
+    node: u32,
+    from: &[u32],
+    rows: &[&Row],
+    cluster: &Cluster,
+    found: &mut Findings,
+) {
+    let nodes = &cluster.nodes;
+    let name = &nodes[node as usize].name;
+    let ports: Vec<_> = rows.iter().map(|it| it.ports.to_string()).collect();
+    let others = if from.len() > 1 && from.len() + 1 == nodes.len() {
+        "the other nodes".to_owned()
+    } else {
+        nodes_named(from.iter().map(|it| nodes[*it as usize].name.value.as_str()))
+    };
+
+    let message =
+        format!("the firewall of {} blocks {} from {others}", code(&name.value), ports.join(", "));
+    let finding = found.report(name, message);
+    for row in rows {
+        finding.note(format!("{}: {}", row.ports, row.purpose.traffic()));
+    }
+    finding.help("allow these ports with `from: cluster`");
+}
+
+/// A published port that clients cannot reach on some nodes.
+struct ClosedPort<'a> {
+    ports: Ports,
+    is_ingress: bool,
+    /// The nodes that listen on the port, and whose firewall blocks it.
+    nodes: Vec<&'a Named<Node>>,
+    /// Whether no other node listens on it.
+    is_everywhere: bool,
+}
+
 /// Reports published ports of a service that a firewall blocks.
-fn published(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
+fn check_published(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
     let spec = deployment.spec(service);
     let endpoint = spec.and_then(|it| it.endpoint_spec.as_ref());
     let places = published_places(service);
+
+    // The ports of a range have one place, and get one finding.
     let mut reported: FxHashSet<Span> = FxHashSet::default();
     for port in endpoint.iter().flat_map(|it| &it.ports) {
-        let Ok(number @ 1..) = u16::try_from(port.published_port) else { continue };
-        let transport = match port.transport() {
-            "udp" => Transport::Udp,
-            "sctp" => Transport::Sctp,
-            _ => Transport::Tcp,
-        };
-        let ports = Ports::Of(transport, number..=number);
-        let nodes = reached(service, port, deployment);
-        let is_shut = |node: &&&Named<Node>| {
-            node.firewall
-                .as_ref()
-                .is_some_and(|it| !lets_clients_in(it, &ports, deployment.cluster))
-        };
-        let closed: Vec<_> =
-            nodes.iter().filter(is_shut).map(|it| it.name.value.as_str()).collect();
+        let Some(closed) = closed_port(service, port, deployment) else { continue };
+
         let key = (port.published_port, port.transport());
         let at = places.get(&key).copied().unwrap_or(service.name.place);
-        if closed.is_empty() || !reported.insert(at.span) {
-            continue;
+        if reported.insert(at.span) {
+            report_published(service, &closed, at, found);
         }
-        let is_everywhere = closed.len() == nodes.len();
-        let message = format!(
-            "port {ports} is published, but the firewall blocks it on {}",
-            nodes_named(closed)
-        );
-        // Clients may be configured to use only the nodes on which the port is open.
-        let severity = if port.is_ingress() { Severity::Info } else { Severity::Warning };
-        let finding = found.draft().milder_if(!is_everywhere, severity).report(at, message);
-        finding.service = Some(service.name.value.clone());
-        finding.help("open the port to only the clients that need it, or do not publish it");
-        if nodes.iter().filter(is_shut).flat_map(|it| &it.firewall).any(|it| it.opens(&ports)) {
-            finding.note("The port is open only to nodes of the swarm.");
-        }
-        if !is_everywhere {
-            finding.note("Clients must use a different node.");
-        }
+    }
+}
+
+/// Returns where a port is blocked, or `None` if it is open everywhere or Swarm chooses its number.
+fn closed_port<'a>(
+    service: &Named<Service>,
+    port: &PortConfig,
+    deployment: &Deployment<'a>,
+) -> Option<ClosedPort<'a>> {
+    let Ok(number @ 1..) = u16::try_from(port.published_port) else { return None };
+    let transport = match port.transport() {
+        "udp" => Transport::Udp,
+        "sctp" => Transport::Sctp,
+        _ => Transport::Tcp,
+    };
+    let ports = Ports::Of(transport, number..=number);
+
+    let listening = listening_nodes(service, port, deployment);
+    let blocks_clients = |node: &&Named<Node>| {
+        node.firewall
+            .as_ref()
+            .is_some_and(|firewall| !lets_clients_in(firewall, &ports, deployment.cluster))
+    };
+    let nodes: Vec<_> = listening.iter().copied().filter(blocks_clients).collect();
+    if nodes.is_empty() {
+        return None;
+    }
+
+    let is_everywhere = nodes.len() == listening.len();
+    Some(ClosedPort { ports, is_ingress: port.is_ingress(), nodes, is_everywhere })
+}
+
+fn report_published(
+    service: &Named<Service>,
+    closed: &ClosedPort,
+    at: Place,
+    found: &mut Findings,
+) {
+    let ports = &closed.ports;
+    let names = nodes_named(closed.nodes.iter().map(|node| node.name.as_str()));
+    let message = format!("port {ports} is published, but the firewall blocks it on {names}");
+
+    // Clients may be configured to use only the nodes on which the port is open.
+    let severity = if closed.is_ingress { Severity::Info } else { Severity::Warning };
+    let finding = found.draft().milder_if(!closed.is_everywhere, severity).report(at, message);
+    finding.service = Some(service.name.value.clone());
+    finding.help("open the port to only the clients that need it, or do not publish it");
+
+    if closed.nodes.iter().flat_map(|node| &node.firewall).any(|firewall| firewall.opens(ports)) {
+        finding.note("The port is open only to nodes of the swarm.");
+    }
+    if !closed.is_everywhere {
+        finding.note("Clients must use a different node.");
     }
 }
 
 /// Returns the nodes that listen on a published port: all nodes in ingress mode, and those with a
 /// task in host mode.
-fn reached<'a>(
+fn listening_nodes<'a>(
     service: &Named<Service>,
     port: &PortConfig,
     deployment: &Deployment<'a>,
@@ -172,6 +217,7 @@ fn reached<'a>(
     if port.is_ingress() {
         return cluster.nodes.iter().collect();
     }
+
     let tasks = deployment.scheduled(service).map_or(&[][..], |it| &it.tasks);
     let running = tasks.iter().filter(|it| matches!(it.fate, Fate::Kept | Fate::Placed));
     let nodes: BTreeSet<u32> = running.filter_map(|it| it.node).collect();

@@ -62,7 +62,6 @@ pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::EXPOSES 
 fn check(deployment: &Deployment, found: &mut Findings) {
     for node in &deployment.cluster.nodes {
         let Some(firewall) = &node.firewall else { continue };
-        let inner = inner(node, deployment.cluster);
         if firewall.default.value == Policy::Allow {
             let message = "the firewall allows everything, including the ports of the swarm";
             found
@@ -72,34 +71,43 @@ fn check(deployment: &Deployment, found: &mut Findings) {
                 .help("use `default: deny` and list the allowed ports, or remove `firewall`");
             continue;
         }
+
+        let inner = inner(node, deployment.cluster);
         for rule in firewall.allow.iter().filter(|it| is_anyone(&it.from.value)) {
-            let lacks_source = lacks_source(rule);
-            for ports in &rule.ports {
-                let open = inner.iter().filter(|it| ports.value.covers(it));
-                let open: Vec<_> = open.map(Ports::to_string).collect();
-                if open.is_empty() {
-                    continue;
-                }
-                let are = if open.len() == 1 { "is" } else { "are" };
-                let list = open.join(", ");
-                let message = if lacks_source {
-                    format!("the inventory does not say who can reach {list}")
-                } else {
-                    format!("{list} {are} open to everyone")
-                };
-                // No node needs the API of another.
-                let doubt = if ports.value.covers(&Ports::Of(Transport::Tcp, 2375..=2375)) {
-                    Assumption::Likely
-                } else {
-                    Assumption::Possible
-                };
-                found
-                    .draft()
-                    .assuming_if(lacks_source, doubt)
-                    .report(ports, message)
-                    .help("allow only the nodes, with `{from: cluster, ports: [PORT]}`");
-            }
+            check_public_rule(rule, &inner, found);
         }
+    }
+}
+
+/// Reports those of the `inner` ports that a rule for everyone allows.
+fn check_public_rule(rule: &Allow, inner: &[Ports], found: &mut Findings) {
+    let lacks_source = lacks_source(rule);
+    for ports in &rule.ports {
+        let open = inner.iter().filter(|it| ports.value.covers(it));
+        let open: Vec<_> = open.map(Ports::to_string).collect();
+        if open.is_empty() {
+            continue;
+        }
+
+        let are = if open.len() == 1 { "is" } else { "are" };
+        let list = open.join(", ");
+        let message = if lacks_source {
+            format!("the inventory does not say who can reach {list}")
+        } else {
+            format!("{list} {are} open to everyone")
+        };
+
+        // No node needs the API of another.
+        let doubt = if ports.value.covers(&Ports::Of(Transport::Tcp, 2375..=2375)) {
+            Assumption::Likely
+        } else {
+            Assumption::Possible
+        };
+        found
+            .draft()
+            .assuming_if(lacks_source, doubt)
+            .report(ports, message)
+            .help("allow only the nodes, with `{from: cluster, ports: [PORT]}`");
     }
 }
 

@@ -57,17 +57,15 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     if stack.surroundings.nodes.are_several() == Holds::No {
         return;
     }
-    for it in parsed_constraints(service) {
-        let one = matches!(it.constraint.key, Key::Id | Key::Hostname);
-        if one && it.constraint.operator == Operator::Equal {
+    for parsed in parsed_constraints(service) {
+        let names_node = matches!(parsed.constraint.key, Key::Id | Key::Hostname);
+        if names_node && parsed.constraint.operator == Operator::Equal {
+            let message = format!(
+                "{} stays down if its node fails, because no other node can run it",
+                code(&service.name.value)
+            );
             found
-                .report(
-                    it.text,
-                    format!(
-                        "{} stays down if its node fails, because no other node can run it",
-                        code(&service.name.value)
-                    ),
-                )
+                .report(parsed.text, message)
                 .help("use a label that several nodes have, unless the data is on this node");
         }
     }

@@ -42,6 +42,7 @@ use swarm_plan_core::amount::cpus_named;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::model::Text;
 
 use crate::models::constraints::has_unknown_constraint;
 use crate::models::words::code;
@@ -64,40 +65,66 @@ pub(crate) const RULE: Rule = Rule {
 
 pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
+/// The nodes of a service that have fewer CPUs than its limit. Amounts are in billionths of a CPU.
+struct SmallNodes<'a> {
+    names: Vec<&'a str>,
+    limit: i64,
+    /// The CPUs of the largest of them.
+    most: i64,
+    /// Whether the service can also run on other nodes.
+    has_others: bool,
+}
+
 fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
     let Field::Known(written) = service.cpu_limit() else { return };
-    let resources = deployment.spec(service).and_then(|it| it.task_template.resources.as_ref());
-    let Some(limit) = resources.and_then(|it| it.limits.as_ref()).map(|it| it.nano_cpus) else {
-        return;
-    };
-    if first_obstacle(service, deployment).is_some() {
-        return;
-    }
-    let reserved = resources.and_then(|it| it.reservations.as_ref()).map_or(0, |it| it.nano_cpus);
-    let mut nodes = eligible(service, deployment.cluster);
-    nodes.retain(|it| it.nano_cpus.as_ref().is_none_or(|it| it.value >= reserved));
-    let small = nodes.iter().filter(|it| it.nano_cpus.as_ref().is_some_and(|it| it.value < limit));
-    let small: Vec<_> = small.collect();
-    let Some(most) = small.iter().filter_map(|it| it.nano_cpus.as_ref()).map(|it| it.value).max()
-    else {
-        return;
-    };
+    let Some(small) = small_nodes(service, deployment) else { return };
+
     let may_avoid = has_unknown_constraint(service) || service.cpu_reservation().is_unknown();
-    if may_avoid && small.len() < nodes.len() {
-        return;
+    if !(may_avoid && small.has_others) {
+        report(service, written, &small, deployment, found);
     }
-    let names = nodes_named(small.iter().map(|it| it.name.value.as_str()));
-    let have = if small.len() == 1 { "has" } else { "have" };
-    let most = cpus_named(most);
-    let has_larger_node = small.len() < nodes.len();
-    let finding = found.draft().assuming_if(has_larger_node, Assumption::Likely).report(
-        written,
-        format!(
-            "{names} {have} only {most}, but the limit of {} is {}",
-            code(&service.name.value),
-            cpus_named(limit)
-        ),
+}
+
+fn small_nodes<'a>(
+    service: &Named<Service>,
+    deployment: &Deployment<'a>,
+) -> Option<SmallNodes<'a>> {
+    let resources = deployment.spec(service)?.task_template.resources.as_ref()?;
+    let limit = resources.limits.as_ref()?.nano_cpus;
+    if first_obstacle(service, deployment).is_some() {
+        return None;
+    }
+
+    let reserved = resources.reservations.as_ref().map_or(0, |it| it.nano_cpus);
+    let mut nodes = eligible(service, deployment.cluster);
+    nodes.retain(|node| node.nano_cpus.as_ref().is_none_or(|cpus| cpus.value >= reserved));
+    let candidates = nodes.len();
+
+    nodes.retain(|node| node.nano_cpus.as_ref().is_some_and(|cpus| cpus.value < limit));
+    let most =
+        nodes.iter().filter_map(|node| node.nano_cpus.as_ref()).map(|cpus| cpus.value).max()?;
+    let names = nodes.iter().map(|node| node.name.as_str()).collect();
+    Some(SmallNodes { names, limit, most, has_others: nodes.len() < candidates })
+}
+
+fn report(
+    service: &Named<Service>,
+    written: &Text,
+    small: &SmallNodes,
+    deployment: &Deployment,
+    found: &mut Findings,
+) {
+    let names = nodes_named(small.names.iter().copied());
+    let have = if small.names.len() == 1 { "has" } else { "have" };
+    let most = cpus_named(small.most);
+    let message = format!(
+        "{names} {have} only {most}, but the limit of {} is {}",
+        code(&service.name.value),
+        cpus_named(small.limit)
     );
+
+    let finding =
+        found.draft().assuming_if(small.has_others, Assumption::Likely).report(written, message);
     finding
         .note(
             "Swarm ignores limits when it chooses a node. The node then rejects the task, and \

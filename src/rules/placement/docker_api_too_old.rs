@@ -40,6 +40,7 @@
 //!
 //! Reported in traefik/traefik#12253, portainer/portainer#12925 and containrrr/watchtower#2124.
 
+use swarm_plan_core::image::Known;
 use swarm_plan_core::source::{Named, Place};
 use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::model::text;
@@ -92,31 +93,31 @@ impl Request {
         let variable = service.environment.iter().find(|it| it.name.value == VARIABLE);
         let may_be_set = || variable.is_some() || has_unknown_variable(service);
         let fixed = known(service).and_then(|known| Some((known, known.program().api(known.tag)?)));
-        if let Some((known, api)) = fixed.filter(|it| !it.1.is_default || !may_be_set()) {
+        if let Some((known, api)) = fixed
+            && (!api.is_default || !may_be_set())
+        {
+            let version = Version::read(&api.version)?;
+            if !uses_docker(service, stack) {
+                return None;
+            }
+
             let help = match &api.before {
-                Some(release) => {
-                    let title = known.title();
-                    let major = release.split('.').next().unwrap_or_default();
-                    let is_jump = known.major().is_some_and(|it| major.parse() != Ok(it));
-                    let cost = if is_jump {
-                        ", and migrate its settings and labels to that major version"
-                    } else {
-                        ""
-                    };
-                    format!("update {title} to {release} or a newer {major}.x{cost}")
-                }
+                Some(release) => update_help(&known, release),
                 None => format!("set `{VARIABLE}` to `1.44`, which needs Docker 25"),
             };
-            let version = Version::read(&api.version).filter(|_| uses_docker(service, stack))?;
             return Some(Self { version, place: head(service), help });
         }
+
         let Field::Known(value) = Field::of(&variable?.value) else { return None };
         let help = format!("set `{VARIABLE}` to `1.44`, which needs Docker 25, or remove it");
         Some(Self { version: Version::read(value)?, place: value.place, help })
     }
 
     fn is_refused_by(&self, engine: Version) -> bool {
-        OLDEST_API.iter().find(|it| it.0 <= engine).is_some_and(|it| self.version < it.1)
+        OLDEST_API
+            .iter()
+            .find(|(release, _)| *release <= engine)
+            .is_some_and(|(_, oldest)| self.version < *oldest)
     }
 
     fn report(
@@ -127,28 +128,37 @@ impl Request {
         found: &mut Findings,
     ) {
         let version = self.version;
+        let message = format!(
+            "{} requests version {version} of the API, which {refuser} refuses",
+            named(service)
+        );
         found
             .draft()
             .assuming(doubt)
-            .report(
-                self.place,
-                format!(
-                    "{} requests version {version} of the API, which {refuser} refuses",
-                    named(service)
-                ),
-            )
+            .report(self.place, message)
             .note(format!("Docker answers \"client version {version} is too old\"."))
             .help(self.help);
     }
 
     /// Reports the request as info if some release of Docker refuses it.
     fn report_for_any(self, service: &Named<Service>, found: &mut Findings) {
-        if self.is_refused_by(OLDEST_API[0].0) {
+        let [(docker_29_3, _), (docker_29_0, _), _] = OLDEST_API;
+        if self.is_refused_by(docker_29_3) {
             self.report(service, "Docker 29", Some(Assumption::Possible), found);
-        } else if self.is_refused_by(OLDEST_API[1].0) {
+        } else if self.is_refused_by(docker_29_0) {
             self.report(service, "Docker 29 before 29.3", Some(Assumption::Possible), found);
         }
     }
+}
+
+/// Says to update a program to `release`, and what a new major version costs.
+fn update_help(known: &Known, release: &str) -> String {
+    let title = known.title();
+    let major = release.split('.').next().unwrap_or_default();
+    let is_jump = known.major().is_some_and(|it| major.parse() != Ok(it));
+    let cost =
+        if is_jump { ", and migrate its settings and labels to that major version" } else { "" };
+    format!("update {title} to {release} or a newer {major}.x{cost}")
 }
 
 fn check_without_nodes(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
@@ -167,14 +177,15 @@ fn check_without_nodes(service: &Named<Service>, stack: &Stack, found: &mut Find
 
 fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
     let cluster = deployment.cluster;
-    let Some(request) =
-        Request::of(service, deployment.stack).filter(|_| !cluster.nodes.is_empty())
-    else {
+    if cluster.nodes.is_empty() {
         return;
-    };
+    }
+    let Some(request) = Request::of(service, deployment.stack) else { return };
+
     let nodes = if has_socket(service) { eligible(service, cluster) } else { managers(cluster) };
-    let refusing =
-        nodes.iter().find(|it| engines::version(it).is_some_and(|it| request.is_refused_by(it)));
+    let refusing = nodes
+        .iter()
+        .find(|node| engines::version(node).is_some_and(|version| request.is_refused_by(version)));
     if let Some(node) = refusing {
         request.report(service, &described(node), None, found);
     } else if nodes.iter().all(|it| it.engine.is_none()) {

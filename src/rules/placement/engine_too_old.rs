@@ -73,22 +73,29 @@ pub(crate) const TRAITS: Traits = Traits::BREAKS;
 const PLACES_NESTED: Version = Version(28, 3, 0);
 
 fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
-    let managers = || deployment.cluster.nodes.iter().filter(|it| it.role.value == Role::Manager);
+    check_preferences(service, deployment, found);
+    check_fields(service, deployment, found);
+}
+
+fn managers<'a>(deployment: &Deployment<'a>) -> impl Iterator<Item = &'a Named<Node>> {
+    deployment.cluster.nodes.iter().filter(|it| it.role.value == Role::Manager)
+}
+
+/// Reports a second preference, on which the scheduler of an old manager can hang.
+fn check_preferences(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
     if let Some(second) = service.deploy.iter().flat_map(|it| &it.placement.preferences).nth(1)
-        && let Some((node, version)) = older(managers(), PLACES_NESTED).first()
+        && let Some((node, version)) = older(managers(deployment), PLACES_NESTED).first()
     {
         let place = second.as_ref().map_or(head(service), |it| it.place);
         let node = code(&node.name);
         let version = code(version);
+        let message = format!(
+            "manager {node} has Docker {version}, which can hang when it chooses a node \
+             for {}",
+            code(&service.name.value)
+        );
         found
-            .report(
-                place,
-                format!(
-                    "manager {node} has Docker {version}, which can hang when it chooses a node \
-                     for {}",
-                    code(&service.name.value)
-                ),
-            )
+            .report(place, message)
             .note(
                 "Before Docker 28.3, the search never ends if a service has several preferences \
                  and no suitable node is left.",
@@ -99,10 +106,12 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
                 ),
             );
     }
+}
+
+/// Reports the fields of the spec that an old node ignores.
+fn check_fields(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
     let Some(spec) = deployment.spec(service) else { return };
     for field in newer::used(spec) {
-        // Managers must support the field too, because they drop unknown fields before a node sees
-        // them.
         let mut nodes = eligible(service, deployment.cluster);
         // An unknown constraint may keep the tasks on the newer nodes.
         if has_unknown_constraint(service)
@@ -110,9 +119,13 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
         {
             nodes.clear();
         }
-        let nodes = managers().chain(nodes);
+
+        // Managers must support the field too, because they drop unknown fields before a node sees
+        // them.
+        let nodes = managers(deployment).chain(nodes);
         let older = older(nodes, field.since());
         let Some((node, version)) = older.first() else { continue };
+
         let message = format!(
             "node {} has Docker {}, which ignores {}",
             code(&node.name),
@@ -124,7 +137,8 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
             Action::UpdateDocker
                 .advise(format!("update Docker on the node to {} or newer", field.docker)),
         );
-        let others = older.iter().skip(1).map(|it| it.0.name.as_str());
+
+        let others = older.iter().skip(1).map(|(other, _)| other.name.as_str());
         let others: Vec<_> = others.filter(|it| *it != node.name.as_str()).collect();
         if !others.is_empty() {
             finding.note(format!("This is also true for {}.", listed(others)));
@@ -138,6 +152,6 @@ fn older<'a>(
     than: Version,
 ) -> Vec<(&'a Named<Node>, &'a str)> {
     let version = |it: &'a Named<Node>| Some((it, it.engine.as_ref()?.value.as_str()));
-    let is_older = |it: &(_, &str)| Version::read(it.1).is_some_and(|it| it < than);
+    let is_older = |(_, version): &(_, &str)| Version::read(version).is_some_and(|it| it < than);
     nodes.filter_map(version).filter(is_older).collect()
 }

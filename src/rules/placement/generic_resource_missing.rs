@@ -69,28 +69,23 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
     if !is_blocked_by(service, deployment, Obstacle::MissingGenericResource) {
         return;
     }
+
     let nodes = eligible(service, deployment.cluster);
     let known = || nodes.iter().flat_map(|it| &it.generic_resources).map(|it| it.kind.as_str());
-    for it in missing_generic_resources(service, &nodes) {
-        let Some(kind) = &it.kind else { continue };
-        let finding = found.report(
-            kind,
-            format!(
-                "no node that can run {} has the resource {}",
-                code(&service.name.value),
-                code(&kind.value)
-            ),
+    for resource in missing_generic_resources(service, &nodes) {
+        let Some(kind) = &resource.kind else { continue };
+        let message = format!(
+            "no node that can run {} has the resource {}",
+            code(&service.name.value),
+            code(&kind.value)
         );
-        let help = nearest(&kind.value, known()).map_or_else(
-            || {
-                format!(
-                    "add `\"node-generic-resources\": [\"{}=1\"]` to the `daemon.json` of a node",
-                    kind.value
-                )
-                .into()
-            },
-            guess,
-        );
-        finding.help(help);
+        let finding = found.report(kind, message);
+        match nearest(&kind.value, known()) {
+            Some(meant) => finding.help(guess(meant)),
+            None => finding.help(format!(
+                "add `\"node-generic-resources\": [\"{}=1\"]` to the `daemon.json` of a node",
+                kind.value
+            )),
+        };
     }
 }

@@ -75,21 +75,24 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
     if replicas(service) != Some(1) || service.constraints().is_empty() {
         return;
     }
+
     // Caches and proxies can create their files again.
     let known = known(service).filter(|it| !matches!(it.product.kind, Kind::Cache | Kind::Proxy));
     let data = known.and_then(|it| data_mount(service, &it));
     let written = service.volumes.iter().filter(|it| is_writable(it));
     let mut mounts = data.into_iter().chain(written);
     let Some(volume) = mounts.find_map(|it| local_volume(it, deployment.stack)) else { return };
+
     let nodes = eligible(service, deployment.cluster);
     if nodes.len() < 2 || has_unknown_constraint(service) {
         return;
     }
+
     let names = nodes_named(nodes.iter().map(|it| it.name.value.as_str()));
-    let finding = found.draft().assuming_if(data.is_none(), Assumption::Possible).report(
-        volume,
-        format!("{} is a separate volume on each of {} nodes", code(&volume.value), nodes.len()),
-    );
+    let message =
+        format!("{} is a separate volume on each of {} nodes", code(&volume.value), nodes.len());
+    let finding =
+        found.draft().assuming_if(data.is_none(), Assumption::Possible).report(volume, message);
     finding.note(format!("The constraints allow {names}.")).help(
         Action::Move(Workload::of(service, deployment.stack))
             .advise("add a constraint that only the node with the data meets"),

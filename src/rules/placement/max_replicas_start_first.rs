@@ -66,8 +66,11 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits { is_in_plan: true, ..Traits::STOPS_TASKS };
 
 fn check(deployment: &Deployment, found: &mut Findings) {
-    let is_meant = |it: &Named<Service>| {
-        it.deploy.as_ref().is_some_and(|it| it.placement.max_replicas_per_node.is_some())
+    let is_meant = |service: &Named<Service>| {
+        service
+            .deploy
+            .as_ref()
+            .is_some_and(|deploy| deploy.placement.max_replicas_per_node.is_some())
     };
     let why = "no node can run 1 more replica";
     let help = "use `order: stop-first`, or increase `max_replicas_per_node`";
@@ -76,10 +79,9 @@ fn check(deployment: &Deployment, found: &mut Findings) {
 }
 
 fn on_assumed_nodes(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
-    let (Some(order), Field::Known(most)) = (start_first(service), service.max_replicas_per_node())
-    else {
-        return;
-    };
+    let Some(order) = start_first(service) else { return };
+    let Field::Known(most) = service.max_replicas_per_node() else { return };
+
     let nodes = &stack.surroundings.nodes;
     let full_nodes = replicas(service)
         .filter(|it| it.checked_rem(most.value) == Some(0))
@@ -89,6 +91,7 @@ fn on_assumed_nodes(service: &Named<Service>, stack: &Stack, found: &mut Finding
         Some(count @ 2..) if nodes.probably_fill(service, count) => Assumption::NoSpareNode,
         _ => return,
     };
+
     let message = format!(
         "the next update of {} cannot finish: no node can run 1 more replica",
         named(service)

@@ -68,10 +68,8 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits { depends_on_capacity: true, ..Traits::BREAKS };
 
 fn check(deployment: &Deployment, found: &mut Findings) {
-    if let Some(plan) = found
-        .simulation
-        .filter(|_| !deployment.policy.min_available.is_empty())
-        .and_then(Simulated::plan)
+    if !deployment.policy.min_available.is_empty()
+        && let Some(plan) = found.simulation.and_then(Simulated::plan)
     {
         report(&plan, deployment, found);
     }
@@ -79,25 +77,12 @@ fn check(deployment: &Deployment, found: &mut Findings) {
 
 fn report(plan: &Plan, deployment: &Deployment, found: &mut Findings) {
     for breach in &plan.breaches {
-        let (at, wanted, least, when) = match breach {
-            Breach::Available { service, wanted, least, failure, .. } => {
-                let nodes = failure.and_then(|it| plan.failures.get(it)).map(|it| &it.nodes);
-                let names = nodes.map(|them| {
-                    them.iter().map(|it| plan.node(*it)).collect::<Vec<_>>().join(", ")
-                });
-                (
-                    *service,
-                    wanted,
-                    least,
-                    names.map_or(String::new(), |it| format!(" if {it} fails")),
-                )
-            }
-            Breach::Update { service, wanted, least, .. } => {
-                (*service, wanted, least, " during an update".to_owned())
-            }
-            Breach::Failure { .. } => continue,
+        let (Breach::Available { service: index, wanted, least, .. }
+        | Breach::Update { service: index, wanted, least, .. }) = breach
+        else {
+            continue;
         };
-        let Some(key) = plan.services[at].key else { continue };
+        let Some(key) = plan.services[*index].key else { continue };
         let service = deployment.stack.services.iter().find(|it| it.name.value == key);
         let Some(service) = service.filter(|it| !has_unknown_count(it)) else { continue };
         let has_unknown_update =
@@ -105,19 +90,26 @@ fn report(plan: &Plan, deployment: &Deployment, found: &mut Findings) {
         if has_unknown_update && matches!(breach, Breach::Update { .. }) {
             continue;
         }
+
         let deploy = service.deploy.as_ref();
         let replicas = deploy.and_then(|it| it.replicas.as_ref()).map(|it| it.place);
         let name = code(&service.name.value);
-        found
-            .report(
-                replicas.unwrap_or(service.name.place),
-                format!(
-                    "{name} has only {}{when}, but `min-available` is {wanted}",
-                    count(*least, "running task")
-                ),
-            )
-            .help(help(service, breach));
+        let when = occasion(breach, plan);
+        let message = format!(
+            "{name} has only {}{when}, but `min-available` is {wanted}",
+            count(*least, "running task")
+        );
+        found.report(replicas.unwrap_or(service.name.place), message).help(help(service, breach));
     }
+}
+
+/// Says when too few tasks run, with a leading space. It is empty if that is always so.
+fn occasion(breach: &Breach, plan: &Plan) -> String {
+    let Breach::Available { failure, .. } = breach else { return " during an update".to_owned() };
+    let Some(failure) = failure.and_then(|it| plan.failures.get(it)) else { return String::new() };
+
+    let names: Vec<_> = failure.nodes.iter().map(|it| plan.node(*it)).collect();
+    format!(" if {} fails", names.join(", "))
 }
 
 fn help(service: &Service, breach: &Breach) -> &'static str {

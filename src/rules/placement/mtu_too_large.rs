@@ -45,10 +45,11 @@
 //! issue 36689.
 
 use swarm_plan_core::source::Spanned;
+use swarm_plan_core::stack::model::Network;
 
 use crate::models::words::code;
 use crate::rules::advice::Action;
-use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::shared::inventory_facts::real_name;
 
@@ -72,52 +73,46 @@ const DEFAULT_MTU: u32 = 1500;
 fn check(deployment: &Deployment, found: &mut Findings) {
     let cluster = deployment.cluster;
     let known = cluster.nodes.iter().filter_map(|it| Some((it, it.mtu.as_ref()?)));
-    let Some((node, least)) = known.min_by_key(|it| it.1.value) else { return };
+    let Some((node, least)) = known.min_by_key(|(_, mtu)| mtu.value) else { return };
     let node = code(&node.name.value);
-    let mut networks = 0;
-    for network in &deployment.stack.networks {
-        if network.external.is_some()
-            || network.driver.as_ref().is_some_and(|it| it.value != "overlay")
-        {
-            continue;
-        }
-        networks += usize::from(network.name.value == "default");
-        // A deploy does not change an existing network.
-        let name = real_name(network, deployment);
-        if cluster.networks.iter().flatten().any(|it| it.name.value == name) {
-            continue;
-        }
+    // A deploy does not change an existing network.
+    let exists = |name: &str| cluster.networks.iter().flatten().any(|it| it.name.value == name);
+    let overlays = || deployment.stack.networks.iter().filter(|it| is_own_overlay(it));
+
+    for network in overlays().filter(|it| !exists(&real_name(it, deployment))) {
         let option = network.driver_opts.iter().find(|it| it.name.value == MTU_OPTION);
-        let assumed = match option.map(|it| it.value.value.parse()) {
-            Some(Ok(it)) => it,
-            Some(Err(_)) => continue,
-            None => DEFAULT_MTU,
-        };
-        if assumed <= least.value {
+        let Ok(assumed) = option.map_or(Ok(DEFAULT_MTU), |it| it.value.value.parse()) else {
             continue;
+        };
+        if assumed > least.value {
+            let at = option.map_or(network.name.place, |it| it.value.place);
+            add_advice(
+                found.report(at, message(&network.name, assumed, &node, least.value)),
+                least,
+            );
         }
-        let at = option.map_or(network.name.place, |it| it.value.place);
-        let message = format!(
-            "network {} sends packets of up to {assumed} bytes, but node {node} accepts only {}",
-            code(&network.name.value),
-            least.value
-        );
-        add_advice(found.report(at, message), least);
     }
+
     let name = format!("{}_default", deployment.name);
-    let is_made = networks == 0 && deployment.specs.networks.contains_key(&name);
-    let exists = cluster.networks.iter().flatten().any(|it| it.name.value == name);
-    if is_made && !exists && least.value < DEFAULT_MTU {
-        let message = format!(
-            "network {} sends packets of up to {DEFAULT_MTU} bytes, but node {node} accepts only {}",
-            code(&name),
-            least.value
-        );
-        add_advice(found.report(least, message), least);
+    let is_implicit = overlays().all(|it| it.name.value != "default")
+        && deployment.specs.networks.contains_key(&name);
+    if is_implicit && !exists(&name) && least.value < DEFAULT_MTU {
+        add_advice(found.report(least, message(&name, DEFAULT_MTU, &node, least.value)), least);
     }
 }
 
-fn add_advice(finding: &mut crate::rules::framework::diagnostic::Diagnostic, least: &Spanned<u32>) {
+fn is_own_overlay(network: &Network) -> bool {
+    network.external.is_none() && network.driver.as_ref().is_none_or(|it| it.value == "overlay")
+}
+
+fn message(network: &str, sent: u32, node: &str, accepted: u32) -> String {
+    format!(
+        "network {} sends packets of up to {sent} bytes, but node {node} accepts only {accepted}",
+        code(network)
+    )
+}
+
+fn add_advice(finding: &mut Diagnostic, least: &Spanned<u32>) {
     let overlay = least.value.saturating_sub(50);
     let encrypted = overlay.saturating_sub(26) / 4 * 4;
     finding

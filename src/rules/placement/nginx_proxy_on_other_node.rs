@@ -72,6 +72,7 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
     let Some(host) = service.environment.iter().find(|it| it.name.value == "VIRTUAL_HOST") else {
         return;
     };
+
     let has_unparsed = |it: &Named<Service>| parsed_constraints(it).len() < it.constraints().len();
     let [proxy] = Peer::find(deployment.stack, Proxy::Nginx)[..] else { return };
     let proxy = proxy.service();
@@ -82,6 +83,7 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
     {
         return;
     }
+
     let nodes = eligible(service, deployment.cluster);
     let is_on_all = nodes.len() == 1 || service.mode().may_be(|it| it == "global");
     let has_task = |name: &str| is_on_all && nodes.iter().any(|it| it.name.value == name);
@@ -89,13 +91,11 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
     if let Some(node) = of_proxy.find(|it| !nodes.is_empty() && !has_task(&it.name.value)) {
         let node = code(&node.name.value);
         let name = named(service);
-        found
-            .report(
-                &host.name,
-                format!("nginx-proxy on node {node} does not see {name} on other nodes"),
-            )
-            .help(Action::Move(Workload::of(service, deployment.stack)).advise(
+        let message = format!("nginx-proxy on node {node} does not see {name} on other nodes");
+        found.report(&host.name, message).help(
+            Action::Move(Workload::of(service, deployment.stack)).advise(
                 "use a proxy that reads services, such as Traefik, or run both on the same node",
-            ));
+            ),
+        );
     }
 }

@@ -76,21 +76,20 @@ fn report(plan: &Plan, deployment: &Deployment, found: &mut Findings) {
     let mut reported: FxHashSet<usize> = FxHashSet::default();
     for failure in &plan.failures {
         let Lost::Node(node) = failure.lost else { continue };
-        for it in &failure.moves {
-            let Some(message) = it.outcome.message() else { continue };
+        for moved in &failure.moves {
+            let Some(message) = moved.outcome.message() else { continue };
             // A service that is limited to one task per node is not expected to move.
-            if it.is_limited || reported.contains(&it.service) {
+            if moved.is_limited || !reported.insert(moved.service) {
                 continue;
             }
-            let Some(key) = plan.services[it.service].key.filter(|_| reported.insert(it.service))
-            else {
-                continue;
-            };
+
+            let Some(key) = plan.services[moved.service].key else { continue };
             let service = deployment
                 .stack
                 .service(key)
                 .filter(|it| !has_one_node(it) && !has_unknown_placement(it));
             let Some(service) = service else { continue };
+
             let node = code(plan.node(node));
             found
                 .report(

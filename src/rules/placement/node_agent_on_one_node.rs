@@ -65,17 +65,19 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     if may_be_global(service) || !is_node_agent(&image.value, reads_node) {
         return;
     }
+
     let moves = stack.surroundings.nodes.let_move(service);
     // Next to a global agent, a single one with a config of its own has another job.
     let config = |it: &Service| Some(it.configs.first()?.source.as_ref()?.value.clone());
-    let is_global_twin = |it: &Named<Service>| {
-        may_be_global(it)
-            && it.image.as_ref().is_some_and(|it| it.value == image.value)
-            && config(it) != config(service)
+    let is_global_twin = |other: &Named<Service>| {
+        may_be_global(other)
+            && other.image.as_ref().is_some_and(|it| it.value == image.value)
+            && config(other) != config(service)
     };
     if moves == Holds::No || stack.services.iter().any(is_global_twin) {
         return;
     }
+
     let name = code(&service.name.value);
     let mode = if service.deploy.iter().any(|it| it.replicas.is_some()) {
         "replace `replicas` with `mode: global`"
@@ -88,6 +90,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         Action::UseHostPorts(service)
             .advise(format!("{mode}, and publish its ports with `mode: host`"))
     };
+
     found
         .given(moves)
         .report(image, format!("{name} only sees its own node, and does not run on every node"))

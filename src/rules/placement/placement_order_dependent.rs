@@ -88,6 +88,7 @@ fn check(deployment: &Deployment, found: &mut Findings) {
     if deployment.stack.services.iter().any(|it| disturbs_others(it)) {
         return;
     }
+
     let tasks: usize = schedule.services.iter().map(|it| it.tasks.len()).sum();
     // With a single service, the order cannot matter, and `unplaceable-task` reports its pending
     // tasks.
@@ -97,16 +98,19 @@ fn check(deployment: &Deployment, found: &mut Findings) {
     {
         return;
     }
+
     let Some(order) = found.simulation.and_then(Simulated::order) else { return };
     if order.better_pending > 0 {
         return;
     }
+
     let keys: Vec<&str> = deployment.specs.services.keys().map(String::as_str).collect();
     let names =
         |them: &[usize]| them.iter().map(|&it| code(keys[it])).collect::<Vec<_>>().join(", ");
     let Some(&last) = order.worse.last() else { return };
     let service = deployment.stack.services.iter().find(|it| it.name.value == keys[last]);
     let Some(service) = service else { return };
+
     found
         .report(
             service.name.place,

@@ -61,6 +61,7 @@ pub(super) fn first_obstacle(
     if ready_nodes(cluster).next().is_none() {
         return Some(Obstacle::NoReadyNode);
     }
+
     let constraints = parsed_constraints(service);
     // Unlike an unknown constraint, one whose variable is certain to be unset stays in the spec.
     let in_spec = service.constraints().iter().filter(|it| known_start(it).is_none());
@@ -70,6 +71,7 @@ pub(super) fn first_obstacle(
     if constraints.iter().any(|it| is_missing_from_inventory(&it.constraint.key, cluster)) {
         return Some(Obstacle::IncompleteInventory);
     }
+
     let nodes = eligible(service, cluster);
     if nodes.is_empty() {
         return Some(constraint_obstacle(&constraints, cluster));
@@ -83,6 +85,7 @@ pub(super) fn first_obstacle(
     if oversized_reservation(service, deployment, &nodes).is_some() {
         return Some(Obstacle::OversizedReservation);
     }
+
     let ReplicaLimit { allowed, desired } = replica_limit(service, deployment, &nodes)?;
     (desired > allowed).then_some(Obstacle::ReplicaLimit)
 }
@@ -250,6 +253,7 @@ pub(super) fn oversized_reservation<'a>(
             node,
         });
     }
+
     if let Some((capacity, node)) =
         largest_if_too_small(nodes, reserved.memory_bytes, memory_capacity)
     {
@@ -260,6 +264,7 @@ pub(super) fn oversized_reservation<'a>(
             node,
         });
     }
+
     declared?.generic.iter().find_map(|resource| {
         let (Field::Known(kind), Field::Known(amount)) =
             (Field::of(&resource.kind), Field::of(&resource.value))

@@ -35,6 +35,7 @@
 
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::known_items;
+use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::words::code;
@@ -57,31 +58,42 @@ pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::STOPS_NO
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let preferences = service.deploy.iter().flat_map(|it| &it.placement.preferences).flatten();
-    for it in known_items(preferences).filter(|it| !it.is_empty()) {
-        let key = it.value.to_lowercase();
-        if let Some((label, _)) = it.value.split_once(['=', '!']) {
-            let label = label.trim();
-            let patch = found.site(it.span()).and_then(|it| it.replace(label));
-            found
-                .report(it, "`spread` takes the name of a label, not a comparison")
-                .note("Swarm looks for a label with this whole text as its name, so nothing is spread.")
-                .help(format!("write {}, or move the comparison to `constraints`", code(label)))
-                .fix(Patch::risky(patch, "spread over the label"));
-            continue;
-        }
-        let known = ["node.labels.", "engine.labels."];
-        if !known.iter().any(|prefix| key.len() > prefix.len() && key.starts_with(prefix)) {
-            let patch = found.site(it.span()).and_then(|it| it.up()?.remove());
-            // Swarm spreads tasks over nodes anyway, so this preference is harmless.
-            let is_harmless = matches!(key.as_str(), "node.id" | "node.hostname");
-            let finding = found
-                .draft()
-                .milder_if(is_harmless, Severity::Info)
-                .report(it, format!("Swarm ignores {}", code(&format!("spread: {}", it.value))));
-            finding
-                .note("Swarm always spreads tasks over nodes. A preference can only use a label.")
-                .help("remove the preference, or use a node label, such as `node.labels.zone`")
-                .fix(Patch::risky(patch, "remove the preference"));
+    for spread in known_items(preferences).filter(|it| !it.is_empty()) {
+        let key = spread.value.to_lowercase();
+        if let Some((label, _)) = spread.value.split_once(['=', '!']) {
+            report_comparison(spread, label.trim(), found);
+        } else if !is_label(&key) {
+            report_other_key(spread, &key, found);
         }
     }
+}
+
+fn is_label(key: &str) -> bool {
+    ["node.labels.", "engine.labels."]
+        .iter()
+        .any(|prefix| key.len() > prefix.len() && key.starts_with(prefix))
+}
+
+fn report_comparison(spread: &Text, label: &str, found: &mut Findings) {
+    let patch = found.site(spread.span()).and_then(|it| it.replace(label));
+    found
+        .report(spread, "`spread` takes the name of a label, not a comparison")
+        .note("Swarm looks for a label with this whole text as its name, so nothing is spread.")
+        .help(format!("write {}, or move the comparison to `constraints`", code(label)))
+        .fix(Patch::risky(patch, "spread over the label"));
+}
+
+fn report_other_key(spread: &Text, key: &str, found: &mut Findings) {
+    let patch = found.site(spread.span()).and_then(|it| it.up()?.remove());
+    // Swarm spreads tasks over nodes anyway, so this preference is harmless.
+    let is_harmless = matches!(key, "node.id" | "node.hostname");
+
+    let finding = found
+        .draft()
+        .milder_if(is_harmless, Severity::Info)
+        .report(spread, format!("Swarm ignores {}", code(&format!("spread: {}", spread.value))));
+    finding
+        .note("Swarm always spreads tasks over nodes. A preference can only use a label.")
+        .help("remove the preference, or use a node label, such as `node.labels.zone`")
+        .fix(Patch::risky(patch, "remove the preference"));
 }

@@ -72,6 +72,7 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
         if nodes.is_empty() || nodes.iter().any(|it| has_label(preference, it)) {
             continue;
         }
+
         let (name, is_engine) = match preference {
             Preference::NodeLabel(name) => (name, false),
             Preference::EngineLabel(name) => (name, true),
@@ -91,6 +92,7 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
                 format!("run `{update} NODE` for each node").into()
             }),
         };
+
         found
             .report(text, format!("no node has the label {}", code(name)))
             .note("Without this label the preference has no effect.")

@@ -64,6 +64,7 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
     }
     let nodes = eligible(service, deployment.cluster);
     let Some(oversized) = oversized_reservation(service, deployment, &nodes) else { return };
+
     let message = format!(
         "a task of {} needs {}, but the largest node, {}, has only {}",
         code(&service.name.value),

@@ -86,8 +86,14 @@ type Conflicts = BTreeMap<usize, Vec<(String, Option<Span>)>>;
 
 fn check(deployment: &Deployment, found: &mut Findings) {
     let all = subnets(deployment);
+    report_conflicts(&all, conflicts(deployment, &all), found);
+    check_node_addresses(deployment, &all, found);
+}
+
+/// Returns the overlaps of the new subnets. Of two new ones, the later one has the conflict.
+fn conflicts(deployment: &Deployment, all: &[DeclaredSubnet]) -> Conflicts {
     let subnets: Vec<Subnet> = all.iter().map(|it| it.subnet).collect();
-    let mut conflicts = with_other_stacks(deployment, &all);
+    let mut conflicts = with_other_stacks(deployment, all);
     for (one, other) in overlaps(&subnets) {
         let rank = |it: usize| (all[it].is_new, all[it].place.span);
         let (at, with) =
@@ -97,6 +103,10 @@ fn check(deployment: &Deployment, found: &mut Findings) {
             conflicts.entry(at).or_default().push((code(&with.network), Some(with.place.span)));
         }
     }
+    conflicts
+}
+
+fn report_conflicts(all: &[DeclaredSubnet], conflicts: Conflicts, found: &mut Findings) {
     for (at, others) in conflicts {
         let Some((first, span)) = others.first() else { continue };
         let which = match others.len() {
@@ -109,19 +119,21 @@ fn check(deployment: &Deployment, found: &mut Findings) {
             finding.related(*span, "the other subnet");
         }
     }
-    for it in &all {
-        let Some(node) = node_in(it.subnet, deployment.cluster) else { continue };
+}
+
+/// Reports each subnet that contains the address of a node.
+fn check_node_addresses(deployment: &Deployment, all: &[DeclaredSubnet], found: &mut Findings) {
+    for declared in all {
+        let Some(node) = node_in(declared.subnet, deployment.cluster) else { continue };
+        let message = format!(
+            "the subnet of {} contains the address of node {}",
+            code(&declared.network),
+            code(&node.name.value)
+        );
         found
             .draft()
             .milder(Severity::Warning)
-            .report(
-                it.place,
-                format!(
-                    "the subnet of {} contains the address of node {}",
-                    code(&it.network),
-                    code(&node.name.value)
-                ),
-            )
+            .report(declared.place, message)
             .related(node.address.place.span, "the address of the node")
             .help(Action::EditNetwork.advise(HELP));
     }
@@ -137,7 +149,7 @@ enum Created {
 
 impl Key for Created {
     fn of_stack(stack: &NeighborStack) -> Vec<Self> {
-        let subnets = stack.subnets.iter().filter_map(|it| Subnet::read(&it.1));
+        let subnets = stack.subnets.iter().filter_map(|(_, subnet)| Subnet::read(subnet));
         subnets.flat_map(|it| it.enclosing().map(Self::Within).chain([Self::Exactly(it)])).collect()
     }
 }
@@ -145,12 +157,16 @@ impl Key for Created {
 /// Returns the overlaps with the subnets of other stacks on the same nodes.
 fn with_other_stacks(deployment: &Deployment, all: &[DeclaredSubnet]) -> Conflicts {
     let mut conflicts = Conflicts::new();
-    for (at, own) in all.iter().enumerate().filter(|it| it.1.is_new) {
+    for (at, own) in all.iter().enumerate().filter(|(_, own)| own.is_new) {
         let keys =
             own.subnet.enclosing().map(Created::Exactly).chain([Created::Within(own.subnet)]);
         let stacks = keys.flat_map(|it| deployment.stack.neighborhood().stacks(it));
         let mut seen = BTreeSet::new();
-        for (stack, _) in stacks.filter(|it| it.1 == Tie::Nodes && seen.insert(&raw const *it.0)) {
+        for (stack, tie) in stacks {
+            if tie != Tie::Nodes || !seen.insert(&raw const *stack) {
+                continue;
+            }
+
             for (network, subnet) in &stack.subnets {
                 if Subnet::read(subnet).is_some_and(|it| it.overlaps(own.subnet))
                     && all.iter().all(|it| it.network != *network)
@@ -174,6 +190,7 @@ fn subnets(deployment: &Deployment) -> Vec<DeclaredSubnet> {
         let network = network.name.value.clone();
         all.push(DeclaredSubnet { subnet, place: text.place, network, is_new: false });
     }
+
     for network in &deployment.stack.networks {
         let name = real_name(network, deployment);
         let is_overlay = network.driver.as_ref().is_none_or(|it| it.value == "overlay");

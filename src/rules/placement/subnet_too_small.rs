@@ -75,24 +75,30 @@ fn check(deployment: &Deployment, found: &mut Findings) {
     let Some(usage) = found.simulation.map(Simulated::addresses) else { return };
     let Deployment { specs, cluster, .. } = *deployment;
     let all = usage.around(specs.services.values(), specs, cluster);
-    for it in all.iter().filter(|it| it.is_short_in_update()) {
-        let Some((size, place)) = it.size.zip(place(&it.name, deployment)) else { continue };
-        let (wanted, when) = if it.is_exhausted() {
-            (it.used(), "")
-        } else {
-            (it.used() + it.surge, " during an update")
+
+    for network in all.iter().filter(|it| it.is_short_in_update()) {
+        let Some((size, place)) = network.size.zip(place(&network.name, deployment)) else {
+            continue;
         };
-        let message =
-            format!("network {} has {size} addresses, but needs {wanted}{when}", code(&it.name));
+        let (wanted, when) = if network.is_exhausted() {
+            (network.used(), "")
+        } else {
+            (network.used() + network.surge, " during an update")
+        };
+
+        let message = format!(
+            "network {} has {size} addresses, but needs {wanted}{when}",
+            code(&network.name)
+        );
         let finding = found
             .draft()
-            .milder_if(!it.is_exhausted(), Severity::of(Cause::AddressesInUpdate))
+            .milder_if(!network.is_exhausted(), Severity::of(Cause::AddressesInUpdate))
             .report(place, message);
         finding.note(format!(
             "It needs 1 address for each of {}, {} and {}.",
-            count(it.tasks, "task"),
-            count(it.services_with_address, "service"),
-            count(it.nodes, "node")
+            count(network.tasks, "task"),
+            count(network.services_with_address, "service"),
+            count(network.nodes, "node")
         ));
         finding.help(
             Action::EditNetwork
@@ -107,6 +113,7 @@ fn place(name: &str, deployment: &Deployment) -> Option<Place> {
     let stack = deployment.stack;
     let network = stack.networks.iter().find(|it| real_name(it, deployment) == name);
     let subnet = network.and_then(|it| it.subnets.iter().flatten().next().map(|it| it.place));
+
     let joins = |key: &str| {
         let spec = deployment.specs.services.get(key);
         spec.is_some_and(|it| it.task_template.networks.iter().any(|it| it.target == name))

@@ -48,8 +48,10 @@
 //!
 //! SwarmKit, `manager/orchestrator/replicated` and `manager/scheduler`.
 
-use swarm_plan_core::plan::reserves;
 use swarm_plan_core::plan::{Breach, Cause, Failure, Lost, Outcome, Plan};
+use swarm_plan_core::plan::{Move, reserves};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::Service;
 
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
@@ -71,8 +73,8 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits { depends_on_capacity: true, ..Traits::BREAKS };
 
 fn check(deployment: &Deployment, found: &mut Findings) {
-    if let Some(plan) =
-        found.simulation.filter(|_| !deployment.policy.survive.is_empty()).and_then(Simulated::plan)
+    if !deployment.policy.survive.is_empty()
+        && let Some(plan) = found.simulation.and_then(Simulated::plan)
     {
         report(&plan, deployment, found);
     }
@@ -84,28 +86,14 @@ fn report(plan: &Plan, deployment: &Deployment, found: &mut Findings) {
     for breach in &plan.breaches {
         let Breach::Failure { policy, failure } = breach else { continue };
         let Some(failure) = plan.failures.get(*failure) else { continue };
-        for it in &failure.moves {
-            let why = match &it.outcome {
-                Outcome::To(_) if it.left_behind.is_empty() => continue,
-                Outcome::To(_) => "starts without its data",
-                Outcome::Pending(..) => "stays pending",
-                Outcome::NoQuorum => "is not replaced, because the managers have no quorum",
-                Outcome::NotMoved | Outcome::NotRestarted => "is not replaced",
-                Outcome::Gone => continue,
-            };
-            // The task of another stack can lack the room that this stack reserves.
-            let planned = &plan.services[it.service];
-            let competitor =
-                || plan.services.iter().filter(|it| reserves(it.spec)).find_map(|it| it.key);
-            let is_deployed_with = matches!(it.outcome, Outcome::Pending(..))
-                && deployment.cluster.service(planned.name).is_none();
-            let key = planned.key.or_else(|| competitor().filter(|_| is_deployed_with));
-            let service = key.and_then(|it| deployment.stack.service(it));
-            let Some(service) =
-                service.filter(|own| !has_unknown_count(own) && reported.insert(it.service))
-            else {
+        for moved in &failure.moves {
+            let Some(why) = harm(moved) else { continue };
+            let Some(service) = responsible_service(moved, plan, deployment) else { continue };
+            if has_unknown_count(service) || !reported.insert(moved.service) {
                 continue;
-            };
+            }
+
+            let planned = &plan.services[moved.service];
             let message = format!(
                 "if {} fails, a task of {} {why}",
                 lost(plan, failure),
@@ -114,7 +102,7 @@ fn report(plan: &Plan, deployment: &Deployment, found: &mut Findings) {
             let finding = found.report(service.name.place, message);
             finding.service = Some(service.name.value.clone());
             finding.note(format!("The setting `survive` contains {}.", code(policy)));
-            if let Some(message) = it.outcome.message() {
+            if let Some(message) = moved.outcome.message() {
                 finding.note(format!("Docker's message: {message}"));
             }
             finding.help(format!(
@@ -123,6 +111,39 @@ fn report(plan: &Plan, deployment: &Deployment, found: &mut Findings) {
             ));
         }
     }
+}
+
+/// Says what happens to a task of a failed node, or returns `None` if that does no harm.
+fn harm(moved: &Move) -> Option<&'static str> {
+    Some(match &moved.outcome {
+        Outcome::To(_) if moved.left_behind.is_empty() => return None,
+        Outcome::To(_) => "starts without its data",
+        Outcome::Pending(..) => "stays pending",
+        Outcome::NoQuorum => "is not replaced, because the managers have no quorum",
+        Outcome::NotMoved | Outcome::NotRestarted => "is not replaced",
+        Outcome::Gone => return None,
+    })
+}
+
+/// Returns the service of this stack at which to report a task.
+fn responsible_service<'a>(
+    moved: &Move,
+    plan: &Plan,
+    deployment: &Deployment<'a>,
+) -> Option<&'a Named<Service>> {
+    let planned = &plan.services[moved.service];
+    if let Some(key) = planned.key {
+        return deployment.stack.service(key);
+    }
+
+    // The task of another stack can lack the room that this stack reserves.
+    let is_deployed_with = matches!(moved.outcome, Outcome::Pending(..))
+        && deployment.cluster.service(planned.name).is_none();
+    if !is_deployed_with {
+        return None;
+    }
+    let competitor = plan.services.iter().filter(|it| reserves(it.spec)).find_map(|it| it.key)?;
+    deployment.stack.service(competitor)
 }
 
 fn lost(plan: &Plan, failure: &Failure) -> String {

@@ -67,9 +67,10 @@ pub(crate) fn needs_manager(service: &Named<Service>) -> bool {
     let Some(name) = image(service).map(|it| repository(&it.value)) else { return false };
     let socket = |it: &str| it.ends_with("/docker.sock");
     let mounted = service.volumes.iter().any(|it| socket(text(it.source.as_ref())));
+
     let words = execution::words(service);
-    let asks_swarm = words.iter().any(|it| {
-        let option = it.value.to_lowercase();
+    let asks_swarm = words.iter().any(|word| {
+        let option = word.value.to_lowercase();
         option.starts_with("--providers.swarm") || option.contains("docker.swarmmode=true")
     });
     // With a `tcp://` address, Portainer queries its agents instead of the local socket.
@@ -84,6 +85,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     if !needs_manager(service) {
         return;
     }
+
     let to_manager = Action::Move(Workload::of(service, stack).without_clients());
     let excludes_managers = parsed_constraints(service).into_iter().find(|written| {
         let Constraint { key, operator, value, .. } = written.constraint;
@@ -91,28 +93,27 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         *key == Key::Role && value.text.eq_ignore_ascii_case(role)
     });
     if let Some(constraint) = excludes_managers {
+        let message = format!("{} works only on a manager, but must run on a worker", code(name));
         found
-            .report(
-                constraint.text,
-                format!("{} works only on a manager, but must run on a worker", code(name)),
-            )
+            .report(constraint.text, message)
             .help(to_manager.advise("use the constraint `node.role == manager`"));
         return;
     }
+
     // A label can also keep the service on managers.
     let has_worker = stack.surroundings.nodes.have_worker();
     if has_worker == Holds::No || !service.constraints().is_empty() {
         return;
     }
+
     let site = found.site(service.name.span());
     let constraint = New::List(vec![New::text("node.role == manager")]);
     let patch = site.and_then(|it| it.insert(&["deploy", "placement", "constraints"], constraint));
+    let message =
+        format!("{} works only on a manager, but Swarm can start it on a worker", code(name));
     found
         .given(has_worker)
-        .report(
-            head(service),
-            format!("{} works only on a manager, but Swarm can start it on a worker", code(name)),
-        )
+        .report(head(service), message)
         .help(to_manager.advise("add the constraint `node.role == manager`"))
         .fix(Patch::risky(
             to_manager.offer(patch).flatten(),
@@ -124,8 +125,8 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 fn exposes_manager_endpoints(image: &str, service: &Service) -> bool {
     let is_proxy = image.ends_with("/docker-socket-proxy") || image.ends_with("/socket-proxy");
     is_proxy
-        && service.environment.iter().any(|it| {
-            MANAGER_ENDPOINTS.contains(&it.name.value.as_str())
-                && matches!(text(it.value.as_ref()), "1" | "true")
+        && service.environment.iter().any(|variable| {
+            MANAGER_ENDPOINTS.contains(&variable.name.value.as_str())
+                && matches!(text(variable.value.as_ref()), "1" | "true")
         })
 }

@@ -47,9 +47,10 @@ use swarm_plan_core::scheduler::{Fate, Lack, Refusal, Schedule, Scheduled};
 use swarm_plan_core::source::{Named, Place};
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::field::known_items;
+use swarm_plan_core::stack::model::{Port, Resource};
 
 use crate::models::words::{code, listed};
-use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::rule::Simulated;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::placement::placing::first_obstacle;
@@ -81,10 +82,9 @@ pub(crate) const TRAITS: Traits = Traits {
 const MOST_REASONS: usize = 8;
 
 fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
-    let (Some(schedule), Some(scheduled)) = (deployment.schedule, deployment.scheduled(service))
-    else {
-        return;
-    };
+    let Some(schedule) = deployment.schedule else { return };
+    let Some(scheduled) = deployment.scheduled(service) else { return };
+
     if scheduled.pending() == 0
         || has_unknown_count(service)
         || has_unknown_generic_resource(service)
@@ -93,11 +93,13 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
     {
         return;
     }
+
     let mut others =
         deployment.stack.services.iter().filter(|it| it.name.value != service.name.value);
     if !others.any(|it| disturbs_others(it)) {
         return report(service, schedule, scheduled, deployment, found);
     }
+
     // Only the tasks that stay pending without the services of unknown size or place are certain to.
     let Some(schedule) = found.simulation.and_then(Simulated::certain_schedule) else { return };
     if let Some(scheduled) =
@@ -114,20 +116,11 @@ fn report(
     deployment: &Deployment,
     found: &mut Findings,
 ) {
-    let pending = scheduled.pending();
-    let is_wanted = |it: &Fate| matches!(it, Fate::Kept | Fate::Placed | Fate::Pending(..));
-    let all = scheduled.tasks.iter().filter(|it| is_wanted(&it.fate)).count();
-    let sentence = scheduled.tasks.iter().find_map(|it| scheduled.sentence_of(it));
-    let sentence = sentence.unwrap_or_else(|| "no suitable node".into());
     let verdicts = verdicts(schedule, scheduled);
     let blame = blame(service, &verdicts);
-    let name = code(&service.name.value);
-    let tasks = match (pending, all) {
-        (_, 1) => format!("the task of {name} is pending"),
-        (1, _) => format!("1 of {all} tasks of {name} is pending"),
-        _ => format!("{pending} of {all} tasks of {name} are pending"),
-    };
+    let tasks = pending_tasks(service, scheduled);
     let why_all = shared(&verdicts).map_or(String::new(), |it| format!(": {it}"));
+
     let is_moving = scheduled.tasks.iter().any(|it| matches!(it.fate, Fate::Placed | Fate::Kept));
     let only_waits = scheduled.spec.mode.is_job() && is_moving;
     let finding = found
@@ -137,13 +130,38 @@ fn report(
     if only_waits {
         finding.note("They can start when other tasks of the job have ended.");
     }
-    let mut reasons: BTreeMap<String, Vec<u32>> = BTreeMap::new();
-    for it in &verdicts {
-        let words: Vec<_> = it.refusals.iter().flat_map(|it| &it.lacks).map(why).collect();
-        reasons.entry(words.join("; ")).or_default().extend(&it.nodes);
+    note_reasons(finding, &verdicts, deployment);
+
+    let sentence = scheduled.tasks.iter().find_map(|it| scheduled.sentence_of(it));
+    let sentence = sentence.unwrap_or_else(|| "no suitable node".into());
+    finding.note(format!("Docker's message: {sentence}")).help(blame.help);
+}
+
+/// Says how many tasks of a service are pending.
+fn pending_tasks(service: &Named<Service>, scheduled: &Scheduled) -> String {
+    let pending = scheduled.pending();
+    let is_wanted = |it: &Fate| matches!(it, Fate::Kept | Fate::Placed | Fate::Pending(..));
+    let all = scheduled.tasks.iter().filter(|it| is_wanted(&it.fate)).count();
+
+    let name = code(&service.name.value);
+    match (pending, all) {
+        (_, 1) => format!("the task of {name} is pending"),
+        (1, _) => format!("1 of {all} tasks of {name} is pending"),
+        _ => format!("{pending} of {all} tasks of {name} are pending"),
     }
+}
+
+/// Adds a note for each group of nodes that reject the tasks for the same reasons.
+fn note_reasons(finding: &mut Diagnostic, verdicts: &[Reason], deployment: &Deployment) {
+    let mut reasons: BTreeMap<String, Vec<u32>> = BTreeMap::new();
+    for verdict in verdicts {
+        let words: Vec<_> = verdict.refusals.iter().flat_map(|it| &it.lacks).map(why).collect();
+        reasons.entry(words.join("; ")).or_default().extend(&verdict.nodes);
+    }
+
     let more = reasons.len().saturating_sub(MOST_REASONS);
-    for (reason, mut nodes) in reasons.into_iter().filter(|it| !it.0.is_empty()).take(MOST_REASONS)
+    for (reason, mut nodes) in
+        reasons.into_iter().filter(|(reason, _)| !reason.is_empty()).take(MOST_REASONS)
     {
         nodes.sort_unstable();
         let name = |it: &u32| deployment.cluster.nodes[*it as usize].name.value.as_str();
@@ -153,7 +171,6 @@ fn report(
     if more > 0 {
         finding.note(format!("and {}", count(more as u64, "other reason")));
     }
-    finding.note(format!("Docker's message: {sentence}")).help(blame.help);
 }
 
 /// Returns why the candidate nodes reject the pending tasks, grouping nodes that have the same
@@ -179,20 +196,21 @@ struct Blame {
 /// location is the setting that this filter checks.
 fn blame(service: &Named<Service>, verdicts: &[Reason]) -> Blame {
     let mut names = BTreeSet::new();
-    for it in verdicts {
-        let reasons: Vec<_> = it.refusals.iter().map(Refusal::name).collect();
+    for verdict in verdicts {
+        let reasons: Vec<_> = verdict.refusals.iter().map(Refusal::name).collect();
         if !reasons.iter().any(|it| FIXED.contains(it)) {
             names.extend(reasons);
         }
     }
+
     let at =
         |place: Option<Place>, help| Blame { place: place.unwrap_or(service.name.place), help };
-    let only = (names.len() == 1).then(|| names.first().copied()).flatten();
+    let only = if names.len() == 1 { names.first().copied() } else { None };
     let deploy = service.deploy.as_ref();
     match only {
         Some("host-ports") => {
-            let is_host = |it: &&swarm_plan_core::stack::model::Port| {
-                it.mode.as_ref().is_some_and(|it| it.value.eq_ignore_ascii_case("host"))
+            let is_host = |port: &&Port| {
+                port.mode.as_ref().is_some_and(|it| it.value.eq_ignore_ascii_case("host"))
             };
             let port = service.ports.iter().find(is_host).map(|it| it.place);
             at(port, "run fewer replicas, or publish the port through the routing mesh")
@@ -209,9 +227,9 @@ fn blame(service: &Named<Service>, verdicts: &[Reason]) -> Blame {
     }
 }
 
-fn first_reservation(it: &swarm_plan_core::stack::model::Resource) -> Place {
-    let memory = known_items(&it.memory).map(|it| it.place);
-    known_items(&it.cpus).map(|it| it.place).chain(memory).next().unwrap_or(it.place)
+fn first_reservation(reserved: &Resource) -> Place {
+    let memory = known_items(&reserved.memory).map(|it| it.place);
+    known_items(&reserved.cpus).map(|it| it.place).chain(memory).next().unwrap_or(reserved.place)
 }
 
 /// Describes the missing resource if it is the same on every suitable node.
@@ -219,17 +237,22 @@ fn shared(verdicts: &[Reason]) -> Option<String> {
     let is_fixed = |it: &Refusal| FIXED.contains(&it.name());
     let able: Vec<_> = verdicts.iter().filter(|it| !it.refusals.iter().any(is_fixed)).collect();
     let node = if able.len() == verdicts.len() { "no node" } else { "no suitable node" };
-    let reason =
-        |it: &&Reason| match it.refusals.iter().flat_map(|it| &it.lacks).collect::<Vec<_>>()[..] {
-            [Lack::Cpus { wanted, .. }] => Some(format!("{node} has {} free", cpus_named(*wanted))),
-            [Lack::Memory { wanted, free }] => {
-                Some(format!("{node} has {} of free memory", memory_next_to(*wanted, *free)))
-            }
-            [Lack::HostPort(it)] => Some(format!("port {} is in use on every node", it.port)),
-            _ => None,
-        };
-    let first = able.first().and_then(reason)?;
-    able.iter().all(|it| reason(it).as_ref() == Some(&first)).then_some(first)
+
+    let first = only_lack(able.first()?, node)?;
+    able.iter().all(|it| only_lack(it, node).as_ref() == Some(&first)).then_some(first)
+}
+
+/// Describes the resource that some nodes lack, if it is only one. `node` is the subject of the sentence.
+fn only_lack(verdict: &Reason, node: &str) -> Option<String> {
+    let lacks: Vec<_> = verdict.refusals.iter().flat_map(|it| &it.lacks).collect();
+    match lacks[..] {
+        [Lack::Cpus { wanted, .. }] => Some(format!("{node} has {} free", cpus_named(*wanted))),
+        [Lack::Memory { wanted, free }] => {
+            Some(format!("{node} has {} of free memory", memory_next_to(*wanted, *free)))
+        }
+        [Lack::HostPort(it)] => Some(format!("port {} is in use on every node", it.port)),
+        _ => None,
+    }
 }
 
 /// Returns a short description of why a node rejects a task.
@@ -274,8 +297,8 @@ fn why(lack: &Lack) -> String {
 /// Whether the amount of a generic resource has an unknown variable. Docker does not convert it to a
 /// number, so the model lacks it.
 fn has_unknown_amount(service: &Named<Service>, deployment: &Deployment) -> bool {
-    deployment.stack.unknown_uses().any(|it| {
-        it.path.get(1) == Some(&service.name.value)
-            && it.path.iter().any(|it| it == "generic_resources")
+    deployment.stack.unknown_uses().any(|variable| {
+        variable.path.get(1) == Some(&service.name.value)
+            && variable.path.iter().any(|it| it == "generic_resources")
     })
 }

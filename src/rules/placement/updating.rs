@@ -7,6 +7,7 @@ use swarm_plan_core::scheduler::{Choice, Fate, Schedule, Scheduled};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::swarm::spec::Mode;
 
 use crate::models::words::code;
@@ -30,45 +31,53 @@ pub(super) fn report_blocked(
 ) {
     let settled = OnceCell::new();
     for service in deployment.stack.services.iter().filter(|it| is_meant(it)) {
-        report(service, deployment, &settled, causes, help, found);
+        let Field::Known(order) = service.update_order() else { continue };
+        if order.value == "start-first"
+            && let Some(end) = find_dead_end(service, deployment, &settled)
+            && let Some((_, why)) = causes.iter().find(|(kind, _)| *kind == end.kind)
+        {
+            report(service, order, &end, why, help, found);
+        }
     }
 }
 
-/// Checks one service. `settled` caches the state of the swarm after the deploy, and holds `None`
-/// if the swarm is too large to simulate.
-fn report<'a>(
+/// Returns where the next update of a service is certain to get stuck. `settled` caches the state of
+/// the swarm after the deploy, and holds `None` if the swarm is too large to simulate.
+fn find_dead_end<'a>(
     service: &Named<Service>,
     deployment: &Deployment<'a>,
     settled: &OnceCell<Option<Settled<'a>>>,
-    causes: &[(DeadEndKind, &str)],
-    help: &str,
-    found: &mut Findings,
-) {
-    let Field::Known(order) = service.update_order() else { return };
-    let (Some(schedule), Some(scheduled)) = (deployment.schedule, deployment.scheduled(service))
-    else {
-        return;
-    };
-    if order.value != "start-first" || scheduled.pending() > 0 || scheduled.spec.mode.is_job() {
-        return;
+) -> Option<DeadEnd> {
+    let schedule = deployment.schedule?;
+    let scheduled = deployment.scheduled(service)?;
+    if scheduled.pending() > 0 || scheduled.spec.mode.is_job() {
+        return None;
     }
     if !is_blocked(schedule, scheduled) || first_obstacle(service, deployment).is_some() {
-        return;
+        return None;
     }
     if has_unknown_placement(service)
         || deployment.stack.services.iter().any(|it| disturbs_others(it))
     {
-        return;
+        return None;
     }
+
     let settled = settled.get_or_init(|| {
         let tasks: usize = schedule.services.iter().map(|it| it.tasks.len()).sum();
         (tasks <= MOST_TASKS)
             .then(|| Settled::new(deployment.cluster, schedule, deployment.networks))
     });
-    let end = settled.as_ref().and_then(|it| dead_end(it, scheduled));
-    let why = |it: DeadEndKind| causes.iter().find(|cause| cause.0 == it).map(|it| it.1);
-    let Some(end) = end else { return };
-    let Some(why) = why(end.kind) else { return };
+    dead_end(settled.as_ref()?, scheduled)
+}
+
+fn report(
+    service: &Named<Service>,
+    order: &Text,
+    end: &DeadEnd,
+    why: &str,
+    help: &str,
+    found: &mut Findings,
+) {
     let patch = found.site(order.span()).and_then(|it| it.replace("stop-first"));
     let fix = match end.kind {
         DeadEndKind::StartFirstHostPort => Patch::safe(patch, "use `stop-first`"),
@@ -77,6 +86,7 @@ fn report<'a>(
     // Free resources do not free a port.
     let help =
         if end.kind == DeadEndKind::StartFirstHostPort { "use `order: stop-first`" } else { help };
+
     let finding = found.report(
         order,
         format!("the next update of {} cannot finish: {why}", code(&service.name.value)),

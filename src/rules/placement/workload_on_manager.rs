@@ -59,17 +59,16 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     if sources.any(|it| it.value.contains("docker")) {
         return;
     }
-    for it in parsed_constraints(service) {
-        let role = it.constraint.key == Key::Role && it.constraint.operator == Operator::Equal;
-        if role && it.constraint.value.text.eq_ignore_ascii_case("manager") {
+    for parsed in parsed_constraints(service) {
+        let requires_role =
+            parsed.constraint.key == Key::Role && parsed.constraint.operator == Operator::Equal;
+        if requires_role && parsed.constraint.value.text.eq_ignore_ascii_case("manager") {
+            let message = format!(
+                "{} runs only on managers, although it does not use the Docker socket",
+                code(&service.name.value)
+            );
             found
-                .report(
-                    it.text,
-                    format!(
-                        "{} runs only on managers, although it does not use the Docker socket",
-                        code(&service.name.value)
-                    ),
-                )
+                .report(parsed.text, message)
                 .note("If it uses all memory of a manager, the whole swarm is affected.")
                 .help(
                     Action::Move(Workload::of(service, stack))

@@ -51,6 +51,7 @@
 //! Docker manual, "Use Swarm mode routing mesh" and "Fluentd logging driver".
 
 use swarm_plan_core::plan::diff::Diff;
+use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::swarm::spec::PortConfig;
@@ -85,63 +86,70 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         {
             continue;
         }
-        for port in old
-            .spec
-            .endpoint_spec
-            .iter()
-            .flat_map(|it| &it.ports)
-            .filter(|it| it.published_port > 0)
-        {
-            if service.into_iter().chain(&stack.services).any(|it| may_publish(it, port)) {
-                continue;
+
+        let ports = old.spec.endpoint_spec.iter().flat_map(|it| &it.ports);
+        for port in ports.filter(|it| it.published_port > 0) {
+            let stays_open =
+                service.into_iter().chain(&stack.services).any(|it| may_publish(it, port));
+            if !stays_open {
+                check_closed_port(name, service, port, deployment, found);
             }
-            let published = port.published_port;
-            let nodes = &deployment.cluster.nodes;
-            let users = PublishedPort { published, target: port.target_port, nodes }
-                .users(stack, found.calls());
-            let Some(purpose) = users.first().map(|it| it.purpose) else { continue };
-            let has_moved =
-                stack.neighborhood().all().services().any(|it| may_publish(&it.service, port));
-            let own = service.map(|it| it.key("ports").unwrap_or(it.name.place).span);
-            let Some(span) = own.or_else(|| services_key(stack)).filter(|_| !has_moved) else {
-                continue;
-            };
-            let names: Vec<_> = users
-                .iter()
-                .filter(|it| it.purpose == purpose)
-                .map(|it| it.service.full_name())
-                .collect();
-            let callers = together(names.iter().map(String::as_str));
-            let s = if names.len() == 1 { "s" } else { "" };
-            let (usage, help) = match purpose {
-                Purpose::Logs => (
-                    format!("the logs of {callers} go there"),
-                    "keep the port; the Engine is on no overlay network",
-                ),
-                Purpose::Image => (
-                    format!("the image of {callers} comes from there"),
-                    "keep the port; the Engine is on no overlay network",
-                ),
-                Purpose::Call => (
-                    format!("{callers} still call{s} it"),
-                    "keep the port, or call the service by its name on a common network",
-                ),
-            };
-            let draft =
-                found.draft().giving_up([published]).about(Subject::named(&published.to_string()));
-            let finding = draft
-                .of_removed(service.is_none().then_some(name))
-                .report(span, format!("port {published} of {} closes, but {usage}", code(name)));
-            finding.service = service.map(|it| it.name.value.clone());
-            finding.help(help);
         }
     }
 }
 
+/// Reports a closed port of the running service `name` if something uses it. `service` is its new version, if any.
+fn check_closed_port(
+    name: &str,
+    service: Option<&Named<Service>>,
+    port: &PortConfig,
+    deployment: &Deployment,
+    found: &mut Findings,
+) {
+    let stack = deployment.stack;
+    let published = port.published_port;
+    let nodes = &deployment.cluster.nodes;
+    let users =
+        PublishedPort { published, target: port.target_port, nodes }.users(stack, found.calls());
+    let Some(purpose) = users.first().map(|it| it.purpose) else { return };
+
+    let has_moved = stack.neighborhood().all().services().any(|it| may_publish(&it.service, port));
+    if has_moved {
+        return;
+    }
+
+    let own = service.map(|it| it.key("ports").unwrap_or(it.name.place).span);
+    let Some(span) = own.or_else(|| services_key(stack)) else { return };
+    let names: Vec<_> =
+        users.iter().filter(|it| it.purpose == purpose).map(|it| it.service.full_name()).collect();
+    let usage = usage(purpose, &names);
+
+    let draft = found.draft().giving_up([published]).about(Subject::named(&published.to_string()));
+    let finding = draft
+        .of_removed(service.is_none().then_some(name))
+        .report(span, format!("port {published} of {} closes, but {usage}", code(name)));
+    finding.service = service.map(|it| it.name.value.clone());
+    finding.help(match purpose {
+        Purpose::Logs | Purpose::Image => "keep the port; the Engine is on no overlay network",
+        Purpose::Call => "keep the port, or call the service by its name on a common network",
+    });
+}
+
+/// Says what the services with these names use a port for.
+fn usage(purpose: Purpose, names: &[String]) -> String {
+    let callers = together(names.iter().map(String::as_str));
+    let s = if names.len() == 1 { "s" } else { "" };
+    match purpose {
+        Purpose::Logs => format!("the logs of {callers} go there"),
+        Purpose::Image => format!("the image of {callers} comes from there"),
+        Purpose::Call => format!("{callers} still call{s} it"),
+    }
+}
+
 fn may_publish(service: &Service, port: &PortConfig) -> bool {
-    service.ports.iter().any(|it| {
-        it.place.is_unset()
-            || it.transport() == port.transport()
-                && Field::of(&it.published).may_be(|it| *it == port.published_port)
+    service.ports.iter().any(|entry| {
+        entry.place.is_unset()
+            || entry.transport() == port.transport()
+                && Field::of(&entry.published).may_be(|it| *it == port.published_port)
     })
 }

@@ -82,12 +82,17 @@ pub(crate) const TRAITS: Traits =
     Traits { needs_all_files: true, can_be_planned: true, ..Traits::BREAKS };
 
 fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
+    check_stopped(diff, deployment.stack, found);
+    check_lost_names(diff, deployment.stack, found);
+}
+
+/// Reports the calls, from this stack and from others, to a name that a service loses.
+fn check_lost_names(diff: &Diff, stack: &Stack, found: &mut Findings) {
     let names = lost_names(diff);
-    let stack = deployment.stack;
-    check_stopped(diff, stack, found);
     if names.is_empty() {
         return;
     }
+
     let hosts: BTreeSet<&str> = names.iter().map(|it| it.name).collect();
     let outside: Vec<_> = hosts.into_iter().flat_map(|it| incoming::anywhere(stack, it)).collect();
     let own = found.calls().iter().map(|it| (it, true));
@@ -97,19 +102,23 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
             continue;
         };
         let Some(loss) = Loss::of(name, diff, stack) else { continue };
+
         let host = code(&call.host);
         let caller = code(&call.caller.full_name());
         let message = format!("{caller} still calls {host}{}, but {}", origin(call), loss.clause);
         let is_kept = diff.specs.services.values().any(|it| it.name == name.service);
         let draft =
             found.draft().giving_up([&call.host]).of_removed((!is_kept).then_some(name.service));
-        let finding = match loss.span.or_else(|| services_key(stack)) {
-            _ if is_own => draft.report_call(call, message),
-            Some(span) if reported.insert((&call.caller, name.service)) => {
-                draft.report(span, message)
-            }
-            _ => continue,
+        let finding = if is_own {
+            draft.report_call(call, message)
+        } else if let Some(span) = loss.span.or_else(|| services_key(stack))
+            && reported.insert((&call.caller, name.service))
+        {
+            draft.report(span, message)
+        } else {
+            continue;
         };
+
         if loss.runs_on {
             finding.note("Without `--prune`, the old service answers until someone removes it.");
         }
@@ -119,21 +128,20 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
 
 /// Reports each service whose replicas go to 0 while one that keeps its tasks calls it.
 fn check_stopped(diff: &Diff, stack: &Stack, found: &mut Findings) {
-    let is_stopped =
-        |spec: &ServiceSpec| matches!(&spec.mode, Mode::Replicated(it) if it.replicas == Some(0));
     for (key, spec) in diff.specs.services.iter().filter(|(_, spec)| is_stopped(spec)) {
         let has_run = diff.running.services.get(&spec.name).is_some_and(|it| !is_stopped(&it.spec));
-        let (true, Some(service)) = (has_run, stack.service(key)) else { continue };
-        let needs_it = |call: &&Call| {
-            call.role == Role::Connect
-                && call
-                    .target()
-                    .is_some_and(|it| it.others.is_empty() && it.service.full_name() == spec.name)
-                && !(call.caller.stack == diff.name
-                    && diff.specs.services.get(&call.caller.service).is_some_and(is_stopped))
-        };
+        if !has_run {
+            continue;
+        }
+        let Some(service) = stack.service(key) else { continue };
+
         let outside: Vec<_> = incoming::to_service(stack, service).collect();
-        let Some(call) = found.calls().iter().chain(&outside).find(needs_it) else { continue };
+        let Some(call) =
+            found.calls().iter().chain(&outside).find(|call| still_needs(call, &spec.name, diff))
+        else {
+            continue;
+        };
+
         let name = code(key);
         let caller = code(&call.caller.full_name());
         let message = format!("{name} stops, but {caller} still calls it{}", origin(call));
@@ -144,6 +152,18 @@ fn check_stopped(diff: &Diff, stack: &Stack, found: &mut Findings) {
         finding.service = Some(key.clone());
         finding.help("stop or change the caller too, or keep a task");
     }
+}
+
+fn is_stopped(spec: &ServiceSpec) -> bool {
+    matches!(&spec.mode, Mode::Replicated(it) if it.replicas == Some(0))
+}
+
+/// Whether only the service with this full name answers a call, and the caller keeps its tasks.
+fn still_needs(call: &Call, name: &str, diff: &Diff) -> bool {
+    call.role == Role::Connect
+        && call.target().is_some_and(|it| it.others.is_empty() && it.service.full_name() == name)
+        && !(call.caller.stack == diff.name
+            && diff.specs.services.get(&call.caller.service).is_some_and(is_stopped))
 }
 
 /// Returns the words that name the variable or option of a call.
@@ -172,6 +192,7 @@ impl Loss {
         let runs_on =
             diff.left.iter().any(|it| it.object == Object::Service && it.name == name.service);
         let changes = || diff.changes().filter(|it| it.object == Object::Service);
+
         let is_renamed =
             |it: &Remark| matches!(it, Remark::RenamedFrom { old, .. } if old == name.service);
         if let Some(new) = changes().find(|it| it.remarks.iter().any(is_renamed)) {
@@ -179,7 +200,9 @@ impl Loss {
             let help = "use the new name, or add the old one to the `aliases` of the service";
             return Some(Self { clause, help, span: new.span, runs_on });
         }
-        let Some((key, spec)) = diff.specs.services.iter().find(|it| it.1.name == name.service)
+
+        let Some((key, spec)) =
+            diff.specs.services.iter().find(|(_, spec)| spec.name == name.service)
         else {
             let is_deleted =
                 changes().any(|it| it.name == name.service && it.outcome == Outcome::Delete);
@@ -188,6 +211,7 @@ impl Loss {
             let help = "change the caller, or keep the service";
             return (runs_on || is_deleted).then_some(Self { clause, help, span: None, runs_on });
         };
+
         let (clause, help) =
             if spec.task_template.networks.iter().any(|it| it.target == name.network) {
                 (format!("{service} loses that name"), "change the caller, or keep the name")

@@ -63,23 +63,24 @@ pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let Some(image) = image(service) else { return };
     let line = commands(service);
-    let writes = |it: &&Invocation| {
-        !it.takes_text() && it.words.iter().any(|word| writes_settings(&image.value, &word.text))
+    let writes = |command: &&Invocation| {
+        !command.takes_text()
+            && command.words.iter().any(|word| writes_settings(&image.value, &word.text))
     };
     let Some(command) = line.commands.iter().find(writes) else {
         return;
     };
+
     let configs = service.configs.iter().map(|it| (it, config_path(it)));
     let secrets = service.secrets.iter().map(|it| (it, secret_path(it)));
     for (reference, target) in configs.chain(secrets) {
         if command.words.iter().any(|it| it.text == target) {
+            let message =
+                format!("the program cannot write {}, so it does not start", path(&target));
             found
                 .draft()
                 .assuming(unchanged_copy(service))
-                .report(
-                    reference.place,
-                    format!("the program cannot write {}, so it does not start", path(&target)),
-                )
+                .report(reference.place, message)
                 .note("Docker mounts configs and secrets read-only.")
                 .help("copy the file to a directory such as `/tmp` before the program starts");
         }

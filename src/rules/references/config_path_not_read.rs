@@ -72,6 +72,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         if may_be_included(service, &target, reason, stack) {
             continue;
         }
+
         let patch = match reason {
             Unread::Path(usual) => moved(reference, usual, found),
             Unread::Command | Unread::End(_) => None,
@@ -83,32 +84,27 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 
 /// Reports configs without a `target` that nothing can lead the program to.
 fn check_default_target(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
-    let Some(image) = image(service).filter(|_| !service.configs.is_empty()) else { return };
-    let Some(usual) = config_location(&image.value) else { return };
-    let values = service.environment.iter().filter_map(|it| it.value.as_ref());
-    let test = service.healthcheck.iter().flat_map(|it| &it.test);
-    let mut texts = command_line(service).chain(values).chain(test);
-    let sources = service.configs.iter().filter_map(|it| it.source.as_ref());
-    let is_open = |it: &Text| it.place.is_unset() || stack.is_unknown(it.span());
-    // A file that the program does read can name the others.
-    let has_target = |it: &FileReference| {
-        it.target.as_ref().is_some_and(|it| is_open(it) || !it.value.is_empty())
-    };
-    let data = known(service).and_then(|it| data_mount(service, &it));
-    let has_other_files = service.configs.iter().any(has_target)
-        || service.secrets.iter().any(|it| text(it.target.as_ref()).starts_with('/'))
-        || service.volumes.len() > usize::from(data.is_some())
-        || stack.images.is_built(service);
-    let names_config = |it: &Text| sources.clone().any(|name| it.value.contains(&name.value));
-    if has_other_files || is_open(image) || texts.any(|it| is_open(it) || names_config(it)) {
+    if service.configs.is_empty() {
         return;
     }
-    for source in sources.filter(|it| !is_open(it)) {
+    let Some(image) = image(service) else { return };
+    let Some(usual) = config_location(&image.value) else { return };
+    // A file that the program does read can name the others.
+    if has_other_files(service, stack)
+        || is_unknown(image, stack)
+        || may_name_config(service, stack)
+    {
+        return;
+    }
+
+    let sources = service.configs.iter().filter_map(|it| it.source.as_ref());
+    for source in sources.filter(|it| !is_unknown(it, stack)) {
         let target = format!("/{}", source.value);
         let is_defined = stack.configs.iter().any(|it| it.name.value == source.value);
         if !is_defined || unread(&image.value, &target).is_some() {
             continue;
         }
+
         let help = match usual {
             "" => format!("add the path to the command: {}", path(&target)),
             _ => format!("add `target`; the image reads `{usual}`"),
@@ -120,15 +116,43 @@ fn check_default_target(service: &Named<Service>, stack: &Stack, found: &mut Fin
     }
 }
 
+fn is_unknown(value: &Text, stack: &Stack) -> bool {
+    value.place.is_unset() || stack.is_unknown(value.span())
+}
+
+/// Whether the container gets files from the user besides its data and the configs without a `target`.
+fn has_other_files(service: &Named<Service>, stack: &Stack) -> bool {
+    let has_target = |config: &FileReference| {
+        config.target.as_ref().is_some_and(|it| is_unknown(it, stack) || !it.value.is_empty())
+    };
+    let data = known(service).and_then(|config| data_mount(service, &config));
+
+    service.configs.iter().any(has_target)
+        || service.secrets.iter().any(|it| text(it.target.as_ref()).starts_with('/'))
+        || service.volumes.len() > usize::from(data.is_some())
+        || stack.images.is_built(service)
+}
+
+/// Whether the command, a variable or the health check may name one of the configs.
+fn may_name_config(service: &Service, stack: &Stack) -> bool {
+    let values = service.environment.iter().filter_map(|it| it.value.as_ref());
+    let test = service.healthcheck.iter().flat_map(|it| &it.test);
+    let mut texts = command_line(service).chain(values).chain(test);
+
+    let sources = service.configs.iter().filter_map(|it| it.source.as_ref());
+    let names_config = |word: &Text| sources.clone().any(|name| word.value.contains(&name.value));
+    texts.any(|it| is_unknown(it, stack) || names_config(it))
+}
+
 /// Whether the command or a variable names the file or its directory.
 fn is_named(service: &Service, target: &str) -> bool {
-    let folder = target.rsplit_once('/').map_or("", |it| it.0);
+    let folder = target.rsplit_once('/').map_or("", |(folder, _)| folder);
     let words = service.command.iter().chain(&service.entrypoint).flatten();
     let values = service.environment.iter().filter_map(|it| it.value.as_ref());
-    words.chain(values).any(|it| {
-        Field::of(it).is_unknown()
-            || it.value.contains(target)
-            || folder.len() > 1 && it.value.contains(folder)
+    words.chain(values).any(|word| {
+        Field::of(word).is_unknown()
+            || word.value.contains(target)
+            || folder.len() > 1 && word.value.contains(folder)
     })
 }
 
@@ -140,6 +164,7 @@ fn may_be_included(service: &Service, target: &str, reason: Unread, stack: &Stac
     let files =
         service.configs.iter().map(config_path).chain(service.secrets.iter().map(secret_path));
     let mut others = files.chain(mounts).filter(|it| it != target);
+
     let is_in_command = |path: &str| {
         let is_settings = matches!(ending(path), Some("cfg" | "conf" | "yaml" | "yml"))
             || path.ends_with("Caddyfile");
@@ -148,6 +173,7 @@ fn may_be_included(service: &Service, target: &str, reason: Unread, stack: &Stac
     if has_unknown_target(service) {
         return true;
     }
+
     match reason {
         Unread::Path(usual) => {
             // The command can also name a file in a mounted directory.

@@ -73,6 +73,7 @@ fn check(_: &Diff, deployment: &Deployment, found: &mut Findings) {
     let change = found.change();
     let stack = deployment.stack;
     let mut variables = Vec::new();
+
     for input in &change.lost {
         let (file, message, help) = match input {
             LostInput::Variable(name) => {
@@ -108,12 +109,11 @@ fn check(_: &Diff, deployment: &Deployment, found: &mut Findings) {
             draft.report_known_part(span, message).help(help);
         }
     }
+
     if let Some(first) = stack.variables.iter().find(|it| variables.contains(&it.name.as_str())) {
+        let message = format!("the deploy no longer sets {}", together(variables));
         found
-            .report_known_part(
-                first.place,
-                format!("the deploy no longer sets {}", together(variables)),
-            )
+            .report_known_part(first.place, message)
             .help("set it again, or list it under `given` in the settings");
     }
 }

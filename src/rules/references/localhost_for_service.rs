@@ -65,22 +65,16 @@ const SCHEMES: &[(&str, u16)] =
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     for call in found.calls_of(service) {
-        // The deploy can replace the default of a variable.
-        if !call.is_loopback()
-            || call.resolution != Resolution::Itself
-            || call.role != Role::Connect
-            || call.place.is_interpolated()
-            // Health checks and scripts also ask servers that run in the same container.
-            || call.source.is_health_check()
-            || call.source == Source::Script
-        {
+        if !connects_to_itself(call) {
             continue;
         }
+
         let is_server = |it: &Service| known(it).is_some_and(|known| serves(&known, it, call));
         if is_server(service) || service.network_mode.is_some() {
             continue;
         }
         let Some(server) = stack.services.iter().find(|it| is_server(it)) else { continue };
+
         let host = code(&call.host);
         let name = named(server);
         let mut help = format!("replace {host} with {name}");
@@ -94,6 +88,20 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     }
 }
 
+/// Whether the program is certain to connect to its own container through a loopback address.
+fn connects_to_itself(call: &Call) -> bool {
+    // The deploy can replace the default of a variable.
+    let may_change = call.place.is_interpolated();
+    // Health checks and scripts also ask servers that run in the same container.
+    let may_be_meant = call.source.is_health_check() || call.source == Source::Script;
+
+    call.is_loopback()
+        && call.resolution == Resolution::Itself
+        && call.role == Role::Connect
+        && !may_change
+        && !may_be_meant
+}
+
 /// Whether the port, the scheme or the name of the setting points to the server that a service runs.
 fn serves(known: &Known, service: &Service, call: &Call) -> bool {
     let product = known.product;
@@ -103,6 +111,7 @@ fn serves(known: &Known, service: &Service, call: &Call) -> bool {
         let takes_telemetry = row.is(Telemetry) && row.protocol(port.into()).is_some();
         return takes_telemetry || product.ports.contains(&port.into());
     }
+
     let is_named = |name: &str| call.setting_has(&[&name.to_ascii_uppercase()]);
     let is_sql = product.kind == Kind::Database && product.speaks.contains("SQL");
     call.scheme.is_empty()

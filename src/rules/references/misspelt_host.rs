@@ -80,15 +80,18 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         {
             continue;
         }
+
         let others = || stack.services.iter().filter(|it| it.name.value != service.name.value);
         let same = others().find(|it| is_other_spelling(host, it, stack));
         let similar = || others().find(|it| is_typo(host, &it.name.value) || runs(call, it));
         let Some(meant) = same.or_else(similar) else { continue };
+
         // A service that also calls the server by its name means another one here.
         let is_meant =
-            |it: &Call| it.target().is_some_and(|it| it.service.service == meant.name.value);
+            |other: &Call| other.target().is_some_and(|it| it.service.service == meant.name.value);
         let is_image = runs(call, meant) && !found.calls_of(service).iter().any(is_meant);
         let may_exist = same.is_none() && !is_image && call.resolution == Resolution::Unseen;
+
         found
             .draft()
             .assuming_if(may_exist, Assumption::Possible)

@@ -87,11 +87,13 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             continue;
         }
         reported.push(&call.host);
+
         let message = format!(
             "{} resolves {} only once, and loses it when its tasks are replaced",
             named(service),
             code(&call.host)
         );
+
         let has_none = target.service.find(stack).is_none_or(|it| may_skip_virtual_ip(it));
         let name = code(call.host.trim_start_matches("tasks."));
         let virtual_address =
@@ -101,6 +103,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         } else {
             "a variable for the address, which changes how `proxy_pass` treats a path"
         };
+
         found
             .draft()
             .milder_if(command_line(service).any(|it| it.contains("reload")), Severity::Info)

@@ -84,52 +84,69 @@ pub(crate) const RULE: Rule = Rule {
 
 pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
+/// The words of a finding that depend on the proxy.
+struct Wording {
+    /// How the proxy fails.
+    exit: &'static str,
+    /// How to make it resolve a name after its start.
+    later: &'static str,
+}
+
+const NGINX: Wording = Wording {
+    exit: "nginx exits with \"host not found in upstream\".",
+    later: "use `resolver` and a variable in `proxy_pass`",
+};
+
+const HAPROXY: Wording = Wording {
+    exit: "HAProxy exits with \"could not resolve address\".",
+    later: "use `resolvers` and `init-addr libc,none`",
+};
+
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let runs = |role| image(service).is_some_and(|it| has_role(it, role));
-    let is_nginx = runs(Role::Nginx);
-    let is_haproxy = runs(Role::Haproxy);
-    if !is_nginx && !is_haproxy {
-        return;
+    if runs(Role::Nginx) {
+        for call in found.calls_of(service).iter().filter(|it| it.stops_nginx()) {
+            check_upstream(call, &NGINX, service, stack, found);
+        }
+    } else if runs(Role::Haproxy) {
+        for call in found.calls_of(service).iter().filter(|it| stops_haproxy(it, service, stack)) {
+            check_upstream(call, &HAPROXY, service, stack, found);
+        }
     }
-    let (exit, later) = if is_nginx {
-        (
-            "nginx exits with \"host not found in upstream\".",
-            "use `resolver` and a variable in `proxy_pass`",
-        )
-    } else {
-        (
-            "HAProxy exits with \"could not resolve address\".",
-            "use `resolvers` and `init-addr libc,none`",
-        )
-    };
-    let stops =
-        |it: &&Call| if is_nginx { it.stops_nginx() } else { stops_haproxy(it, service, stack) };
-    for call in found.calls_of(service).iter().filter(stops) {
-        let name = named(service);
-        let host = code(&call.host);
-        let because = |reason| format!("{name} cannot start, because its upstream {host} {reason}");
-        let own = call.target().filter(|it| !it.is_in_other_stack && it.others.is_empty());
-        let (message, help) = match &call.resolution {
-            _ if own.and_then(|it| replicas(stack.service(&it.service.service)?)) == Some(0) => {
-                (because("has no replicas"), format!("start the service, or {later}"))
-            }
-            Resolution::Service(target) if target.shares_network == Some(false) => (
-                because("is on another network"),
-                Action::JoinNetwork { service, call: Some(call), stack }
-                    .advise("add both services to the same network"),
+}
+
+/// Reports a name that the proxy needs at its start, if it does not resolve.
+fn check_upstream(
+    call: &Call,
+    wording: &Wording,
+    service: &Named<Service>,
+    stack: &Stack,
+    found: &mut Findings,
+) {
+    let own = call.target().filter(|it| !it.is_in_other_stack && it.others.is_empty());
+    let is_stopped = own.and_then(|it| replicas(stack.service(&it.service.service)?)) == Some(0);
+
+    let Wording { exit, later } = *wording;
+    let name = named(service);
+    let host = code(&call.host);
+    let because = |reason| format!("{name} cannot start, because its upstream {host} {reason}");
+    let (message, help) = match &call.resolution {
+        _ if is_stopped => (because("has no replicas"), format!("start the service, or {later}")),
+        Resolution::Service(target) if target.shares_network == Some(false) => (
+            because("is on another network"),
+            Action::JoinNetwork { service, call: Some(call), stack }
+                .advise("add both services to the same network"),
+        ),
+        Resolution::Missing if call.setting == "server" || !has_unread_file(service, stack) => (
+            format!(
+                "{name} cannot start unless the node resolves {host}, which is not a service of this stack"
             ),
-            Resolution::Missing if call.setting == "server" || !has_unread_file(service, stack) => {
-                (
-                    format!(
-                        "{name} cannot start unless the node resolves {host}, which is not a service of this stack"
-                    ),
-                    for_call(call, stack, "correct the name in the config"),
-                )
-            }
-            _ => continue,
-        };
-        found.report_call(call, message).note(exit).help(help);
-    }
+            for_call(call, stack, "correct the name in the config"),
+        ),
+        _ => return,
+    };
+
+    found.report_call(call, message).note(exit).help(help);
 }
 
 /// Whether `haproxy` exits if the host of a call does not resolve.

@@ -85,29 +85,28 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     if !(1..=MOST).contains(&(service.volumes.len() + service.configs.len())) {
         return;
     }
+
     // An env file often has the paths of the node too, for the stack file. `HOST_DIR` means one.
     let variables =
         service.environment.iter().filter(|it| it.env_file.is_none() && !it.name.contains("HOST"));
     let texts = known_items(variables.flat_map(|it| &it.value).chain(command_line(service)));
     let texts = texts.filter(|it| !it.place.is_interpolated());
     let named_paths = texts.flat_map(|text| paths(text).map(move |it| (text, it)));
-    for (written, wanted) in named_paths.take(MOST).filter(|it| !may_exist(service, it.1)) {
+
+    for (written, wanted) in
+        named_paths.take(MOST).filter(|(_, wanted)| !may_exist(service, wanted))
+    {
         let name = named(service);
         if let Some((source, target)) = of_node(service, wanted) {
+            let message =
+                format!("{} is a path of the node, which {name} does not see", path(wanted));
             found
-                .report(
-                    written,
-                    format!("{} is a path of the node, which {name} does not see", path(wanted)),
-                )
+                .report(written, message)
                 .related(source.span(), "the mount")
                 .help(format!("use a path in {}", path(target)));
         } else if let Some(meant) = near_file(service, wanted) {
-            found
-                .report(
-                    written,
-                    format!("{name} uses {}, but its file is {}", path(wanted), path(&meant)),
-                )
-                .help("use the same path in both places");
+            let message = format!("{name} uses {}, but its file is {}", path(wanted), path(&meant));
+            found.report(written, message).help("use the same path in both places");
         }
     }
 }
@@ -118,7 +117,7 @@ fn paths(text: &str) -> impl Iterator<Item = &str> {
     let is_path =
         |it: &&str| it.starts_with('/') && !it.contains(['$', '*', '{', ':', ',', '(', '|']);
     let is_written =
-        |path: &str| text.match_indices(path).any(|it| text[..it.0].trim_end().ends_with('>'));
+        |path: &str| text.match_indices(path).any(|(at, _)| text[..at].trim_end().ends_with('>'));
     words.filter(is_path).take(MOST).filter(move |it| !is_written(it))
 }
 
@@ -128,11 +127,12 @@ fn of_node<'a>(service: &'a Service, wanted: &str) -> Option<(&'a Text, &'a str)
         service.volumes.iter().filter_map(|it| Some((bind_source(it)?, text(it.target.as_ref()))))
     };
     // A program that starts containers needs the paths of the node.
-    if binds().any(|it| ending(it.0) == Some("sock"))
+    if binds().any(|(source, _)| ending(source) == Some("sock"))
         || OF_SYSTEM.iter().any(|it| holds(it, wanted))
     {
         return None;
     }
+
     let is_specific = |directory: &str| {
         directory.trim_end_matches('/').matches('/').count() > 1
             && !service.volumes.iter().any(|it| holds(directory, text(it.target.as_ref())))
@@ -141,9 +141,10 @@ fn of_node<'a>(service: &'a Service, wanted: &str) -> Option<(&'a Text, &'a str)
     let is_beside = |source: &str| {
         is_data && directory(source) == directory(wanted) && is_specific(directory(source))
     };
+
     binds()
-        .find(|it| holds(it.0, wanted) && is_specific(it.0))
-        .or_else(|| binds().find(|it| is_beside(it.0)))
+        .find(|(source, _)| holds(source, wanted) && is_specific(source))
+        .or_else(|| binds().find(|(source, _)| is_beside(source)))
 }
 
 /// Returns the config or the mounted file that nothing names, and whose path is nearly `wanted`.
@@ -154,22 +155,28 @@ fn near_file(service: &Service, wanted: &str) -> Option<String> {
     if ending(wanted).is_none() || has_unknown(command_line(service)) {
         return None;
     }
+
     let mounts = service.volumes.iter().map(|it| text(it.target.as_ref()).to_owned());
     let mut files = service.configs.iter().map(config_path).chain(mounts);
+    let is_named = |file: &str| {
+        texts.iter().flat_map(|text| text.split(|c: char| !is_in_path(c))).any(|word| word == file)
+    };
     files.find(|file| {
-        let is_near = if directory(file) == directory(wanted) {
-            stem(file) == stem(wanted) && is_same_kind(file, wanted)
-                || stem(wanted) == file.as_str()
-                || stem(file) == wanted
-        } else {
-            file.rsplit('/').next() == wanted.rsplit('/').next()
-        };
-        is_near
+        is_near(file, wanted)
             && ending(file).is_some_and(|it| !TEMPLATES.contains(&it))
-            && !texts
-                .iter()
-                .any(|it| it.split(|it: char| !is_in_path(it)).any(|it| it == file.as_str()))
+            && !is_named(file)
     })
+}
+
+/// Whether two paths differ only in their extension, or only in their directory.
+fn is_near(file: &str, wanted: &str) -> bool {
+    if directory(file) == directory(wanted) {
+        stem(file) == stem(wanted) && is_same_kind(file, wanted)
+            || stem(wanted) == file
+            || stem(file) == wanted
+    } else {
+        file.rsplit('/').next() == wanted.rsplit('/').next()
+    }
 }
 
 /// Whether two names with one stem mean the same file. `site.crt` and `site.key` do not.
@@ -189,7 +196,7 @@ fn is_in_path(character: char) -> bool {
 }
 
 fn directory(path: &str) -> &str {
-    path.trim_end_matches('/').rsplit_once('/').map_or("", |it| it.0)
+    path.trim_end_matches('/').rsplit_once('/').map_or("", |(directory, _)| directory)
 }
 
 /// Returns a path without its last extension.

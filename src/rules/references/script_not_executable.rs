@@ -72,6 +72,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         if may_run || reference.place.is_unset() {
             continue;
         }
+
         let program = started.iter().find(|it| it.word.value == target);
         let message = if program.is_some() {
             format!("the container cannot execute {}", path(&target))
@@ -80,12 +81,14 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         } else {
             continue;
         };
+
         let place = reference.mode.as_ref().map_or(reference.place, |it| it.place);
         let site = found.site(reference.place.span);
         let patch = match &reference.mode {
             Some(mode) => found.site(mode.span()).and_then(|it| it.write("0555")),
             None => site.and_then(|it| it.insert(&["mode"], New::Inline("0555".to_owned()))),
         };
+
         found
             .draft()
             .assuming(program.is_some_and(|it| !it.is_certain).then_some(Assumption::Likely))

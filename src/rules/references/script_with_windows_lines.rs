@@ -76,11 +76,10 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         if !stack.beside.with_windows_lines.contains(&file.value) || !is_run(service, &target) {
             continue;
         }
+
+        let message = format!("the container cannot run {} with CR LF line ends", path(&target));
         found
-            .report(
-                file,
-                format!("the container cannot run {} with CR LF line ends", path(&target)),
-            )
+            .report(file, message)
             .note("The line ends are those of Windows. Linux uses LF.")
             .help(Action::EditConfig.advise(
                 "save the file with LF line ends, and add `*.sh text eol=lf` to `.gitattributes`",
@@ -105,9 +104,11 @@ fn check_mark(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 
 /// Whether the container runs a file as a script.
 fn is_run(service: &Service, target: &str) -> bool {
-    let in_text = |it: &str| {
+    let in_text = |script: &str| {
         ending(target) == Some("sh")
-            && it.split(|c: char| c.is_whitespace() || ";&|\"'".contains(c)).any(|it| it == target)
+            && script
+                .split(|c: char| c.is_whitespace() || ";&|\"'".contains(c))
+                .any(|it| it == target)
     };
     let mut texts = [&service.entrypoint, &service.command].into_iter().flatten().flatten();
     runs_file(service, target)

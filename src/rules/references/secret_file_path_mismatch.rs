@@ -41,7 +41,7 @@ use std::collections::BTreeSet;
 use swarm_plan_core::image::{known, reads_file};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::{Field, has_unknown, known_items};
-use swarm_plan_core::stack::model::text;
+use swarm_plan_core::stack::model::{Text, Variable, text};
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::files::{is_same_secret, may_exist, secret_path};
@@ -71,60 +71,95 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         let Field::Known(value) = Field::of(&variable.value) else {
             continue;
         };
-        let path = value.value.as_str();
-        let is_secret = path.starts_with(SECRETS) && !path.ends_with('/');
-        let is_one = !path.contains([' ', ':', ',', ';', '{', '*']);
-        let is_read = || is_unmounted(&variable.name, path, service, stack);
-        let is_local = variable.name.ends_with("_FILE") && is_of_client(path, service, stack);
-        if may_exist(service, path) || !(is_local || is_one && (is_secret || is_read())) {
+        if !is_missing_file(&variable.name, value, service, stack) {
             continue;
         }
-        // The value is the password itself, so the message must not repeat it.
-        if stack.exposures.iter().any(|it| variable.place.span.contains(it.span)) {
-            let message = format!(
-                "{} finds no file under the name in {}",
-                named(service),
-                code(&variable.name)
-            );
-            found
-                .draft()
-                .assuming(Assumption::Likely)
-                .report(value, message)
-                .help("use the path of a Docker secret");
-            continue;
-        }
-        let paths: Vec<_> = service.secrets.iter().map(secret_path).collect();
-        let is_declared = stack.secrets.iter().any(|it| it.name.value == file_name(path));
-        // A well-known server with one variable for a file and one secret has no other use for that.
-        let files = service.environment.iter().filter(|it| it.name.ends_with("_FILE"));
-        let is_only_pair = paths.len() == 1
-            && files.count() == 1
-            && image(service).is_some_and(|it| known(it).is_some());
-        let is_of_same_kind =
-            |it: &str| it.rsplit(['_', '-']).next() == path.rsplit(['_', '-']).next();
-        let near = paths.iter().map(String::as_str).find(|it| {
-            file_name(it) == file_name(path)
-                || !is_declared && is_only_pair && is_of_same_kind(it)
-                || !is_declared && is_same_secret(file_name(it), file_name(path))
-        });
-        // A secret that the service has under another path is still the one that is meant.
-        let mut sources = service.secrets.iter().map(|it| text(it.source.as_ref())).zip(&paths);
-        let meant = made_from(path, stack).unwrap_or(file_name(path));
-        let near = sources.find(|it| it.0 == meant).map(|it| it.1.as_str()).or(near);
-        let renamed = near.and_then(|near| {
-            let part = value.value.len();
-            Patch::part(value.place, &(0..part), near)
-        });
 
-        let may_be_unread = !is_secret || !variable.name.value.to_lowercase().ends_with("file");
-        let finding = found.draft().assuming_if(may_be_unread, Assumption::Likely).report(
-            value,
-            format!("{} does not have the secret file {}", named(service), code(path)),
-        );
-        finding
-            .help(help(near, is_declared))
-            .fix(Patch::risky(renamed, "use the path of the secret that the service has"));
+        if stack.exposures.iter().any(|it| variable.place.span.contains(it.span)) {
+            report_without_value(service, variable, value, found);
+        } else {
+            report(service, variable, value, stack, found);
+        }
     }
+}
+
+/// Whether a variable names a file that the program reads, but that the container lacks.
+fn is_missing_file(variable: &str, path: &str, service: &Service, stack: &Stack) -> bool {
+    if may_exist(service, path) {
+        return false;
+    }
+    if variable.ends_with("_FILE") && is_of_client(path, service, stack) {
+        return true;
+    }
+
+    let is_one_path = !path.contains([' ', ':', ',', ';', '{', '*']);
+    is_one_path && (is_secret_path(path) || is_unmounted(variable, path, service, stack))
+}
+
+fn is_secret_path(path: &str) -> bool {
+    path.starts_with(SECRETS) && !path.ends_with('/')
+}
+
+/// Reports a variable whose value is the password itself, which the message must not repeat.
+fn report_without_value(
+    service: &Named<Service>,
+    variable: &Variable,
+    value: &Text,
+    found: &mut Findings,
+) {
+    let message =
+        format!("{} finds no file under the name in {}", named(service), code(&variable.name));
+    found
+        .draft()
+        .assuming(Assumption::Likely)
+        .report(value, message)
+        .help("use the path of a Docker secret");
+}
+
+fn report(
+    service: &Named<Service>,
+    variable: &Variable,
+    value: &Text,
+    stack: &Stack,
+    found: &mut Findings,
+) {
+    let path = value.value.as_str();
+    let is_declared = stack.secrets.iter().any(|it| it.name.value == file_name(path));
+    let meant = meant_path(path, is_declared, service, stack);
+    let renamed =
+        meant.as_ref().and_then(|meant| Patch::part(value.place, &(0..path.len()), meant));
+
+    let may_be_unread =
+        !is_secret_path(path) || !variable.name.value.to_lowercase().ends_with("file");
+    let finding = found
+        .draft()
+        .assuming_if(may_be_unread, Assumption::Likely)
+        .report(value, format!("{} does not have the secret file {}", named(service), code(path)));
+    finding
+        .help(help(meant.as_deref(), is_declared))
+        .fix(Patch::risky(renamed, "use the path of the secret that the service has"));
+}
+
+/// Returns the path of the service's secret that `path` most likely means.
+fn meant_path(path: &str, is_declared: bool, service: &Service, stack: &Stack) -> Option<String> {
+    // A secret that the service has under another path is still the one that is meant.
+    let meant = made_from(path, stack).unwrap_or(file_name(path));
+    if let Some(secret) = service.secrets.iter().find(|it| text(it.source.as_ref()) == meant) {
+        return Some(secret_path(secret));
+    }
+
+    // A well-known server with one variable for a file and one secret has no other use for that.
+    let files = service.environment.iter().filter(|it| it.name.ends_with("_FILE"));
+    let is_only_pair = service.secrets.len() == 1
+        && files.count() == 1
+        && image(service).is_some_and(|it| known(it).is_some());
+    let is_of_same_kind = |it: &str| it.rsplit(['_', '-']).next() == path.rsplit(['_', '-']).next();
+
+    service.secrets.iter().map(secret_path).find(|own| {
+        file_name(own) == file_name(path)
+            || !is_declared && is_only_pair && is_of_same_kind(own)
+            || !is_declared && is_same_secret(file_name(own), file_name(path))
+    })
 }
 
 /// The most paths of one service that are compared with its secrets.
@@ -137,6 +172,7 @@ fn check_commands(service: &Named<Service>, stack: &Stack, found: &mut Findings)
     if !words().any(|it| it.contains(SECRETS)) {
         return;
     }
+
     let script = words().map(|it| it.as_str()).collect::<Vec<_>>().join(" ");
     let mut reported = BTreeSet::new();
     let paths = known_items(words()).flat_map(|word| secret_paths(word).map(move |it| (word, it)));
@@ -149,19 +185,19 @@ fn check_commands(service: &Named<Service>, stack: &Stack, found: &mut Findings)
         {
             continue;
         }
+
         let name = file_name(path);
         let is_declared = stack.secrets.iter().any(|it| it.name.value == name);
-        let near = service.secrets.iter().zip(&own).find(|(secret, it)| {
+        let near = service.secrets.iter().zip(&own).find(|(secret, own_path)| {
             text(secret.source.as_ref()) == name
-                || !is_declared && is_same_secret(file_name(it), name)
+                || !is_declared && is_same_secret(file_name(own_path), name)
         });
+
+        let message = format!("{} does not have the secret file {}", named(service), code(path));
         found
             .draft()
             .assuming(Assumption::Likely)
-            .report(
-                word,
-                format!("{} does not have the secret file {}", named(service), code(path)),
-            )
+            .report(word, message)
             .help(help(near.map(|(_, path)| path.as_str()), is_declared));
     }
 }
@@ -188,6 +224,7 @@ fn is_optional(path: &str, script: &str) -> bool {
             .next()
             .unwrap_or_default()
             .trim_matches(['"', '\'', ' ']);
+
         let has = |commands: &[&str]| before.split_whitespace().any(|it| commands.contains(&it));
         before.trim_end_matches(['"', '\'', ' ']).ends_with('>')
             || has(&[
@@ -248,6 +285,7 @@ fn is_unmounted(variable: &str, path: &str, service: &Service, stack: &Stack) ->
         || known(image).is_some_and(|it| it.is_copy())
         || service.entrypoint.is_some()
         || command_line(service).any(|it| it.contains(name) || Field::of(it).is_unknown());
+
     // Programs differ in where they look for a relative path. The official images look in the working directory.
     let is_name = is_official(image)
         && service.working_dir.is_none()
@@ -260,6 +298,7 @@ fn is_unmounted(variable: &str, path: &str, service: &Service, stack: &Stack) ->
     let is_plain = is_name
         || is_relative
         || path.starts_with('/') && !path.contains("..") && !path.contains("//");
+
     // With both variables, the program ignores the file or stops for that reason.
     let plain_variable = variable.strip_suffix("_FILE").map(|it| it.trim_end_matches('_'));
     let has_both = service.environment.iter().any(|it| Some(it.name.as_str()) == plain_variable);
@@ -271,6 +310,7 @@ fn is_unmounted(variable: &str, path: &str, service: &Service, stack: &Stack) ->
     {
         return false;
     }
+
     // `/var/run` is a link to `/run`.
     let linked = path.strip_prefix("/var").filter(|it| it.starts_with("/run/"));
     !BUILT_IN.iter().any(|it| path.starts_with(it))

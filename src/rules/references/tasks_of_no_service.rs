@@ -58,11 +58,17 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits =
     Traits { suggests_spelling: true, needs_all_files: true, ..Traits::BREAKS };
 
+const HELP: &str = "deploy that service with this stack, write the name of another, or remove the address if nothing should answer";
+
 fn check(stack: &Stack, found: &mut Findings) {
     for call in found.calls().iter().filter(|it| it.resolution == Resolution::Missing) {
         // Python modules have such names too.
         let is_address = (!call.is_guess || call.port.is_some()) && call.role != Role::Public;
-        let Some(name) = call.host.strip_prefix(TASKS).filter(|_| is_address) else { continue };
+        if !is_address {
+            continue;
+        }
+        let Some(name) = call.host.strip_prefix(TASKS) else { continue };
+
         let keys = || stack.services.iter().map(|it| it.name.as_str());
         let meant = nearest(name, keys()).or_else(|| keys().find(|it| it.contains(name)));
         let message = format!(
@@ -70,13 +76,10 @@ fn check(stack: &Stack, found: &mut Findings) {
             code(&call.host),
             code(name)
         );
-        found.report_call(call, message).help(for_call(
-            call,
-            stack,
-            meant.map_or_else(
-                || "deploy that service with this stack, write the name of another, or remove the address if nothing should answer".into(),
-                |it| guess(&format!("{TASKS}{it}")),
-            ),
-        ));
+        let help = match meant {
+            Some(key) => guess(&format!("{TASKS}{key}")),
+            None => HELP.into(),
+        };
+        found.report_call(call, message).help(for_call(call, stack, help));
     }
 }

@@ -54,13 +54,14 @@ pub(crate) const TRAITS: Traits =
     Traits { suggests_spelling: true, needs_all_files: true, ..Traits::STOPS_NOTHING };
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
-    for it in known_items(service.depends_on.iter().chain(&service.links)) {
-        let name = it.value.split(':').next().unwrap_or_default();
+    for entry in known_items(service.depends_on.iter().chain(&service.links)) {
+        let name = entry.value.split(':').next().unwrap_or_default();
         if name.is_empty() || stack.service(name).is_some() {
             continue;
         }
+
         let names = stack.services.iter().map(|it| it.name.value.as_str());
-        found.report(it, format!("there is no service {} in this stack", code(name))).help(
+        found.report(entry, format!("there is no service {} in this stack", code(name))).help(
             did_you_mean(name, names).unwrap_or_else(|| format!("remove {}", code(name)).into()),
         );
     }

@@ -70,6 +70,7 @@ fn check(stack: &Stack, found: &mut Findings) {
     if stack.unknown.partial.is_some() {
         return;
     }
+
     let mut reported = BTreeSet::new();
     for call in found.calls().iter().filter(|it| it.is_connection()) {
         if !matches!(call.resolution, Resolution::Missing | Resolution::Unseen)
@@ -79,19 +80,18 @@ fn check(stack: &Stack, found: &mut Findings) {
         {
             continue;
         }
+
+        let message = format!(
+            "{} calls {}, but no known service has that name",
+            code(&call.caller.service),
+            code(&call.host)
+        );
         found
             .draft()
             .about(Subject::named(&call.host))
             .mild_unless_added()
             .assuming_if(call.resolution == Resolution::Unseen, Assumption::Possible)
-            .report_call(
-                call,
-                format!(
-                    "{} calls {}, but no known service has that name",
-                    code(&call.caller.service),
-                    code(&call.host)
-                ),
-            )
+            .report_call(call, message)
             .help(for_call(
                 call,
                 stack,

@@ -26,45 +26,59 @@ pub(super) fn report<'a>(
     stack: &Stack,
     found: &mut Findings,
 ) {
-    let word = object.word();
     if stack.services.is_empty() || has_unknown(used.iter().copied()) || has_unread_part(stack) {
         return;
     }
-    let refused = stack.problems.iter().chain(&stack.incomplete).filter(|it| it.refusal.is_some());
-    let mut mentions: Vec<&str> = refused.map(|it| found.text(it.span)).collect();
-    let section = format!("{word}s");
-    let defaults =
-        stack.variables.iter().filter(|it| it.has_default && it.path.get(2) == Some(&section));
-    mentions.extend(defaults.filter_map(|it| Some(found.text(it.span).split_once('-')?.1)));
-    let may_be_part = stack.unknown.shared || stack.unknown.partial.is_some();
-    let unless = if may_be_part { " unless another file of the stack uses it" } else { "" };
+
+    let mentions = possible_uses(object, stack, found);
     for (name, is_external) in declared {
         let is_used = used.iter().any(|it| it.value == name.value);
-        if is_used || mentions.iter().any(|it| is_in(it, &name.value)) {
-            continue;
+        if !is_used && !mentions.iter().any(|it| is_in(it, &name.value)) {
+            report_one(object, name, is_external, stack, found);
         }
-        let note = match object {
-            _ if is_external => "Docker does not check whether it exists.",
-            Object::Network | Object::Volume => "Docker does not create it.",
-            Object::Secret | Object::Config => "Docker creates it anyway.",
-        };
-        let site = found.site(name.span());
-        // Docker refuses an empty section.
-        let siblings = site.as_ref().and_then(|it| it.container()?.as_map());
-        let is_alone = siblings.is_some_and(|it| it.entries.len() == 1);
-        let also = if is_alone { format!(" and the key `{section}`") } else { String::new() };
-        let patch = site.and_then(|it| it.remove());
-        let shown = code(&name.value);
-        // Nobody has asked about this stack, and it works as it is.
-        let finding = found
-            .draft()
-            .milder_if(stack.unknown.variables, Severity::Info)
-            .report(name.place, format!("no service uses the {word} {shown}"));
-        finding.note(note);
-        finding
-            .help(format!("remove {shown}{also}{unless}, or add it to the service that needs it"));
-        finding.fix(Patch::risky(patch, format!("remove the {word}")));
     }
+}
+
+/// Returns the values that Docker refuses, and the defaults of variables that can name such an object.
+fn possible_uses<'a>(object: Object, stack: &Stack, found: &Findings<'a>) -> Vec<&'a str> {
+    let refused = stack.problems.iter().chain(&stack.incomplete).filter(|it| it.refusal.is_some());
+    let mut mentions: Vec<&str> = refused.map(|it| found.text(it.span)).collect();
+
+    let section = format!("{}s", object.word());
+    let defaults =
+        stack.variables.iter().filter(|it| it.has_default && it.path.get(2) == Some(&section));
+    mentions.extend(
+        defaults.filter_map(|it| found.text(it.span).split_once('-')).map(|(_, default)| default),
+    );
+    mentions
+}
+
+fn report_one(object: Object, name: &Text, is_external: bool, stack: &Stack, found: &mut Findings) {
+    let word = object.word();
+    let shown = code(&name.value);
+    let note = match object {
+        _ if is_external => "Docker does not check whether it exists.",
+        Object::Network | Object::Volume => "Docker does not create it.",
+        Object::Secret | Object::Config => "Docker creates it anyway.",
+    };
+
+    let site = found.site(name.span());
+    // Docker refuses an empty section.
+    let siblings = site.as_ref().and_then(|it| it.container()?.as_map());
+    let is_alone = siblings.is_some_and(|it| it.entries.len() == 1);
+    let also = if is_alone { format!(" and the key `{word}s`") } else { String::new() };
+    let may_be_part = stack.unknown.shared || stack.unknown.partial.is_some();
+    let unless = if may_be_part { " unless another file of the stack uses it" } else { "" };
+    let patch = site.and_then(|it| it.remove());
+
+    // Nobody has asked about this stack, and it works as it is.
+    let finding = found
+        .draft()
+        .milder_if(stack.unknown.variables, Severity::Info)
+        .report(name.place, format!("no service uses the {word} {shown}"));
+    finding.note(note);
+    finding.help(format!("remove {shown}{also}{unless}, or add it to the service that needs it"));
+    finding.fix(Patch::risky(patch, format!("remove the {word}")));
 }
 
 /// Returns whether `include` or `extends` names another file of a Compose project, which Docker does not read.
@@ -73,7 +87,9 @@ fn has_unread_part(stack: &Stack) -> bool {
         let mut services =
             root.get("services").and_then(Node::as_map).into_iter().flat_map(|it| &it.entries);
         root.get("include").is_some()
-            || services.any(|it| it.node.get("extends").is_some_and(|it| it.get("file").is_some()))
+            || services.any(|service| {
+                service.node.get("extends").is_some_and(|it| it.get("file").is_some())
+            })
     };
     !stack.tool.is_merged && stack.files.iter().any(|it| names_file(&it.document.root))
 }

@@ -65,6 +65,7 @@ fn check(stack: &Stack, found: &mut Findings) {
     if stack.services.iter().any(|it| it.networks.is_empty()) {
         used.extend(own);
     }
+
     let declared = stack.networks.iter().map(|it| (&it.name, is_true(&it.external)));
     unused::report(Object::Network, declared, &used, stack, found);
 }

@@ -61,9 +61,12 @@ pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 fn check(stack: &Stack, found: &mut Findings) {
     let mounts = stack.services.iter().flat_map(|it| &it.volumes);
     // An unknown item has only a target, but may name any volume. A path names none.
-    let names =
-        mounts.filter_map(|it| it.source.as_ref().or(it.target.as_ref().filter(|_| it.short)));
+    let names = mounts.filter_map(|mount| match &mount.source {
+        None if mount.short => mount.target.as_ref(),
+        source => source.as_ref(),
+    });
     let used: Vec<&Text> = names.filter(|it| !it.contains('/')).collect();
+
     // A one-letter volume counts as used, although Docker reads its name as a drive. `windows-path`
     // reports that.
     let drives: Vec<_> =

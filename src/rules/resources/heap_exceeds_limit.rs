@@ -76,17 +76,20 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     if limit.value <= 0 {
         return;
     }
+
     let variables = service.environment.iter().filter(|it| it.env_file.is_none());
-    for it in variables {
-        let Field::Known(value) = Field::of(&it.value) else { continue };
-        let whole = it.name.value == "GOMEMLIMIT";
-        let found_size =
-            if whole { size(&value.value, 1) } else { in_words(value.value.split_whitespace()) };
-        report(value, found_size, limit, found);
+    for variable in variables {
+        let Field::Known(value) = Field::of(&variable.value) else { continue };
+        let heap = if variable.name.value == "GOMEMLIMIT" {
+            size(&value.value, 1)
+        } else {
+            in_words(value.value.split_whitespace())
+        };
+        report(value, heap, limit, found);
     }
 
     let words = execution::words(service);
-    for (at, word) in words.iter().enumerate().filter(|(_, it)| starts(it)) {
+    for (at, word) in words.iter().enumerate().filter(|(_, word)| is_size_option(word)) {
         let next = words.get(at + 1).map_or("", |it| it.value.as_str());
         if !Field::of(word).is_unknown() {
             report(word, in_words([word.as_str(), next].into_iter()), limit, found);
@@ -105,6 +108,7 @@ fn report(at: &Text, size: Option<i64>, limit: &Spanned<i64>, found: &mut Findin
             memory_next_to(limit.value, size)
         )
     };
+
     found
         .report(at, message)
         .note("When the container reaches the limit, the kernel kills the program.")
@@ -112,17 +116,19 @@ fn report(at: &Text, size: Option<i64>, limit: &Spanned<i64>, found: &mut Findin
         .help(format!("increase the memory limit to about {}, or reduce the heap or cache and its initial size", memory(size.saturating_add(size / 2))));
 }
 
-fn starts(word: &str) -> bool {
-    OPTIONS.iter().any(|it| word.starts_with(it.0))
+fn is_size_option(word: &str) -> bool {
+    OPTIONS.iter().any(|(option, _)| word.starts_with(option))
 }
 
 /// The first size that one of the options gives, in bytes.
 fn in_words<'a>(words: impl Iterator<Item = &'a str>) -> Option<i64> {
     let mut words = words.peekable();
     while let Some(word) = words.next() {
-        let Some((option, unit)) = OPTIONS.iter().find(|it| word.starts_with(it.0)) else {
+        let Some((option, unit)) = OPTIONS.iter().find(|(option, _)| word.starts_with(option))
+        else {
             continue;
         };
+
         let rest = &word[option.len()..];
         let value = rest.strip_prefix('=').unwrap_or(rest);
         let value = if value.is_empty() { words.peek()? } else { value };

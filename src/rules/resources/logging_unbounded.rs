@@ -56,16 +56,14 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let driver = text(logging.and_then(|it| it.driver.as_ref()));
     let options = logging.and_then(|it| it.options.as_ref());
     let rotates = options.is_some_and(|it| it.iter().any(|it| it.name.value == "max-size"));
+
     if matches!(driver, "" | "json-file") && !rotates {
         let at = logging.map_or_else(|| head(service), |it| it.place);
-        found
-            .report(
-                at,
-                format!("the log of {} can fill the disk of its node", code(&service.name.value)),
-            )
-            .help(
-                "add `logging: {options: {max-size: 10m}}`, or set `log-opts` in `daemon.json` on \
+        let message =
+            format!("the log of {} can fill the disk of its node", code(&service.name.value));
+        found.report(at, message).help(
+            "add `logging: {options: {max-size: 10m}}`, or set `log-opts` in `daemon.json` on \
                  each node",
-            );
+        );
     }
 }

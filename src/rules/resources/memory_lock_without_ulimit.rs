@@ -76,6 +76,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     else {
         return;
     };
+
     let has_limit = service.ulimits.iter().any(|limit| {
         let bytes = if limit.single == 0 { limit.soft } else { limit.single };
         limit.name.value.eq_ignore_ascii_case("memlock")
@@ -86,13 +87,13 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     if has_limit || has_capability {
         return;
     }
+
     let is_single_node = text(variable(service, "discovery.type")) == "single-node";
+    let message =
+        format!("{} cannot lock its memory, because `memlock` is limited", named(service));
     found
         .draft()
         .milder_if(is_single_node, Severity::Info)
-        .report(
-            setting,
-            format!("{} cannot lock its memory, because `memlock` is limited", named(service)),
-        )
+        .report(setting, message)
         .help("add `memlock: {soft: -1, hard: -1}` under `ulimits`");
 }

@@ -53,11 +53,7 @@ pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::STOP
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     if service.cpu_limit().is_absent() {
-        found
-            .report(
-                head(service),
-                format!("{} can use all CPUs of its node", code(&service.name.value)),
-            )
-            .help("add `deploy.resources.limits.cpus: \"1\"`");
+        let message = format!("{} can use all CPUs of its node", code(&service.name.value));
+        found.report(head(service), message).help("add `deploy.resources.limits.cpus: \"1\"`");
     }
 }

@@ -83,14 +83,12 @@ fn check(stack: &Stack, found: &mut Findings) {
 
 /// Reports that a service has no memory limit.
 pub(super) fn report<'f>(service: &Named<Service>, found: &'f mut Findings) -> &'f mut Diagnostic {
+    let message = format!(
+        "{} has no memory limit and can use all memory of its node",
+        code(&service.name.value)
+    );
     found
-        .report(
-            head(service),
-            format!(
-                "{} has no memory limit and can use all memory of its node",
-                code(&service.name.value)
-            ),
-        )
+        .report(head(service), message)
         .note("If the memory runs out, the kernel stops other processes, possibly Docker itself.")
         .help("set `deploy.resources.limits.memory` above its peak use; a task that needs more is killed")
 }
@@ -98,8 +96,9 @@ pub(super) fn report<'f>(service: &Named<Service>, found: &'f mut Findings) -> &
 /// Returns whether most long-running services, and at least two, have a memory limit. A service
 /// without one was then probably overlooked.
 pub(super) fn most_have_limits(stack: &Stack) -> bool {
-    let runs_once = |it: &Service| {
-        it.mode().is(|it| it.ends_with("-job")) || it.restart_condition().is(|it| it == "none")
+    let runs_once = |service: &Service| {
+        service.mode().is(|mode| mode.ends_with("-job"))
+            || service.restart_condition().is(|condition| condition == "none")
     };
     let limited = stack.services.iter().filter(|it| has_limit(it) && !may_run_once(it)).count();
     let unlimited = stack.services.iter().filter(|it| !has_limit(it) && !runs_once(it)).count();

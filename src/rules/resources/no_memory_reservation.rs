@@ -51,19 +51,15 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::STOPS_NOTHING };
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    if service.memory_reservation().is_absent() {
-        found
-            .report(
-                head(service),
-                format!(
-                    "Swarm can place {name} on a node that has no free memory",
-                    name = code(&service.name.value)
-                ),
-            )
-            .note("Swarm compares reservations, not the memory that is in use.")
-            .help(format!(
-                "add `deploy.resources.reservations.memory` with the usual memory use of {}",
-                code(&service.name.value)
-            ));
+    if !service.memory_reservation().is_absent() {
+        return;
     }
+
+    let name = code(&service.name.value);
+    found
+        .report(head(service), format!("Swarm can place {name} on a node that has no free memory"))
+        .note("Swarm compares reservations, not the memory that is in use.")
+        .help(format!(
+            "add `deploy.resources.reservations.memory` with the usual memory use of {name}"
+        ));
 }

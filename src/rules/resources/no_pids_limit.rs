@@ -53,11 +53,10 @@ pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::STOP
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let limits = service.deploy.as_ref().and_then(|it| it.resources.limits.as_ref());
     if limits.is_none_or(|it| it.pids.is_none()) {
+        let message =
+            format!("{} can start an unlimited number of processes", code(&service.name.value));
         found
-            .report(
-                head(service),
-                format!("{} can start an unlimited number of processes", code(&service.name.value)),
-            )
+            .report(head(service), message)
             .note("If it does, no other program on the node can start a process.")
             .help("add `deploy.resources.limits.pids: 200`");
     }

@@ -39,7 +39,6 @@
 use swarm_plan_core::amount::{cpus_named, memory, memory_next_to};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::Field;
-use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::cpus;
 
@@ -60,40 +59,47 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+    check_memory(service, found);
+    check_cpus(service, found);
+}
+
+fn check_memory(service: &Named<Service>, found: &mut Findings) {
+    let Field::Known(limit) = service.memory_limit() else { return };
+    let Field::Known(reservation) = service.memory_reservation() else { return };
+    if limit.value <= 0 || reservation.value <= limit.value {
+        return;
+    }
+
     let name = code(&service.name.value);
-    let lost =
-        |it: String| format!("No other service can reserve the {it} that {name} cannot use.");
-    if let (Field::Known(limit), Field::Known(it)) =
-        (service.memory_limit(), service.memory_reservation())
-        && it.value > limit.value
-        && limit.value > 0
-    {
-        let much = memory_next_to(it.value, limit.value);
-        let most = memory_next_to(limit.value, it.value);
-        found
-            .report(it, format!("{name} reserves {much} of memory, but its limit is {most}"))
-            .related(limit.span(), "the limit")
-            .note(lost(memory(it.value - limit.value)))
-            .help(format!("reserve {most} or less"));
+    let reserved = memory_next_to(reservation.value, limit.value);
+    let most = memory_next_to(limit.value, reservation.value);
+    let message = format!("{name} reserves {reserved} of memory, but its limit is {most}");
+    found
+        .report(reservation, message)
+        .related(limit.span(), "the limit")
+        .note(waste_note(&name, &memory(reservation.value - limit.value)))
+        .help(format!("reserve {most} or less"));
+}
+
+fn check_cpus(service: &Named<Service>, found: &mut Findings) {
+    let Field::Known(limit) = service.cpu_limit() else { return };
+    let Field::Known(reservation) = service.cpu_reservation() else { return };
+    let Ok(limit_nanos) = cpus::read(&limit.value) else { return };
+    let Ok(reserved_nanos) = cpus::read(&reservation.value) else { return };
+    if limit_nanos <= 0 || reserved_nanos <= limit_nanos {
+        return;
     }
-    let nano = |it: &Text| cpus::read(&it.value).ok();
-    if let (Field::Known(limit), Field::Known(it)) =
-        (service.cpu_limit(), service.cpu_reservation())
-        && let (Some(most), Some(much)) = (nano(limit), nano(it))
-        && much > most
-        && most > 0
-    {
-        found
-            .report(
-                it,
-                format!(
-                    "{name} reserves {}, but its limit is {}",
-                    cpus_named(much),
-                    cpus_named(most)
-                ),
-            )
-            .related(limit.span(), "the limit")
-            .note(lost(cpus_named(much - most)))
-            .help(format!("reserve {} or less", cpus_named(most)));
-    }
+
+    let name = code(&service.name.value);
+    let reserved = cpus_named(reserved_nanos);
+    let most = cpus_named(limit_nanos);
+    found
+        .report(reservation, format!("{name} reserves {reserved}, but its limit is {most}"))
+        .related(limit.span(), "the limit")
+        .note(waste_note(&name, &cpus_named(reserved_nanos - limit_nanos)))
+        .help(format!("reserve {most} or less"));
+}
+
+fn waste_note(name: &str, excess: &str) -> String {
+    format!("No other service can reserve the {excess} that {name} cannot use.")
 }

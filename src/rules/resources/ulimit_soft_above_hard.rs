@@ -57,14 +57,12 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
                 |it: i64| if it == -1 { "unlimited (-1)".to_owned() } else { it.to_string() };
             let soft = words(limit.soft);
             let hard = words(limit.hard);
+            let message = format!(
+                "the soft limit of {} is {soft}, but its hard limit is only {hard}",
+                code(&limit.name.value)
+            );
             found
-                .report(
-                    limit.name.place,
-                    format!(
-                        "the soft limit of {} is {soft}, but its hard limit is only {hard}",
-                        code(&limit.name.value)
-                    ),
-                )
+                .report(limit.name.place, message)
                 .note("Linux refuses these values, so no task starts.")
                 .help("use a soft limit that is not higher than the hard limit");
         }

@@ -102,31 +102,32 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     let stack = deployment.stack;
     let (mut databases, others): (Vec<_>, Vec<_>) =
         Restart::all(diff, stack).into_iter().partition(|it| store(it.service).is_some());
-    databases.retain(|it| {
-        it.is_outage() && store(it.service).is_some_and(|it| it.kind == Kind::Database)
+    databases.retain(|restart| {
+        restart.is_outage() && store(restart.service).is_some_and(|it| it.kind == Kind::Database)
     });
     if databases.is_empty() || others.is_empty() {
         return;
     }
+
     let dependencies = Dependencies::of(stack, found.calls());
     // The other members of a cluster answer meanwhile, or else that is the finding.
     for database in databases.iter().filter(|it| !dependencies.is_member(&it.change.name)) {
-        let calls = |it: &&Restart| {
-            dependencies.needs_of(&it.change.name).any(|it| it == database.change.name)
+        let calls = |caller: &&Restart| {
+            dependencies.needs_of(&caller.change.name).any(|it| it == database.change.name)
         };
         let mut harmed = others
             .iter()
             .filter(calls)
             .filter_map(|it| Some((it.service, lasting_harm(it, stack)?)));
         let Some((caller, harm)) = harmed.next() else { continue };
+
         let name = named(caller);
         let database = named(database.service);
-        let finding = found.report(
-            &caller.name,
-            format!("{name} restarts while {database} is down; if it exits then, {harm}"),
-        );
+        let message = format!("{name} restarts while {database} is down; if it exits then, {harm}");
+        let finding = found.report(&caller.name, message);
         finding.service = Some(caller.name.value.clone());
         finding.help(format!("deploy {database} first; {SEE_STEPS}"));
+
         let more: Vec<&str> = harmed.map(|(it, _)| it.name.value.as_str()).collect();
         if !more.is_empty() {
             finding.note(format!("This also affects {}.", listed(more)));
@@ -140,6 +141,7 @@ fn lasting_harm(restart: &Restart, stack: &Stack) -> Option<&'static str> {
     if command_line(service).any(|word| WAITING.iter().any(|it| word.contains(it))) {
         return None;
     }
+
     let ratio = update(service).and_then(|it| it.max_failure_ratio.as_ref());
     let goes_on = may_be_job(service)
         || service.failure_action().may_be(|it| it == "continue")
@@ -149,6 +151,7 @@ fn lasting_harm(restart: &Restart, stack: &Stack) -> Option<&'static str> {
         && !service.update_parallelism().is_unknown();
     let keeps_old_task =
         has_more_rounds || start_first(service).is_some() && is_checked(service, stack);
+
     if !goes_on && rolls_back(service) {
         Some("Swarm rolls it back")
     } else if !goes_on && keeps_old_task {

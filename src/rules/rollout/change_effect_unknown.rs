@@ -87,7 +87,23 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     let change = found.change();
     let stack = deployment.stack;
     let top = services_key(stack).or_else(|| diff.changes().find_map(|it| it.span));
-    let (Some(top), true) = (top, change.is_asked) else { return };
+    let Some(top) = top else { return };
+    if !change.is_asked {
+        return;
+    }
+
+    check_inputs(diff, stack, top, found);
+    // A lost input or a changed file is the cause of the values that are now unknown.
+    if change.lost.is_empty() && change.unfollowed.is_empty() {
+        check_unknown_values(diff, stack, top, found);
+    }
+    check_unseen_objects(diff, top, found);
+}
+
+/// Reports the inputs of the deploy that were not followed. A finding without a place of its own is at `top`.
+fn check_inputs(diff: &Diff, stack: &Stack, top: Span, found: &mut Findings) {
+    let change = found.change();
+
     if let [first, ..] = &change.unfollowed[..] {
         let draft = found.draft().about(Subject::named(first));
         draft
@@ -97,6 +113,7 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
             )
             .help(BY_HAND);
     }
+
     if let Some(moved) = change.destination.as_ref().filter(|it| !it.is_known) {
         let [old, new] = [&moved.old, &moved.new]
             .map(|it| it.as_deref().map_or_else(|| "the default".to_owned(), code));
@@ -106,6 +123,7 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
             .report(top, format!("whether {new} is the same swarm as {old} is not known"))
             .help("check where the deploy goes");
     }
+
     for used in &change.overridden {
         let message = format!(
             "the edit of {} is not checked, because your own value overrides it",
@@ -116,6 +134,7 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
             .report_known_part(used.span, message)
             .help("run again without that variable in the shell or in `--env-file`");
     }
+
     if change.is_inventory_half_read && !diff.is_empty() {
         found
             .draft()
@@ -123,25 +142,27 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
             .report(top, "whether the tasks can run is not known: a part of the inventory was not understood")
             .help("correct the inventory; `swarm-plan check` shows where");
     }
-    // A lost input or a changed file is the cause of the values that are now unknown.
+}
+
+/// Reports the objects whose change depends on variables without a known value.
+fn check_unknown_values(diff: &Diff, stack: &Stack, top: Span, found: &mut Findings) {
     let open: Vec<_> = diff
         .changes()
         .filter(|it| !it.depends_on.is_empty() && it.outcome == Outcome::Unknown)
         .filter(|it| !only_settles_values(it, stack))
         .collect();
-    if let [first, ..] = open[..]
-        && change.lost.is_empty()
-        && change.unfollowed.is_empty()
-    {
-        let names = together(open.iter().map(|it| it.name.as_str()));
-        let variables: BTreeSet<_> =
-            open.iter().flat_map(|it| &it.depends_on).map(String::as_str).collect();
-        let message = format!("what changes in {names} depends on {}", together(variables));
-        let draft = found.draft().of_every_restart_if(diff.running.is_whole);
-        draft
-            .report(first.span.unwrap_or(top), message)
-            .help("set the values, or use `--env-file`");
-    }
+    let [first, ..] = open[..] else { return };
+
+    let names = together(open.iter().map(|it| it.name.as_str()));
+    let variables: BTreeSet<_> =
+        open.iter().flat_map(|it| &it.depends_on).map(String::as_str).collect();
+    let message = format!("what changes in {names} depends on {}", together(variables));
+    let draft = found.draft().of_every_restart_if(diff.running.is_whole);
+    draft.report(first.span.unwrap_or(top), message).help("set the values, or use `--env-file`");
+}
+
+/// Reports the first object about which the swarm has shown too little.
+fn check_unseen_objects(diff: &Diff, top: Span, found: &mut Findings) {
     if let Some((first, reason)) = diff.changes().find_map(|it| Some((it, unseen(it)?))) {
         let message = format!("the effect on {} is not known: {reason}", code(&first.name));
         let draft = found.draft().of_every_restart_if(true);

@@ -64,12 +64,14 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     if outages.len() < 2 {
         return;
     }
+
     for members in clusters(deployment.stack) {
         let down: Vec<_> =
             members.iter().filter(|it| outages.contains(it.name.value.as_str())).collect();
         if down.len() < 2 || down.len() * 2 < members.len() {
             continue;
         }
+
         let names = listed(down.iter().map(|it| it.name.value.as_str()));
         let message = format!(
             "{names} are down at the same time: {} of the {} members of a cluster",

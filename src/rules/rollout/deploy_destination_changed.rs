@@ -56,9 +56,8 @@ pub(crate) const TRAITS: Traits = Traits { can_be_planned: true, ..Traits::BREAK
 
 fn check(_: &Diff, deployment: &Deployment, found: &mut Findings) {
     let change = found.change();
-    let (Some(moved), Some(span)) = (&change.destination, services_key(deployment.stack)) else {
-        return;
-    };
+    let Some(moved) = &change.destination else { return };
+    let Some(span) = services_key(deployment.stack) else { return };
     if !moved.is_known {
         return;
     }
@@ -66,13 +65,11 @@ fn check(_: &Diff, deployment: &Deployment, found: &mut Findings) {
     let [old, new] = [&moved.old, &moved.new]
         .map(|it| it.as_deref().map_or_else(|| "the default swarm".to_owned(), code));
     let doubt = if moved.is_certain { "" } else { ", which may be another swarm" };
+    let message = format!("{} now deploys to {new} instead of {old}{doubt}", path(&moved.script));
     found
         .draft()
         .giving_up([moved.new.as_deref().unwrap_or("default")])
-        .report(
-            span,
-            format!("{} now deploys to {new} instead of {old}{doubt}", path(&moved.script)),
-        )
+        .report(span, message)
         .note("The services keep running in the old swarm, and their data stays there.")
         .help("copy the data to the new swarm first, or keep the destination");
 }

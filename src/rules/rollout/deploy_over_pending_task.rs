@@ -79,6 +79,7 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         let Some(service) = change.key.as_ref().and_then(|it| deployment.stack.service(it)) else {
             continue;
         };
+
         // The scheduler keeps trying a task that is bound to its node.
         let is_kept =
             |it: &&RunningTask| it.lacks_node() && it.node.is_empty() && it.template.is_none();
@@ -86,33 +87,15 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         else {
             continue;
         };
+
         // Scaling down removes the slots without a running task first.
         let (up, slots) = tasks.up();
         if may_be_job(service) || replicas(service).is_none_or(|it| it <= up && it < slots) {
             continue;
         }
-        let name = named(service);
+
         let swarm = found.swarm();
-        let (message, when) = if up == slots {
-            (
-                format!(
-                    "the update of {name} hangs, and a deploy that keeps its pending task can leave it pending"
-                ),
-                "after a deploy in which the tasks fit",
-            )
-        } else if task.may_be_forgotten() {
-            (
-                format!(
-                    "Swarm has probably forgotten the pending task of {name}, and a deploy does not start it"
-                ),
-                "once a node can take it",
-            )
-        } else {
-            (
-                format!("{name} has a pending task, which Swarm can forget after a deploy"),
-                "let it start first; otherwise, once a node can take it",
-            )
-        };
+        let (message, when) = describe(&named(service), task, up == slots);
         let finding = found.report(&service.name, message);
         finding.service.clone_from(&change.key);
         finding.help(
@@ -124,6 +107,30 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         if up > 0 {
             finding.note("That command also restarts the tasks that run.");
         }
+    }
+}
+
+/// Returns the message about a pending task, and the words that say when to restart its service.
+fn describe(name: &str, task: &RunningTask, all_slots_run: bool) -> (String, &'static str) {
+    if all_slots_run {
+        (
+            format!(
+                "the update of {name} hangs, and a deploy that keeps its pending task can leave it pending"
+            ),
+            "after a deploy in which the tasks fit",
+        )
+    } else if task.may_be_forgotten() {
+        (
+            format!(
+                "Swarm has probably forgotten the pending task of {name}, and a deploy does not start it"
+            ),
+            "once a node can take it",
+        )
+    } else {
+        (
+            format!("{name} has a pending task, which Swarm can forget after a deploy"),
+            "let it start first; otherwise, once a node can take it",
+        )
     }
 }
 

@@ -62,6 +62,7 @@ fn check(stack: &Stack, found: &mut Findings) {
     if !stack.tool.waits_for_tasks {
         return;
     }
+
     let awaited = awaited(stack);
     for service in stack.services.iter().filter(|it| !may_be_job(it) && replicas(it) != Some(0)) {
         let is_never_restarted = service.restart_condition().is(|it| it == "none");
@@ -69,6 +70,7 @@ fn check(stack: &Stack, found: &mut Findings) {
         if !is_never_restarted && !restarts_on_failure(service) {
             continue;
         }
+
         let ends = match lifetime::of(service, stack, found) {
             Lifetime::OneShot => true,
             Lifetime::Server => false,
@@ -77,6 +79,7 @@ fn check(stack: &Stack, found: &mut Findings) {
         if !ends {
             continue;
         }
+
         let recipe = JobRecipe::new(service, found);
         let message =
             format!("the deploy with `--detach=false` hangs or fails when {} ends", named(service));

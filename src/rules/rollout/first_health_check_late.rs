@@ -61,14 +61,17 @@ pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 const MAX_WAIT: i64 = 120 * 1_000_000_000;
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
-    let Some(check) = stack.images.health_check(service).filter(|_| !may_be_job(service)) else {
+    let Some(check) = stack.images.health_check(service) else { return };
+    if may_be_job(service) {
         return;
-    };
+    }
+
     let own = service.healthcheck.as_ref();
     let mut times = own.iter().flat_map(|it| [&it.interval, &it.start_period, &it.start_interval]);
     if times.any(|time| Field::of(time).is_unknown()) {
         return;
     }
+
     let (wait, written, help) = if check.start_period > 0 {
         let written = own.and_then(|it| it.start_interval.as_ref());
         (check.start_interval, written, "use a shorter `start_interval`, such as `5s`")
@@ -80,6 +83,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     if wait <= MAX_WAIT {
         return;
     }
+
     let wait = time_written(wait);
     let message = format!(
         "a new task of {} gets no traffic until its first health check, after {wait}",

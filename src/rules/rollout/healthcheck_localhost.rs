@@ -68,19 +68,18 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     if !command.runs("wget") || has_alternative || !asks("localhost") {
         return;
     }
+
     let base = stack.images.config(service).and_then(|it| it.base.as_deref());
     let Some(name) = base.or(services::image(service).map(|it| it.value.as_str())) else { return };
     let is_alpine = image::tag(name).is_some_and(|it| it.contains("alpine"));
     if !is_alpine || image::known(name).is_some_and(|it| !it.program().is(Role::Ipv4Runtime)) {
         return;
     }
+
     let values = service.environment.iter().filter_map(|it| it.value.as_ref());
     let mut texts = values.chain(service.command.iter().chain(&service.entrypoint).flatten());
-    let has_any_address = |text: &str| {
-        text.split(|c: char| !c.is_ascii_digit() && !"./".contains(c))
-            .any(|it| it.trim_start_matches('/') == "0.0.0.0")
-    };
     let Some(address) = texts.find(|it| has_any_address(&it.value)) else { return };
+
     // A custom image can contain GNU wget, or a server that also accepts IPv6.
     let may_connect = base.is_some() || !image::has_role(name, Role::Ipv4Runtime);
     let finding = found.draft().assuming_if(may_connect, Assumption::Possible).report(
@@ -89,4 +88,10 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     );
     finding.related(address.span(), "the address of the server");
     finding.help("use `127.0.0.1` instead of `localhost` in the health check");
+}
+
+/// Whether a text has the address `0.0.0.0`, which means all IPv4 addresses.
+fn has_any_address(text: &str) -> bool {
+    text.split(|c: char| !c.is_ascii_digit() && !"./".contains(c))
+        .any(|it| it.trim_start_matches('/') == "0.0.0.0")
 }

@@ -57,21 +57,23 @@ pub(crate) const TRAITS: Traits = Traits { needs_registry: true, ..Traits::STOPS
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let targets: Vec<u32> =
         service.ports.iter().filter_map(|it| it.target.as_ref()).map(|it| it.value).collect();
-    for call in found.calls_of(service).iter().filter(|_| !targets.is_empty()) {
-        let is_own = call.source == Source::HealthCheck && call.is_loopback();
-        let Some(port) = call.port.filter(|_| is_own).map(u32::from) else { continue };
-        let is_exposed =
-            stack.images.config(service).is_some_and(|it| it.tcp_ports().any(|it| it == port));
+    if targets.is_empty() {
+        return;
+    }
+
+    let calls = found.calls_of(service).iter();
+    for call in calls.filter(|it| it.source == Source::HealthCheck && it.is_loopback()) {
+        let Some(port) = call.port.map(u32::from) else { continue };
+        let is_exposed = stack
+            .images
+            .config(service)
+            .is_some_and(|config| config.tcp_ports().any(|it| it == port));
         if !targets.contains(&port) && !is_exposed {
-            found
-                .report(
-                    call,
-                    format!(
-                        "the health check uses port {port}, which {} does not publish",
-                        code(&service.name.value)
-                    ),
-                )
-                .help("use the port that the program listens on");
+            let message = format!(
+                "the health check uses port {port}, which {} does not publish",
+                code(&service.name.value)
+            );
+            found.report(call, message).help("use the port that the program listens on");
         }
     }
 }

@@ -73,6 +73,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     if names.is_empty() || command.words().any(is_redirected) {
         return;
     }
+
     let is_local = |host: &str| {
         host.ends_with(".localhost")
             || service.extra_hosts.iter().any(|it| it.value.split([':', '=']).next() == Some(host))
@@ -83,13 +84,12 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     else {
         return;
     };
+
     let subject =
         if command.is_inherited() { "the image's health check" } else { "the health check" };
+    let message = format!("{subject} requests {}, the public name of this service", code(host));
     found
-        .report(
-            command.place_of(host),
-            format!("{subject} requests {}, the public name of this service", code(host)),
-        )
+        .report(command.place_of(host), message)
         .note("The proxy sends no traffic to a task before it is healthy, so the first task fails.")
         .help("use `127.0.0.1` and the port of the container in the `test` of `healthcheck`");
 }
@@ -101,6 +101,7 @@ fn public_names(service: &Named<Service>, stack: &Stack) -> Vec<String> {
     let requests =
         routers.flat_map(Object::requests).filter(|it| it.path.is_none() && !it.has_condition);
     let hosts = requests.filter_map(|it| it.host);
+
     let caddy = service.deploy.iter().flat_map(|it| &it.labels).filter(|label| {
         label.name.value.trim_end_matches(|c: char| c.is_ascii_digit() || c == '_') == "caddy"
     });
@@ -109,6 +110,7 @@ fn public_names(service: &Named<Service>, stack: &Stack) -> Vec<String> {
     let values = values.chain(variables.filter_map(|it| it.value.as_ref()));
     let words = known_items(values)
         .flat_map(|it| it.value.split(|c: char| !c.is_alphanumeric() && !".-".contains(c)));
+
     words
         .map(str::to_owned)
         .chain(hosts)

@@ -59,24 +59,30 @@ pub(crate) const TRAITS: Traits = Traits { needs_registry: true, ..Traits::STOPS
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(command) = HealthCommand::for_service(service, stack) else { return };
-    let Some(program) = command.program().filter(|_| !command.has_fallback()) else { return };
-    if may_add(service, program) || service.healthcheck.iter().any(may_be_disabled) {
+    let Some(program) = command.program() else { return };
+    if command.has_fallback()
+        || may_add(service, program)
+        || service.healthcheck.iter().any(may_be_disabled)
+    {
         return;
     }
+
     let is_built = stack.images.is_built(service) || stack.images.dockerfile(service).is_some();
     let (absent, image) = if is_built {
         let Some(config) = stack.images.config(service) else { return };
         (config.absent_programs.clone(), config.base.as_deref().unwrap_or("scratch"))
     } else {
         // An unknown tag may name a variant that has the program.
-        let Some(image) = image(service).filter(|_| !service.has_unknown_image_part()) else {
+        if service.has_unknown_image_part() {
             return;
-        };
+        }
+        let Some(image) = image(service) else { return };
         (absent_programs(image), image.as_str())
     };
     if !absent.contains(&program) {
         return;
     }
+
     let message =
         format!("the health check runs {}, which is not in {}", code(program), code(image));
     let finding = if command.is_inherited() && is_built {
@@ -102,8 +108,10 @@ fn may_add(service: &Service, program: &str) -> bool {
     let configs = service.configs.iter().filter_map(|it| it.target.as_ref());
     let is_program =
         |it: &Text| it.ends_with(program) || it.trim_end_matches('/').ends_with("/bin");
-    let installs = |it: &Text| {
-        it.contains(program) || it.rsplit('.').next() == Some("sh") || Field::of(it).is_unknown()
+    let installs = |word: &Text| {
+        word.contains(program)
+            || word.rsplit('.').next() == Some("sh")
+            || Field::of(word).is_unknown()
     };
     mounts.chain(configs).any(is_program)
         || command_line(service).any(|it| !it.starts_with("--") && installs(it))

@@ -62,29 +62,27 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits { is_in_plan: true, ..Traits::STOPS_TASKS };
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
-    let is_certain = blocked(service).is_some();
-    let Some((order, port)) = start_first(service).zip(service.ports.iter().find_map(host_port))
-    else {
-        return;
-    };
+    let Some(order) = start_first(service) else { return };
+    let Some(port) = service.ports.iter().find_map(host_port) else { return };
+
     let nodes = &stack.surroundings.nodes;
+    let is_certain = blocked(service).is_some();
     let assumption = match replicas(service).filter(|it| *it > 0) {
         _ if is_certain => None,
         Some(_) if nodes.probably_confine(service) => Some(Assumption::OneNode),
         Some(count) if nodes.probably_fill(service, count) => Some(Assumption::NoSpareNode),
         _ => return,
     };
+
     let patch = found.site(order.span()).and_then(|it| it.replace("stop-first"));
+    let message = format!(
+        "the next update of {} cannot finish: the old task still uses port {port}",
+        code(&service.name.value)
+    );
     found
         .draft()
         .assuming(assumption)
-        .report(
-            order,
-            format!(
-                "the next update of {} cannot finish: the old task still uses port {port}",
-                code(&service.name.value)
-            ),
-        )
+        .report(order, message)
         .help(Action::StopFirst(order.place, service).advise("use `order: stop-first`"))
         .note(
             "`start-first` starts a new task before it stops the old one. Swarm waits forever and \

@@ -74,27 +74,30 @@ fn check(diff: &Diff, _: &Deployment, found: &mut Findings) {
         };
         let old = diff.running.services.get(&change.name).map(|it| &it.spec);
         let new = change.key.as_ref().and_then(|it| diff.specs.services.get(it));
-        let (Some(old), Some(new), Some(span)) = (old, new, field.span.or(change.span)) else {
-            continue;
-        };
+        let (Some(old), Some(new)) = (old, new) else { continue };
+        let Some(span) = field.span.or(change.span) else { continue };
+
         let [running, sent] =
             [old, new].map(|it| without_digest(&it.task_template.container_spec.image));
         let is_same_file = old.labels.get(IMAGE_LABEL) == new.labels.get(IMAGE_LABEL);
+        let undoes_change =
+            is_same_file && diff.running.is_whole && identity(running) != identity(sent);
+
         let name = code(&change.name);
-        let (message, help) =
-            if is_same_file && diff.running.is_whole && identity(running) != identity(sent) {
-                (
-                    format!("this deploy undoes a change by hand: {name} runs {}", advice(running)),
-                    format!("write {} to keep it", advice(&format!("image: {running}"))),
-                )
-            } else if change.service_notes.contains(&ServiceNote::WithoutDigest) {
-                (
-                    format!("{name} restarts, and loses its digest"),
-                    "let the deploy look the image up, or use `--resolve-image changed`".to_owned(),
-                )
-            } else {
-                continue;
-            };
+        let (message, help) = if undoes_change {
+            (
+                format!("this deploy undoes a change by hand: {name} runs {}", advice(running)),
+                format!("write {} to keep it", advice(&format!("image: {running}"))),
+            )
+        } else if change.service_notes.contains(&ServiceNote::WithoutDigest) {
+            (
+                format!("{name} restarts, and loses its digest"),
+                "let the deploy look the image up, or use `--resolve-image changed`".to_owned(),
+            )
+        } else {
+            continue;
+        };
+
         found
             .draft()
             .giving_up([running])

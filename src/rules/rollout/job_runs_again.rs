@@ -56,11 +56,11 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits { is_in_diff: true, ..Traits::STOPS_NOTHING };
 
 fn check(diff: &Diff, _: &Deployment, found: &mut Findings) {
-    for it in diff.changes().filter(|it| it.remarks.contains(&Remark::RunsAgain)) {
-        let Some(span) = it.span else { continue };
-        let message = format!("this deploy runs the job {} again", code(&it.name));
+    for change in diff.changes().filter(|it| it.remarks.contains(&Remark::RunsAgain)) {
+        let Some(span) = change.span else { continue };
+        let message = format!("this deploy runs the job {} again", code(&change.name));
         let finding = found.report(span, message);
-        finding.service.clone_from(&it.key);
+        finding.service.clone_from(&change.key);
         finding.help(
             Action::LeaveStack
                 .advise("make sure that the job can run twice, or move it to a separate stack"),

@@ -69,9 +69,11 @@ fn check(stack: &Stack, found: &mut Findings) {
         let evidence = never.or(command).map(|it| it.place);
         let is_awaited = awaited.contains(service.name.value.as_str());
         let Some(place) = evidence.or(is_awaited.then_some(service.name.place)) else { continue };
+
         // `restart: "no"` alone does not show that the program ends.
         let recipe = (command.is_some() || is_awaited).then(|| JobRecipe::new(service, found));
-        let patch = recipe.is_none().then(|| never_restart(service, found)).flatten();
+        let patch = if recipe.is_none() { never_restart(service, found) } else { None };
+
         let message =
             format!("Swarm restarts {} each time it ends, even after it succeeds", named(service));
         let finding = found.report(place, message);
@@ -81,6 +83,7 @@ fn check(stack: &Stack, found: &mut Findings) {
         } else if evidence.is_none() {
             finding.note("Another service awaits its end with `service_completed_successfully`.");
         }
+
         if let Some(recipe) = recipe {
             recipe.add_to(finding);
         } else {

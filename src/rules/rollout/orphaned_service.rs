@@ -62,11 +62,8 @@ pub(crate) const TRAITS: Traits = Traits { can_be_planned: true, ..Traits::STOPS
 fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     let top = services_key(deployment.stack);
     for left in diff.left.iter().filter(|it| it.object == Object::Service) {
-        let renamed = diff.changes().find(|it| {
-            let is_it =
-                |it: &Remark| matches!(it, Remark::RenamedFrom { old, .. } if *old == left.name);
-            it.remarks.iter().any(is_it)
-        });
+        let names_it = |remark: &Remark| matches!(remark, Remark::RenamedFrom { old, .. } if *old == left.name);
+        let renamed = diff.changes().find(|change| change.remarks.iter().any(names_it));
         let Some(span) = renamed.and_then(|it| it.span).or(top) else { continue };
         let message = match renamed {
             Some(it) => format!("{} keeps running next to {}", code(&left.name), code(&it.name)),

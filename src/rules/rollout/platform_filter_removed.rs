@@ -66,6 +66,7 @@
 
 use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::swarm::convert::IMAGE_LABEL;
+use swarm_plan_core::swarm::spec::{Placement, ServiceSpec};
 use swarm_plan_core::value::constraint;
 
 use crate::models::constraints::has_unknown_constraint;
@@ -91,8 +92,10 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     if !deploy.never_resolves && !deploy.resolves_only_changed {
         return;
     }
+
     for service in &deployment.stack.services {
-        let (Some(new), Some(image)) = (deployment.spec(service), &service.image) else { continue };
+        let Some(new) = deployment.spec(service) else { continue };
+        let Some(image) = &service.image else { continue };
         let Some(old) = diff.running.services.get(&new.name).map(|it| &it.spec) else { continue };
         let Some(placement) = &old.task_template.placement else { continue };
         // The filter says nothing about another image.
@@ -102,17 +105,12 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         if has_unknown_constraint(service) {
             continue;
         }
-        let written = new.task_template.placement.iter().flat_map(|it| &it.constraints);
-        let constraints: Vec<_> = written.filter_map(|it| constraint::read(it).ok()).collect();
-        let foreign = deployment.cluster.nodes.iter().filter(|node| {
-            let Some(own) = &node.platform else { return false };
-            !placement.platforms.iter().any(|it| it.admits(&own.os, &own.arch))
-                && constraints.iter().all(|it| it.matches(&node.facts()))
-        });
-        let names: Vec<&str> = foreign.map(|it| it.name.value.as_str()).collect();
+
+        let names = newly_allowed_nodes(placement, new, deployment);
         if names.is_empty() {
             continue;
         }
+
         let flag = if deploy.never_resolves { "never" } else { "changed" };
         let message = format!(
             "this deploy removes the platform filter of {}, so its tasks can go to {}",
@@ -127,4 +125,21 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
             )),
         );
     }
+}
+
+/// Returns the nodes that the platforms of `old` exclude, and the constraints of `new` do not.
+fn newly_allowed_nodes<'a>(
+    old: &Placement,
+    new: &ServiceSpec,
+    deployment: &Deployment<'a>,
+) -> Vec<&'a str> {
+    let written = new.task_template.placement.iter().flat_map(|it| &it.constraints);
+    let constraints: Vec<_> = written.filter_map(|it| constraint::read(it).ok()).collect();
+
+    let foreign = deployment.cluster.nodes.iter().filter(|node| {
+        let Some(own) = &node.platform else { return false };
+        !old.platforms.iter().any(|it| it.admits(&own.os, &own.arch))
+            && constraints.iter().all(|it| it.matches(&node.facts()))
+    });
+    foreign.map(|it| it.name.value.as_str()).collect()
 }

@@ -64,14 +64,12 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let delay = update(service).and_then(|it| it.delay.as_ref());
     if votes && many && !is_checked(service, stack) && !Field::of(delay).may_be(|it| *it != 0) {
         let at = delay.map_or_else(|| head(service), |it| it.place);
+        let message = format!(
+            "an update can stop the majority of the {} members at the same time",
+            code(&service.name.value)
+        );
         found
-            .report(
-                at,
-                format!(
-                    "an update can stop the majority of the {} members at the same time",
-                    code(&service.name.value)
-                ),
-            )
+            .report(at, message)
             .note(
                 "Swarm replaces the next member before the previous one has joined the cluster again.",
             )

@@ -97,12 +97,14 @@ fn report<'f>(
     let name = code(&service.name.value);
     let message =
         format!("after {} {restarts}, Swarm never starts this task of {name} again", most.value);
+
     let site = found.site(most.span()).and_then(|it| it.up());
     // Docker refuses an empty `restart_policy`.
     let policy = site.as_ref().and_then(|it| it.node().as_map());
     let is_alone = policy.is_some_and(|it| it.entries.len() == 1);
     let key = if is_alone { "restart_policy" } else { "max_attempts" };
     let patch = site.and_then(|it| it.insert(&["window"], New::text("2m")));
+
     let finding = found.draft().mild_unless_added_if(is_mild).report(most, message);
     finding.service = Some(service.name.value.clone());
     finding.fix(Patch::risky(patch, "count only the restarts of the last 2m"));

@@ -62,11 +62,10 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         let deploy = found.site(order.span()).and_then(|it| it.up()?.up());
         let order_of = ["rollback_config", "order"];
         let patch = deploy.and_then(|it| it.insert(&order_of, New::text("start-first")));
+        let message =
+            format!("a rollback of {} does not use `start-first`", code(&service.name.value));
         found
-            .report(
-                order,
-                format!("a rollback of {} does not use `start-first`", code(&service.name.value)),
-            )
+            .report(order, message)
             .note(
                 "`rollback_config` does not inherit from `update_config`, and its default is \
                  `stop-first`.",

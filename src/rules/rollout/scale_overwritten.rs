@@ -71,8 +71,9 @@ fn check(diff: &Diff, _: &Deployment, found: &mut Findings) {
     if !diff.running.is_whole {
         return;
     }
-    for it in diff.changes() {
-        for field in it.fields.iter().filter(|it| it.path == "Mode.Replicated.Replicas") {
+
+    for change in diff.changes() {
+        for field in change.fields.iter().filter(|it| it.path == "Mode.Replicated.Replicas") {
             let why = match field.note {
                 Some(FieldNote::ReplicasUnsaid) => {
                     "The file does not set `replicas`, and the default is 1."
@@ -82,16 +83,17 @@ fn check(diff: &Diff, _: &Deployment, found: &mut Findings) {
                 }
                 _ => continue,
             };
-            let Some(span) = field.span.or(it.span) else { continue };
-            let number = |it: &Option<serde_json::Value>| {
-                it.as_ref().and_then(serde_json::Value::as_u64).unwrap_or_default()
+            let Some(span) = field.span.or(change.span) else { continue };
+
+            let number = |value: &Option<serde_json::Value>| {
+                value.as_ref().and_then(serde_json::Value::as_u64).unwrap_or_default()
             };
             let old = number(&field.old);
             let new = number(&field.new);
             let message =
-                format!("this deploy changes {} from {old} to {new} replicas", code(&it.name));
+                format!("this deploy changes {} from {old} to {new} replicas", code(&change.name));
             let finding = found.report(span, message);
-            finding.service.clone_from(&it.key);
+            finding.service.clone_from(&change.key);
             finding.note(why).help(format!("write `replicas: {old}` to keep the current number"));
         }
     }

@@ -57,16 +57,13 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     if replicas(service).is_none_or(|it| it < 2) {
         return;
     }
+
     let words = execution::words(service);
     let mut arguments = words.iter().skip_while(|it| it.rsplit('/').next() != Some("celery"));
     // RedBeat takes a lock, so only one of its processes sends tasks.
     let has_lock = words.iter().any(|it| it.to_ascii_lowercase().contains("redbeat"));
     if !has_lock && arguments.any(|it| matches!(it.as_str(), "beat" | "--beat" | "-B")) {
-        found
-            .report(
-                count,
-                format!("{} sends each scheduled task {} times", named(service), count.value),
-            )
-            .help("run `celery beat` as a separate service with 1 replica");
+        let message = format!("{} sends each scheduled task {} times", named(service), count.value);
+        found.report(count, message).help("run `celery beat` as a separate service with 1 replica");
     }
 }

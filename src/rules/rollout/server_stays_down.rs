@@ -74,9 +74,11 @@ fn check_program(service: &Named<Service>, stack: &Stack, found: &mut Findings) 
     {
         return;
     }
+
     let condition = policy(service).and_then(|it| it.condition.as_ref());
     let Some(written) = condition.or(service.restart.as_ref()) else { return };
     let patch = condition.and_then(|it| found.site(it.span())?.replace("any"));
+
     let is_checked = stack.images.health_check(service).is_some()
         && !service.disables_healthcheck().may_be(|it| *it);
     let trigger = if is_checked { "after it fails its health check" } else { "if it exits with 0" };
@@ -88,6 +90,7 @@ fn check_program(service: &Named<Service>, stack: &Stack, found: &mut Findings) 
     let conflicts =
         service.restart.iter().any(|it| !matches!(it.as_str(), "always" | "unless-stopped"));
     let restart = if conflicts { ", and remove `restart`" } else { "" };
+
     found
         .draft()
         .milder_if(!is_checked, Severity::Info)
@@ -105,6 +108,7 @@ fn check_tasks(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
             continue;
         };
         let Some(shortfall) = ended_server(running, diff) else { continue };
+
         let check = if has_health_check(&running.spec) { "a failed health check or " } else { "" };
         let message = format!(
             "{} is at {}/{}: it exited with 0, as after {check}a signal to stop",
@@ -112,6 +116,7 @@ fn check_tasks(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
             shortfall.running,
             shortfall.desired
         );
+
         let swarm = found.swarm();
         let finding = found.report(&service.name, message);
         finding.service.clone_from(&change.key);

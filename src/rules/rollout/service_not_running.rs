@@ -123,7 +123,10 @@ fn of_kept_tasks(change: &Change, diff: &Diff, found: &Findings) -> Option<Troub
     })?;
     let service = diff.running.services.get(&change.name)?;
     let is_given_up = service.shortfall(None).is_some_and(|it| it.is_given_up);
-    let is_up_for_now = service.tasks.as_ref().is_some_and(|it| it.up().0 > running);
+    let is_up_for_now = service.tasks.as_ref().is_some_and(|tasks| {
+        let (up, _) = tasks.up();
+        up > running
+    });
 
     let name = code(&change.name);
     let message = match running {

@@ -44,7 +44,7 @@
 
 use swarm_plan_core::image;
 use swarm_plan_core::plan::diff::{Diff, Object};
-use swarm_plan_core::source::Named;
+use swarm_plan_core::source::{Named, Place};
 use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::spec::{Mode, Mount, ServiceSpec};
@@ -76,20 +76,19 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
-    let (Some(order), Some(known)) = (start_first(service), known_or_base(service, stack)) else {
-        return;
-    };
+    let Some(order) = start_first(service) else { return };
+    let Some(known) = known_or_base(service, stack) else { return };
     if !has_one_writer(service, &known) || data_mount(service, &known).is_none() {
         return;
     }
+
     let patch = found.site(order.place.span).and_then(|it| it.replace("stop-first"));
+    let message =
+        format!("an update runs 2 copies of {} on the same data", code(&service.name.value));
     found
         .draft()
         .assuming_if(is_built(service, stack), Assumption::Likely)
-        .report(
-            order,
-            format!("an update runs 2 copies of {} on the same data", code(&service.name.value)),
-        )
+        .report(order, message)
         .note(
             "`start-first` starts the new task before the old one stops. This can damage the data.",
         )
@@ -102,52 +101,82 @@ fn check_renamed(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     let left = diff.left.iter().filter(|it| it.object == Object::Service);
     let left = left.filter_map(|it| Some(&diff.running.services.get(&it.name)?.spec));
     let left: Vec<_> = left
-        .filter(|it| !matches!(&it.mode, Mode::Replicated(it) if it.replicas == Some(0)))
+        .filter(|spec| !matches!(&spec.mode, Mode::Replicated(spec) if spec.replicas == Some(0)))
         .collect();
-    for service in deployment.stack.services.iter().filter(|_| !left.is_empty()) {
-        let known =
-            known_or_base(service, deployment.stack).filter(|it| has_one_writer(service, it));
-        let Some(mount) = known.and_then(|it| data_mount(service, &it)) else { continue };
-        let Some(spec) = deployment.spec(service).filter(|_| replicas(service) != Some(0)) else {
-            continue;
-        };
-        let mut mounts = spec.task_template.container_spec.mounts.iter();
-        let data = mounts
-            .find(|it| it.target == text(mount.target.as_ref()) && !it.source.contains(['{', '$']));
-        let Some(data) = data else { continue };
-        let writes = |old: &&&ServiceSpec| {
-            let container = &old.task_template.container_spec;
-            let is_same =
-                |it: &Mount| !it.read_only && it.source == data.source && it.target == data.target;
-            let is_other_program =
-                image::known(&container.image).is_some_and(|it| !it.product.single_writer);
-            !is_other_program && container.mounts.iter().any(is_same)
-        };
-        let Some(old) = left.iter().find(writes) else { continue };
-        let name = code(&service.name.value);
-        let volume = code(&data.source);
-        let removal = Action::RemoveOrphan { spec: old, others: deployment.all, diff, found };
-        let help = removal.advise(format!(
-            "run `{}` before the deploy",
-            Command::remove_service(
-                &found.swarm(),
-                &old.name,
-                guessed_stack(diff, deployment.stack)
-            )
-        ));
-
-        let is_certain = !is_built(service, deployment.stack)
-            && constraints(old) == constraints(spec)
-            && has_one_node(service, deployment);
-        let finding = found.draft().assuming_if(!is_certain, Assumption::Likely).report(
-            mount.place,
-            format!("{} keeps running, so it and {name} both write to {volume}", code(&old.name)),
-        );
-        finding.service = Some(service.name.value.clone());
-        finding
-            .note("On the same node, the new service does not start, or the data is damaged.")
-            .help(help);
+    if left.is_empty() {
+        return;
     }
+
+    for service in deployment.stack.services.iter().filter(|it| replicas(it) != Some(0)) {
+        if let Some(shared) = shared_data(service, &left, deployment) {
+            report_shared(service, &shared, diff, deployment, found);
+        }
+    }
+}
+
+/// A mount to which both a service and one that has left the file write.
+struct SharedData<'a> {
+    old: &'a ServiceSpec,
+    new: &'a ServiceSpec,
+    source: &'a str,
+    place: Place,
+}
+
+fn shared_data<'a>(
+    service: &'a Named<Service>,
+    left: &[&'a ServiceSpec],
+    deployment: &'a Deployment,
+) -> Option<SharedData<'a>> {
+    let known =
+        known_or_base(service, deployment.stack).filter(|it| has_one_writer(service, it))?;
+    let mount = data_mount(service, &known)?;
+
+    let new = deployment.spec(service)?;
+    let mut mounts = new.task_template.container_spec.mounts.iter();
+    let data = mounts
+        .find(|it| it.target == text(mount.target.as_ref()) && !it.source.contains(['{', '$']))?;
+
+    let old = left.iter().copied().find(|old| writes_to(old, data))?;
+    Some(SharedData { old, new, source: &data.source, place: mount.place })
+}
+
+/// Whether a running service can write to the mount `data`, and may be a database.
+fn writes_to(old: &ServiceSpec, data: &Mount) -> bool {
+    let container = &old.task_template.container_spec;
+    let is_same =
+        |it: &Mount| !it.read_only && it.source == data.source && it.target == data.target;
+    let is_other_program =
+        image::known(&container.image).is_some_and(|it| !it.product.single_writer);
+    !is_other_program && container.mounts.iter().any(is_same)
+}
+
+fn report_shared(
+    service: &Named<Service>,
+    shared: &SharedData,
+    diff: &Diff,
+    deployment: &Deployment,
+    found: &mut Findings,
+) {
+    let SharedData { old, new, source, place } = *shared;
+    let name = code(&service.name.value);
+    let volume = code(source);
+
+    let removal = Action::RemoveOrphan { spec: old, others: deployment.all, diff, found };
+    let help = removal.advise(format!(
+        "run `{}` before the deploy",
+        Command::remove_service(&found.swarm(), &old.name, guessed_stack(diff, deployment.stack))
+    ));
+
+    let is_certain = !is_built(service, deployment.stack)
+        && constraints(old) == constraints(new)
+        && has_one_node(service, deployment);
+    let message =
+        format!("{} keeps running, so it and {name} both write to {volume}", code(&old.name));
+    let finding = found.draft().assuming_if(!is_certain, Assumption::Likely).report(place, message);
+    finding.service = Some(service.name.value.clone());
+    finding
+        .note("On the same node, the new service does not start, or the data is damaged.")
+        .help(help);
 }
 
 /// Whether the image is only built on a database, so that it can be a tool that just reads the files.
@@ -161,9 +190,9 @@ fn constraints(spec: &ServiceSpec) -> &[String] {
 
 /// Whether a constraint or the inventory leaves exactly one node for a service.
 fn has_one_node(service: &Named<Service>, deployment: &Deployment) -> bool {
-    let names_node = parsed_constraints(service).iter().any(|it| {
-        it.constraint.operator == Operator::Equal
-            && matches!(it.constraint.key, Key::Hostname | Key::Id)
+    let names_node = parsed_constraints(service).iter().any(|parsed| {
+        parsed.constraint.operator == Operator::Equal
+            && matches!(parsed.constraint.key, Key::Hostname | Key::Id)
     });
     names_node || eligible(service, deployment.cluster).len() == 1
 }

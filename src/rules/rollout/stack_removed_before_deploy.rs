@@ -83,6 +83,7 @@ fn check(stack: &Stack, found: &mut Findings) {
     let Some(service) = stack.services.iter().find(|it| networks(it).iter().any(is_own)) else {
         return;
     };
+
     let place = code(&format!("{script}:{line}"));
     let wait = Action::RemoveStack
         .advise("after the removal, wait until `docker network ls` no longer lists its networks");

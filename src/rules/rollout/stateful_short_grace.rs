@@ -65,14 +65,12 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     if !service.stop_grace_period().is_absent() || data_mount(service, &known).is_none() {
         return;
     }
+    let message = format!(
+        "Docker kills {} 10s after the stop signal, even while it writes data",
+        code(&service.name.value)
+    );
     found
-        .report(
-            head(service),
-            format!(
-                "Docker kills {} 10s after the stop signal, even while it writes data",
-                code(&service.name.value)
-            ),
-        )
+        .report(head(service), message)
         .note("The database might have to repair its data at the next start.")
         .help("add `stop_grace_period: 1m`");
 }

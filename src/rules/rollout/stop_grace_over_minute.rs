@@ -38,6 +38,7 @@
 
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::model::Mount;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::mounts::is_writable;
@@ -66,17 +67,13 @@ fn check(service: &Named<Service>, _stack: &Stack, found: &mut Findings) {
     if grace.value <= MAX_WAIT {
         return;
     }
+
     let name = code(&service.name.value);
     let message = format!(
         "Swarm starts a new task of {name} after 1m, even if the old one is still stopping"
     );
-    let writes = service.volumes.iter().any(|it| {
-        let has_source = it.source.as_ref().is_some_and(|it| !it.value.is_empty());
-        // A socket holds no data.
-        let is_socket =
-            it.source.as_ref().is_some_and(|it| it.value.rsplit('.').next() == Some("sock"));
-        has_source && is_writable(it) && !is_socket
-    });
+    let writes = service.volumes.iter().any(writes_data);
+
     // Overlapping tasks are harmless if they write no shared data, and intended with `start-first`.
     let is_harmless = !writes || may_start_first(service);
     let finding = found
@@ -85,4 +82,12 @@ fn check(service: &Named<Service>, _stack: &Stack, found: &mut Findings) {
         .milder_if(is_harmless, Severity::Info)
         .report(grace, message);
     finding.help("make sure that 2 tasks can run at the same time, or use `1m`, after which the old one is killed");
+}
+
+fn writes_data(mount: &Mount) -> bool {
+    let has_source = mount.source.as_ref().is_some_and(|it| !it.value.is_empty());
+    // A socket holds no data.
+    let is_socket =
+        mount.source.as_ref().is_some_and(|it| it.value.rsplit('.').next() == Some("sock"));
+    has_source && is_writable(mount) && !is_socket
 }

@@ -59,8 +59,12 @@ pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 const MONITOR: i64 = 5_000_000_000;
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
-    let Some(update) = update(service).filter(|_| rolls_back(service)) else { return };
+    if !rolls_back(service) {
+        return;
+    }
+    let Some(update) = update(service) else { return };
     let Some(action) = &update.failure_action else { return };
+
     // Swarm extends the monitoring period to one second more than `delay`.
     let waits = Field::of(&update.delay).may_be(|it| *it >= MONITOR);
     if service.update_monitor().is_absent()

@@ -59,14 +59,10 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     if replicas(service).is_none_or(|it| it > 1) && !may_be_job(service) {
         let site = found.site(update.place.span);
         let patch = site.and_then(|it| it.insert(&["failure_action"], New::text("rollback")));
+        let message =
+            format!("Swarm does not roll back a failed update of {}", code(&service.name.value));
         found
-            .report(
-                update.place,
-                format!(
-                    "Swarm does not roll back a failed update of {}",
-                    code(&service.name.value)
-                ),
-            )
+            .report(update.place, message)
             .note("It pauses the update: some tasks run the new version, and others the old one.")
             .help("add `failure_action: rollback`")
             .fix(Patch::risky(patch, "add `failure_action: rollback`"));

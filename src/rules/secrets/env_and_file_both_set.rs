@@ -35,6 +35,7 @@
 
 use swarm_plan_core::image::{Both, file_variable};
 use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::model::Variable;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::services::image;
@@ -59,37 +60,35 @@ pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let Some(image) = image(service) else { return };
-    // Entrypoint scripts treat an empty value as unset.
-    let set = || {
-        service.environment.iter().filter(|it| {
-            it.value.as_ref().is_some_and(|it| !it.value.is_empty() && !it.place.is_unset())
-        })
-    };
-    for variable in set() {
+    for variable in set_variables(service) {
         let Some(row) = file_variable(&image.value, &variable.name.value) else { continue };
-        let file = set().find(|it| Some(&it.name.value) == row.name.as_ref());
-        if let Some(file) = file.filter(|_| row.both == Both::Fails) {
-            let site = fixes::variable(found, service, &variable.name.value);
-            let title = format!("remove {}", code(&variable.name.value));
-            let patch = site.and_then(|it| it.remove());
-            found
-                .draft()
-                .assuming(unchanged_copy(service))
-                .report(
-                    variable.name.place,
-                    format!(
-                        "the container does not start with both {} and {}",
-                        code(&variable.name.value),
-                        code(&file.name.value)
-                    ),
-                )
-                .related(file.name.span(), "also set here")
-                .help(format!(
-                    "remove {} or {}",
-                    code(&variable.name.value),
-                    code(&file.name.value)
-                ))
-                .fix(Patch::risky(patch, title));
+        if row.both == Both::Fails
+            && let Some(file) =
+                set_variables(service).find(|it| Some(&it.name.value) == row.name.as_ref())
+        {
+            report(service, variable, file, found);
         }
     }
+}
+
+/// Returns the variables that have a value. Entrypoint scripts treat an empty value as unset.
+fn set_variables(service: &Service) -> impl Iterator<Item = &Variable> {
+    service.environment.iter().filter(|variable| {
+        variable.value.as_ref().is_some_and(|text| !text.value.is_empty() && !text.place.is_unset())
+    })
+}
+
+fn report(service: &Named<Service>, variable: &Variable, file: &Variable, found: &mut Findings) {
+    let name = code(&variable.name.value);
+    let file_name = code(&file.name.value);
+    let message = format!("the container does not start with both {name} and {file_name}");
+    let patch = fixes::variable(found, service, &variable.name.value).and_then(|it| it.remove());
+
+    found
+        .draft()
+        .assuming(unchanged_copy(service))
+        .report(variable.name.place, message)
+        .related(file.name.span(), "also set here")
+        .help(format!("remove {name} or {file_name}"))
+        .fix(Patch::risky(patch, format!("remove {name}")));
 }

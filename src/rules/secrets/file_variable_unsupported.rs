@@ -33,8 +33,11 @@
 //!
 //! The entrypoints of the images.
 
-use swarm_plan_core::image::{Both, file_variable, file_variables, takes_secret_name};
+use swarm_plan_core::image::{
+    Both, FileVariable, file_variable, file_variables, takes_secret_name,
+};
 use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::model::Variable;
 use swarm_plan_core::stack::placeholder;
 use swarm_plan_core::stack::{Service, Stack};
 
@@ -60,9 +63,7 @@ pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(image) = image(service) else { return };
-    // Support can depend on the version.
-    let versions = ["0", "999"].map(|it| placeholder::replace(&image.value, it));
-    let support = |image: &str, name: &str| file_variable(image, name).map(|it| it.name);
+
     for variable in &service.environment {
         let name = variable.name.value.as_str();
         let Some(plain) = name.strip_suffix("_FILE").map(|it| it.trim_end_matches('_')) else {
@@ -71,60 +72,80 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         let Some(row) = file_variable(&image.value, plain).filter(|it| it.verified) else {
             continue;
         };
-        if stack.is_unknown(image.span())
-            && versions.iter().any(|it| support(it, plain).as_ref() != Some(&row.name))
-        {
+        if stack.is_unknown(image.span()) && depends_on_version(image, plain, &row) {
             continue;
         }
-        let is_wrong = match &row.name {
-            None => row.not.is_none_or(|it| it == name),
-            // Report only a wrong number of underscores or a known mistake, because a name pattern
-            // also matches unrelated file settings.
-            Some(known) => {
-                let is_near = known.replace("__", "_") == name.replace("__", "_")
-                    && file_variables(&image.value).iter().any(|it| it.1 == known);
-                known != name && (is_near || row.not == Some(name))
-            }
-        };
-        if is_wrong {
-            let help = match &row.name {
-                Some(known) => format!("rename the variable to {}", code(known)),
-                None => "replace the variable with a setting in a config file of the program, and \
-                         store that file as a Docker secret"
-                    .to_owned(),
-            };
-            let known = row.name.as_ref();
-            let patch = known.and_then(|it| rename_variable(found, service, name, it));
-            let stops = row.name.is_none() && row.both == Both::Fails;
-            let what = if stops { "does not start with" } else { "ignores" };
-            let finding = found
-                .draft()
-                .assuming(unchanged_copy(service))
-                .milder_if(!stops, Severity::Warning)
-                .report(
-                    variable.name.place,
-                    format!("{} {what} {}", code(&image.value), code(name)),
-                );
-            finding.help(help).fix(Patch::risky(patch, "rename the variable"));
+
+        if is_unsupported(image, name, &row) {
+            report(service, image, variable, &row, found);
         }
     }
 }
 
+/// Whether an old or a new version of the image has another `_FILE` variant of `plain` than `row`.
+fn depends_on_version(image: &str, plain: &str, row: &FileVariable) -> bool {
+    ["0", "999"].into_iter().any(|version| {
+        let image = placeholder::replace(image, version);
+        file_variable(&image, plain).is_none_or(|other| other.name != row.name)
+    })
+}
+
+/// Whether the image does not read a file from the variable `name`.
+fn is_unsupported(image: &str, name: &str, row: &FileVariable) -> bool {
+    let Some(known) = &row.name else { return row.not.is_none_or(|it| it == name) };
+
+    // Report only a wrong number of underscores or a known mistake, because a name pattern
+    // also matches unrelated file settings.
+    let is_near = known.replace("__", "_") == name.replace("__", "_")
+        && file_variables(image).iter().any(|(_, file)| *file == known);
+    known != name && (is_near || row.not == Some(name))
+}
+
+fn report(
+    service: &Named<Service>,
+    image: &str,
+    variable: &Variable,
+    row: &FileVariable,
+    found: &mut Findings,
+) {
+    let name = variable.name.as_str();
+    let stops = row.name.is_none() && row.both == Both::Fails;
+    let what = if stops { "does not start with" } else { "ignores" };
+
+    let help = match &row.name {
+        Some(known) => format!("rename the variable to {}", code(known)),
+        None => "replace the variable with a setting in a config file of the program, and \
+                 store that file as a Docker secret"
+            .to_owned(),
+    };
+    let patch = row.name.as_ref().and_then(|known| rename_variable(found, service, name, known));
+
+    found
+        .draft()
+        .assuming(unchanged_copy(service))
+        .milder_if(!stops, Severity::Warning)
+        .report(variable.name.place, format!("{} {what} {}", code(image), code(name)))
+        .help(help)
+        .fix(Patch::risky(patch, "rename the variable"));
+}
+
 /// Reports a path in a variable to which the image itself adds `/run/secrets/`.
 fn check_names(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    let Some(image) = image(service).filter(|_| !service.has_unknown_image_part()) else { return };
+    let Some(image) = image(service) else { return };
+    if service.has_unknown_image_part() {
+        return;
+    }
+
     for variable in &service.environment {
         let Some(value) = &variable.value else { continue };
         let Some(name) = value.strip_prefix("/run/secrets/") else { continue };
         if takes_secret_name(image, &variable.name) {
             let patch = Patch::part(value.place, &(0..value.len()), name);
+            let message = format!("{} ignores a path in {}", code(image), code(&variable.name));
             found
                 .draft()
                 .milder(Severity::Warning)
-                .report(
-                    value,
-                    format!("{} ignores a path in {}", code(image), code(&variable.name)),
-                )
+                .report(value, message)
                 .help(format!("use only the name of the secret: {}", code(name)))
                 .fix(Patch::risky(patch, "use the name of the secret"));
         }

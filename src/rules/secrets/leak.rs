@@ -30,18 +30,17 @@ pub(super) fn report<'f>(
     if leak.name.as_ref().is_some_and(|it| found.allows(it)) {
         return None;
     }
-    let is_replaced = || leak.in_default && may_replace_default(exposure, stack);
+
     let draft = if is_certain(exposure) {
         found.draft()
     } else if is_harmless(exposure) {
         found.draft().milder(Severity::Info)
+    } else if leak.in_default && may_replace_default(exposure, stack) {
+        found.draft().assuming(Assumption::Possible)
     } else {
-        found.draft().assuming(if is_replaced() {
-            Assumption::Possible
-        } else {
-            Assumption::Likely
-        })
+        found.draft().assuming(Assumption::Likely)
     };
+
     // That is how proxies document their logins.
     let is_usual = exposure.section == Section::Label && matches!(leak.kind, LeakKind::Hash { .. });
     let finding = draft.mild_unless_added_if(is_usual).report(exposure.span, message(exposure));
@@ -52,10 +51,10 @@ pub(super) fn report<'f>(
 /// Whether the deploy may set the variable whose default is exposed.
 fn may_replace_default(exposure: &Exposure, stack: &Stack) -> bool {
     let Exposure { span, .. } = exposure;
-    let is_around = |it: &&VariableUse| {
-        it.span.source == span.source
-            && it.span.start() < span.end()
-            && span.start() < it.span.end()
+    let is_around = |variable: &&VariableUse| {
+        variable.span.source == span.source
+            && variable.span.start() < span.end()
+            && span.start() < variable.span.end()
     };
     stack.unknown.variables || stack.variables.iter().filter(is_around).any(|it| it.is_set)
 }
@@ -100,6 +99,7 @@ fn message(exposure: &Exposure) -> String {
     if leak.gravity == Gravity::Placeholder {
         return format!("{default}{place} contains a placeholder for a secret");
     }
+
     let what = match leak.kind {
         LeakKind::PrivateKey => "private key",
         LeakKind::UrlPassword | LeakKind::ConnectionString => "password",
@@ -110,6 +110,7 @@ fn message(exposure: &Exposure) -> String {
         LeakKind::Token { provider, kind } => format!("{provider} {kind}, "),
         _ => String::new(),
     };
+
     let characters = if leak.length == 1 { "character" } else { "characters" };
     let is_token = matches!(leak.kind, LeakKind::Token { .. });
     let weak = if leak.gravity == Gravity::Minor && !is_token { ", easy to guess" } else { "" };
@@ -131,11 +132,13 @@ fn place(exposure: &Exposure) -> String {
         Section::Comment => ("", "a comment"),
         Section::Other => ("", "the stack file"),
     };
+
     // In a connection string, the name is only a field such as `Password`, so it is not shown.
-    let name = exposure.leak.name.as_ref();
-    match name.filter(|_| exposure.leak.kind != LeakKind::ConnectionString) {
-        Some(name) => format!("{kind}{}", code(name)),
-        None => whole.to_owned(),
+    match &exposure.leak.name {
+        Some(name) if exposure.leak.kind != LeakKind::ConnectionString => {
+            format!("{kind}{}", code(name))
+        }
+        _ => whole.to_owned(),
     }
 }
 
@@ -173,6 +176,7 @@ pub(super) fn variable_help(exposure: &Exposure, stack: &Stack) -> String {
             code(name)
         );
     }
+
     let help = match file_variable(image, name).map(|it| it.name) {
         Some(Some(file)) => format!(
             "create a Docker secret, list it under `secrets`, and replace {} with {}",
@@ -187,16 +191,22 @@ pub(super) fn variable_help(exposure: &Exposure, stack: &Stack) -> String {
         ),
         None => GENERAL.to_owned(),
     };
-    let has_it = |it: &&Named<Service>| {
-        it.environment.iter().any(|it| it.place.span.contains(exposure.span))
-    };
-    let shared = if stack.services.iter().filter(has_it).nth(1).is_some() {
+
+    let shared = if is_shared(exposure, stack) {
         "; each service that shares this line needs the secret"
     } else {
         ""
     };
     let reader = service.and_then(|it| other_reader(it, name)).unwrap_or_default();
     format!("{help}{reader}{shared}")
+}
+
+/// Whether several services get a variable from the line that exposes the secret.
+fn is_shared(exposure: &Exposure, stack: &Stack) -> bool {
+    let has_line = |service: &&Named<Service>| {
+        service.environment.iter().any(|variable| variable.place.span.contains(exposure.span))
+    };
+    stack.services.iter().filter(has_line).nth(1).is_some()
 }
 
 /// Returns the end of a help, if the health check or the command of a service needs a variable that is to go.

@@ -62,17 +62,20 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         let name = variable.name.value.as_str();
         let plain = name.strip_suffix("_FILE").unwrap_or(name);
         let is_name = NAMES.iter().any(|it| plain.ends_with(it)) && !plain.contains("PASS");
-        let Some(value) = variable.value.as_ref().filter(|_| is_name) else { continue };
+        if !is_name {
+            continue;
+        }
+        let Some(value) = &variable.value else { continue };
+
         let origin = if plain == name {
             only_variable(found.text(value.span()), name)
         } else {
             value.value.strip_prefix("/run/secrets/")
         };
-        let is_password = |origin: &&str| {
-            let last = origin.rsplit(['_', '-']).next().unwrap_or_default();
-            PASSWORDS.iter().any(|it| it.eq_ignore_ascii_case(last))
-        };
-        if let Some(origin) = origin.filter(is_password) {
+
+        if let Some(origin) = origin
+            && is_password(origin)
+        {
             let name = code(name);
             let origin = code(origin);
             found
@@ -80,6 +83,12 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
                 .help("use the variable or the secret that contains the name");
         }
     }
+}
+
+/// Whether the name of a variable or a secret says that it holds a password.
+fn is_password(name: &str) -> bool {
+    let last = name.rsplit(['_', '-']).next().unwrap_or_default();
+    PASSWORDS.iter().any(|it| it.eq_ignore_ascii_case(last))
 }
 
 /// Returns the name of the interpolated variable at the start of the value of `name`.

@@ -76,11 +76,13 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         if !stack.surroundings.secrets_with_newline.contains(key) {
             continue;
         }
+
         let path = secret_path(reference);
         let is_read_whole = service.environment.iter().any(|variable| {
             text(variable.value.as_ref()) == path
                 && keeps_newline(&image.value, &variable.name.value)
         });
+
         if is_read_whole {
             let name = named(service);
             let key = code(key);

@@ -71,14 +71,12 @@ fn check(stack: &Stack, found: &mut Findings) {
         let Some(file) = &secret.file else { continue };
         if stack.beside.tracked.contains(&file.value) {
             let path = as_typed(&file.value, stack, found.sources());
+            let message = format!(
+                "everyone who has the Git repository can read the secret {}",
+                code(&secret.name.value)
+            );
             found
-                .report(
-                    file,
-                    format!(
-                        "everyone who has the Git repository can read the secret {}",
-                        code(&secret.name.value)
-                    ),
-                )
+                .report(file, message)
                 .note("The history of the repository keeps the old secret.")
                 .help(format!(
                     "create a secret with a new value and a new name, declare it with that `name` and `external: true` instead of `file`, and run {}; {NEW_VALUE}",

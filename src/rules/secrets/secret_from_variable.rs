@@ -41,7 +41,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::exposure::Section;
 use swarm_plan_core::stack::model::{Variable, text};
 use swarm_plan_core::stack::{Service, Stack};
-use swarm_plan_core::value::interpolation::substitute;
+use swarm_plan_core::value::interpolation::{VariableUse, substitute};
 
 use crate::deployers::command::Command;
 use crate::models::words::{advice, code};
@@ -66,33 +66,37 @@ const SAMPLE: &str = "Kx9-vTq27LmW";
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     for variable in service.environment.iter().filter(|it| it.env_file.is_none()) {
-        if !is_secret(variable, found) || is_reported(variable, stack, found) {
-            continue;
+        if is_secret(variable, found) && !is_reported(variable, stack, found) {
+            report(service, variable, found);
         }
-        let name = variable.name.as_str();
-        let image = text(service.image.as_ref());
-        let help = match file_variable(image, name).and_then(|it| it.name) {
-            Some(file) => {
-                let value = secret_reference(image, &file, &name.to_lowercase());
-                format!(
-                    "create a Docker secret, and replace the variable with {}",
-                    advice(&format!("{file}: {value}"))
-                )
-            }
-            None => GENERAL.to_owned(),
-        };
-        let create = Command::docker(&found.swarm(), "secret create NAME -");
-        // The finding holds for any value, so it is at the name.
-        found
-            .report_known_part(
-                variable.name.span(),
-                format!("`docker service inspect` shows the value of {} in plain text", code(name)),
-            )
-            .note(format!(
-                "`{create}` reads a secret from standard input. List it under `secrets`."
-            ))
-            .help(help + other_reader(service, name).unwrap_or_default());
     }
+}
+
+fn report(service: &Service, variable: &Variable, found: &mut Findings) {
+    let name = variable.name.as_str();
+    let message =
+        format!("`docker service inspect` shows the value of {} in plain text", code(name));
+    let create = Command::docker(&found.swarm(), "secret create NAME -");
+
+    // The finding holds for any value, so it is at the name.
+    found
+        .report_known_part(variable.name.span(), message)
+        .note(format!("`{create}` reads a secret from standard input. List it under `secrets`."))
+        .help(help(service, name) + other_reader(service, name).unwrap_or_default());
+}
+
+/// Says how to replace the variable `name`, with the image's `_FILE` variable if it has one.
+fn help(service: &Service, name: &str) -> String {
+    let image = text(service.image.as_ref());
+    let Some(file) = file_variable(image, name).and_then(|it| it.name) else {
+        return GENERAL.to_owned();
+    };
+
+    let value = secret_reference(image, &file, &name.to_lowercase());
+    format!(
+        "create a Docker secret, and replace the variable with {}",
+        advice(&format!("{file}: {value}"))
+    )
 }
 
 /// Whether the deploy puts a credential into a variable, as all of its value or as the password of a URL.
@@ -103,52 +107,66 @@ fn is_secret(variable: &Variable, found: &Findings) -> bool {
     if !is_passed && !written.contains('$') {
         return false;
     }
+
     // The access key of S3 is the name of an account.
     let is_account = name.ends_with("ACCESS_KEY") && !name.contains("SECRET");
-    if is_account
-        || name.to_uppercase().ends_with("_FILE")
-        || text(variable.value.as_ref()).starts_with("/run/secrets/")
-    {
+    let names_file = name.to_uppercase().ends_with("_FILE")
+        || text(variable.value.as_ref()).starts_with("/run/secrets/");
+    if is_account || names_file {
         return false;
     }
-    if is_passed {
-        return is_secret_name(name);
-    }
+
+    if is_passed { is_secret_name(name) } else { interpolates_secret(name, written) }
+}
+
+/// Whether a variable in `written`, the source text of the variable `name`, is in the position of a credential.
+fn interpolates_secret(name: &str, written: &str) -> bool {
     let written = written.trim_matches(['"', '\'']);
     let written = written.strip_prefix(name).and_then(|it| it.strip_prefix('=')).unwrap_or(written);
     let uses = substitute(written, &|_| None).uses;
-    let mut sample = String::new();
-    let mut end = 0;
-    for it in &uses {
-        let before = written.get(end..it.range.start).unwrap_or_default();
-        // Only a number can follow the host of a URL.
-        let is_port = it.written.ends_with("PORT");
-        sample.extend([before, if is_port { "1" } else { SAMPLE }]);
-        end = end.max(it.range.end);
-    }
-    sample.push_str(written.get(end..).unwrap_or_default());
+    let sample = with_samples(written, &uses);
+
     // `password-as-name` reports a password in the name of a user.
     let is_alias = sample == SAMPLE
         && !name.contains("USER")
         && uses.iter().any(|it| it.written.ends_with("PASSWORD"));
-    let leaks = secret::find(&secret::Text {
-        name: Some(name),
-        value: &sample,
-        context: Context::Environment,
-    });
-    is_alias
-        || leaks.iter().any(|it| {
-            (it.kind != LeakKind::Named || is_secret_name(name))
-                && sample.get(it.range.clone()).is_some_and(|it| it.contains(SAMPLE))
-        })
+    is_alias || leaks_sample(name, &sample)
+}
+
+/// Replaces each variable in `written` with a sample value.
+fn with_samples(written: &str, uses: &[VariableUse]) -> String {
+    let mut sample = String::new();
+    let mut end = 0;
+    for variable in uses {
+        let before = written.get(end..variable.range.start).unwrap_or_default();
+        // Only a number can follow the host of a URL.
+        let is_port = variable.written.ends_with("PORT");
+        sample.extend([before, if is_port { "1" } else { SAMPLE }]);
+        end = end.max(variable.range.end);
+    }
+
+    sample.push_str(written.get(end..).unwrap_or_default());
+    sample
+}
+
+/// Whether the search for secrets finds [`SAMPLE`] in a variable with this name and value.
+fn leaks_sample(name: &str, value: &str) -> bool {
+    let leaks =
+        secret::find(&secret::Text { name: Some(name), value, context: Context::Environment });
+    leaks.iter().any(|leak| {
+        let is_credential = leak.kind != LeakKind::Named || is_secret_name(name);
+        is_credential && value.get(leak.range.clone()).is_some_and(|part| part.contains(SAMPLE))
+    })
 }
 
 /// Whether another rule reports the secret itself, in a default or in an env file of the deploy.
 fn is_reported(variable: &Variable, stack: &Stack, found: &Findings) -> bool {
     let span = variable.place.span;
-    stack.exposures.iter().any(|it| {
-        span.contains(it.span)
-            || it.section == Section::EnvFile
-                && it.leak.name.as_ref().is_some_and(|it| found.text(span).contains(it.as_str()))
+    let is_used = |name: &str| found.text(span).contains(name);
+
+    stack.exposures.iter().any(|exposure| {
+        span.contains(exposure.span)
+            || exposure.section == Section::EnvFile
+                && exposure.leak.name.as_deref().is_some_and(is_used)
     })
 }

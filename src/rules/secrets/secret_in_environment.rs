@@ -58,8 +58,10 @@
 //! [Manage sensitive data with Docker secrets](https://docs.docker.com/engine/swarm/secrets/).
 
 use swarm_plan_core::image::{file_variable, secret_reference};
-use swarm_plan_core::stack::Stack;
+use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::exposure::{Exposure, Section};
+use swarm_plan_core::stack::model::Variable;
+use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::services::image;
 use crate::rules::framework::diagnostic::Severity;
@@ -84,6 +86,7 @@ fn check(exposure: &Exposure, stack: &Stack, found: &mut Findings) {
     if !matches!(exposure.section, Section::Environment | Section::Extension) {
         return;
     }
+
     let patch = as_secret(exposure, stack, found);
     if let Some(finding) = report(exposure, stack, found) {
         finding.help(variable_help(exposure, stack));
@@ -102,34 +105,75 @@ fn as_secret(exposure: &Exposure, stack: &Stack, found: &Findings) -> Option<Pat
     if other_reader(service, name).is_some() {
         return None;
     }
-    let row = file_variable(&image(service)?.value, name).filter(|it| it.verified)?;
-    let file = row.name.filter(|_| row.modes.is_empty() && row.uid.is_none())?;
-    // The name of an external secret is global in the swarm, so it includes the stack and service.
-    let secret = [stack.surroundings.stack_name.as_str(), &service.name.value, name].join("_");
-    let secret = secret.trim_start_matches('_').to_ascii_lowercase();
-    let is_valid = |it: char| it.is_ascii_alphanumeric() || "_-.".contains(it);
-    if secret.len() > LONGEST_NAME || !secret.chars().all(is_valid) {
+
+    let image = image(service)?;
+    let file = usable_file_variable(image, name)?;
+    let secret = secret_name(stack, service, name)?;
+    let is_taken = service.environment.iter().any(|it| it.name.value == file)
+        || stack.secrets.iter().any(|it| it.name.value == secret);
+    if is_taken {
         return None;
     }
-    let variables = &service.environment;
-    let is_taken = variables.iter().any(|it| it.name.value == file)
-        || stack.secrets.iter().any(|it| it.name.value == secret);
-    let variable = variables.iter().find(|it| it.name.value == *name && it.env_file.is_none())?;
-    let value =
-        variable.value.as_ref().filter(|it| it.value.chars().count() == exposure.leak.length)?;
-    let path = secret_reference(image(service)?, &file, &secret);
-    let site =
-        found.site(variable.place.span).filter(|_| !is_taken && !value.place.is_interpolated())?;
-    let variable = match site.key() {
-        Some(_) => site.rename(&file)?.and(site.replace(&path)?)?,
-        None => site.replace(&format!("{file}={path}"))?,
-    };
-    let of_service = found.site(service.name.span())?;
-    let list = of_service.child("secrets");
-    let used = match &list {
-        Some(list) => list.append(New::text(&secret))?,
-        None => of_service.insert(&["secrets"], New::List(vec![New::text(&secret)]))?,
-    };
-    let source = exposure.span.source;
-    variable.and(used)?.and(declare(found, source, "secrets", &secret)?)
+
+    let variable = literal_variable(service, name, exposure)?;
+    let path = secret_reference(image, &file, &secret);
+    replace_variable(variable, &file, &path, found)?
+        .and(list_secret(service, &secret, found)?)?
+        .and(declare(found, exposure.span.source, "secrets", &secret)?)
+}
+
+/// Returns the `_FILE` variant of `name`, if the image is known to read a secret with the default mode and owner.
+fn usable_file_variable(image: &str, name: &str) -> Option<String> {
+    let row = file_variable(image, name)?;
+    let is_usable = row.verified && row.modes.is_empty() && row.uid.is_none();
+    if is_usable { row.name } else { None }
+}
+
+/// Returns a name for the secret that replaces `variable`, or `None` if Swarm would refuse it.
+fn secret_name(stack: &Stack, service: &Named<Service>, variable: &str) -> Option<String> {
+    // The name of an external secret is global in the swarm, so it includes the stack and service.
+    let name = [stack.surroundings.stack_name.as_str(), &service.name.value, variable].join("_");
+    let name = name.trim_start_matches('_').to_ascii_lowercase();
+
+    let is_allowed = |it: char| it.is_ascii_alphanumeric() || "_-.".contains(it);
+    let is_valid = name.len() <= LONGEST_NAME && name.chars().all(is_allowed);
+    is_valid.then_some(name)
+}
+
+/// Returns the variable `name`, if the stack file sets it to the exposed secret and nothing else.
+fn literal_variable<'a>(
+    service: &'a Service,
+    name: &str,
+    exposure: &Exposure,
+) -> Option<&'a Variable> {
+    let variable =
+        service.environment.iter().find(|it| it.name.value == name && it.env_file.is_none())?;
+    let value = variable.value.as_ref()?;
+
+    let is_only_secret =
+        value.chars().count() == exposure.leak.length && !value.place.is_interpolated();
+    is_only_secret.then_some(variable)
+}
+
+/// Gives a variable a new name and value, in a mapping or in a list.
+fn replace_variable(
+    variable: &Variable,
+    name: &str,
+    value: &str,
+    found: &Findings,
+) -> Option<Patch> {
+    let site = found.site(variable.place.span)?;
+    match site.key() {
+        Some(_) => site.rename(name)?.and(site.replace(value)?),
+        None => site.replace(&format!("{name}={value}")),
+    }
+}
+
+/// Adds a secret to the `secrets` of a service.
+fn list_secret(service: &Named<Service>, secret: &str, found: &Findings) -> Option<Patch> {
+    let site = found.site(service.name.span())?;
+    match site.child("secrets") {
+        Some(list) => list.append(New::text(secret)),
+        None => site.insert(&["secrets"], New::List(vec![New::text(secret)])),
+    }
 }

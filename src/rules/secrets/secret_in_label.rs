@@ -60,20 +60,23 @@ fn check(exposure: &Exposure, stack: &Stack, found: &mut Findings) {
         return;
     }
     if let Some(finding) = report(exposure, stack, found) {
-        let service = exposure.service.as_ref().and_then(|it| stack.service(it));
-        let mut labels = service
-            .iter()
-            .flat_map(|it| it.deploy.iter().flat_map(|it| &it.labels).chain(&it.labels));
-        let label = labels.find(|it| it.value.span().contains(exposure.span));
-        let name = label
-            .map(|it| it.name.as_str())
-            .or(exposure.leak.name.as_deref())
-            .unwrap_or_default()
-            .to_ascii_lowercase();
+        let name = label_name(exposure, stack).unwrap_or_default().to_ascii_lowercase();
         finding.help(if name.ends_with(".basicauth.users") {
             "use `basicauth.usersfile`, and give Traefik that file as a Docker secret"
         } else {
             "keep the secret in a file, if the program can read it from there"
         });
     }
+}
+
+/// Returns the name of the label that contains the secret.
+fn label_name<'a>(exposure: &'a Exposure, stack: &'a Stack) -> Option<&'a str> {
+    let service = exposure.service.as_ref().and_then(|it| stack.service(it));
+    let label = service.and_then(|service| {
+        let deploy_labels = service.deploy.iter().flat_map(|deploy| &deploy.labels);
+        deploy_labels
+            .chain(&service.labels)
+            .find(|label| label.value.span().contains(exposure.span))
+    });
+    label.map(|it| it.name.as_str()).or(exposure.leak.name.as_deref())
 }

@@ -82,41 +82,72 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         if reads.as_deref() == Some(name) {
             continue;
         }
-        let what = if name.to_uppercase().contains("PASS") { "password" } else { "value" };
-        match reads {
-            Some(reads) if is_verified && !name.to_uppercase().contains("FILE") => {
-                let product = known(service).map_or("", |it| it.product.speaks);
-                let product = if product.is_empty() { "the image" } else { product };
-                let patch = rename_variable(found, service, name, &reads);
-                let message = format!(
-                    "{} is set to a path, and {product} uses the path as the {what}",
-                    code(name)
-                );
-                found
-                    .draft()
-                    .assuming(unchanged_copy(service))
-                    .report(value, message)
-                    .help(format!("rename the variable to {}", code(&reads)))
-                    .fix(Patch::risky(patch, "rename the variable"));
-            }
-            _ if takes_value(name) && !is_read_by_command(name, service) => {
-                let file = code(&reads.unwrap_or_else(|| format!("{name}_FILE")));
-                let message = format!(
-                    "{} is set to a path, which most programs use as the {what}",
-                    code(name)
-                );
-                let doubt = match (is_built(service, stack), stack.surroundings.reads_secret_paths)
-                {
-                    (true, Some(true)) => continue,
-                    (true, None) => Assumption::Possible,
-                    (true, Some(false)) | (false, _) => Assumption::Likely,
-                };
-                found.draft().assuming(doubt).report(value, message).help(format!(
-                    "use {file} if the image supports it, or read the file in an entrypoint script"
-                ));
-            }
-            _ => {}
+
+        if is_verified
+            && !name.to_uppercase().contains("FILE")
+            && let Some(file) = &reads
+        {
+            report_known_image(service, name, value, file, found);
+        } else if takes_value(name)
+            && !is_read_by_command(name, service)
+            && let Some(doubt) = doubt(service, stack)
+        {
+            let file = reads.unwrap_or_else(|| format!("{name}_FILE"));
+            report_other_image(name, value, &file, doubt, found);
         }
+    }
+}
+
+/// Reports a path in the variable `name`, although the image is known to expect it in `file`.
+fn report_known_image(
+    service: &Named<Service>,
+    name: &str,
+    value: &Text,
+    file: &str,
+    found: &mut Findings,
+) {
+    let product = known(service).map_or("", |it| it.product.speaks);
+    let product = if product.is_empty() { "the image" } else { product };
+    let what = kind_of_value(name);
+    let message =
+        format!("{} is set to a path, and {product} uses the path as the {what}", code(name));
+    let patch = rename_variable(found, service, name, file);
+
+    found
+        .draft()
+        .assuming(unchanged_copy(service))
+        .report(value, message)
+        .help(format!("rename the variable to {}", code(file)))
+        .fix(Patch::risky(patch, "rename the variable"));
+}
+
+/// Reports a path in the variable `name`, for an image that may support the variable `file`.
+fn report_other_image(
+    name: &str,
+    value: &Text,
+    file: &str,
+    doubt: Assumption,
+    found: &mut Findings,
+) {
+    let file = code(file);
+    let what = kind_of_value(name);
+    let message = format!("{} is set to a path, which most programs use as the {what}", code(name));
+
+    found.draft().assuming(doubt).report(value, message).help(format!(
+        "use {file} if the image supports it, or read the file in an entrypoint script"
+    ));
+}
+
+fn kind_of_value(name: &str) -> &'static str {
+    if name.to_uppercase().contains("PASS") { "password" } else { "value" }
+}
+
+/// Returns how likely the program takes a path as the value, or `None` if its source code reads such paths.
+fn doubt(service: &Named<Service>, stack: &Stack) -> Option<Assumption> {
+    match (is_built(service, stack), stack.surroundings.reads_secret_paths) {
+        (true, Some(true)) => None,
+        (true, None) => Some(Assumption::Possible),
+        (true, Some(false)) | (false, _) => Some(Assumption::Likely),
     }
 }
 

@@ -35,12 +35,12 @@
 //!
 //! Docker CLI 28.2.2, `cli/compose/convert/service.go`: `uid` and `gid` are `0` by default.
 
-use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::model::text;
+use swarm_plan_core::source::{Named, Spanned};
+use swarm_plan_core::stack::model::{FileReference, Text, text};
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::words::code;
-use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::edit::{New, Patch};
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 
@@ -56,61 +56,102 @@ pub(crate) const RULE: Rule = Rule {
 
 pub(crate) const TRAITS: Traits = Traits { needs_registry: true, ..Traits::BREAKS };
 
+/// The permissions to read a file.
+const OWNER_READS: u32 = 0o400;
+const GROUP_READS: u32 = 0o040;
+const OTHERS_READ: u32 = 0o004;
+
+/// The user that runs a container.
+struct User<'a> {
+    name: &'a str,
+    group: Option<&'a str>,
+    is_number: bool,
+}
+
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
-    let user = match (&service.user, stack.images.config(service)) {
-        (Some(user), _) if !user.place.is_unset() => &user.value,
-        (None, Some(config)) => &config.user,
-        _ => return,
-    };
-    let (user, group) = match user.split_once(':') {
-        Some((user, group)) => (user, Some(group)),
-        None => (user.as_str(), None),
-    };
-    // The number of a named user is unknown, but only root has 0.
-    let is_number = user.parse::<u32>().is_ok();
-    if matches!(user, "" | "0" | "root") || (!is_number && service.user.is_some()) {
-        return;
-    }
-    for it in service.secrets.iter().chain(&service.configs) {
-        let Some(mode) = it.mode.as_ref().filter(|it| !it.place.is_unset()) else { continue };
-        let owner = match text(it.uid.as_ref()) {
-            "" => "0",
-            it => it,
-        };
-        let group_of_file = match text(it.gid.as_ref()) {
-            "" => "0",
-            it => it,
-        };
-        let unknown = [&it.uid, &it.gid].into_iter().flatten().any(|it| it.place.is_unset());
-        let of_group = group.is_none_or(|it| it == group_of_file || it.parse::<u32>().is_err());
-        let readable = mode.value & 0o004 != 0
-            || ((owner == user || (!is_number && owner != "0")) && mode.value & 0o400 != 0)
-            || (of_group && mode.value & 0o040 != 0);
-        if unknown || readable {
+    let Some(user) = unprivileged_user(service, stack) else { return };
+
+    for file in service.secrets.iter().chain(&service.configs) {
+        let Some(mode) = file.mode.as_ref().filter(|it| !it.place.is_unset()) else { continue };
+        if may_read(&user, file, mode.value) {
             continue;
         }
-        let own = is_number && it.uid.is_none() && mode.value & 0o400 != 0;
-        let site = found.site(mode.span()).and_then(|it| it.up()).filter(|_| own);
-        let uid = New::Inline(format!("\"{user}\""));
-        let patch = site.and_then(|it| it.insert(&["uid"], uid));
-        let help = if is_number {
-            format!("add `uid: \"{user}\"`, or use a mode such as `0444`")
-        } else {
-            "add `uid` with the number of this user, or use a mode such as `0444`".to_owned()
-        };
-        let shown = if is_number { user.to_owned() } else { code(user) };
-        let finding = found
-            .report(
-                mode,
-                format!(
-                    "user {shown} cannot read {}, which belongs to user {owner}",
-                    code(text(it.source.as_ref()))
-                ),
-            )
-            .help(help)
-            .fix(Patch::risky(patch, "set the owner of the file"));
+
+        let finding = report(&user, file, mode, found);
         if service.user.is_none() {
             finding.note("The `USER` of the image sets this user.");
         }
     }
+}
+
+/// Returns the user that the service or its image sets, unless it is root or unknown.
+fn unprivileged_user<'a>(service: &'a Named<Service>, stack: &'a Stack) -> Option<User<'a>> {
+    let written = match (&service.user, stack.images.config(service)) {
+        (Some(user), _) if !user.place.is_unset() => &user.value,
+        (None, Some(config)) => &config.user,
+        _ => return None,
+    };
+    let (name, group) = match written.split_once(':') {
+        Some((name, group)) => (name, Some(group)),
+        None => (written.as_str(), None),
+    };
+
+    // The number of a named user is unknown, but only root has 0.
+    let is_number = name.parse::<u32>().is_ok();
+    if matches!(name, "" | "0" | "root") || (!is_number && service.user.is_some()) {
+        return None;
+    }
+    Some(User { name, group, is_number })
+}
+
+/// Whether the user can read the file, or that depends on an unknown ID.
+fn may_read(user: &User, file: &FileReference, mode: u32) -> bool {
+    if [&file.uid, &file.gid].into_iter().flatten().any(|it| it.place.is_unset()) {
+        return true;
+    }
+
+    let owner = id_or_root(file.uid.as_ref());
+    let group = id_or_root(file.gid.as_ref());
+    let may_own = owner == user.name || (!user.is_number && owner != "0");
+    let may_be_in_group = user.group.is_none_or(|it| it == group || it.parse::<u32>().is_err());
+
+    mode & OTHERS_READ != 0
+        || (may_own && mode & OWNER_READS != 0)
+        || (may_be_in_group && mode & GROUP_READS != 0)
+}
+
+fn id_or_root(id: Option<&Text>) -> &str {
+    match text(id) {
+        "" => "0",
+        id => id,
+    }
+}
+
+fn report<'f>(
+    user: &User,
+    file: &FileReference,
+    mode: &Spanned<u32>,
+    found: &'f mut Findings,
+) -> &'f mut Diagnostic {
+    let name = user.name;
+    let shown = if user.is_number { name.to_owned() } else { code(name) };
+    let source = code(text(file.source.as_ref()));
+    let owner = id_or_root(file.uid.as_ref());
+
+    let help = if user.is_number {
+        format!("add `uid: \"{name}\"`, or use a mode such as `0444`")
+    } else {
+        "add `uid` with the number of this user, or use a mode such as `0444`".to_owned()
+    };
+    let patch = if user.is_number && file.uid.is_none() && mode.value & OWNER_READS != 0 {
+        let uid = New::Inline(format!("\"{name}\""));
+        found.site(mode.span()).and_then(|it| it.up()?.insert(&["uid"], uid))
+    } else {
+        None
+    };
+
+    found
+        .report(mode, format!("user {shown} cannot read {source}, which belongs to user {owner}"))
+        .help(help)
+        .fix(Patch::risky(patch, "set the owner of the file"))
 }

@@ -70,12 +70,8 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
             .is_none_or(|it| !it.place.is_unset() && it.value & NOT_OWNER != 0);
         if is_open && is_private_key(&path, service) && is_owner(reference, &path, service) {
             let name = code(text(reference.source.as_ref()));
-            found
-                .report(
-                    reference.place,
-                    format!("SSH refuses the private key {name}, because others can read it"),
-                )
-                .help("set `mode: 0400` for it");
+            let message = format!("SSH refuses the private key {name}, because others can read it");
+            found.report(reference.place, message).help("set `mode: 0400` for it");
         }
     }
 }
@@ -85,20 +81,24 @@ fn is_private_key(path: &str, service: &Service) -> bool {
     let (directory, name) = path.rsplit_once('/').unwrap_or_default();
     let is_default = directory.ends_with("/.ssh") && name.starts_with("id_") && !name.contains('.')
         || directory == "/etc/ssh" && name.starts_with("ssh_host_") && name.ends_with("_key");
-    let names_key = |line: &str| {
-        let words: Vec<_> = line.split([' ', '\n', '=', '"', '\'']).collect();
-        let is_client = |word: &&str| {
-            matches!(word.rsplit('/').next(), Some("ssh" | "scp" | "sftp" | "autossh"))
-        };
-        words.iter().any(is_client)
-            && words.windows(2).any(|pair| {
-                (pair[0] == "-i" || pair[0].ends_with("IdentityFile")) && pair[1] == path
-            })
-    };
+
     let mut values = service.environment.iter().map(|it| text(it.value.as_ref()));
     let command =
         || command_line(service).map(|it| it.value.as_str()).collect::<Vec<_>>().join(" ");
-    is_default || values.any(|it| it.contains(path) && names_key(it)) || names_key(&command())
+    is_default
+        || values.any(|it| it.contains(path) && names_key(it, path))
+        || names_key(&command(), path)
+}
+
+/// Whether a command line passes `path` to an SSH client as its key.
+fn names_key(line: &str, path: &str) -> bool {
+    let words: Vec<_> = line.split([' ', '\n', '=', '"', '\'']).collect();
+    let is_client =
+        |word: &&str| matches!(word.rsplit('/').next(), Some("ssh" | "scp" | "sftp" | "autossh"));
+    let is_key_option = |word: &str| word == "-i" || word.ends_with("IdentityFile");
+
+    words.iter().any(is_client)
+        && words.windows(2).any(|pair| is_key_option(pair[0]) && pair[1] == path)
 }
 
 /// Whether the file belongs to the user of the container. SSH accepts any mode of another user's key.

@@ -75,12 +75,12 @@ fn check(diff: &Diff, _: &Deployment, found: &mut Findings) {
         let fields: Vec<_> =
             change.fields.iter().filter(|it| it.outcome == Outcome::Ignored).collect();
         let Some(span) = fields.first().and_then(|it| it.span.or(change.span)) else { continue };
+
         let kind = change.object.word();
         let keys = together(fields.iter().map(|it| it.name.as_str()));
-        let finding = found.report(
-            span,
-            format!("Docker ignores the change of {keys} in the {kind} {}", code(&change.name)),
-        );
+        let message =
+            format!("Docker ignores the change of {keys} in the {kind} {}", code(&change.name));
+        let finding = found.report(span, message);
         if change.object == Object::Service {
             finding.help("undo the edit, because it has no effect").service.clone_from(&change.key);
         } else {

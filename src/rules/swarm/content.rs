@@ -10,14 +10,18 @@ use crate::rules::framework::rule::{Deployment, Findings};
 /// same name.
 pub(super) fn report(kind: Object, diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     let is_other = |it: &Field| it.path == "Data" && it.outcome == Outcome::Fails;
-    for it in diff.changes().filter(|it| it.object == kind) {
-        let Some(span) = it.span.filter(|_| it.fields.iter().any(is_other)) else { continue };
+    for change in diff.changes().filter(|it| it.object == kind) {
+        let Some(span) = change.span else { continue };
+        if !change.fields.iter().any(is_other) {
+            continue;
+        }
+
         let kind = kind.word();
-        let name = code(&it.name);
+        let name = code(&change.name);
         let finding = found
             .report(span, format!("the content of {kind} {name} changed, but its name did not"));
-        finding.help(new_name(it, diff, deployment.stack.may_share_files()));
-        if let Some(error) = it.message() {
+        finding.help(new_name(change, diff, deployment.stack.may_share_files()));
+        if let Some(error) = change.message() {
             finding.note(format!("Docker's error: {error}"));
         }
     }

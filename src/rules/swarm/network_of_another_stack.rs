@@ -79,10 +79,12 @@ enum Use {
 
 impl Key for Use {
     fn of_stack(stack: &NeighborStack) -> Vec<Self> {
-        let joined = stack.services.iter().flat_map(|it| &it.names).map(|it| it.0.as_str());
+        let joined =
+            stack.services.iter().flat_map(|it| &it.names).map(|(network, _)| network.as_str());
         let joined: BTreeSet<&str> = joined.collect();
         let keys = joined.iter().filter_map(|name| {
-            name.strip_prefix(&stack.name)?.strip_prefix('_').filter(|_| stack.creates(name))
+            let key = name.strip_prefix(&stack.name)?.strip_prefix('_')?;
+            stack.creates(name).then_some(key)
         });
         (stack.networks.iter().cloned().map(Self::Creates))
             .chain(keys.map(|it| Self::Prefixes(it.to_owned())))
@@ -96,6 +98,7 @@ fn check(stack: &Stack, found: &mut Findings) {
     for name in created(stack) {
         let mut creators = stack.neighborhood().stacks(Use::Creates(name.value.clone()));
         let Some((other, tie)) = creators.next() else { continue };
+
         let stacks = [&*stack.surroundings.stack_name, &*other.name];
         let subject = Subject::shared(name.value.clone(), stacks);
         let message =
@@ -113,7 +116,7 @@ fn check(stack: &Stack, found: &mut Findings) {
 
 /// Reports an external network that no stack creates, while one creates it with its own prefix.
 fn check_prefixes(stack: &Stack, found: &mut Findings) {
-    let first = |key: Use| stack.neighborhood().stacks(key).next().map(|it| it.0);
+    let first = |key: Use| stack.neighborhood().stacks(key).next().map(|(other, _)| other);
     for network in stack.networks.iter().filter(|it| Field::of(it.external.as_ref()).is(|it| *it)) {
         let Field::Known(name) = Field::of(network.value.name.as_ref()) else { continue };
         let Some(other) = first(Use::Prefixes(name.value.clone())) else { continue };
@@ -121,6 +124,7 @@ fn check_prefixes(stack: &Stack, found: &mut Findings) {
         if first(Use::Joins(name.value.clone())).is_some() {
             continue;
         }
+
         let file = code(&other.file);
         let real = format!("{}_{}", other.name, name.value);
         found.draft().stopping(Stops::Deploy).assuming(Assumption::Likely).report(network.name.place, format!("{file} creates {}, not {}", code(&real), code(name)))

@@ -66,9 +66,11 @@ fn listed(deployment: &Deployment, found: &mut Findings) {
     if deployment.cluster.running.is_some() {
         return;
     }
+
     for service in &deployment.stack.services {
         let Some(spec) = deployment.spec(service) else { continue };
         let Some(message) = plan::refusal(spec, deployment.cluster) else { continue };
+
         let mode = service.deploy.as_ref().and_then(|it| it.mode.as_ref());
         let at = mode.map_or(service.name.place, |it| it.place);
         let text = format!("the running service {} has another mode", code(&spec.name));
@@ -81,23 +83,25 @@ fn listed(deployment: &Deployment, found: &mut Findings) {
 }
 
 fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
-    for it in diff.changes() {
-        let Some(field) = it.fields.iter().find(|it| it.path == "Mode") else { continue };
-        let Some(span) = field.span.or(it.span) else { continue };
-        let Some(spec) = it.key.as_ref().and_then(|it| diff.specs.services.get(it)) else {
+    for change in diff.changes() {
+        let Some(field) = change.fields.iter().find(|it| it.path == "Mode") else { continue };
+        let Some(span) = field.span.or(change.span) else { continue };
+        let Some(spec) = change.key.as_ref().and_then(|it| diff.specs.services.get(it)) else {
             continue;
         };
-        let word = |it: &Option<serde_json::Value>| {
-            it.as_ref().and_then(|it| it.as_str()).unwrap_or_default().to_owned()
+
+        let word = |mode: &Option<serde_json::Value>| {
+            mode.as_ref().and_then(|it| it.as_str()).unwrap_or_default().to_owned()
         };
         let old = word(&field.old);
         let new = word(&field.new);
-        let message = format!("Swarm cannot change {} from {old} to {new}", code(&it.name));
+        let message = format!("Swarm cannot change {} from {old} to {new}", code(&change.name));
+
         let swarm = found.swarm();
         let finding = found.report(span, message);
-        finding.service.clone_from(&it.key);
+        finding.service.clone_from(&change.key);
         finding.help(help(&swarm, spec, guessed_stack(diff, deployment.stack)));
-        if let Some(error) = it.message() {
+        if let Some(error) = change.message() {
             finding.note(format!("Docker's error: {error}"));
         }
     }

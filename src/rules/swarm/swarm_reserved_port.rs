@@ -65,19 +65,19 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         let Some(published) = &port.published else { continue };
         let protocol = port.transport();
         let number = published.value;
+
         let data_path = stack.beside.data_path_port.map_or(DATA_PATH, u32::from);
         let usual = match number {
             _ if number == data_path => DATA_PATH,
             DATA_PATH => continue,
             _ => number,
         };
-        let known = RESERVED.iter().find(|it| it.0 == usual && it.1 == protocol);
-        let Some((_, _, use_)) = known else { continue };
-        found
-            .report(
-                published.place,
-                format!("Swarm itself uses port {number}/{protocol} for {use_}"),
-            )
-            .help("publish a different port");
+        let known = RESERVED
+            .iter()
+            .find(|(reserved, transport, _)| *reserved == usual && *transport == protocol);
+        let Some((_, _, purpose)) = known else { continue };
+
+        let message = format!("Swarm itself uses port {number}/{protocol} for {purpose}");
+        found.report(published.place, message).help("publish a different port");
     }
 }

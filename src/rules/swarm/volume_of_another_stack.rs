@@ -92,7 +92,7 @@ impl Key for Use {
 }
 
 fn check(stack: &Stack, found: &mut Findings) {
-    let first = |key: Use| stack.neighborhood().stacks(key).next().map(|it| it.0);
+    let first = |key: Use| stack.neighborhood().stacks(key).next().map(|(other, _)| other);
     for volume in stack.volumes.iter().filter(|it| Field::of(it.external.as_ref()).is(|it| *it)) {
         let key = volume.name.value.as_str();
         let name = match &volume.value.name {
@@ -101,6 +101,7 @@ fn check(stack: &Stack, found: &mut Findings) {
             _ => key,
         };
         let Some(other) = first(Use::Prefixes(name.to_owned())) else { continue };
+
         let mounts = stack.services.iter().flat_map(|it| &it.volumes);
         let mut mounts = mounts.filter(|it| text(it.source.as_ref()) == key);
         let is_common = COMMON.iter().any(|it| name.contains(it));
@@ -110,13 +111,12 @@ fn check(stack: &Stack, found: &mut Findings) {
         {
             continue;
         }
+
         let file = code(&other.file);
         let real = format!("{}_{name}", other.name);
+        let message = format!("{file} creates {}, not {}", code(&real), code(name));
         found
-            .report(
-                volume.name.place,
-                format!("{file} creates {}, not {}", code(&real), code(name)),
-            )
+            .report(volume.name.place, message)
             .note("Docker does not check this. A node without the volume creates an empty one.")
             .help(Action::SwitchVolume.advise(format!("use `name: {real}`")));
     }

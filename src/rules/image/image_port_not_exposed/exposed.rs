@@ -18,6 +18,7 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Finding
     if exposed.is_empty() || is_listed {
         return;
     }
+
     for (label, port) in routed_ports(service, stack) {
         if config.tcp_ports().any(|it| it == port) || mentions(service, port) {
             continue;

@@ -78,7 +78,11 @@ pub(crate) const TRAITS: Traits =
 
 /// Returns the places of the TCP ports to which Traefik sends requests, and those ports.
 fn routed_ports(service: &Named<Service>, stack: &Stack) -> Vec<(Place, u32)> {
-    let labels = labels_of(service, stack).filter(|_| !is_traefik(service));
+    if is_traefik(service) {
+        return Vec::new();
+    }
+
+    let labels = labels_of(service, stack);
     let balancers =
         labels.into_iter().flat_map(Labels::balancers).filter(|it| it.protocol != Protocol::Udp);
     let ports = balancers.filter_map(|it| it.node.get("loadbalancer.server.port"));

@@ -42,16 +42,19 @@ pub(super) fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) 
         let before = own_ports(&old.spec);
         let after = own_ports(new);
         let Some(next) = after.difference(&before).next() else { continue };
+
         let routed = routed_ports(service, deployment.stack)
             .into_iter()
-            .map(|it| ("Traefik still uses", it.0, it.1));
+            .map(|(place, port)| ("Traefik still uses", place, port));
         let published = known_items(service.ports.iter().flat_map(|it| &it.target));
         let published =
             published.map(|it| ("the published port still leads to", it.place, it.value));
+
         for (user, place, port) in routed.chain(published) {
             if !before.contains(&port) || after.contains(&port) || may_name_port(service, port) {
                 continue;
             }
+
             let message =
                 format!("{} moves from port {port} to {next}, but {user} {port}", named(service));
             let finding = found.report(place, message);

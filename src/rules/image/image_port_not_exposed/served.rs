@@ -2,7 +2,7 @@
 
 use swarm_plan_core::image::Known;
 use swarm_plan_core::image::program::{Program, Protocol};
-use swarm_plan_core::source::Named;
+use swarm_plan_core::source::{Named, Place};
 use swarm_plan_core::stack::field::known_items;
 use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::{Service, Stack};
@@ -35,26 +35,23 @@ pub(super) fn check_own(service: &Named<Service>, stack: &Stack, found: &mut Fin
     let Some(program) = stock(service, stack).map(|it| it.program()) else { return };
     let name = named(service);
     let routed = routed_ports(service, stack);
-    for (label, port) in routed.iter().filter(|it| lacks_port(service, program, it.1)) {
+    for (label, port) in routed.iter().filter(|(_, port)| lacks_port(service, program, *port)) {
         found
             .report(*label, format!("Traefik uses port {port}, on which {name} does not listen"))
             .help(advice(program))
             .at_least(Severity::Warning);
     }
+
     // A spare port does no harm if another one works.
     let over_tcp = service.ports.iter().filter(|it| text(it.protocol.as_ref()) != "udp");
     let targets: Vec<_> = over_tcp.filter_map(|it| it.target.as_ref()).collect();
     let is_dead = routed.is_empty()
         && targets.iter().all(|it| !it.place.is_unset() && lacks_port(service, program, it.value));
-    if let Some(target) = targets.first().filter(|_| is_dead) {
+    if is_dead && let Some(target) = targets.first() {
         let port = target.value;
-        found
-            .report(
-                target.place,
-                format!("the published port leads to port {port}, on which {name} does not listen"),
-            )
-            .help(advice(program))
-            .at_least(Severity::Warning);
+        let message =
+            format!("the published port leads to port {port}, on which {name} does not listen");
+        found.report(target.place, message).help(advice(program)).at_least(Severity::Warning);
     }
 }
 
@@ -68,6 +65,7 @@ pub(super) fn check_calls(service: &Named<Service>, stack: &Stack, found: &mut F
         let (Some(port), Some(known)) = (call.port.map(u32::from), stock(server, stack)) else {
             continue;
         };
+
         let name = named(server);
         let program = known.program();
         let is_default = !may_name_port(server, port);
@@ -83,6 +81,7 @@ pub(super) fn check_calls(service: &Named<Service>, stack: &Stack, found: &mut F
             }
             _ => continue,
         };
+
         let finding = found.report_call(call, message);
         finding.related(server.name.span(), "the other service").help(for_call(call, stack, help));
         // The deploy can replace the default of a variable.
@@ -96,40 +95,28 @@ pub(super) fn check_calls(service: &Named<Service>, stack: &Stack, found: &mut F
 pub(super) fn check_dashboard(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(proxy) = proxy_of(service, stack).filter(|it| !it.is_open) else { return };
     let points = proxy.entry_points();
-    let is_closed =
-        |port| points.iter().all(|it| it.address.is_some_and(|it| u32::from(it.port) != port));
-    let view = table(stack).view_of(&service.name);
-    let routers = view
+    if !points
         .iter()
-        .filter_map(|it| it.entry(&service.name))
-        .flat_map(|it| it.definitions(Section::Routers));
-    let parts = routers.filter(|it| !it.object.is_open).filter_map(|it| Some(view?.parts(it)));
-    let parts = parts.filter(|it| it.unknown.is_empty() || it.known[0].object.node.has("tls"));
-    let parts = parts
-        .filter(|it| !it.middlewares().any(|it| it.is("redirectscheme") || it.is("redirectregex")));
-    let own = parts.flat_map(|it| it.known).filter(|it| {
-        it.entry.is_some_and(|it| it.stack.is_none() && it.service == service.name.value)
-    });
-    let mut targets = own.filter_map(|it| it.object.node.get("loadbalancer.server.port"));
-    if let Some(port) =
-        targets.find(|it| it.written().parse() == Ok(DASHBOARD) && is_closed(DASHBOARD))
+        .all(|point| point.address.is_some_and(|address| u32::from(address.port) != DASHBOARD))
     {
+        return;
+    }
+
+    if let Some(place) = routed_dashboard_port(service, stack) {
+        let message =
+            format!("the router leads to port {DASHBOARD}, on which Traefik does not listen");
         found
-            .report(
-                port.value_at.place,
-                format!("the router leads to port {DASHBOARD}, on which Traefik does not listen"),
-            )
+            .report(place, message)
             .help("for the dashboard, set the `service` of the router to `api@internal`")
             .at_least(Severity::Warning);
     }
+
     let mut targets = known_items(service.ports.iter().flat_map(|it| &it.target));
     let Some(target) = targets.find(|it| it.value == DASHBOARD) else { return };
-    if proxy.options.has("api") && is_closed(DASHBOARD) {
+    if proxy.options.has("api") {
+        let message = format!("Traefik does not serve its dashboard on port {DASHBOARD}");
         found
-            .report(
-                target.place,
-                format!("Traefik does not serve its dashboard on port {DASHBOARD}"),
-            )
+            .report(target.place, message)
             .note(format!(
                 "It does so only with {}, which has no login.",
                 proxy.form.name("api.insecure")
@@ -137,4 +124,26 @@ pub(super) fn check_dashboard(service: &Named<Service>, stack: &Stack, found: &m
             .help("use a router for `api@internal` with a login instead of this port")
             .at_least(Severity::Warning);
     }
+}
+
+/// Returns the label by which a router of Traefik's own service leads to the port of the dashboard.
+fn routed_dashboard_port(service: &Named<Service>, stack: &Stack) -> Option<Place> {
+    let view = table(stack).view_of(&service.name)?;
+    let routers = view.entry(&service.name)?.definitions(Section::Routers);
+
+    let forwarding = routers
+        .filter(|router| !router.object.is_open)
+        .map(|router| view.parts(router))
+        .filter(|parts| parts.unknown.is_empty() || parts.known[0].object.node.has("tls"))
+        .filter(|parts| {
+            !parts.middlewares().any(|kind| kind.is("redirectscheme") || kind.is("redirectregex"))
+        });
+    let own_parts = forwarding.flat_map(|parts| parts.known).filter(|part| {
+        part.entry.is_some_and(|entry| entry.stack.is_none() && entry.service == service.name.value)
+    });
+
+    own_parts
+        .filter_map(|part| part.object.node.get("loadbalancer.server.port"))
+        .find(|port| port.written().parse() == Ok(DASHBOARD))
+        .map(|port| port.value_at.place)
 }

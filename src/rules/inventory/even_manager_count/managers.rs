@@ -8,7 +8,11 @@ use crate::rules::shared::inventory_facts::{managers, more_managers};
 pub(super) fn check(deployment: &Deployment, found: &mut Findings) {
     let managers = managers(deployment.cluster);
     let count = managers.len();
-    let Some(last) = managers.last().filter(|_| count.is_multiple_of(2)) else { return };
+    let Some(last) = managers.last() else { return };
+    if !count.is_multiple_of(2) {
+        return;
+    }
+
     let failures = match tolerated(count) {
         0 => "no failure".to_owned(),
         1 => "only 1 failure".to_owned(),

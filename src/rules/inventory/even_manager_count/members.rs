@@ -11,12 +11,12 @@ use crate::rules::framework::rule::Findings;
 pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let votes = known(service).is_some_and(|it| it.product.kind == Kind::Quorum);
     let Field::Known(place) = service.replicas() else { return };
-    if let Some(count) = replicas(service).filter(|it| votes && *it > 0 && it % 2 == 0) {
-        found
-            .report(
-                place,
-                format!("{count} members do not tolerate more failures than {}", count - 1),
-            )
-            .help("use an odd number of replicas");
+    if votes
+        && let Some(count) = replicas(service)
+        && count > 0
+        && count % 2 == 0
+    {
+        let message = format!("{count} members do not tolerate more failures than {}", count - 1);
+        found.report(place, message).help("use an odd number of replicas");
     }
 }

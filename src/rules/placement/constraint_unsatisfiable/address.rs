@@ -10,19 +10,18 @@ use crate::rules::framework::rule::Findings;
 use crate::rules::placement::constraint_unsatisfiable::pattern::has_wildcard;
 
 pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    for it in parsed_constraints(service) {
-        let value = &it.constraint.value;
+    for parsed in parsed_constraints(service) {
+        let value = &parsed.constraint.value;
         // The `pattern` check reports wildcards.
         let is_pattern = has_wildcard(&value.text);
-        if it.constraint.key != Key::Ip || !it.constraint.is_hopeless() || is_pattern {
+        if parsed.constraint.key != Key::Ip || !parsed.constraint.is_hopeless() || is_pattern {
             continue;
         }
-        let at = it.part(value);
+        let at = parsed.part(value);
+        let message =
+            format!("no node matches {}, because it is not an IP address", code(&value.text));
         found
-            .report(
-                at,
-                format!("no node matches {}, because it is not an IP address", code(&value.text)),
-            )
+            .report(at, message)
             .help("use an address, such as `10.0.0.3`, or a subnet, such as `10.0.0.0/24`");
     }
 }

@@ -11,19 +11,19 @@ use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::Findings;
 
 pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    for it in parsed_constraints(service) {
-        if it.constraint.key != Key::Arch {
+    for parsed in parsed_constraints(service) {
+        if parsed.constraint.key != Key::Arch {
             continue;
         }
-        let value = &it.constraint.value;
+        let value = &parsed.constraint.value;
         let Some(reported) = reported_architecture(&value.text) else { continue };
-        let at = it.part(value);
-        let finding = found.report(
-            at,
-            format!("nodes report the architecture {}, not {}", code(reported), code(&value.text)),
-        );
-        finding.help(format!("use {}", code(reported)));
-        let patch = Patch::part(it.text.place, &value.range, reported);
-        finding.fix(Patch::safe(patch, format!("replace it with {}", code(reported))));
+
+        let message =
+            format!("nodes report the architecture {}, not {}", code(reported), code(&value.text));
+        let patch = Patch::part(parsed.text.place, &value.range, reported);
+        found
+            .report(parsed.part(value), message)
+            .help(format!("use {}", code(reported)))
+            .fix(Patch::safe(patch, format!("replace it with {}", code(reported))));
     }
 }

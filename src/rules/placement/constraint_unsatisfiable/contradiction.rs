@@ -13,16 +13,17 @@ const MAX_COMPARED: usize = 500;
 
 pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let all = parsed_constraints(service);
-    for (at, it) in all.iter().enumerate() {
+    for (at, second) in all.iter().enumerate() {
         let earlier = &all[..at.min(MAX_COMPARED)];
-        let Some(first) = earlier.iter().find(|first| contradict(first, it)) else { continue };
+        let Some(first) = earlier.iter().find(|first| contradict(first, second)) else { continue };
+
         let message = format!(
             "no node matches both {} and {}",
             code(&first.text.value),
-            code(&it.text.value)
+            code(&second.text.value)
         );
         found
-            .report(it.text.place, message)
+            .report(second.text.place, message)
             .related(first.text.place.span, "the other constraint")
             .help("remove one of the constraints; a node must match all of them");
     }

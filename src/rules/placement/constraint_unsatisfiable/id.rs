@@ -16,11 +16,12 @@ use crate::rules::placement::constraint_unsatisfiable::pattern::has_wildcard;
 const SHORTEST_ID: usize = 13;
 
 pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
-    if !matches!(stack.surroundings.nodes, Nodes::Known { .. }) {
-        parsed_constraints(service)
-            .into_iter()
-            .filter(is_name)
-            .for_each(|it| report(&it, None, found));
+    if matches!(stack.surroundings.nodes, Nodes::Known { .. }) {
+        return;
+    }
+
+    for parsed in parsed_constraints(service).into_iter().filter(is_name) {
+        report(&parsed, None, found);
     }
 }
 
@@ -30,28 +31,31 @@ pub(super) fn check_on_nodes(
     deployment: &Deployment,
     found: &mut Findings,
 ) {
-    for it in parsed_constraints(service).into_iter().filter(is_name) {
+    for parsed in parsed_constraints(service).into_iter().filter(is_name) {
         let mut without_id =
             deployment.cluster.nodes.iter().filter(|it| it.id.span() == it.name.span());
-        if without_id.any(|node| node.name.eq_ignore_ascii_case(&it.constraint.value.text)) {
-            report(&it, Some(Assumption::Likely), found);
+        if without_id.any(|node| node.name.eq_ignore_ascii_case(&parsed.constraint.value.text)) {
+            report(&parsed, Some(Assumption::Likely), found);
         }
     }
 }
 
-fn is_name(it: &ParsedConstraint) -> bool {
-    let value = &it.constraint.value.text;
+fn is_name(parsed: &ParsedConstraint) -> bool {
+    let value = &parsed.constraint.value.text;
     let is_id = value.len() >= SHORTEST_ID && value.bytes().all(|it| it.is_ascii_alphanumeric());
-    it.constraint.key == Key::Id && !it.text.contains("!=") && !is_id && !has_wildcard(value)
+    parsed.constraint.key == Key::Id
+        && !parsed.text.contains("!=")
+        && !is_id
+        && !has_wildcard(value)
 }
 
-fn report(it: &ParsedConstraint, doubt: Option<Assumption>, found: &mut Findings) {
-    let value = &it.constraint.value;
-    let patch = Patch::part(it.text.place, &it.constraint.key_part.range, "node.hostname");
+fn report(parsed: &ParsedConstraint, doubt: Option<Assumption>, found: &mut Findings) {
+    let value = &parsed.constraint.value;
+    let patch = Patch::part(parsed.text.place, &parsed.constraint.key_part.range, "node.hostname");
     found
         .draft()
         .assuming(doubt)
-        .report(it.part(value), format!("no node has the ID {}", code(&value.text)))
+        .report(parsed.part(value), format!("no node has the ID {}", code(&value.text)))
         .note("Swarm gives each node an ID of 25 random letters and digits.")
         .help("use `node.hostname` for the name of a node")
         .fix(Patch::risky(patch, "use `node.hostname`"));

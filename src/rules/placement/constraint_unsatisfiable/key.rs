@@ -4,36 +4,39 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::constraint::{KEYS, Key};
 
-use crate::models::constraints::{RESERVE, is_resource, parsed_constraints};
+use crate::models::constraints::{ParsedConstraint, RESERVE, is_resource, parsed_constraints};
 use crate::models::words::{change_to, code, guess};
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::Findings;
 use crate::rules::shared::engines::closed_list;
 
 pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
-    for it in parsed_constraints(service) {
-        if it.constraint.key != Key::Unknown {
-            continue;
+    for parsed in parsed_constraints(service) {
+        if parsed.constraint.key == Key::Unknown {
+            report(&parsed, stack, found);
         }
-        let key = &it.constraint.key_part;
-        let at = it.part(key);
-        let finding = found
-            .draft()
-            .assuming(closed_list(stack))
-            .report(at, format!("Swarm does not know {}", code(&key.text)));
-        finding.note("Swarm accepts the constraint, but no node ever matches it.");
-        let meant = meant(&key.text);
-        let patch = meant.as_ref().and_then(|meant| Patch::part(it.text.place, &key.range, meant));
-        finding.fix(Patch::risky(patch, change_to(meant.as_deref())));
-        match meant {
-            Some(meant) => finding.help(guess(&meant)),
-            None if is_resource(&key.text) => finding.help(RESERVE),
-            None => finding.help(
-                "use `node.id`, `node.hostname`, `node.ip`, `node.role`, `node.platform.os`, \
-                 `node.platform.arch`, `node.labels.NAME` or `engine.labels.NAME`",
-            ),
-        };
     }
+}
+
+fn report(parsed: &ParsedConstraint, stack: &Stack, found: &mut Findings) {
+    let key = &parsed.constraint.key_part;
+    let meant = meant(&key.text);
+    let patch = meant.as_ref().and_then(|meant| Patch::part(parsed.text.place, &key.range, meant));
+
+    let finding = found
+        .draft()
+        .assuming(closed_list(stack))
+        .report(parsed.part(key), format!("Swarm does not know {}", code(&key.text)));
+    finding.note("Swarm accepts the constraint, but no node ever matches it.");
+    finding.fix(Patch::risky(patch, change_to(meant.as_deref())));
+    match meant {
+        Some(meant) => finding.help(guess(&meant)),
+        None if is_resource(&key.text) => finding.help(RESERVE),
+        None => finding.help(
+            "use `node.id`, `node.hostname`, `node.ip`, `node.role`, `node.platform.os`, \
+                 `node.platform.arch`, `node.labels.NAME` or `engine.labels.NAME`",
+        ),
+    };
 }
 
 /// The key that was most likely meant.
@@ -49,19 +52,24 @@ fn meant(key: &str) -> Option<String> {
         ("platform.os", "node.platform.os"),
         ("platform.arch", "node.platform.arch"),
     ];
-    if let Some((_, meant)) = known.iter().find(|it| it.0 == lower) {
+    if let Some((_, meant)) = known.iter().find(|(written, _)| *written == lower) {
         return Some((*meant).to_owned());
     }
+
     // Correct a misspelled `node.labels.` or `engine.labels.` prefix, and keep the label's name.
     let mut parts = key.splitn(3, '.');
     if let (Some(first), Some(second), Some(name)) = (parts.next(), parts.next(), parts.next()) {
         let near =
             |word: &str, wanted: &str| strsim::osa_distance(&word.to_lowercase(), wanted) <= 2;
         let whose = ["node", "engine"].into_iter().find(|it| near(first, it));
-        if let Some(whose) = whose.filter(|_| near(second, "labels") && !name.is_empty()) {
+        if let Some(whose) = whose
+            && near(second, "labels")
+            && !name.is_empty()
+        {
             return Some(format!("{whose}.labels.{name}"));
         }
     }
+
     let keys = KEYS.iter().copied().filter(|it| !it.ends_with('.'));
     crate::rules::near(key, keys).map(str::to_owned)
 }

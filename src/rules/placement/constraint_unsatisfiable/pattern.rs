@@ -9,21 +9,24 @@ use crate::models::words::code;
 use crate::rules::framework::rule::Findings;
 
 pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    for it in parsed_constraints(service) {
-        let value = &it.constraint.value;
+    for parsed in parsed_constraints(service) {
+        let value = &parsed.constraint.value;
         if has_wildcard(&value.text) {
-            let at = it.part(value);
-            let help = match it.constraint.key {
-                Key::Ip => network(&value.text).map_or_else(
-                    || "use a subnet, such as `10.0.0.0/24`".to_owned(),
-                    |network| format!("use the subnet {}", code(&network)),
-                ),
-                _ => "add the same label to these nodes, and use it in the constraint".to_owned(),
-            };
+            let message = format!("Swarm does not support the wildcard in {}", code(&value.text));
             found
-                .report(at, format!("Swarm does not support the wildcard in {}", code(&value.text)))
-                .help(help);
+                .report(parsed.part(value), message)
+                .help(help(&parsed.constraint.key, &value.text));
         }
+    }
+}
+
+fn help(key: &Key, pattern: &str) -> String {
+    if *key != Key::Ip {
+        return "add the same label to these nodes, and use it in the constraint".to_owned();
+    }
+    match network(pattern) {
+        Some(network) => format!("use the subnet {}", code(&network)),
+        None => "use a subnet, such as `10.0.0.0/24`".to_owned(),
     }
 }
 

@@ -10,19 +10,25 @@ use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::Findings;
 
 pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    for it in parsed_constraints(service) {
-        let value = &it.constraint.value;
-        if it.constraint.key != Key::Role || is_role(&value.text) {
+    for parsed in parsed_constraints(service) {
+        let value = &parsed.constraint.value;
+        if parsed.constraint.key != Key::Role || is_role(&value.text) {
             continue;
         }
-        let at = it.part(value);
-        let finding = found.report(at, format!("no node has the role {}", code(&value.text)));
-        let master = ["master", "leader", "managers"].contains(&value.text.as_str());
+
+        let means_manager = ["master", "leader", "managers"].contains(&value.text.as_str());
         let role = ["manager", "worker"].into_iter().find(|role| near(&value.text, role));
-        let patch = role.filter(|_| !it.text.place.is_interpolated());
-        let patch = patch.and_then(|role| Patch::part(it.text.place, &value.range, role));
-        finding.fix(Patch::safe(patch, "correct the role"));
-        finding.help(if master { "use `manager`" } else { "use `manager` or `worker`" });
+        let patch = match role {
+            Some(role) if !parsed.text.place.is_interpolated() => {
+                Patch::part(parsed.text.place, &value.range, role)
+            }
+            _ => None,
+        };
+
+        found
+            .report(parsed.part(value), format!("no node has the role {}", code(&value.text)))
+            .fix(Patch::safe(patch, "correct the role"))
+            .help(if means_manager { "use `manager`" } else { "use `manager` or `worker`" });
     }
 }
 

@@ -62,8 +62,8 @@ use std::collections::BTreeMap;
 use swarm_plan_core::cluster::Node;
 use swarm_plan_core::image::facts::Access;
 use swarm_plan_core::source::{Named, Place};
-use swarm_plan_core::stack::Service;
-use swarm_plan_core::stack::model::{Text, is_true, text};
+use swarm_plan_core::stack::model::{Port, Text, is_true, text};
+use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::release::Version;
 
 use crate::models::calls::{Call, Role};
@@ -103,6 +103,7 @@ fn check(deployment: &Deployment, found: &mut Findings) {
         if running(&ready, is_faulty).is_empty() {
             continue;
         }
+
         for (place, nodes) in uses(fault.feature, deployment, &ready, found) {
             let faulty = running(&nodes, is_faulty);
             let others = running(&nodes, |it| !is_faulty(it));
@@ -130,6 +131,7 @@ fn report(fault: &Fault, place: Place, nodes: &Nodes, peer: &str, found: &mut Fi
         let others = together(nodes[1..].iter().map(|it| it.name.value.as_str()));
         finding.note(format!("This is also true for {others}."));
     }
+
     let help = if fault.help.starts_with("update") {
         Action::UpdateDocker.advise(fault.help)
     } else {
@@ -146,29 +148,21 @@ fn uses<'a>(
     found: &Findings,
 ) -> Vec<(Place, Nodes<'a>)> {
     let Deployment { stack, cluster, .. } = deployment;
-    let is_open = |it: &Text| it.place.is_unset() || stack.is_unknown(it.span());
-    let services = stack.services.iter().filter(|it| {
-        !it.deploy.iter().flat_map(|it| &it.placement.constraints).any(is_open)
-            && replicas(it) != Some(0)
+    let services = stack.services.iter().filter(|service| {
+        let mut constraints =
+            service.deploy.iter().flat_map(|deploy| &deploy.placement.constraints);
+        !constraints.any(|constraint| is_unknown(constraint, stack)) && replicas(service) != Some(0)
     });
+
     match feature {
-        Feature::RoutingMesh => {
-            let services =
-                services.filter(|it| replicas(it) != Some(1) || start_first(it).is_some());
-            let ports = services.flat_map(|it| &it.ports).filter(|it| !it.mode.iter().any(is_open));
-            let mut ports = ports.filter(|it| ready.len() > 1 && text(it.mode.as_ref()) != "host");
-            ports.next().map(|it| (published_at(it), ready.clone())).into_iter().collect()
-        }
-        Feature::ImageWithoutLogin => {
-            let lacks_login = |service: &&Named<Service>| {
-                let Some(name) = image(service).filter(|it| !is_open(it)) else { return false };
-                let access = stack.images.facts(service).map(|it| it.access);
-                let is_local = stack.images.is_built(service) && !name.value.contains('/');
-                let is_private = matches!(access, Some(Access::Private | Access::Denied));
-                is_local || (is_private && stack.images.deploy.with_registry_auth == Some(false))
-            };
-            services.filter(lacks_login).map(|it| (head(it), eligible(it, cluster))).collect()
-        }
+        Feature::RoutingMesh => match first_balanced_port(services, stack) {
+            Some(port) if ready.len() > 1 => vec![(published_at(port), ready.clone())],
+            _ => Vec::new(),
+        },
+        Feature::ImageWithoutLogin => services
+            .filter(|it| lacks_login(it, stack))
+            .map(|it| (head(it), eligible(it, cluster)))
+            .collect(),
         Feature::NetworkName(name) => {
             let is_new = deployment.all.networks.contains_key(name)
                 && !cluster.networks.iter().flatten().any(|it| it.name.value == name);
@@ -184,18 +178,52 @@ fn uses<'a>(
             calls.filter_map(|(caller, call)| through_own_node(caller, call, deployment)).collect()
         }
         Feature::Encryption | Feature::MixedEncryption | Feature::Overlay => {
-            let mut members: BTreeMap<&str, Vec<&Named<Service>>> = BTreeMap::new();
-            for service in services {
-                for key in networks(service) {
-                    members.entry(key).or_default().push(service);
-                }
-            }
-            let uses = members
+            members_by_network(services)
                 .iter()
-                .filter_map(|(key, members)| on_network(feature, key, members, deployment, ready));
-            uses.filter(|(_, nodes)| nodes.len() > 1).collect()
+                .filter_map(|(key, members)| on_network(feature, key, members, deployment, ready))
+                .filter(|(_, nodes)| nodes.len() > 1)
+                .collect()
         }
     }
+}
+
+fn is_unknown(value: &Text, stack: &Stack) -> bool {
+    value.place.is_unset() || stack.is_unknown(value.span())
+}
+
+/// Returns the first port of the routing mesh that can lead to several tasks at a time.
+fn first_balanced_port<'a>(
+    services: impl Iterator<Item = &'a Named<Service>>,
+    stack: &Stack,
+) -> Option<&'a Port> {
+    services
+        .filter(|it| replicas(it) != Some(1) || start_first(it).is_some())
+        .flat_map(|it| &it.ports)
+        .find(|port| {
+            port.mode.as_ref().is_none_or(|mode| !is_unknown(mode, stack) && mode.value != "host")
+        })
+}
+
+/// Whether the nodes cannot pull the image, because it is local, or private without a login.
+fn lacks_login(service: &Named<Service>, stack: &Stack) -> bool {
+    let Some(name) = image(service).filter(|it| !is_unknown(it, stack)) else { return false };
+    let access = stack.images.facts(service).map(|it| it.access);
+    let is_local = stack.images.is_built(service) && !name.value.contains('/');
+    let is_private = matches!(access, Some(Access::Private | Access::Denied));
+    is_local || (is_private && stack.images.deploy.with_registry_auth == Some(false))
+}
+
+/// Groups services by the keys of their networks.
+fn members_by_network<'a>(
+    services: impl Iterator<Item = &'a Named<Service>>,
+) -> BTreeMap<&'a str, Vec<&'a Named<Service>>> {
+    let mut members: BTreeMap<&str, Vec<&Named<Service>>> = BTreeMap::new();
+    for service in services {
+        for key in networks(service) {
+            members.entry(key).or_default().push(service);
+        }
+    }
+    members
 }
 
 /// Returns the place of a call to a port of the routing mesh, and the caller's own nodes that it names.
@@ -210,15 +238,17 @@ fn through_own_node<'a>(
         _ => call.port?,
     });
     let mut ports = deployment.stack.services.iter().flat_map(|it| &it.ports);
-    let is_in_mesh = ports.any(|it| {
-        it.published.as_ref().is_some_and(|it| it.value == port) && text(it.mode.as_ref()) != "host"
+    let is_in_mesh = ports.any(|entry| {
+        entry.published.as_ref().is_some_and(|published| published.value == port)
+            && text(entry.mode.as_ref()) != "host"
     });
     if !is_in_mesh || call.role != Role::Connect || call.target().is_some() {
         return None;
     }
+
     let mut nodes = eligible(caller, deployment.cluster);
-    nodes.retain(|it| {
-        [it.address.as_str(), it.hostname.as_str(), "host.docker.internal"]
+    nodes.retain(|node| {
+        [node.address.as_str(), node.hostname.as_str(), "host.docker.internal"]
             .contains(&call.host.as_str())
     });
     Some((call.place, nodes))
@@ -238,6 +268,7 @@ fn on_network<'a>(
     if key == "host" || texts.into_iter().any(|it| stack.is_unknown(it.span())) {
         return None;
     }
+
     let name =
         declared.map_or(format!("{}_{key}", deployment.name), |it| it.real_name(deployment.name));
     // A deploy does not change an existing network.
@@ -248,6 +279,7 @@ fn on_network<'a>(
             let spec = deployment.all.networks.get(&name)?;
             (text(declared.and_then(|it| it.driver.as_ref())), spec.is_encrypted())
         };
+
     let is_shared = declared.is_some_and(|it| is_true(&it.external));
     let is_used = match feature {
         Feature::Encryption | Feature::MixedEncryption => {
@@ -258,6 +290,7 @@ fn on_network<'a>(
     if !is_used || !matches!(driver, "" | "overlay") {
         return None;
     }
+
     // Other stacks can use an external network on any node.
     let mut nodes = BTreeMap::new();
     for member in members {

@@ -17,15 +17,13 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         let waiting = count - most.value;
         let name = code(&service.name.value);
         let stay = if waiting == 1 { "stays" } else { "stay" };
+        let message = format!(
+            "{waiting} of {count} replicas of {name} {stay} pending: 1 node can run only \
+             {}",
+            most.value
+        );
         found
-            .report(
-                place,
-                format!(
-                    "{waiting} of {count} replicas of {name} {stay} pending: 1 node can run only \
-                     {}",
-                    most.value
-                ),
-            )
+            .report(place, message)
             .related(most.span(), "the limit for each node")
             .help("run fewer replicas, or allow more nodes");
     }

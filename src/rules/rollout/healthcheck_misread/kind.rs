@@ -18,6 +18,7 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     if KINDS.contains(&word) || Field::of(first).is_unknown() {
         return;
     }
+
     let meant = KINDS.iter().find(|it| it.eq_ignore_ascii_case(word));
     let is_script = check.test.len() == 1 && word.contains(' ');
     let kind = meant.copied().unwrap_or(if is_script { "CMD-SHELL" } else { "CMD" });
@@ -25,6 +26,7 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         Some(meant) => found.site(first.span()).and_then(|it| it.replace(meant)),
         None => begun_with(kind, first.span(), found),
     };
+
     found
         .draft()
         .milder(Severity::Warning)
@@ -43,6 +45,7 @@ fn begun_with(kind: &str, first: Span, found: &Findings) -> Option<Patch> {
     if text.starts_with('[') {
         return Some(Patch::raw(list, format!("[{kind}, {after}")));
     }
+
     let whole = found.whole_text(list);
     let line = whole.get(..list.start())?.rfind('\n')? + 1;
     let indent = whole.get(line..list.start())?;

@@ -30,24 +30,30 @@ const OF_CLUSTER: &[&str] = &[
 pub(super) fn check(stack: &Stack, found: &mut Findings) {
     for service in &stack.services {
         let asks_itself = check_names(service, stack, found);
-        let Some(check) = service.healthcheck.as_ref().filter(|_| !asks_itself) else { continue };
-        let line: Vec<_> = check.test.iter().map(|it| it.value.as_str()).collect();
-        let line = line.join(" ");
-        if let Some(sign) = OF_CLUSTER.iter().find(|it| line.contains(**it))
-            && is_member(service, stack)
-        {
-            found
-                .draft()
-                .assuming(Assumption::Likely)
-                .report(
-                    place(&check.test, sign),
-                    "this health check passes only if the cluster is complete",
-                )
-                .note(
-                    "The members can find each other by name only after their health checks pass.",
-                )
-                .help("check only whether this one process answers");
+        if !asks_itself {
+            check_cluster(service, stack, found);
         }
+    }
+}
+
+/// Reports a check of a cluster's member that needs the other members.
+fn check_cluster(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+    let Some(check) = &service.healthcheck else { return };
+    let line: Vec<_> = check.test.iter().map(|it| it.value.as_str()).collect();
+    let line = line.join(" ");
+
+    if let Some(sign) = OF_CLUSTER.iter().find(|it| line.contains(**it))
+        && is_member(service, stack)
+    {
+        found
+            .draft()
+            .assuming(Assumption::Likely)
+            .report(
+                place(&check.test, sign),
+                "this health check passes only if the cluster is complete",
+            )
+            .note("The members can find each other by name only after their health checks pass.")
+            .help("check only whether this one process answers");
     }
 }
 
@@ -58,38 +64,44 @@ const LONGEST_CIRCLE: usize = 8;
 /// whether it does.
 fn check_names(service: &Named<Service>, stack: &Stack, found: &mut Findings) -> bool {
     let Some((call, circle)) = circle(service, stack, found) else { return false };
-    let note = "Docker publishes the name of a task only after its health check passes.";
+
     if circle.is_empty() {
-        let message = format!(
-            "this health check always fails, because it uses the name {}",
-            code(&call.host)
-        );
-        // Only the program knows whether it connects to a plain word.
-        let may_be_word = call.scheme.is_empty() || call.source == Source::ImageHealthCheck;
-        found
-            .draft()
-            .assuming_if(may_be_word, Assumption::Likely)
-            .report(call, message)
-            .note(note)
-            .help("use `localhost`");
+        report_own_name(call, found);
     } else if circle.iter().all(|it| it.caller > call.caller) {
-        let names = std::iter::once(call)
-            .chain(circle.iter().copied())
-            .map(|it| it.caller.service.as_str());
-        let finding = found
-            .draft()
-            .assuming(Assumption::Likely)
-            .report_call(
-                call,
-                format!("the health checks of {} wait for each other", together(names)),
-            )
-            .note(format!("{note} None of them starts while all are down."))
-            .help("check only whether this one process answers");
-        for other in circle {
-            finding.related(other.place.span, format!("this check calls {}", code(&other.host)));
-        }
+        // Every service of a circle finds it, so only the first one reports it.
+        report_circle(call, &circle, found);
     }
     true
+}
+
+const NAMES_NOTE: &str = "Docker publishes the name of a task only after its health check passes.";
+
+fn report_own_name(call: &Call, found: &mut Findings) {
+    let message =
+        format!("this health check always fails, because it uses the name {}", code(&call.host));
+    // Only the program knows whether it connects to a plain word.
+    let may_be_word = call.scheme.is_empty() || call.source == Source::ImageHealthCheck;
+    found
+        .draft()
+        .assuming_if(may_be_word, Assumption::Likely)
+        .report(call, message)
+        .note(NAMES_NOTE)
+        .help("use `localhost`");
+}
+
+fn report_circle(call: &Call, circle: &[&Call], found: &mut Findings) {
+    let names =
+        std::iter::once(call).chain(circle.iter().copied()).map(|it| it.caller.service.as_str());
+    let finding = found
+        .draft()
+        .assuming(Assumption::Likely)
+        .report_call(call, format!("the health checks of {} wait for each other", together(names)))
+        .note(format!("{NAMES_NOTE} None of them starts while all are down."))
+        .help("check only whether this one process answers");
+
+    for other in circle {
+        finding.related(other.place.span, format!("this check calls {}", code(&other.host)));
+    }
 }
 
 /// Returns the call of a service's health check that starts the shortest circle back to it, and the other
@@ -102,6 +114,7 @@ fn circle<'a>(
     let mut paths: VecDeque<_> =
         awaited(service, stack, found).map(|it| (it, Vec::new())).collect();
     let mut seen = FxHashSet::default();
+
     while let Some((first, rest)) = paths.pop_front() {
         let key = &rest.last().unwrap_or(&first).target()?.service.service;
         if *key == service.name.value {
@@ -123,8 +136,10 @@ fn awaited<'a>(
 ) -> impl Iterator<Item = &'a Call> {
     let is_awaited = |call: &&Call| {
         call.source.is_health_check()
-            && call.target().is_some_and(|it| {
-                !it.is_in_other_stack && it.others.is_empty() && it.answer != Answer::Unknown
+            && call.target().is_some_and(|target| {
+                !target.is_in_other_stack
+                    && target.others.is_empty()
+                    && target.answer != Answer::Unknown
             })
             && HealthCommand::for_service(service, stack).is_some_and(|it| !it.has_alternative())
     };
@@ -138,14 +153,16 @@ fn is_member(service: &Named<Service>, stack: &Stack) -> bool {
     else {
         return false;
     };
+
     let words = || service.command.iter().chain(&service.entrypoint).flatten();
     let values = service.environment.iter().filter_map(|it| it.value.as_ref());
     if values.chain(words()).any(|it| it.value.contains("single-node")) {
         return false;
     }
-    let is_same = |it: &&Named<Service>| {
-        known(it).is_some_and(|it| it.product.names == own.product.names)
-            && it.healthcheck.is_some()
+
+    let is_same = |other: &&Named<Service>| {
+        known(other).is_some_and(|it| it.product.names == own.product.names)
+            && other.healthcheck.is_some()
     };
     // MinIO forms a cluster only if its command lists the URLs of its peers.
     let is_alone = own.product.kind == Kind::Keeper && !words().any(|it| it.value.contains("://"));

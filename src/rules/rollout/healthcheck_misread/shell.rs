@@ -42,7 +42,7 @@ pub(super) fn is_operator(word: &str) -> bool {
 }
 
 fn exits(word: &str) -> bool {
-    word.split_once("||").is_some_and(|it| it.1.trim_start().starts_with("exit"))
+    word.split_once("||").is_some_and(|(_, rest)| rest.trim_start().starts_with("exit"))
 }
 
 /// Returns whether a word is a redirection, such as `>`, `2>&1` or `>/dev/null`, or a bash socket,

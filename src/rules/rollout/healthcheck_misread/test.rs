@@ -42,14 +42,15 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     if has_unknown(&check.test) {
         return;
     }
+
     match TestCommand::of(check) {
-        Some(TestCommand::Nothing(kind)) => nothing(kind, found),
-        Some(TestCommand::Line(line)) => text(line, found),
+        Some(TestCommand::Nothing(kind)) => report_no_command(kind, found),
+        Some(TestCommand::Line(line)) => check_line(line, found),
         Some(TestCommand::Script { kind, script, arguments }) => {
-            one_word(kind, script, arguments, found);
+            check_script(kind, script, arguments, found);
         }
         Some(TestCommand::Program { kind, program, arguments }) => {
-            without_shell(kind, program, arguments, found);
+            check_program(kind, program, arguments, found);
         }
         None => {}
     }
@@ -57,7 +58,7 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
 
 const NO_PROGRAM: &str = "add a command, or write `disable: true`";
 
-fn nothing(kind: &Text, found: &mut Findings) {
+fn report_no_command(kind: &Text, found: &mut Findings) {
     let message = if kind.value == "CMD" {
         "the first health check crashes the Docker daemon of the node"
     } else {
@@ -67,14 +68,17 @@ fn nothing(kind: &Text, found: &mut Findings) {
 }
 
 /// Reports a string that uses the syntax of the list form, such as `CMD curl …`.
-fn text(test: &Text, found: &mut Findings) {
+fn check_line(test: &Text, found: &mut Findings) {
     let line = test.value.trim();
     let is_kind = |it: &str| matches!(it, "CMD" | "CMD-SHELL");
+
     if test.value == "NONE" {
         found
             .report(test, "every health check fails, because the shell runs `NONE` as a command")
             .help(NO_PROGRAM);
-    } else if let Some((kind, rest)) = line.split_once(' ').filter(|it| is_kind(it.0)) {
+    } else if let Some((kind, rest)) = line.split_once(' ')
+        && is_kind(kind)
+    {
         let patch = found.site(test.span()).and_then(|it| it.replace(rest.trim()));
         found
             .report(test, format!("the shell tries to run {} as a program", code(kind)))
@@ -94,18 +98,20 @@ fn text(test: &Text, found: &mut Findings) {
 }
 
 /// Reports `CMD-SHELL` followed by several items, of which the shell runs only the first.
-fn one_word(kind: &Text, script: &Text, arguments: &[Text], found: &mut Findings) {
+fn check_script(kind: &Text, script: &Text, arguments: &[Text], found: &mut Findings) {
     // If the first item is a whole command line, the check works. The rest is usually just
     // `|| exit 1`.
     if arguments.is_empty() || script.value.contains(char::is_whitespace) {
         return;
     }
+
     let fix = if arguments.iter().any(|it| shell::is_operator(&it.value)) {
         shell::as_text(kind, script, arguments, found)
     } else {
         let patch = found.site(kind.span()).and_then(|it| it.replace("CMD"));
         Patch::risky(patch, "replace `CMD-SHELL` with `CMD`")
     };
+
     let message = format!("the shell runs {} without its arguments", code(&script.value));
     // Other programs may do something useful without arguments.
     let may_work = !matches!(script.value.as_str(), "curl" | "wget");
@@ -116,10 +122,13 @@ fn one_word(kind: &Text, script: &Text, arguments: &[Text], found: &mut Findings
 }
 
 /// Reports shell syntax after `CMD`, which runs no shell.
-fn without_shell(kind: &Text, program: &Text, arguments: &[Text], found: &mut Findings) {
+fn check_program(kind: &Text, program: &Text, arguments: &[Text], found: &mut Findings) {
     if program.value.trim().contains(' ') {
-        let patch = found.site(kind.span()).filter(|_| arguments.is_empty());
-        let patch = patch.and_then(|it| it.replace("CMD-SHELL"));
+        let patch = if arguments.is_empty() {
+            found.site(kind.span()).and_then(|it| it.replace("CMD-SHELL"))
+        } else {
+            None
+        };
         found
             .report(
                 program,
@@ -130,18 +139,18 @@ fn without_shell(kind: &Text, program: &Text, arguments: &[Text], found: &mut Fi
             .fix(Patch::risky(patch, "replace `CMD` with `CMD-SHELL`"));
         return;
     }
+
     let Some((word, sign)) = shell::sign(program, arguments) else { return };
     let needs_bash = arguments.iter().any(|it| it.value.contains(shell::SOCKETS));
     let fix = if needs_bash { None } else { shell::as_text(kind, program, arguments, found) };
     let program = code(&program.value);
     let sign = code(sign);
+    let message =
+        format!("{program} gets {sign} as an argument, because `CMD` does not use a shell");
     found
         .draft()
         .assuming(Assumption::Likely)
-        .report(
-            word,
-            format!("{program} gets {sign} as an argument, because `CMD` does not use a shell"),
-        )
+        .report(word, message)
         .help(if needs_bash {
             "write `[CMD, bash, -c, \"COMMAND\"]`; only bash supports `/dev/tcp`"
         } else {

@@ -2,6 +2,7 @@
 
 use swarm_plan_core::image;
 use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::services::{
@@ -19,39 +20,65 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Finding
     {
         return;
     }
-    let order = start_first(service);
-    let image = image(service);
-    let relies = order.is_some() || rolls_back(service);
+
+    let Some(image) = image(service) else { return };
     // With a single replica, the old task stops first, so the health of the new one does not
     // matter.
-    let rolling = replicas(service).map_or(update(service).is_some(), |it| it > 1);
-    let (Some(image), true) = (image, relies || rolling) else { return };
-    // Swarm's DNS lists only healthy tasks, so a check can keep tasks that look for each other from starting.
+    let is_rolling = replicas(service).map_or(update(service).is_some(), |it| it > 1);
+    if (relies_on_health(service) || is_rolling) && !looks_for_peers(service, image) {
+        report(service, image, stack, found);
+    }
+}
+
+/// Whether the settings of the update ask Swarm to act on the health of a new task.
+pub(super) fn relies_on_health(service: &Service) -> bool {
+    start_first(service).is_some() || rolls_back(service)
+}
+
+/// Whether the tasks look for each other. Swarm's DNS lists only healthy tasks, so a check can keep them from starting.
+fn looks_for_peers(service: &Named<Service>, image: &str) -> bool {
     let peers = format!("tasks.{}", service.name.value);
     let mut values = service.environment.iter().filter_map(|it| it.value.as_ref());
-    if image::repository(&image.value) == "portainer/agent" || values.any(|it| it.value == peers) {
-        return;
-    }
-    let at = order.or_else(|| update(service).and_then(|it| it.failure_action.as_ref()));
+    image::repository(image) == "portainer/agent" || values.any(|it| it.value == peers)
+}
+
+/// Whether an image in which no health check was found is known to inherit none either.
+fn inherits_no_check(service: &Named<Service>, stack: &Stack) -> bool {
+    // Docker's official images have no health check, so a Dockerfile based on one inherits none.
+    let is_official = |base: &str| image::is_official(image::repository(base));
+    stack.images.config(service).is_some_and(|config| {
+        config.healthcheck.is_some() || config.base.as_deref().is_none_or(is_official)
+    })
+}
+
+fn report(service: &Named<Service>, image: &Text, stack: &Stack, found: &mut Findings) {
+    let at =
+        start_first(service).or_else(|| update(service).and_then(|it| it.failure_action.as_ref()));
     let name = code(&service.name.value);
     let message = format!(
         "{name} has no health check, so Swarm cannot detect a version that starts but does not work"
     );
-    // Docker's official images have no health check, so a Dockerfile based on one inherits none.
-    let image_has_none = stack.images.config(service).map(|config| {
-        let is_official = |base: &str| image::is_official(image::repository(base));
-        config.healthcheck.is_some() || config.base.as_deref().is_none_or(is_official)
-    });
+
+    let image_has_none = inherits_no_check(service, stack);
     // People rarely write a check for a program that is not theirs.
     let is_stock = stack.images.dockerfile(service).is_none()
         && (is_official(image) || known(service).is_some());
-    let is_minor = !relies || is_stock || image_has_none != Some(true);
+    let is_minor = !relies_on_health(service) || is_stock || !image_has_none;
+
     let finding = found
         .draft()
         .mild_unless_added()
         .milder_if(is_minor, Severity::Info)
         .report(at.unwrap_or(image), message);
-    let help = if image_has_none == Some(true) {
+    finding.help(help(service, image_has_none));
+    finding.note(
+        "Swarm treats a task as healthy as soon as its process starts. Then it stops the old task, \
+         and it does not roll back.",
+    );
+}
+
+fn help(service: &Service, image_has_none: bool) -> String {
+    let help = if image_has_none {
         "add a `healthcheck`; the image does not define one"
     } else {
         "add a `healthcheck`, unless the image already defines one"
@@ -61,9 +88,5 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Finding
     } else {
         ""
     };
-    finding.help(format!("{help}{condition}"));
-    finding.note(
-        "Swarm treats a task as healthy as soon as its process starts. Then it stops the old task, \
-         and it does not roll back.",
-    );
+    format!("{help}{condition}")
 }

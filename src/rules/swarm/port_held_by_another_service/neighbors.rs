@@ -68,26 +68,33 @@ fn check(stack: &Stack, cluster: Option<&Cluster>, found: &mut Findings) {
     if stack.neighborhood().is_alone() {
         return;
     }
+
     for service in &stack.services {
         for port in published(service) {
-            let users = |is_host| users(stack, cluster, PortKey { is_host, ..port.key() });
-            let on_host = (!port.is_host).then(|| users(true).next()).flatten();
-            let first = users(false).next().into_iter().chain(on_host).min_by_key(|it| it.order);
-            match (&first, cluster) {
-                (Some(user), _) => {
-                    // The deploy of the other stack may set a variable to another value.
-                    let is_sure = user.tie > Tie::Named && !user.port.at.is_interpolated();
-                    refused(service, port, user, user.conflict(stack), is_sure, found);
+            if let Some(user) = first_conflict(stack, cluster, port) {
+                // The deploy of the other stack may set a variable to another value.
+                let is_sure = user.tie > Tie::Named && !user.port.at.is_interpolated();
+                report_refused(service, port, &user, user.conflict(stack), is_sure, found);
+            } else if let Some(cluster) = cluster {
+                let mut on_host =
+                    users(stack, Some(cluster), PortKey { is_host: true, ..port.key() });
+                if let Some(user) = on_host.find(|it| are_crowded(service, it, cluster)) {
+                    report_pending(service, port, &user, user.conflict(stack), found);
                 }
-                (None, Some(cluster)) => {
-                    if let Some(user) = users(true).find(|it| are_crowded(service, it, cluster)) {
-                        pending(service, port, &user, user.conflict(stack), found);
-                    }
-                }
-                (None, None) => {}
             }
         }
     }
+}
+
+/// Returns the first service because of which the manager refuses `port`. It accepts two ports in host mode.
+fn first_conflict<'a>(
+    stack: &'a Stack,
+    cluster: Option<&'a Cluster>,
+    port: PublishedPort,
+) -> Option<PortOwner<'a>> {
+    let first_user = |is_host| users(stack, cluster, PortKey { is_host, ..port.key() }).next();
+    let on_host = if port.is_host { None } else { first_user(true) };
+    first_user(false).into_iter().chain(on_host).min_by_key(|it| it.order)
 }
 
 /// Returns the services of other stacks that publish a port. Services that the inventory lists as running
@@ -123,16 +130,16 @@ impl PortOwner<'_> {
 }
 
 fn published(service: &Service) -> impl Iterator<Item = PublishedPort> {
-    let published = |it: &Port| {
-        let number = it.published.as_ref().filter(|it| it.value > 0 && !it.place.is_unset())?;
-        let is_host = text(it.mode.as_ref()) == "host";
-        let transport = it.transport();
+    let published = |port: &Port| {
+        let number = port.published.as_ref().filter(|it| it.value > 0 && !it.place.is_unset())?;
+        let is_host = text(port.mode.as_ref()) == "host";
+        let transport = port.transport();
         Some(PublishedPort { number: number.value, transport, is_host, at: number.place })
     };
     service.ports.iter().filter_map(published)
 }
 
-fn refused(
+fn report_refused(
     service: &Named<Service>,
     port: PublishedPort,
     user: &PortOwner,
@@ -145,6 +152,7 @@ fn refused(
     let file = code(&user.stack.file);
     let message =
         format!("port {number}/{transport} is also published by {} of {file}", code(&name));
+
     let finding = second_is_refused(found, subject, is_sure, at, message);
     finding.service = Some(service.name.value.clone());
     finding.help("publish a different port in the stack that does not run yet");
@@ -160,20 +168,22 @@ fn refused(
 fn are_crowded(service: &Named<Service>, user: &PortOwner, cluster: &Cluster) -> bool {
     let own = eligible(service, cluster);
     let others = eligible(user.service, cluster);
-    let tasks = |it: &Service, nodes: usize| match mode(it) {
-        "global" => Some(nodes),
-        _ => replicas(it).map(|it| usize::try_from(it).map_or(nodes, |it| it.min(nodes))),
-    };
-    let (Some(own_tasks), Some(other_tasks)) =
-        (tasks(service, own.len()), tasks(user.service, others.len()))
-    else {
-        return false;
-    };
+    let Some(own_tasks) = occupied_nodes(service, own.len()) else { return false };
+    let Some(other_tasks) = occupied_nodes(user.service, others.len()) else { return false };
+
     let shared = own.iter().filter(|it| others.iter().any(|other| std::ptr::eq(**it, *other)));
     own_tasks + other_tasks > own.len() + others.len() - shared.count()
 }
 
-fn pending(
+/// Returns on how many of its `nodes` a service needs its host-mode port, if that is known.
+fn occupied_nodes(service: &Service, nodes: usize) -> Option<usize> {
+    if mode(service) == "global" {
+        return Some(nodes);
+    }
+    Some(usize::try_from(replicas(service)?).map_or(nodes, |tasks| tasks.min(nodes)))
+}
+
+fn report_pending(
     service: &Named<Service>,
     port: PublishedPort,
     user: &PortOwner,
@@ -183,6 +193,7 @@ fn pending(
     let name = code(&user.name());
     let file = code(&user.stack.file);
     let number = port.number;
+
     let finding = found
         .draft()
         .about(subject)

@@ -7,8 +7,8 @@ use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::rule::{Deployment, Findings, Stops};
 
 pub(super) fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
-    for it in diff.changes() {
-        let freed = it.remarks.iter().find_map(|it| match it {
+    for change in diff.changes() {
+        let freed = change.remarks.iter().find_map(|remark| match remark {
             Remark::PortFreed { port, by } | Remark::PortSwapped { port, by } => Some((port, by)),
             _ => None,
         });
@@ -18,23 +18,25 @@ pub(super) fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) 
             }
             // If the inventory lists services, the `listed` check reports the conflict with the
             // service's name.
-            None if it.is_port_taken && deployment.cluster.services.is_none() => {
+            None if change.is_port_taken && deployment.cluster.services.is_none() => {
                 "a published port is already used by a running service".to_owned()
             }
             None => continue,
         };
-        let port = it.fields.iter().find(|it| it.path.contains("Ports[") && it.new.is_some());
-        let Some(span) = port.and_then(|it| it.span).or(it.span) else { continue };
+
+        let port = change.fields.iter().find(|it| it.path.contains("Ports[") && it.new.is_some());
+        let Some(span) = port.and_then(|it| it.span).or(change.span) else { continue };
+
         // Docker may update the other service first.
         let finding = found
             .draft()
             .stopping(Stops::Deploy)
-            .assuming_if(it.may_fail(), Assumption::Likely)
+            .assuming_if(change.may_fail(), Assumption::Likely)
             .report(span, message);
-        finding.service.clone_from(&it.key);
+        finding.service.clone_from(&change.key);
         finding.help("publish a different port, or free the port in an earlier deploy");
-        let word = if it.may_fail() { "Docker's possible error" } else { "Docker's error" };
-        if let Some(error) = it.message() {
+        let word = if change.may_fail() { "Docker's possible error" } else { "Docker's error" };
+        if let Some(error) = change.message() {
             finding.note(format!("{word}: {error}"));
         }
     }

@@ -17,6 +17,7 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         (&service.user, "`user`"),
         (&service.working_dir, "`working_dir`"),
     ];
+
     let plain = plain.into_iter().filter_map(|(it, place)| Some((it.as_ref()?, place)));
     let all = (words.map(|it| (it, "a command")))
         .chain(labels.map(|it| (&it.value, "a label")))
@@ -31,13 +32,15 @@ fn report(text: &Text, place: &str, found: &mut Findings) {
     if !text.value.contains("{{") {
         return;
     }
+
     // Other programs use `{{…}}` too, so report only placeholders with Swarm's own fields.
     let own = placeholders(&text.value)
         .into_iter()
-        .find(|it| it.fields.iter().any(|it| FIELDS.contains(&it.text.as_str())));
-    let Some(it) = own else { return };
-    let span = found.part(&text.value, &it.range, text.place);
-    let placeholder = text.value.get(it.range.clone()).unwrap_or_default();
+        .find(|placeholder| placeholder.fields.iter().any(|it| FIELDS.contains(&it.text.as_str())));
+    let Some(own) = own else { return };
+
+    let span = found.part(&text.value, &own.range, text.place);
+    let placeholder = text.value.get(own.range.clone()).unwrap_or_default();
     found
         .report(span, format!("Swarm does not replace {} in {place}", code(placeholder)))
         .help("use an environment variable, the hostname or a mount instead");
