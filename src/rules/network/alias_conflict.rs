@@ -62,7 +62,7 @@ use crate::models::services::networks;
 use crate::models::subject::Subject;
 use crate::models::words::{code, together};
 use crate::rules::advice::for_call;
-use crate::rules::framework::diagnostic::{ALSO_HERE, Severity, Spot};
+use crate::rules::framework::diagnostic::{ALSO_HERE, Diagnostic, Severity, Spot};
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 
 pub(crate) const RULE: Rule = Rule {
@@ -86,7 +86,10 @@ const MAX_OTHER_CALLS: usize = 5;
 
 /// Returns the target of a call if it has several owners, or is in another stack instead of the caller's.
 fn conflict(call: &Call) -> Option<&Target> {
-    let target = call.target().filter(|_| call.is_connection())?;
+    if !call.is_connection() {
+        return None;
+    }
+    let target = call.target()?;
     (!target.others.is_empty() || target.passed_over.is_some()).then_some(target)
 }
 
@@ -110,57 +113,77 @@ fn called_names(calls: &[Call]) -> BTreeSet<String> {
 
 /// Reports each conflict at its first call.
 fn at_calls(stack: &Stack, found: &mut Findings) {
-    let has_alias = |it: &Named<Service>| {
-        it.hostname.is_some()
-            || it.networks.iter().flat_map(|it| &it.value).any(|it| !it.aliases.is_empty())
+    let has_alias = |service: &Named<Service>| {
+        service.hostname.is_some()
+            || service.networks.iter().flat_map(|it| &it.value).any(|it| !it.aliases.is_empty())
     };
     if stack.neighborhood().is_alone() && !stack.services.iter().any(has_alias) {
         return;
     }
+
     let mut conflicts: IndexMap<_, (&Target, Vec<&Call>)> = IndexMap::new();
     for (call, target) in found.calls().iter().filter_map(|it| Some((it, conflict(it)?))) {
         let key = (name_of(call), target.owners().collect::<BTreeSet<_>>());
-        conflicts.entry(key).or_insert((target, Vec::new())).1.push(call);
+        let (_, calls) = conflicts.entry(key).or_insert((target, Vec::new()));
+        calls.push(call);
     }
+
     for ((name, owners), (target, calls)) in conflicts {
-        let is_in_one_stack = owners.iter().all(|it| it.stack == stack.surroundings.stack_name);
-        let shown =
-            |it: &&ServiceId| if is_in_one_stack { it.service.clone() } else { it.full_name() };
-        let shown: Vec<String> = owners.iter().map(shown).collect();
-        let host = code(&calls[0].host);
-        let reached = together(shown.iter().map(String::as_str));
-        let message = match &target.passed_over {
-            Some(own) => format!("{host} leads to {reached}, not to {}", code(&own.full_name())),
-            None => format!("{host} is the name of {reached}, so calls reach any of them"),
-        };
-        let subject =
-            Some(claim(&name, target)).filter(|_| !is_in_one_stack && target.passed_over.is_none());
-        let finding = found.draft().about(subject).report_call(calls[0], message);
-        if let Some(network) = target.network.as_ref().filter(|_| !is_in_one_stack) {
-            finding.note(format!(
-                "Docker answers from {}, the first of the caller's networks that has the name. It \
+        report_calls(&name, &owners, target, &calls, stack, found);
+    }
+}
+
+/// Reports the `calls` of a name that leads to `owners`.
+fn report_calls(
+    name: &str,
+    owners: &BTreeSet<&ServiceId>,
+    target: &Target,
+    calls: &[&Call],
+    stack: &Stack,
+    found: &mut Findings,
+) {
+    let is_in_one_stack = owners.iter().all(|it| it.stack == stack.surroundings.stack_name);
+    let shown = |it: &&ServiceId| if is_in_one_stack { it.service.clone() } else { it.full_name() };
+    let shown: Vec<String> = owners.iter().map(shown).collect();
+    let host = code(&calls[0].host);
+    let reached = together(shown.iter().map(String::as_str));
+    let message = match &target.passed_over {
+        Some(own) => format!("{host} leads to {reached}, not to {}", code(&own.full_name())),
+        None => format!("{host} is the name of {reached}, so calls reach any of them"),
+    };
+
+    let subject = (!is_in_one_stack && target.passed_over.is_none()).then(|| claim(name, target));
+    let finding = found.draft().about(subject).report_call(calls[0], message);
+    if !is_in_one_stack && let Some(network) = &target.network {
+        finding.note(format!(
+            "Docker answers from {}, the first of the caller's networks that has the name. It \
                  asks them in alphabetical order, and internal ones last.",
-                code(network)
-            ));
-        }
-        let help = if is_in_one_stack {
-            "use a different name for each service".to_owned()
-        } else {
-            let own = (target.passed_over.iter().chain(owners.iter().copied()))
-                .find(|it| it.stack == stack.surroundings.stack_name);
-            let name = example_name(own.map(|it| it.service.as_str()), stack);
-            format!("call the full name, {name}, or keep the other service off this network")
-        };
-        finding.help(for_call(calls[0], stack, help));
-        let mut spans = BTreeSet::from([finding.span]);
-        let others = calls.iter().map(|it| Spot::from(*it).span).filter(|it| spans.insert(*it));
-        for span in others.take(MAX_OTHER_CALLS) {
-            finding.related(span, ALSO_HERE);
-        }
-        // Services of one stack can share an alias on purpose, to migrate clients from one to the other.
-        if !is_in_one_stack || owners.iter().any(|it| it.service.eq_ignore_ascii_case(&name)) {
-            finding.at_least(Severity::Warning);
-        }
+            code(network)
+        ));
+    }
+
+    let help = if is_in_one_stack {
+        "use a different name for each service".to_owned()
+    } else {
+        let own = (target.passed_over.iter().chain(owners.iter().copied()))
+            .find(|it| it.stack == stack.surroundings.stack_name);
+        let name = example_name(own.map(|it| it.service.as_str()), stack);
+        format!("call the full name, {name}, or keep the other service off this network")
+    };
+    finding.help(for_call(calls[0], stack, help));
+    point_at_other_calls(finding, calls);
+
+    // Services of one stack can share an alias on purpose, to migrate clients from one to the other.
+    if !is_in_one_stack || owners.iter().any(|it| it.service.eq_ignore_ascii_case(name)) {
+        finding.at_least(Severity::Warning);
+    }
+}
+
+fn point_at_other_calls(finding: &mut Diagnostic, calls: &[&Call]) {
+    let mut spans = BTreeSet::from([finding.span]);
+    let others = calls.iter().map(|it| Spot::from(*it).span).filter(|it| spans.insert(*it));
+    for span in others.take(MAX_OTHER_CALLS) {
+        finding.related(span, ALSO_HERE);
     }
 }
 
@@ -172,6 +195,7 @@ fn in_stack(stack: &Stack, found: &mut Findings) {
             names.insert((network, service.name.value.as_str()), (service, service.name.span()));
         }
     }
+
     let mut called = None;
     for service in &stack.services {
         for network in &service.networks {
@@ -186,6 +210,7 @@ fn in_stack(stack: &Stack, found: &mut Findings) {
                 {
                     continue;
                 }
+
                 let message = format!(
                     "{} and {} are both called {} on this network",
                     code(&other.name.value),
@@ -216,11 +241,14 @@ fn elsewhere(stack: &Stack, found: &mut Findings) {
     if stack.neighborhood().is_alone() {
         return;
     }
+
     let mut called = None;
     for service in &stack.services {
-        for (network, name) in names(service, stack).into_iter().filter(|it| !it.0.is_empty()) {
-            let key = (network, name.to_owned());
-            let others = stack.neighborhood().services(Owned(key.clone())).map(|it| it.stack);
+        for (network, name) in
+            names(service, stack).into_iter().filter(|(network, _)| !network.is_empty())
+        {
+            let key = Owned((network.clone(), name.to_owned()));
+            let others = stack.neighborhood().services(key).map(|it| it.stack);
             let mut stacks: Vec<&str> =
                 others.map(|it| if it.name.is_empty() { &*it.file } else { &*it.name }).collect();
             if stacks.is_empty()
@@ -230,42 +258,62 @@ fn elsewhere(stack: &Stack, found: &mut Findings) {
             {
                 continue;
             }
-            let call = incoming::on_network(stack, &key.0, name).find(|it| conflict(it).is_some());
-            let target = call.as_ref().and_then(conflict);
-            if target.is_some_and(|it| it.passed_over.is_some()) {
-                continue;
-            }
+
             stacks.push(&stack.surroundings.stack_name);
             stacks.sort_unstable();
             stacks.dedup();
-            let aliases = service.networks.iter().filter_map(|it| it.value.as_ref());
-            let alias = aliases.flat_map(|it| &it.aliases).find(|it| it.value == name);
-            let at = alias.filter(|_| name != service.name.value).unwrap_or(&service.name);
-            let message = format!(
-                "services of {} have the name {} on the network {}",
-                together(stacks.iter().copied()),
-                code(name),
-                code(&key.0)
-            );
-            let finding = if let Some((call, target)) = call.as_ref().zip(target) {
-                let source = code(&call.caller.full_name());
-                (found.draft().about(claim(name, target)).on_other_side().report(at, message))
-                    .note(format!("{source} calls this name, and reaches any of them."))
-                    .at_least(Severity::Warning)
-            } else {
-                let subject = Subject::shared(format!("{name} on {}", key.0), stacks);
-                (found.draft().about(subject).report(at, message))
-                    .note("No known service calls this name. A call would reach any of them.")
-            };
-            finding.service = Some(service.name.value.clone());
-            let example = example_name(Some(&service.name.value), stack);
-            finding.help(if call.is_none() && name != service.name.value {
-                format!("keep this alias in only one stack; callers of the others then need full names, {example}")
-            } else {
-                format!("call these services by their full names, {example}")
-            });
+            report_shared_name(service, name, &network, stacks, stack, found);
         }
     }
+}
+
+/// Reports a name of `service` that services of all these `stacks` have on a network.
+fn report_shared_name(
+    service: &Named<Service>,
+    name: &str,
+    network: &str,
+    stacks: Vec<&str>,
+    stack: &Stack,
+    found: &mut Findings,
+) {
+    let call = incoming::on_network(stack, network, name).find(|it| conflict(it).is_some());
+    let target = call.as_ref().and_then(conflict);
+    if target.is_some_and(|it| it.passed_over.is_some()) {
+        return;
+    }
+
+    let is_alias = name != service.name.value;
+    let aliases = service.networks.iter().filter_map(|it| it.value.as_ref());
+    let alias = aliases.flat_map(|it| &it.aliases).find(|it| it.value == name);
+    let at = if is_alias { alias.unwrap_or(&service.name) } else { &service.name };
+    let message = format!(
+        "services of {} have the name {} on the network {}",
+        together(stacks.iter().copied()),
+        code(name),
+        code(network)
+    );
+
+    let finding = if let Some((call, target)) = call.as_ref().zip(target) {
+        let source = code(&call.caller.full_name());
+        (found.draft().about(claim(name, target)).on_other_side().report(at, message))
+            .note(format!("{source} calls this name, and reaches any of them."))
+            .at_least(Severity::Warning)
+    } else {
+        let subject = Subject::shared(format!("{name} on {network}"), stacks);
+        (found.draft().about(subject).report(at, message))
+            .note("No known service calls this name. A call would reach any of them.")
+    };
+    finding.service = Some(service.name.value.clone());
+
+    let example = example_name(Some(&service.name.value), stack);
+    let help = if call.is_none() && is_alias {
+        format!(
+            "keep this alias in only one stack; callers of the others then need full names, {example}"
+        )
+    } else {
+        format!("call these services by their full names, {example}")
+    };
+    finding.help(help);
 }
 
 /// Shows what a full name is: by a service of this stack if the stack's name is known, or else by a pattern.

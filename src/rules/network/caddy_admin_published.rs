@@ -37,7 +37,7 @@ use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::calls::Program;
-use crate::models::calls::config::config_files;
+use crate::models::calls::config::{ConfigFile, config_files};
 use crate::models::services::{published_at, variable};
 use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::Severity;
@@ -59,13 +59,10 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     if service.ports.is_empty() {
         return;
     }
+
     let files = config_files(service, stack);
-    let in_file = files.iter().filter(|it| it.program == Program::Caddy).find_map(|file| {
-        // The global options are the first block, which has no name.
-        let mut options = file.directives.iter().take_while(|_| file.directives[0].words == ["{"]);
-        let address = options.find(|it| it.words[0] == "admin")?.words.get(1)?;
-        Some((*address, file.place))
-    });
+    let mut caddyfiles = files.iter().filter(|it| it.program == Program::Caddy);
+    let in_file = caddyfiles.find_map(|file| Some((admin_address(file)?, file.place)));
     let in_variable = || variable(service, "CADDY_ADMIN").map(|it| (it.as_str(), it.place));
     let Some((address, place)) = in_file.or_else(in_variable) else { return };
     let Some(("" | "0.0.0.0" | "[::]", number)) =
@@ -73,6 +70,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     else {
         return;
     };
+
     let is_admin = |it: &u32| number.parse() == Ok(*it);
     let mut ports = service.ports.iter().filter(|it| Field::of(&it.target).is(is_admin));
     let Some(port) = ports.find(|it| it.transport() == "tcp") else { return };
@@ -82,4 +80,13 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         .related(place.span, "the API listens on all addresses")
         .note("The API has no login, and replaces the whole configuration on request.")
         .help(help);
+}
+
+/// Returns the address in the `admin` option of a Caddyfile.
+fn admin_address<'a>(file: &'a ConfigFile) -> Option<&'a str> {
+    // The global options are the first block, which has no name.
+    if file.directives.first()?.words != ["{"] {
+        return None;
+    }
+    file.directives.iter().find(|it| it.words[0] == "admin")?.words.get(1).copied()
 }

@@ -48,6 +48,7 @@
 //! Reported in lucaslorentz/caddy-docker-proxy#228.
 
 use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::execution;
@@ -73,32 +74,42 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
-    let mut labels = service.deploy.iter().flat_map(|it| &it.labels);
+    let labels = || service.deploy.iter().flat_map(|it| &it.labels);
     let Some(label) =
-        labels.find(|it| is_label(&it.name.value) && it.value.value.contains("upstreams"))
+        labels().find(|it| is_label(&it.name.value) && it.value.value.contains("upstreams"))
     else {
         return;
     };
     // This label replaces the networks of Caddy.
-    if service
-        .deploy
-        .iter()
-        .flat_map(|it| &it.labels)
-        .any(|it| it.name.value == "caddy_ingress_network")
-    {
+    if labels().any(|it| it.name.value == "caddy_ingress_network") {
         return;
     }
+
     let proxies = proxies(stack);
-    let reaches = |proxy: &Peer| {
-        let ingress = ingress_networks(*proxy);
-        networks(service).iter().any(|key| {
-            proxy.may_be_on(key, stack)
-                && (ingress.is_empty() || ingress.iter().any(|it| is_called(key, it, stack)))
-        })
-    };
-    let Some(proxy) = proxies.first().filter(|_| !proxies.iter().any(reaches)) else { return };
+    if let Some(proxy) = proxies.first()
+        && !proxies.iter().any(|it| may_reach(*it, service, stack))
+    {
+        report(service, &label.value, *proxy, stack, found);
+    }
+}
+
+fn may_reach(proxy: Peer, service: &Named<Service>, stack: &Stack) -> bool {
+    let ingress = ingress_networks(proxy);
+    networks(service).iter().any(|key| {
+        proxy.may_be_on(key, stack)
+            && (ingress.is_empty() || ingress.iter().any(|it| is_called(key, it, stack)))
+    })
+}
+
+fn report(
+    service: &Named<Service>,
+    label: &Text,
+    proxy: Peer,
+    stack: &Stack,
+    found: &mut Findings,
+) {
     let name = named(service);
-    let ingress = ingress_networks(*proxy);
+    let ingress = ingress_networks(proxy);
     let names = if ingress.is_empty() {
         proxy.network_names()
     } else {
@@ -109,34 +120,36 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     } else {
         format!("add {name} to a network that Caddy uses: {}", listed(names))
     };
+
+    let message = format!("Caddy cannot connect to {name}, because they do not share a network");
     found
-        .report(
-            &label.value,
-            format!("Caddy cannot connect to {name}, because they do not share a network"),
-        )
+        .report(label, message)
         .help(Action::JoinNetwork { service, call: None, stack }.advise(help));
 }
 
 /// The names in `CADDY_INGRESS_NETWORKS` or `--ingress-networks`. Empty if Caddy uses all its networks.
 fn ingress_networks(proxy: Peer<'_>) -> Vec<String> {
     let words = execution::words(proxy.service());
-    let mut words = words.iter();
-    let option = words.find_map(|it| {
-        Some((it, it.value.trim_start_matches('-').strip_prefix("ingress-networks")?))
-    });
-    let option = option.and_then(|(word, rest)| match rest.strip_prefix('=') {
-        Some(list) => Some((word, list)),
-        None => words.next().map(|it| (it, it.value.as_str())),
-    });
-    let option = option
-        .filter(|(word, _)| !word.place.is_unset() && !word.contains('$'))
-        .map(|(_, list)| list);
     let list = variable(proxy.service(), "CADDY_INGRESS_NETWORKS").map(|it| it.value.as_str());
-    list.or(option)
+    list.or(ingress_option(&words))
         .into_iter()
         .flat_map(|it| it.split(','))
         .map(str::trim)
         .filter(|it| !it.is_empty())
         .map(str::to_owned)
         .collect()
+}
+
+/// Returns the value of `--ingress-networks`, if it is known.
+fn ingress_option(words: &[Text]) -> Option<&str> {
+    let mut words = words.iter();
+    let (option, rest) = words.find_map(|word| {
+        Some((word, word.value.trim_start_matches('-').strip_prefix("ingress-networks")?))
+    })?;
+
+    let (word, list) = match rest.strip_prefix('=') {
+        Some(list) => (option, list),
+        None => words.next().map(|next| (next, next.as_str()))?,
+    };
+    (!word.place.is_unset() && !word.contains('$')).then_some(list)
 }

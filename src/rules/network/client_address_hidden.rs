@@ -60,11 +60,10 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     }
     let routed = service.ports.iter().find(|it| !Field::of(&it.mode).may_be(|it| it == "host"));
     if let Some(port) = routed {
+        let message =
+            format!("{} does not see the addresses of its clients", code(&service.name.value));
         found
-            .report(
-                port.place,
-                format!("{} does not see the addresses of its clients", code(&service.name.value)),
-            )
+            .report(port.place, message)
             .note("It sees an address of the routing mesh instead.")
             .help(Action::UseHostPorts(service).advise(
                 "publish the port with `mode: host`, and run a task on each node that clients use",

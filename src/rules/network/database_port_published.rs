@@ -71,6 +71,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             None => image::serving(target.value),
         };
         let Some(product) = product.filter(|it| it.kind != Kind::Proxy) else { continue };
+
         // Whatever number the deploy chooses, the known target is published.
         let mut place = published_at(port);
         if Field::of(&port.published).is_unknown() {
@@ -78,18 +79,17 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             let Some(at) = found.text(target.span()).rfind(&number) else { continue };
             place = Place { span: target.span().part(at, at + number.len()), ..target.place };
         }
+
         let node = if host_port(port).is_some() { "its node" } else { "a node" };
         // A server with its own certificate is meant for clients outside the swarm.
         let has_tls = command_line(service).any(|it| it.contains("--tls") || it.contains("ssl=on"));
         let help = Action::ClosePort(port, found).advise("remove the port");
+        let message = format!("everyone who can reach {node} can connect to {}", product.speaks);
         found
             .draft()
             .milder_if(has_tls, Severity::Info)
             .mild_unless_added_if(stack.unknown.is_undeployed)
-            .report(
-                place,
-                format!("everyone who can reach {node} can connect to {}", product.speaks),
-            )
+            .report(place, message)
             .note("Docker opens published ports before `ufw` and `firewalld` can block them.")
             .help(help);
     }

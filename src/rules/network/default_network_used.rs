@@ -62,15 +62,13 @@ fn check(stack: &Stack, found: &mut Findings) {
     let mut open =
         stack.services.iter().filter(|it| it.networks.is_empty() && it.network_mode.is_none());
     let (Some(first), Some(second)) = (open.next(), open.next()) else { return };
+    let message = format!(
+        "{} and {} share the default network",
+        code(&first.name.value),
+        code(&second.name.value)
+    );
     found
-        .report(
-            first.name.place,
-            format!(
-                "{} and {} share the default network",
-                code(&first.name.value),
-                code(&second.name.value)
-            ),
-        )
+        .report(first.name.place, message)
         .related(second.name.span(), "the other service")
         .help("set `networks` for each service");
 }

@@ -83,6 +83,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         } else {
             continue;
         };
+
         let finding = found.report_call(call, message);
         finding.help("use a socket proxy, or mount `/var/run/docker.sock`");
         if proxy_of(service, stack).is_some_and(|it| is_endpoint(call, it)) {

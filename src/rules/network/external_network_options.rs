@@ -34,7 +34,7 @@
 //! Docker CLI 28.2.2, `cli/compose/convert/compose.go`: only the networks of the stack are created.
 
 use swarm_plan_core::source::Place;
-use swarm_plan_core::stack::model::is_true;
+use swarm_plan_core::stack::model::{Flag, is_true};
 use swarm_plan_core::stack::{Network, Stack};
 
 use crate::models::words::code;
@@ -58,14 +58,12 @@ fn check(stack: &Stack, found: &mut Findings) {
     for network in stack.networks.iter().filter(|it| is_true(&it.external)) {
         for (key, place) in options(network) {
             let patch = entry(key, place, found).and_then(|it| it.remove());
+            let message = format!("Docker ignores {} because the network is external", code(key));
             // Services can join a network whether or not it is attachable.
             found
                 .draft()
                 .milder_if(key == "attachable", Severity::Info)
-                .report(
-                    place,
-                    format!("Docker ignores {} because the network is external", code(key)),
-                )
+                .report(place, message)
                 .help(format!("remove {}, and set it when you create the network", code(key)))
                 .fix(Patch::risky(patch, format!("remove {}", code(key))));
         }
@@ -83,9 +81,7 @@ fn entry<'a>(key: &str, place: Place, found: &Findings<'a>) -> Option<Site<'a>> 
 
 /// Returns the name and location of each option that is set.
 fn options(network: &Network) -> Vec<(&'static str, Place)> {
-    let flag = |key, it: &swarm_plan_core::stack::model::Flag| {
-        it.as_ref().filter(|it| it.value).map(|it| (key, it.place))
-    };
+    let flag = |key, value: &Flag| value.as_ref().filter(|it| it.value).map(|it| (key, it.place));
     let subnet = network.subnets.iter().flatten().next().map(|it| ("ipam", it.place));
     let option = network.driver_opts.first().map(|it| ("driver_opts", it.name.place));
     [flag("attachable", &network.attachable), option, flag("internal", &network.internal), subnet]

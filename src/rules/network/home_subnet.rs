@@ -61,17 +61,17 @@ const HOME_SUBNETS: &[&str] =
 fn check(stack: &Stack, found: &mut Findings) {
     let networks = stack.networks.iter();
     for subnet in networks.flat_map(|it| it.subnets.iter().flatten()) {
-        let Some(own) = Subnet::read(&subnet.value).filter(|_| !Field::of(subnet).is_unknown())
-        else {
+        if Field::of(subnet).is_unknown() {
             continue;
-        };
+        }
+        let Some(own) = Subnet::read(&subnet.value) else { continue };
+
         let mut usual = HOME_SUBNETS.iter().filter_map(|it| Subnet::read(it));
         if usual.any(|it| it.overlaps(own)) {
+            let message =
+                format!("many offices and homes use the addresses in {}", code(&subnet.value));
             found
-                .report(
-                    subnet,
-                    format!("many offices and homes use the addresses in {}", code(&subnet.value)),
-                )
+                .report(subnet, message)
                 .note("Containers on this network cannot reach devices with the same addresses.")
                 .help(
                     Action::EditNetwork

@@ -59,14 +59,10 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         let Some(network) = network(stack, &attached.name.value) else { continue };
         let name = network.value.name.as_ref().unwrap_or(&network.name);
         if is_true(&network.external) && name.value == "host" {
+            let message =
+                format!("every port that {} opens is open on its node", code(&service.name.value));
             found
-                .report(
-                    attached.name.place,
-                    format!(
-                        "every port that {} opens is open on its node",
-                        code(&service.name.value)
-                    ),
-                )
+                .report(attached.name.place, message)
                 .help("replace the network with ports in `mode: host`, unless the program needs broadcasts, \
                      mDNS or the interfaces of the node");
         }

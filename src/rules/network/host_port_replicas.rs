@@ -66,7 +66,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(port) = service.ports.iter().find_map(host_port) else { return };
 
     let is_confined = has_one_node(service) || stack.surroundings.nodes.probably_confine(service);
-    if let (true, Field::Known(at)) = (is_confined, service.replicas()) {
+    if is_confined && let Field::Known(at) = service.replicas() {
         found
             .draft()
             .assuming((!has_one_node(service)).then_some(Assumption::OneNode))

@@ -64,12 +64,14 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         if call.is_guess && call.port.is_none() {
             continue;
         }
+
         // A proxy sends the host of its client's request.
         let sends_host = call.file.is_none() && matches!(&*call.scheme, "" | "http" | "https");
         let server = call.target().and_then(|it| it.service.find(stack)).filter(|server| {
             sends_host && image(server).is_some_and(|it| has_role(&it.value, Role::StrictServer))
         });
         let Some(refuser) = is_strict.then_some(service).or(server) else { continue };
+
         let name = named(refuser);
         let host = code(&call.host);
         found

@@ -52,20 +52,18 @@ pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let Some(known) = known(service) else { return };
-    let keeps = matches!(known.product.kind, Kind::Database | Kind::Queue)
+    let keeps_connections = matches!(known.product.kind, Kind::Database | Kind::Queue)
         && !known.product.ports.is_empty();
-    let direct = may_skip_virtual_ip(service);
-    let sends = service.sysctls.iter().any(|it| it.name.value == "net.ipv4.tcp_keepalive_time")
-        || service.command.iter().flatten().any(|it| it.value.contains("keepalive"));
-    if keeps && !direct && !sends {
+    let is_direct = may_skip_virtual_ip(service);
+    let sends_keepalives =
+        service.sysctls.iter().any(|it| it.name.value == "net.ipv4.tcp_keepalive_time")
+            || service.command.iter().flatten().any(|it| it.value.contains("keepalive"));
+
+    if keeps_connections && !is_direct && !sends_keepalives {
+        let message =
+            format!("connections to {} break after 15m without traffic", code(&service.name.value));
         found
-            .report(
-                head(service),
-                format!(
-                    "connections to {} break after 15m without traffic",
-                    code(&service.name.value)
-                ),
-            )
+            .report(head(service), message)
             .help("set `net.ipv4.tcp_keepalive_time` to less than 900 under `sysctls`");
     }
 }

@@ -38,7 +38,7 @@
 
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::Field;
-use swarm_plan_core::stack::model::Port;
+use swarm_plan_core::stack::model::{Port, Text, Variable};
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::calls::{Call, Resolution};
@@ -60,50 +60,67 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    let setting = |ending: &str| {
-        let is_named = |name: &str| {
-            let rest = name.strip_prefix("KAFKA_CFG_").or_else(|| name.strip_prefix("KAFKA_"));
-            rest == Some(ending)
-        };
-        service.environment.iter().find(|it| is_named(&it.name.value))
-    };
-    let Some(advertised) = setting("ADVERTISED_LISTENERS") else { return };
-    let listeners = setting("LISTENERS").unwrap_or(advertised);
+    let Some(advertised) = setting(service, "ADVERTISED_LISTENERS") else { return };
+    let listeners = setting(service, "LISTENERS").unwrap_or(advertised);
     let Field::Known(listeners) = Field::of(&listeners.value) else {
         return;
     };
-    let all = found.calls_of(service);
-    // The advertised address of the listener behind a port.
-    let advertised_address = |port: &Port| {
-        let target = format!(":{}", port.target.as_ref()?.value);
-        let listener = listeners.value.split(',').find(|it| it.trim().ends_with(&target))?;
-        let name = listener.trim().split("://").next()?;
-        all.iter()
-            .filter(|it| !it.place.is_unset())
-            .find(|it| it.setting == advertised.name.value && it.scheme.eq_ignore_ascii_case(name))
-    };
-    let is_inside = |call: &Call| {
-        let is_hostname = call.resolution == Resolution::Itself && !call.is_loopback();
-        !call.host.contains('.') && (is_hostname || call.own_service().is_some())
-    };
-    let works = |port: &Port| {
-        let published = port.published.as_ref().map(|it| it.value);
-        advertised_address(port)
-            .is_none_or(|it| !is_inside(it) && it.port.map(u32::from) == published)
-    };
-    let is_open = |port: &Port| Field::of(&port.published).is_unknown();
+    let calls = found.calls_of(service);
+    let address_of = |port: &Port| advertised_address(port, listeners, advertised, calls);
+
     // An additional published port for the internal listener is harmless.
-    let has_working_port =
-        service.ports.iter().any(|it| is_open(it) || advertised_address(it).is_some() && works(it));
+    let has_working_port = service.ports.iter().any(|port| {
+        Field::of(&port.published).is_unknown()
+            || address_of(port).is_some_and(|address| leads_to(address, port))
+    });
     let has_unread_listener = advertised.value.as_ref().is_some_and(|it| it.value.contains('{'));
     if has_working_port || has_unread_listener {
         return;
     }
-    let Some((port, address)) =
-        service.ports.iter().find_map(|it| Some((it, advertised_address(it)?)))
-    else {
-        return;
+
+    if let Some((port, address)) = service.ports.iter().find_map(|it| Some((it, address_of(it)?))) {
+        report(port, address, found);
+    }
+}
+
+/// Returns the variable of a setting, with either of the prefixes that images of Kafka use.
+fn setting<'a>(service: &'a Service, ending: &str) -> Option<&'a Variable> {
+    let is_named = |name: &str| {
+        let rest = name.strip_prefix("KAFKA_CFG_").or_else(|| name.strip_prefix("KAFKA_"));
+        rest == Some(ending)
     };
+    service.environment.iter().find(|it| is_named(&it.name.value))
+}
+
+/// Returns the advertised address of the listener behind a port.
+fn advertised_address<'a>(
+    port: &Port,
+    listeners: &Text,
+    advertised: &Variable,
+    calls: &'a [Call],
+) -> Option<&'a Call> {
+    let target = format!(":{}", port.target.as_ref()?.value);
+    let listener = listeners.value.split(',').find(|it| it.trim().ends_with(&target))?;
+    let name = listener.trim().split("://").next()?;
+    calls
+        .iter()
+        .filter(|it| !it.place.is_unset())
+        .find(|it| it.setting == advertised.name.value && it.scheme.eq_ignore_ascii_case(name))
+}
+
+/// Whether only the swarm can resolve an address.
+fn is_inside(call: &Call) -> bool {
+    let is_hostname = call.resolution == Resolution::Itself && !call.is_loopback();
+    !call.host.contains('.') && (is_hostname || call.own_service().is_some())
+}
+
+/// Whether an address leads clients outside the swarm to a published port.
+fn leads_to(address: &Call, port: &Port) -> bool {
+    let published = port.published.as_ref().map(|it| it.value);
+    !is_inside(address) && address.port.map(u32::from) == published
+}
+
+fn report(port: &Port, address: &Call, found: &mut Findings) {
     let listener = code(&address.scheme);
     let target = code(&format!("{}:{}", address.host, address.port.unwrap_or_default()));
     let (reason, help) = if is_inside(address) {
@@ -111,11 +128,9 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     } else {
         ("is not the published port", "advertise the port that is published")
     };
+    let message = format!("the listener {listener} sends clients to {target}, which {reason}");
     found
-        .report(
-            published_at(port),
-            format!("the listener {listener} sends clients to {target}, which {reason}"),
-        )
+        .report(published_at(port), message)
         .related(address.place.span, "the advertised listeners")
         .help(help);
 }

@@ -66,11 +66,9 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         {
             let name = named(service);
             let host = code(&call.host);
+            let message = format!("{name} cannot listen on {host}, which is its virtual address");
             found
-                .report(
-                    call,
-                    format!("{name} cannot listen on {host}, which is its virtual address"),
-                )
+                .report(call, message)
                 .help(format!("listen on `0.0.0.0`, or set `hostname` to {host}"));
         }
     }
@@ -82,14 +80,19 @@ fn own_zookeeper_entry(service: &Service) -> Option<(&Text, &str)> {
     let first = |names: &[&str]| names.iter().find_map(|it| variable(service, it));
     let servers = first(&["ZOO_SERVERS", "ZOOKEEPER_SERVERS"])?;
     let id = &first(&["ZOO_MY_ID", "ZOO_SERVER_ID", "ZOOKEEPER_SERVER_ID"])?.value;
+
     let listens_on_all = service.environment.iter().any(|entry| {
         let setting = format!("{}={}", entry.name.value, text(entry.value.as_ref()));
         setting.replace('_', "").to_ascii_lowercase().contains("allips")
     });
+    if listens_on_all {
+        return None;
+    }
+
     let mut entries = servers.value.split_whitespace();
     let entry = match entries.find_map(|it| it.strip_prefix(&format!("server.{id}="))) {
         Some(entry) => entry,
         None => servers.value.split([',', ';']).nth(id.parse::<usize>().ok()?.checked_sub(1)?)?,
     };
-    Some((servers, entry.split(':').next()?)).filter(|_| !listens_on_all)
+    Some((servers, entry.split(':').next()?))
 }

@@ -57,11 +57,10 @@ fn check(stack: &Stack, found: &mut Findings) {
     for network in &stack.networks {
         if let Some(flag) = network.attachable.as_ref().filter(|it| it.value) {
             let patch = found.site(flag.span()).and_then(|it| it.remove());
+            let message =
+                format!("containers outside the stack can join {}", code(&network.name.value));
             found
-                .report(
-                    flag.place,
-                    format!("containers outside the stack can join {}", code(&network.name.value)),
-                )
+                .report(flag.place, message)
                 .help(Action::EditNetwork.advise(
                     "remove `attachable`, unless containers outside the swarm need the network",
                 ))

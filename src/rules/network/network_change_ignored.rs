@@ -60,11 +60,12 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits { is_in_diff: true, ..Traits::STOPS_NOTHING };
 
 fn check(diff: &Diff, _: &Deployment, found: &mut Findings) {
-    for it in diff.changes() {
-        let is_ignored = it.object == Object::Network && it.outcome == Outcome::Ignored;
-        let Some(span) = it.span.filter(|_| is_ignored) else { continue };
-        let names = together(it.fields.iter().map(|it| &*it.name));
-        let message = format!("Docker keeps the old {names} of the network {}", code(&it.name));
+    for change in
+        diff.changes().filter(|it| it.object == Object::Network && it.outcome == Outcome::Ignored)
+    {
+        let Some(span) = change.span else { continue };
+        let names = together(change.fields.iter().map(|it| &*it.name));
+        let message = format!("Docker keeps the old {names} of the network {}", code(&change.name));
         found.report(span, message).help(
             "use a new name for the network in each stack that joins it; its services restart",
         );

@@ -35,7 +35,7 @@
 //! The Engine's `populateNetworkID` (`daemon/cluster/services.go` of moby/moby).
 
 use swarm_plan_core::stack::Stack;
-use swarm_plan_core::stack::model::is_true;
+use swarm_plan_core::stack::model::{Text, is_true};
 
 use crate::models::services::users;
 use crate::models::words::code;
@@ -65,28 +65,29 @@ fn check(stack: &Stack, found: &mut Findings) {
         let Some(driver) = &network.value.driver else { continue };
         if LOCAL.contains(&driver.value.as_str()) && used.contains_key(network.name.value.as_str())
         {
-            // Only a bridge does what an overlay does.
-            let site = found.site(driver.span()).filter(|_| driver.value == "bridge");
-            let patch = site.and_then(|it| it.remove());
-            found
-                .report(
-                    driver,
-                    format!(
-                        "services cannot use a network with the driver {}",
-                        code(&driver.value)
-                    ),
-                )
-                .help(
-                    Action::EditNetwork.advise(format!(
-                        "remove `driver: {}`; the default is `overlay`",
-                        driver.value
-                    )),
-                )
-                .note(
-                    "Docker refuses the service. Docker's error: only networks scoped to the \
-                     swarm can be used",
-                )
-                .fix(Patch::risky(patch, "remove `driver`"));
+            report(driver, found);
         }
     }
+}
+
+fn report(driver: &Text, found: &mut Findings) {
+    // Only a bridge does what an overlay does.
+    let patch = if driver.value == "bridge" {
+        found.site(driver.span()).and_then(|it| it.remove())
+    } else {
+        None
+    };
+
+    let message = format!("services cannot use a network with the driver {}", code(&driver.value));
+    found
+        .report(driver, message)
+        .help(
+            Action::EditNetwork
+                .advise(format!("remove `driver: {}`; the default is `overlay`", driver.value)),
+        )
+        .note(
+            "Docker refuses the service. Docker's error: only networks scoped to the \
+                     swarm can be used",
+        )
+        .fix(Patch::risky(patch, "remove `driver`"));
 }

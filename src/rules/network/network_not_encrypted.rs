@@ -61,23 +61,18 @@ fn check(stack: &Stack, found: &mut Findings) {
     if stack.surroundings.nodes.are_several() != Holds::Yes {
         return;
     }
+
     let used = users(stack);
     for network in stack.networks.iter().filter(|it| !is_true(&it.external)) {
         let is_overlay = matches!(text(network.value.driver.as_ref()), "" | "overlay");
         let is_open = !network.driver_opts.iter().any(|it| it.name.value == "encrypted");
         if is_overlay && is_open && used.contains_key(network.name.value.as_str()) {
-            found
-                .report(
-                    network.name.place,
-                    format!(
-                        "traffic on {} is not encrypted between nodes",
-                        code(&network.name.value)
-                    ),
-                )
-                .help(Action::EditNetwork.advise(
-                    "add `driver_opts: {encrypted: \"\"}`, and allow the ESP protocol between the \
+            let message =
+                format!("traffic on {} is not encrypted between nodes", code(&network.name.value));
+            found.report(network.name.place, message).help(Action::EditNetwork.advise(
+                "add `driver_opts: {encrypted: \"\"}`, and allow the ESP protocol between the \
                      nodes",
-                ));
+            ));
         }
     }
 }

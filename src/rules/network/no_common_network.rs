@@ -73,6 +73,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         let Some(target) = call.target().filter(|it| it.shares_network == Some(false)) else {
             continue;
         };
+
         let name = code(&service.name.value);
         let host = code(&call.host);
         let reason = if target.name == NameKind::Alias {
@@ -84,11 +85,12 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             .draft()
             .assuming_if(stack.tool.adds_networks, Assumption::Possible)
             .report_call(call, format!("{name} cannot connect to {host}, because {reason}"));
-        if let Some(other) =
-            stack.service(&target.service.service).filter(|_| !target.is_in_other_stack)
+        if !target.is_in_other_stack
+            && let Some(other) = stack.service(&target.service.service)
         {
             finding.related(other.name.span(), "the other service");
         }
+
         let help = if target.name == NameKind::Alias {
             format!("add {name} to the network that has this alias")
         } else {
@@ -101,6 +103,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         };
         finding
             .help(Action::JoinNetwork { service, call: Some(call), stack }.advise(help + external));
+
         if stack.tool.adds_networks {
             finding
                 .note("The deploy tool can add a network, for example to a service with a domain.");

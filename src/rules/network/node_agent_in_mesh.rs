@@ -66,6 +66,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     if moves == Holds::No || Field::of(&service.image).may_be(|it| has_role(it, Role::Relay)) {
         return;
     }
+
     let message =
         format!("the routing mesh sends requests for one node to {} on any node", named(service));
 

@@ -55,14 +55,13 @@ pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     for port in &service.ports {
         let Some(published) = &port.published else { continue };
-        let Some((_, what)) = NODE_PORTS.iter().find(|it| it.0 == published.value) else {
+        let Some((_, what)) = NODE_PORTS.iter().find(|(number, _)| *number == published.value)
+        else {
             continue;
         };
+        let message = format!("port {} is usually used by {what} of the node", published.value);
         found
-            .report(
-                published.place,
-                format!("port {} is usually used by {what} of the node", published.value),
-            )
+            .report(published.place, message)
             .note("If so, connections to this port go to the container instead.")
             .help("publish a different port, unless the nodes do not use this one");
     }

@@ -93,12 +93,13 @@ const PRIVATE_DOMAINS: &[&str] = &["internal", "invalid", "local", "localhost", 
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let is_cut_off = networks(service).iter().all(|it| is_internal(it, stack))
-        && service.ports.iter().all(|it| Field::of(&it.mode).is(|it| it == "host"))
+        && service.ports.iter().all(|port| Field::of(&port.mode).is(|it| it == "host"))
         && !has_unknown_network(service)
         && !stack.tool.adds_networks;
     if !is_cut_off {
         return;
     }
+
     let name = named(service);
     if let Some((port, number)) = service.ports.iter().find_map(|it| Some((it, host_port(it)?))) {
         let message =
@@ -122,6 +123,7 @@ fn needs_gateway(call: &Call, service: &Service) -> bool {
             last.chars().all(char::is_alphabetic) && !PRIVATE_DOMAINS.contains(&last)
         }),
     };
+
     let is_web = matches!(&*call.scheme, "http" | "https" | "ws" | "wss");
     let is_called = match call.source {
         Source::Config(_) | Source::HealthCheck | Source::ImageHealthCheck => true,
@@ -132,11 +134,13 @@ fn needs_gateway(call: &Call, service: &Service) -> bool {
         }
         _ => call.setting_has(CALLED) || !is_web && !call.scheme.is_empty(),
     };
+
     let is_proxy = |name: &str| {
         ["all_proxy", "http_proxy", "https_proxy"].iter().any(|it| name.eq_ignore_ascii_case(it))
     };
     let has_detour = is_web && service.environment.iter().any(|it| is_proxy(&it.name))
         || service.extra_hosts.iter().any(|it| it.starts_with(&call.host));
+
     call.is_connection()
         && call.resolution == Resolution::Outside
         && is_public

@@ -64,14 +64,18 @@ fn check(stack: &Stack, found: &mut Findings) {
     for call in found.calls().iter().filter(|it| it.source == Source::Config(Program::Prometheus)) {
         let is_of_swarm = call.target().is_some()
             || call.host.starts_with(TASKS) && call.resolution != Resolution::Outside;
-        let Some(file) = call.file.as_ref().filter(|_| is_of_swarm && !call.is_guess) else {
+        if !is_of_swarm || call.is_guess {
             continue;
-        };
+        }
+
+        let Some(file) = &call.file else { continue };
         let Some(content) = stack.surroundings.config_contents.get(&file.path) else { continue };
         let all = types.entry(&file.path).or_insert_with(|| record_types(content));
-        let Some((_, kind)) = all.iter().find(|it| it.0.contains(&file.range.start)) else {
+        let Some((_, kind)) = all.iter().find(|(range, _)| range.contains(&file.range.start))
+        else {
             continue;
         };
+
         if kind.as_ref().is_none_or(|it| it.eq_ignore_ascii_case("SRV")) {
             let caller = code(&call.caller.service);
             let host = code(&call.host);

@@ -56,14 +56,11 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         if !is_open || is_wrong || port.place.is_unset() || Field::of(&port.target).is_unknown() {
             continue;
         }
+
         let target = port.target.as_ref().map_or(0, |it| it.value);
-        found
-            .report(
-                port.place,
-                format!("Swarm chooses a published port for port {target} (30000-32767)"),
-            )
-            .help(format!(
-                "write `PORT:{target}` with a free port, or with the one that its clients use now"
-            ));
+        let message = format!("Swarm chooses a published port for port {target} (30000-32767)");
+        found.report(port.place, message).help(format!(
+            "write `PORT:{target}` with a free port, or with the one that its clients use now"
+        ));
     }
 }

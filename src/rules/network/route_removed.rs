@@ -53,7 +53,7 @@
 use swarm_plan_core::plan::diff::Diff;
 
 use crate::models::subject::Subject;
-use crate::models::traefik::route_change::RouteEvent;
+use crate::models::traefik::route_change::{RouteChange, RouteEvent};
 use crate::models::words::together;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
@@ -77,39 +77,21 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     for routes in unexplained(&change.routes, |it| it == RouteEvent::Goes) {
         let first = routes[0];
         let Some(span) = first.span(diff, stack) else { continue };
+
         let is_certain = routes.iter().any(|it| it.certain);
         let verb = match (is_certain, routes.len()) {
             (false, _) => "may go",
             (true, 1) => "goes",
             (true, _) => "go",
         };
+
         let key = first.key_in(diff.name);
         let removed =
             key.filter(|it| stack.service(it).is_none()).map(|it| format!("{}_{it}", diff.name));
-        let (how, help) = match (first.closed_port, &removed) {
-            (Some(port), _) if first.cause == first.route.proxy => {
-                (format!(" on port {port}"), "publish that port for the entry point of the router")
-            }
-            (Some(port), _) => (format!(" on port {port}"), "keep the entry point on the router"),
-            _ if !is_certain => (
-                String::new(),
-                "make sure that Traefik reads the labels, as with `traefik.enable=true`",
-            ),
-            _ if !first.new_services.is_empty() => (
-                format!(
-                    "; requests reach {} instead",
-                    together(first.new_services.iter().map(String::as_str))
-                ),
-                "keep a router for the old address",
-            ),
-            (None, Some(name)) => (
-                format!(" with {}", together([name.as_str()])),
-                "keep the service, or route the address to another",
-            ),
-            (None, None) => (String::new(), "keep serving the old address, or redirect it"),
-        };
+        let (how, help) = describe(first, removed.as_deref(), is_certain);
         let message =
             format!("{} {verb} away{how}", subject(routes.iter().map(|it| it.name.as_str())));
+
         let draft = found
             .draft()
             .about(Subject::named(&first.name))
@@ -123,5 +105,35 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         };
         finding.service = key.map(str::to_owned);
         finding.help(help);
+    }
+}
+
+/// Returns the end of the message, which says how a route goes away, and the help. `removed` is its service, if that goes too.
+fn describe(
+    change: &RouteChange,
+    removed: Option<&str>,
+    is_certain: bool,
+) -> (String, &'static str) {
+    match (change.closed_port, removed) {
+        (Some(port), _) if change.cause == change.route.proxy => {
+            (format!(" on port {port}"), "publish that port for the entry point of the router")
+        }
+        (Some(port), _) => (format!(" on port {port}"), "keep the entry point on the router"),
+        _ if !is_certain => (
+            String::new(),
+            "make sure that Traefik reads the labels, as with `traefik.enable=true`",
+        ),
+        _ if !change.new_services.is_empty() => (
+            format!(
+                "; requests reach {} instead",
+                together(change.new_services.iter().map(String::as_str))
+            ),
+            "keep a router for the old address",
+        ),
+        (None, Some(name)) => (
+            format!(" with {}", together([name])),
+            "keep the service, or route the address to another",
+        ),
+        (None, None) => (String::new(), "keep serving the old address, or redirect it"),
     }
 }

@@ -46,7 +46,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::calls::first_host;
 use crate::models::words::code;
-use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 
 pub(crate) const RULE: Rule = Rule {
@@ -74,9 +74,12 @@ fn check(stack: &Stack, found: &mut Findings) {
             finding.help("publish the port, and write `127.0.0.1` or the address of a node");
         }
     }
+
     for volume in &stack.volumes {
         let Some(options) = &volume.driver_opts else { continue };
-        if let Some((name, written)) = server(options).filter(|it| is_service(it.0, stack)) {
+        if let Some((name, written)) = server(options)
+            && is_service(name, stack)
+        {
             report(name, "mount the volume", written, found)
                 .help("write the address of the file server as the nodes know it");
         }
@@ -88,7 +91,7 @@ fn report<'a>(
     what: &str,
     written: &Text,
     found: &'a mut Findings,
-) -> &'a mut crate::rules::framework::diagnostic::Diagnostic {
+) -> &'a mut Diagnostic {
     found
         .report(written, format!("the node cannot resolve the service {} to {what}", code(name)))
         .note("Only containers on the same network know the names of services.")
@@ -102,25 +105,27 @@ fn is_address(option: &str) -> bool {
 /// Returns the file server of a volume: the `addr=` option, or else the host in `device`.
 fn server(options: &Labels) -> Option<(&str, &Text)> {
     let option = |name: &str| {
-        let it = options.iter().find(|it| it.name.value == name)?;
-        known_items([&it.value]).next()
+        let entry = options.iter().find(|it| it.name.value == name)?;
+        known_items([&entry.value]).next()
     };
+
     if let Some(words) = option("o")
         && let Some(name) = words.value.split(',').find_map(|it| it.strip_prefix("addr="))
     {
         return Some((name, words));
     }
+
     let device = option("device")?;
     let share = device.value.strip_prefix("//").and_then(|it| it.split('/').next());
-    let export = device.value.split_once(":/").map(|it| it.0);
+    let export = device.value.split_once(":/").map(|(host, _)| host);
     Some((share.or(export)?.split(':').next()?, device))
 }
 
 /// Whether a service has this name or this alias.
 fn is_service(name: &str, stack: &Stack) -> bool {
     let name = name.strip_prefix("tasks.").unwrap_or(name);
-    let has_alias = |it: &Named<Service>| {
-        let aliases = it.networks.iter().filter_map(|it| it.value.as_ref());
+    let has_alias = |service: &Named<Service>| {
+        let aliases = service.networks.iter().filter_map(|it| it.value.as_ref());
         aliases.flat_map(|it| &it.aliases).any(|it| it.value == name)
     };
     !name.is_empty() && stack.services.iter().any(|it| it.name.value == name || has_alias(it))

@@ -83,8 +83,10 @@ fn check(stack: &Stack, found: &mut Findings) {
     if table(stack).proxies().any(may_have_default) {
         return;
     }
+
     // Traefik's options may be in another repository, or in a file that was not read.
     let is_sure = table(stack).proxies().any(|it| it.provider().is_some());
+
     for service in &stack.services {
         let Some(labels) = labels_of(service, stack).filter(|it| it.leads_to_tasks()) else {
             continue;
@@ -93,10 +95,13 @@ fn check(stack: &Stack, found: &mut Findings) {
         if labels.setting("network").is_some() || labels.is_open || networks(service).len() < 2 {
             continue;
         }
-        let finding = found.draft().assuming_if(!is_sure, Assumption::Possible).report(
-            first.name_at.place,
-            format!("Traefik does not know which network of {} to use", code(&service.name.value)),
-        );
+
+        let message =
+            format!("Traefik does not know which network of {} to use", code(&service.name.value));
+        let finding = found
+            .draft()
+            .assuming_if(!is_sure, Assumption::Possible)
+            .report(first.name_at.place, message);
         finding.service = Some(service.name.value.clone());
         finding.note(
             "If it chooses a network that it is not on itself, requests fail with `504 Gateway \

@@ -74,6 +74,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     // Traefik must itself be attached to the default network that its options name.
     let providers =
         proxy_of(service, stack).into_iter().flat_map(|it| it.options.below("providers"));
+
     for node in of_label.into_iter().chain(providers.filter_map(|it| it.filled("network"))) {
         let Some(wanted) = node.text() else { continue };
         let place = node.value_at.narrowed(found);
@@ -81,16 +82,16 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         if keys.iter().any(|key| is_called(key, wanted, stack)) {
             continue;
         }
+
         let is_harmless = has_no_choice(service, wanted, stack);
-        let finding = found.draft().milder_if(is_harmless, Severity::Info).report(
-            place,
-            format!(
-                "{} is not on a network with the name {}",
-                code(&service.name.value),
-                code(wanted)
-            ),
+        let message = format!(
+            "{} is not on a network with the name {}",
+            code(&service.name.value),
+            code(wanted)
         );
+        let finding = found.draft().milder_if(is_harmless, Severity::Info).report(place, message);
         node.value_at.explain(finding);
+
         let meant = keys.iter().filter(|key| **key == wanted || has_key(wanted, key));
         let help = if let Some(key) = meant.max_by_key(|key| key.len()) {
             format!("use {}, its name in the swarm", code(&full_name(key, stack)))
@@ -110,8 +111,9 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 /// Whether Traefik falls back to the right network, because the services that it concerns have only that one.
 fn has_no_choice(service: &Service, wanted: &str, stack: &Stack) -> bool {
     // A port in the routing mesh adds the network `ingress`.
-    let has_one = |it: &Service| {
-        networks(it).len() == 1 && it.ports.iter().all(|it| text(it.mode.as_ref()) == "host")
+    let has_one = |service: &Service| {
+        networks(service).len() == 1
+            && service.ports.iter().all(|it| text(it.mode.as_ref()) == "host")
     };
     let [key] = networks(service)[..] else { return false };
     if is_traefik(service) {
@@ -119,12 +121,14 @@ fn has_no_choice(service: &Service, wanted: &str, stack: &Stack) -> bool {
         let mut routed = stack
             .services
             .iter()
-            .filter(|it| {
-                labels_of(it, stack).is_some_and(|it| it.router().is_some()) && !is_traefik(it)
+            .filter(|other| {
+                labels_of(other, stack).is_some_and(|it| it.router().is_some())
+                    && !is_traefik(other)
             })
             .peekable();
         return routed.peek().is_some() && routed.all(|it| has_one(it));
     }
+
     let proxies = Peer::find(stack, Proxy::Traefik);
     let is_shared = if proxies.is_empty() {
         key == wanted || network(stack, key).is_some_and(|it| is_true(&it.external))

@@ -87,32 +87,32 @@ pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::BREA
 fn check(stack: &Stack, found: &mut Findings) {
     let views = &table(stack).views;
     let peers = Peer::find(stack, Proxy::Traefik);
-    let peer = |view: &View| {
-        // Of another stack, only the networks that a service lists are known.
-        let proxy =
-            &view.proxy().filter(|it| view.has_own_proxy() || !it.is_on_named_default)?.service;
-        let is_it = |it: &Peer| {
-            it.service().name.value == proxy.name.value && it.service().place == proxy.place
-        };
-        peers.iter().copied().find(is_it)
-    };
-    for service in stack.services.iter().filter(|it| !peers.is_empty() && replicas(it) != Some(0)) {
+    if peers.is_empty() {
+        return;
+    }
+
+    for service in stack.services.iter().filter(|it| replicas(it) != Some(0)) {
         // Some services only carry labels for another server.
         let Some(labels) = labels_of(service, stack).filter(|it| it.leads_to_tasks()) else {
             continue;
         };
+
         let readers = views
             .iter()
-            .filter(|it| it.entry(&service.name).is_some_and(|it| it.selection.may_be_read()));
-        let is_read = readers.clone().all(|it| it.reads(&service.name));
+            .filter(|view| view.entry(&service.name).is_some_and(|it| it.selection.may_be_read()));
+        let is_read = readers.clone().all(|view| view.reads(&service.name));
+        // One proxy that can connect is enough.
         let faults: Option<Vec<_>> = readers
-            .map(|it| fault(peer(it)?, it.proxy()?.provider()?, service, labels, stack))
+            .map(|view| {
+                fault(peer_of(view, &peers)?, view.proxy()?.provider()?, service, labels, stack)
+            })
             .collect();
         let Some(Fault { place, message, help, is_certain }) =
             faults.and_then(|it| it.into_iter().next())
         else {
             continue;
         };
+
         let finding = found
             .draft()
             .assuming_if(!is_read || !is_certain, Assumption::Likely)
@@ -120,6 +120,15 @@ fn check(stack: &Stack, found: &mut Findings) {
         finding.service = Some(service.name.value.clone());
         finding.note("Requests fail with `504 Gateway Timeout`.").help(help);
     }
+}
+
+/// Returns the one of `peers` that is the proxy of a view.
+fn peer_of<'a>(view: &View, peers: &[Peer<'a>]) -> Option<Peer<'a>> {
+    // Of another stack, only the networks that a service lists are known.
+    let proxy = &view.proxy().filter(|it| view.has_own_proxy() || !it.is_on_named_default)?.service;
+    peers.iter().copied().find(|peer| {
+        peer.service().name.value == proxy.name.value && peer.service().place == proxy.place
+    })
 }
 
 /// Why a proxy cannot connect to a service.
@@ -140,88 +149,132 @@ fn fault(
     stack: &Stack,
 ) -> Option<Fault> {
     let router = labels.router()?.name_at.place;
-    let name = named(service);
     let keys = networks(service);
-    let shared: Vec<_> = keys.iter().filter(|it| proxy.may_be_on(it, stack)).collect();
+    let shared: Vec<_> = keys.iter().copied().filter(|it| proxy.may_be_on(it, stack)).collect();
+
     if shared.is_empty() {
-        // On any other network than the one that Traefik is told to use, it has to guess.
-        let wanted = labels.setting("network").or_else(|| provider.filled("network"));
-        let is_wanted = |network: &&str| {
-            wanted.and_then(Node::text).is_some_and(|it| match proxy {
-                Peer::Own(_) => is_called(network, it, stack),
-                Peer::Neighbor(_) => *network == it,
-            })
-        };
-        let mut choices = proxy.network_names();
-        if choices.iter().any(is_wanted) {
-            choices.retain(is_wanted);
-        }
-        let help = match choices {
-            names if names.is_empty() => {
-                format!("add {name} and Traefik to the same external network")
-            }
-            names if matches!(proxy, Peer::Neighbor(_)) => format!(
-                "add {name} to a network of Traefik, with `external: true`: {}",
-                listed(names)
-            ),
-            names => format!("add {name} to a network of Traefik: {}", listed(names)),
-        };
-        let help = if labels.setting("network").is_some() || provider.has("network") {
-            help
-        } else {
-            format!("{help}; also {}", add_network_label(service, labels, stack))
-        };
+        let name = named(service);
         let message =
             format!("Traefik cannot connect to {name}, because they do not share a network");
-        // Services with published ports meet on the ingress network.
-        let is_in_mesh = |it: &Service| it.ports.iter().any(|it| text(it.mode.as_ref()) != "host");
-        let may_meet = is_in_mesh(service) && is_in_mesh(proxy.service())
-            || keys.iter().any(|key| is_called(key, "host", stack));
-        return Some(Fault {
-            place: router,
-            message,
-            help: Action::JoinNetwork { service, call: None, stack }.advise(help),
-            is_certain: !may_meet && has_fixed_networks(stack),
-        });
+        let help = join_help(proxy, provider, service, labels, stack);
+        let is_certain = !may_meet(proxy.service(), service, stack) && has_fixed_networks(stack);
+        Some(Fault { place: router, message, help, is_certain })
+    } else if shared.len() == keys.len() {
+        None
+    } else if let Some(label) = labels.setting("network") {
+        label_fault(label, &shared, service, stack)
+    } else {
+        default_fault(provider, &shared, service, labels, stack)
     }
-    if shared.len() == keys.len() {
+}
+
+/// Whether two services without a common network may still reach each other.
+fn may_meet(proxy: &Service, service: &Service, stack: &Stack) -> bool {
+    // Services with published ports meet on the ingress network.
+    let is_in_mesh =
+        |service: &Service| service.ports.iter().any(|it| text(it.mode.as_ref()) != "host");
+    is_in_mesh(service) && is_in_mesh(proxy) || includes(&networks(service), "host", stack)
+}
+
+/// Says which network of the proxy the service should join.
+fn join_help(
+    proxy: Peer,
+    provider: &Node,
+    service: &Named<Service>,
+    labels: &Labels,
+    stack: &Stack,
+) -> String {
+    // On any other network than the one that Traefik is told to use, it has to guess.
+    let wanted = labels.setting("network").or_else(|| provider.filled("network"));
+    let is_wanted = |network: &&str| {
+        wanted.and_then(Node::text).is_some_and(|wanted| match proxy {
+            Peer::Own(_) => is_called(network, wanted, stack),
+            Peer::Neighbor(_) => *network == wanted,
+        })
+    };
+    let mut choices = proxy.network_names();
+    if choices.iter().any(is_wanted) {
+        choices.retain(is_wanted);
+    }
+
+    let name = named(service);
+    let help = match choices {
+        names if names.is_empty() => {
+            format!("add {name} and Traefik to the same external network")
+        }
+        names if matches!(proxy, Peer::Neighbor(_)) => {
+            format!("add {name} to a network of Traefik, with `external: true`: {}", listed(names))
+        }
+        names => format!("add {name} to a network of Traefik: {}", listed(names)),
+    };
+    let help = if labels.setting("network").is_some() || provider.has("network") {
+        help
+    } else {
+        format!("{help}; also {}", add_network_label(service, labels, stack))
+    };
+    Action::JoinNetwork { service, call: None, stack }.advise(help)
+}
+
+/// Returns the fault if a label names a network of the service that is not one of the `shared` ones.
+fn label_fault(
+    label: &Node,
+    shared: &[&str],
+    service: &Named<Service>,
+    stack: &Stack,
+) -> Option<Fault> {
+    let network = label.text()?;
+    if !includes(&networks(service), network, stack) || includes(shared, network, stack) {
         return None;
     }
-    let is_shared = |network: &str| shared.iter().any(|key| is_called(key, network, stack));
-    if let Some(label) = labels.setting("network") {
-        let network = label.text()?;
-        let is_attached = keys.iter().any(|key| is_called(key, network, stack));
-        let message = format!(
-            "Traefik is not on the network {}, which it must use for {name}",
-            code(network)
-        );
-        let help = "name a network that both Traefik and this service are on".to_owned();
-        let is_wrong = is_attached && !is_shared(network);
-        return is_wrong.then(|| Fault {
-            place: label.value_at.place,
-            message,
-            help,
-            is_certain: has_fixed_networks(stack),
-        });
-    }
+
+    let name = named(service);
+    let message =
+        format!("Traefik is not on the network {}, which it must use for {name}", code(network));
+    let help = "name a network that both Traefik and this service are on".to_owned();
+    Some(Fault {
+        place: label.value_at.place,
+        message,
+        help,
+        is_certain: has_fixed_networks(stack),
+    })
+}
+
+/// Returns the fault if the default network of the provider is not one of the `shared` ones.
+fn default_fault(
+    provider: &Node,
+    shared: &[&str],
+    service: &Named<Service>,
+    labels: &Labels,
+    stack: &Stack,
+) -> Option<Fault> {
     if labels.is_open {
         return None;
     }
+
     let network = provider.filled("network")?.text()?;
-    let is_attached = keys.iter().any(|key| is_called(key, network, stack));
+    let keys = networks(service);
+    // `traefik-network-unknown` reports a default that is a key instead of a name.
+    let is_key = !includes(&keys, network, stack) && keys.contains(&network);
+    if is_key || includes(shared, network, stack) {
+        return None;
+    }
+
+    let name = named(service);
     let message = format!(
         "Traefik can choose the wrong network of {name}, because they do not share {}",
         code(network)
     );
-
-    // `traefik-network-unknown` reports a default that is a key instead of a name.
-    let is_key = !is_attached && keys.contains(&network);
-    (!is_shared(network) && !is_key).then(|| Fault {
-        place: router,
+    Some(Fault {
+        place: labels.router()?.name_at.place,
         message,
         help: add_network_label(service, labels, stack),
         is_certain: false,
     })
+}
+
+/// Whether one of the networks with these keys has this name in the swarm.
+fn includes(keys: &[&str], name: &str, stack: &Stack) -> bool {
+    keys.iter().any(|key| is_called(key, name, stack))
 }
 
 /// Whether no name of a network rests on the default of a variable.

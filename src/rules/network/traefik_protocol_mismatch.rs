@@ -37,7 +37,7 @@
 //!
 //! [TCP routers](https://doc.traefik.io/traefik/reference/routing-configuration/tcp/routing/router/).
 
-use swarm_plan_core::image::program::Protocol;
+use swarm_plan_core::image::program::{Program, Protocol};
 use swarm_plan_core::image::{program, serving};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
@@ -67,17 +67,20 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     if objects(Section::Routers).next().is_none() {
         return;
     }
+
     let known = known_or_base(service, stack);
-    for it in objects(Section::Services) {
-        let Some(port) = it.node.get("loadbalancer.server.port") else { continue };
+    for balancer in objects(Section::Services) {
+        let Some(port) = balancer.node.get("loadbalancer.server.port") else { continue };
         let Ok(number) = port.written().parse() else { continue };
         let guessed = || program(serving(number)?.names.first()?);
         let Some(row) = known.map(|it| it.program()).or_else(guessed) else { continue };
+
         let target = format!("port {number} of {}", named(service));
-        let scheme = it.node.text_at("loadbalancer.server.scheme");
-        let is_plain = scheme == Some("http") || !it.may_have("loadbalancer.server.scheme");
+        let scheme = balancer.node.text_at("loadbalancer.server.scheme");
+        let is_plain = scheme == Some("http") || !balancer.may_have("loadbalancer.server.scheme");
         let is_default = known.is_some_and(|it| !it.is_copy()) && !may_name_port(service, number);
-        let label = format!("traefik.http.services.{}.loadbalancer.server.scheme", it.name());
+        let label = format!("traefik.http.services.{}.loadbalancer.server.scheme", balancer.name());
+
         let (message, help) = match row.protocol(number) {
             Some(Protocol::Native) => (
                 format!("Traefik sends HTTP to {target}, which speaks {}", row.speaks),
@@ -85,14 +88,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             ),
             Some(Protocol::Https) if is_plain && is_default => (
                 format!("Traefik sends plain HTTP to {target}, which speaks only TLS"),
-                match row.ports.iter().find(|it| it.speaks == Protocol::Http) {
-                    Some(plain) if row.other_ports.is_some() => {
-                        format!("use port {}, which speaks HTTP", plain.number)
-                    }
-                    _ => format!(
-                        "add the label `{label}=https`, and let Traefik trust the certificate"
-                    ),
-                },
+                tls_help(row, &label),
             ),
             Some(Protocol::Http)
                 if scheme == Some("https") && is_default && !may_use_tls(service, row) =>
@@ -105,5 +101,15 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             _ => continue,
         };
         found.report(port.value_at.place, message).help(help);
+    }
+}
+
+/// Says how to reach a program whose port speaks only TLS. `label` is the one for the scheme.
+fn tls_help(program: &Program, label: &str) -> String {
+    match program.ports.iter().find(|it| it.speaks == Protocol::Http) {
+        Some(plain) if program.other_ports.is_some() => {
+            format!("use port {}, which speaks HTTP", plain.number)
+        }
+        _ => format!("add the label `{label}=https`, and let Traefik trust the certificate"),
     }
 }

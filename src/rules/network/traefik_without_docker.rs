@@ -77,21 +77,35 @@ const SOCKET: &str = "/var/run/docker.sock";
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(proxy) = proxy_of(service, stack) else { return };
     let Some(provider) = proxy.provider().or_else(|| proxy.container_provider()) else { return };
-    let endpoint = provider.filled("endpoint");
-    let socket = match endpoint.map(|it| (it, it.written().split_once("://"))) {
-        None => SOCKET,
-        Some((node, Some(("unix", path)))) if !node.is_unknown() => path,
-        Some((node, None)) if !node.is_unknown() => {
-            let message = "Traefik finds no services, because its `endpoint` has no scheme";
-            let place = node.value_at.narrowed(found);
-            let draft = found.draft().stopping(Stops::Nothing);
-            let finding =
-                draft.assuming_if(!proxy.is_known(), Assumption::Likely).report(place, message);
-            node.value_at.explain(finding).help("start it with `unix://` or `tcp://`");
-            return;
-        }
-        Some((node, _)) => return check_socket_proxy(proxy, node, stack, found),
+    let Some(endpoint) = provider.filled("endpoint") else {
+        return check_socket(SOCKET, proxy, provider, service, found);
     };
+
+    match endpoint.written().split_once("://") {
+        Some(("unix", path)) if !endpoint.is_unknown() => {
+            check_socket(path, proxy, provider, service, found);
+        }
+        None if !endpoint.is_unknown() => report_no_scheme(proxy, endpoint, found),
+        _ => check_socket_proxy(proxy, endpoint, stack, found),
+    }
+}
+
+fn report_no_scheme(proxy: &Proxy, endpoint: &Node, found: &mut Findings) {
+    let message = "Traefik finds no services, because its `endpoint` has no scheme";
+    let place = endpoint.value_at.narrowed(found);
+    let draft = found.draft().stopping(Stops::Nothing);
+    let finding = draft.assuming_if(!proxy.is_known(), Assumption::Likely).report(place, message);
+    endpoint.value_at.explain(finding).help("start it with `unix://` or `tcp://`");
+}
+
+/// Reports a socket that the service does not mount.
+fn check_socket(
+    socket: &str,
+    proxy: &Proxy,
+    provider: &Node,
+    service: &Named<Service>,
+    found: &mut Findings,
+) {
     // `/var/run` is a link to `/run`.
     let path = proxy.absolute(socket);
     let paths = [path.replace("/var/run/", "/run/"), format!("/var{path}"), path];
@@ -99,20 +113,23 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         could_mount(service, socket)
             || service.volumes.iter().any(|it| holds(text(it.target.as_ref()), socket))
     };
-    if !proxy.is_open && !paths.iter().any(has_socket) {
-        let at = endpoint.map_or(&provider.name_at, |it| &it.value_at);
-        let place = at.narrowed(found);
-        let finding = found
-            .draft()
-            .assuming_if(proxy.is_doubtful, Assumption::Likely)
-            .report(place, "Traefik finds no services, because it cannot connect to Docker");
-        let option = proxy.form.name(&format!("providers.{}.endpoint", provider.name));
-        at.explain(finding).help(if socket == SOCKET {
-            format!("mount `{SOCKET}`, or set {option}")
-        } else {
-            format!("mount `{SOCKET}` at the path that {option} names")
-        });
+    if proxy.is_open || paths.iter().any(has_socket) {
+        return;
     }
+
+    let at = provider.filled("endpoint").map_or(&provider.name_at, |it| &it.value_at);
+    let place = at.narrowed(found);
+    let finding = found
+        .draft()
+        .assuming_if(proxy.is_doubtful, Assumption::Likely)
+        .report(place, "Traefik finds no services, because it cannot connect to Docker");
+
+    let option = proxy.form.name(&format!("providers.{}.endpoint", provider.name));
+    at.explain(finding).help(if socket == SOCKET {
+        format!("mount `{SOCKET}`, or set {option}")
+    } else {
+        format!("mount `{SOCKET}` at the path that {option} names")
+    });
 }
 
 /// Returns the parts of Docker's API that a proxy reads, as the variables of a socket proxy name them.
@@ -133,8 +150,8 @@ fn is_plain_socket_proxy(service: &Service) -> bool {
         && !has_unknown_variable(service)
         && command_line(service).next().is_none()
         && service.configs.is_empty()
-        && service.volumes.iter().all(|it| {
-            let target = text(it.target.as_ref());
+        && service.volumes.iter().all(|mount| {
+            let target = text(mount.target.as_ref());
             ["/run", "/var/run", "/tmp", "/etc/localtime", "/etc/timezone"]
                 .iter()
                 .any(|it| holds(it, target))
@@ -142,39 +159,35 @@ fn is_plain_socket_proxy(service: &Service) -> bool {
 }
 
 fn check_socket_proxy(proxy: &Proxy, endpoint: &Node, stack: &Stack, found: &mut Findings) {
-    let host = endpoint.written().split_once("://").and_then(|it| it.1.split([':', '/']).next());
+    let host = endpoint
+        .written()
+        .split_once("://")
+        .and_then(|(_, address)| address.split([':', '/']).next());
     let call = found.calls_of(&proxy.service).iter().find(|it| Some(it.host.as_str()) == host);
     let Some(target) = call.and_then(|it| it.target()).filter(|it| it.others.is_empty()) else {
         return;
     };
+
     let Some(guard) = target.service.find(stack).filter(|it| is_plain_socket_proxy(it)) else {
         return;
     };
-    let variable = |name: &str| guard.environment.iter().find(|it| it.name.value == name);
-    let is_denied = |name: &&str| {
-        variable(name).is_none_or(|it| {
-            Field::of(&it.value).is(|it| matches!(it.as_str(), "" | "0" | "false"))
-        })
-    };
-    let denied: Vec<_> = needs(proxy).iter().copied().filter(is_denied).collect();
+
+    let denied: Vec<_> = needs(proxy).iter().copied().filter(|it| denies(guard, it)).collect();
     if denied.is_empty() {
         return;
     }
+
     // With the virtual address, Traefik looks at no task.
     let needs_no_tasks = denied.iter().all(|it| matches!(*it, "NODES" | "TASKS"))
-        && stack
-            .services
-            .iter()
-            .any(|it| labels_of(it, stack).is_some_and(|it| it.virtual_address().is_some()));
+        && stack.services.iter().any(|service| {
+            labels_of(service, stack).is_some_and(|it| it.virtual_address().is_some())
+        });
     let is_doubtful = proxy.is_doubtful
         || proxy.is_open
         || needs_no_tasks
         || known(guard).is_some_and(|it| it.is_copy())
-        || denied.iter().all(|it| {
-            variable(it)
-                .and_then(|it| it.value.as_ref())
-                .is_some_and(|it| !is_certain(it.place, stack))
-        });
+        || denied.iter().all(|it| deploy_may_change(guard, it, stack));
+
     let place = endpoint.value_at.narrowed(found);
     let name = named(guard);
     let denied = listed(denied);
@@ -187,4 +200,22 @@ fn check_socket_proxy(proxy: &Proxy, endpoint: &Node, stack: &Stack, found: &mut
         .value_at
         .explain(finding)
         .help(format!("set {denied} to `1` in the `environment` of {name}"));
+}
+
+/// Whether a socket proxy denies the part of the API that the variable `name` controls.
+fn denies(guard: &Service, name: &str) -> bool {
+    let Some(variable) = guard.environment.iter().find(|it| it.name.value == name) else {
+        return true;
+    };
+    Field::of(&variable.value).is(|it| matches!(it.as_str(), "" | "0" | "false"))
+}
+
+/// Whether the real deploy may give a variable of the socket proxy another value.
+fn deploy_may_change(guard: &Service, name: &str, stack: &Stack) -> bool {
+    guard
+        .environment
+        .iter()
+        .find(|it| it.name.value == name)
+        .and_then(|it| it.value.as_ref())
+        .is_some_and(|it| !is_certain(it.place, stack))
 }

@@ -64,20 +64,12 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     if command.has_alternative() || command.line.contains('$') {
         return;
     }
+
     let is_own = command.program() == Some("traefik") && command.runs("healthcheck");
     let call = health_calls(service, found).find(|it| it.is_loopback());
     let asks_page = call.is_some() && command.words().any(|it| it.ends_with("/ping"));
-    let has_flag = |name: &str| {
-        let mut flags = command.words().filter(|it| it.starts_with('-'));
-        flags.any(|it| it.trim_start_matches('-').to_ascii_lowercase().starts_with(name))
-    };
-    let has_variable = has_unknown_variable(service)
-        || service.environment.iter().any(|it| it.name.starts_with("TRAEFIK_PING"));
-    let lacks_flag = is_own
-        && proxy.form == Form::Flag
-        && !has_flag("ping")
-        && !has_flag("configfile")
-        && !has_variable;
+    let lacks_flag = is_own && proxy.form == Form::Flag && !may_get_ping(&command, service);
+
     let (reason, help) = if (is_own || asks_page) && !proxy.options.has("ping") {
         let also = if lacks_flag { ", and add `--ping` to the health check" } else { "" };
         ("the option `ping` is off", format!("give Traefik {}{also}", proxy.option("ping", "")))
@@ -89,6 +81,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     } else {
         return;
     };
+
     // A router can answer on another port, and only `wget` is known to fail for a 404.
     let is_certain = is_own
         || command.program() == Some("wget") && call.is_some_and(|it| it.port == Some(OWN_PORT));
@@ -98,4 +91,15 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         .assuming_if(!is_certain || !proxy.is_known(), Assumption::Likely)
         .report(place, format!("the health check of Traefik always fails, because {reason}"))
         .help(help);
+}
+
+/// Whether `traefik healthcheck` may get the option `ping` from a flag of its own, a file or a variable.
+fn may_get_ping(command: &HealthCommand, service: &Service) -> bool {
+    let has_flag = |name: &str| {
+        let mut flags = command.words().filter(|it| it.starts_with('-'));
+        flags.any(|it| it.trim_start_matches('-').to_ascii_lowercase().starts_with(name))
+    };
+    let has_variable = has_unknown_variable(service)
+        || service.environment.iter().any(|it| it.name.starts_with("TRAEFIK_PING"));
+    has_flag("ping") || has_flag("configfile") || has_variable
 }

@@ -77,40 +77,17 @@ fn check(stack: &Stack, found: &mut Findings) {
 }
 
 fn check_proxy(proxy: &Proxy, stack: &Stack, found: &mut Findings) {
-    let lacks_own = |it: &Service| !it.labels.iter().any(|it| is_label(&it.name));
-    let is_routed =
-        |it: &Service| lacks_own(it) && !is_traefik(it) && Labels::of(it).leads_to_tasks();
-    let mut services = stack.services.iter().filter(|it| lacks_own(it));
+    let mut services = stack.services.iter().filter(|it| !has_container_labels(it));
     let label = services.find_map(|it| labels_of(it, stack)?.place());
-    let neighbors = stack.neighborhood().all();
-    let users =
-        neighbors.0.iter().filter(|it| it.stack.services.iter().any(|it| is_routed(&it.service)));
-    let tie = users.map(|it| it.tie).max();
+    let tie = closest_routed_stack(stack);
+
     let has_user = tie > Some(Tie::Named)
         || stack.services.iter().any(|it| is_routed(it) && labels_of(it, stack).is_some());
-    // A program can copy the labels to a store that Traefik reads.
-    let has_store =
-        proxy.options.below("providers").iter().any(|it| {
-            !["docker", "file", "providersthrottleduration"].iter().any(|name| it.is(name))
-        });
     let is_certain = has_user
         && proxy.is_known()
-        && !has_store
+        && !has_store(proxy)
         && !table(stack).proxies().any(Proxy::may_read_services);
-    let option = match proxy.version.major() {
-        Some(2) => proxy.option("providers.docker.swarmMode", "true"),
-        _ => proxy.option("providers.swarm", ""),
-    };
-    let [docker, swarm, mode] =
-        ["providers.docker", "providers.swarm", "providers.docker.swarmMode"]
-            .map(|it| proxy.form.name(it));
-    let help = match proxy.version.major() {
-        Some(3..) if proxy.container_provider().is_some() => {
-            format!("replace {docker} with {swarm}")
-        }
-        Some(_) => format!("give Traefik {option}"),
-        None => format!("give Traefik {option} (Traefik 2: {mode})"),
-    };
+
     let first = proxy.options.child("providers").or(proxy.options.children.first());
     let (node, message) = match (proxy.container_provider(), first) {
         (Some(provider), _) if label.is_some() || tie.is_some() => {
@@ -122,14 +99,59 @@ fn check_proxy(proxy: &Proxy, stack: &Stack, found: &mut Findings) {
         }
         _ => return,
     };
+
     let place = node.name_at.narrowed(found);
     let finding = found
         .draft()
         .of_route_faults([RouteFault::NoProvider])
         .assuming_if(!is_certain, Assumption::Likely)
         .report(place, message);
-    node.name_at.explain(finding).help(node.name_at.advise(help, stack));
+    node.name_at.explain(finding).help(node.name_at.advise(help(proxy), stack));
     if let Some(label) = label {
         finding.related(label.span, "Traefik ignores this label");
+    }
+}
+
+fn has_container_labels(service: &Service) -> bool {
+    service.labels.iter().any(|it| is_label(&it.name))
+}
+
+/// Whether only its `deploy.labels` lead Traefik to the tasks of a service.
+fn is_routed(service: &Service) -> bool {
+    !has_container_labels(service) && !is_traefik(service) && Labels::of(service).leads_to_tasks()
+}
+
+/// Returns the closest tie to another stack that has a routed service.
+fn closest_routed_stack(stack: &Stack) -> Option<Tie> {
+    let neighbors = stack.neighborhood().all();
+    let users = neighbors
+        .0
+        .iter()
+        .filter(|neighbor| neighbor.stack.services.iter().any(|it| is_routed(&it.service)));
+    users.map(|it| it.tie).max()
+}
+
+/// Whether Traefik reads a store, to which a program can copy the labels.
+fn has_store(proxy: &Proxy) -> bool {
+    proxy.options.below("providers").iter().any(|provider| {
+        !["docker", "file", "providersthrottleduration"].iter().any(|name| provider.is(name))
+    })
+}
+
+fn help(proxy: &Proxy) -> String {
+    let option = match proxy.version.major() {
+        Some(2) => proxy.option("providers.docker.swarmMode", "true"),
+        _ => proxy.option("providers.swarm", ""),
+    };
+    let [docker, swarm, mode] =
+        ["providers.docker", "providers.swarm", "providers.docker.swarmMode"]
+            .map(|it| proxy.form.name(it));
+
+    match proxy.version.major() {
+        Some(3..) if proxy.container_provider().is_some() => {
+            format!("replace {docker} with {swarm}")
+        }
+        Some(_) => format!("give Traefik {option}"),
+        None => format!("give Traefik {option} (Traefik 2: {mode})"),
     }
 }

@@ -56,7 +56,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::nodes::Holds;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::calls::{Answer, Balancing, Call, Program, Source, TASKS};
+use crate::models::calls::{Answer, Balancing, Call, Program, Source, TASKS, Target};
 use crate::models::services::{may_skip_virtual_ip, mode, named, replicas};
 use crate::models::traefik::{Node, labels_of};
 use crate::models::words::code;
@@ -84,58 +84,78 @@ fn check(stack: &Stack, found: &mut Findings) {
         };
         let is_wanted = |it: &&Named<Service>| has_several_tasks(it, stack);
         let Some(service) = target.service.find(stack).filter(is_wanted) else { continue };
-        let why = match target.answer {
-            Answer::VirtualAddress => {
-                "The name is one virtual address, and each new connection goes to the next task."
-            }
-            Answer::Tasks if call.balancing != Balancing::Any && !follows_tasks(call) => {
-                if call.source == Source::Config(Program::Nginx) {
-                    "nginx looks the name up only when it starts, and new tasks get new addresses."
-                } else {
-                    "The name has an address for each task, but this setting uses one at a time."
-                }
-            }
-            Answer::Tasks | Answer::Unknown => continue,
-        };
+        let Some(why) = why_tasks_are_hidden(call, target) else { continue };
+
         let name = call.host.strip_prefix(TASKS).unwrap_or(&call.host);
-        let caller = code(&call.caller.service);
-        let host = code(name);
-        let is_of_agent = || {
-            call.is_connection()
-                && call.own_service().is_none()
-                && !call.setting_has(&["SWARM"])
-                && speaks_for_node(service, call.port.map(u32::from)).is_some()
-        };
-        let message = match call.balancing {
-            Balancing::Scrape => format!("{caller} mixes the metrics of the tasks of {host}"),
-            Balancing::Sticky => format!("{caller} cannot keep a client on one task of {host}"),
-            Balancing::Any if is_of_agent() => {
-                format!("{caller} gets the answers of changing nodes from {host}")
+        if let Some(message) = harm(call, name, service) {
+            found.report_call(call, message).note(why).help(for_call(
+                call,
+                stack,
+                help(call, name),
+            ));
+        }
+    }
+}
+
+/// Says why a call does not see the single tasks, or returns `None` if it may.
+fn why_tasks_are_hidden(call: &Call, target: &Target) -> Option<&'static str> {
+    Some(match target.answer {
+        Answer::VirtualAddress => {
+            "The name is one virtual address, and each new connection goes to the next task."
+        }
+        Answer::Tasks if call.balancing != Balancing::Any && !follows_tasks(call) => {
+            if call.source == Source::Config(Program::Nginx) {
+                "nginx looks the name up only when it starts, and new tasks get new addresses."
+            } else {
+                "The name has an address for each task, but this setting uses one at a time."
             }
-            Balancing::Any => continue,
-        };
-        let tasks = code(&format!("{TASKS}{name}"));
-        let help = match call.source {
-            _ if call.balancing == Balancing::Any => {
-                format!(
-                    "use each address of {tasks}, or publish the port with `mode: host` and ask one node"
-                )
-            }
-            Source::Config(Program::Prometheus) => {
-                format!(
-                    "list {tasks} under `dns_sd_configs` with `type: A` and `port`, not under `static_configs`"
-                )
-            }
-            Source::Config(Program::Caddy) => format!("use {tasks} with `dynamic a`"),
-            Source::Config(Program::HaProxy) => {
-                format!("use {tasks} with `server-template` and `resolvers`")
-            }
-            Source::Config(Program::Nginx) => format!(
-                "use {tasks} with the option `resolve`, a `zone` and `resolver 127.0.0.11` (nginx 1.27.3 or later)"
-            ),
-            _ => "use labels on the service, so that Traefik finds its tasks".to_owned(),
-        };
-        found.report_call(call, message).note(why).help(for_call(call, stack, help));
+        }
+        Answer::Tasks | Answer::Unknown => return None,
+    })
+}
+
+/// Says what goes wrong for the caller of `name`, or returns `None` if any task of `service` will do.
+fn harm(call: &Call, name: &str, service: &Named<Service>) -> Option<String> {
+    let caller = code(&call.caller.service);
+    let host = code(name);
+    let is_of_agent = || {
+        call.is_connection()
+            && call.own_service().is_none()
+            && !call.setting_has(&["SWARM"])
+            && speaks_for_node(service, call.port.map(u32::from)).is_some()
+    };
+
+    Some(match call.balancing {
+        Balancing::Scrape => format!("{caller} mixes the metrics of the tasks of {host}"),
+        Balancing::Sticky => format!("{caller} cannot keep a client on one task of {host}"),
+        Balancing::Any if is_of_agent() => {
+            format!("{caller} gets the answers of changing nodes from {host}")
+        }
+        Balancing::Any => return None,
+    })
+}
+
+fn help(call: &Call, name: &str) -> String {
+    let tasks = code(&format!("{TASKS}{name}"));
+    match call.source {
+        _ if call.balancing == Balancing::Any => {
+            format!(
+                "use each address of {tasks}, or publish the port with `mode: host` and ask one node"
+            )
+        }
+        Source::Config(Program::Prometheus) => {
+            format!(
+                "list {tasks} under `dns_sd_configs` with `type: A` and `port`, not under `static_configs`"
+            )
+        }
+        Source::Config(Program::Caddy) => format!("use {tasks} with `dynamic a`"),
+        Source::Config(Program::HaProxy) => {
+            format!("use {tasks} with `server-template` and `resolvers`")
+        }
+        Source::Config(Program::Nginx) => format!(
+            "use {tasks} with the option `resolve`, a `zone` and `resolver 127.0.0.11` (nginx 1.27.3 or later)"
+        ),
+        _ => "use labels on the service, so that Traefik finds its tasks".to_owned(),
     }
 }
 
@@ -151,14 +171,14 @@ fn check_labels(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     }
     let Some(labels) = labels_of(service, stack) else { return };
     let Some(switch) = labels.virtual_address() else { return };
+
     let mut sections = labels.balancers().filter_map(|it| it.node.get("loadbalancer.sticky"));
     let is_on = |it: &Node| it.text().is_some();
     let Some(sticky) = sections.find(|it| it.all().into_iter().any(is_on)) else { return };
+
+    let message = format!("Traefik cannot keep a client on one task of {}", named(service));
     found
-        .report(
-            switch.name_at.place,
-            format!("Traefik cannot keep a client on one task of {}", named(service)),
-        )
+        .report(switch.name_at.place, message)
         .related(sticky.name_at.place.span, "the sticky sessions")
         .help("remove this label, so that Traefik connects to the tasks");
 }

@@ -66,6 +66,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             report(texts::word(written, found), name, found);
         }
     }
+
     for variable in &service.environment {
         let Field::Known(value) = Field::of(&variable.value) else {
             continue;

@@ -63,12 +63,13 @@ pub(crate) const TRAITS: Traits =
     Traits { can_rise_to: Some(Severity::Warning), ..Traits::EXPOSES };
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    for it in &service.cap_add {
-        let name = it.value.to_ascii_uppercase();
+    for capability in &service.cap_add {
+        let name = capability.value.to_ascii_uppercase();
         let name = name.strip_prefix("CAP_").unwrap_or(&name);
-        if let Some((_, what)) = CAPABILITIES.iter().find(|it| it.0 == name) {
+        if let Some((_, what)) = CAPABILITIES.iter().find(|(dangerous, _)| *dangerous == name) {
             let service = named(service);
-            let finding = found.report(it, format!("with {}, {service} can {what}", code(name)));
+            let finding =
+                found.report(capability, format!("with {}, {service} can {what}", code(name)));
             if name == "ALL" {
                 finding.help(format!("add only the capabilities that {service} needs"));
                 finding.at_least(Severity::Warning);

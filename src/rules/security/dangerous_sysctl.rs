@@ -50,9 +50,9 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits::EXPOSES;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    for it in &service.sysctls {
-        let name = it.name.value.as_str();
-        let effect = match it.value.value.as_str() {
+    for sysctl in &service.sysctls {
+        let name = sysctl.name.value.as_str();
+        let effect = match sysctl.value.value.as_str() {
             "1" if name.ends_with(".accept_redirects") => "accepts new routes from other machines",
             "1" if name.ends_with(".accept_source_route") => {
                 "lets senders choose the route of packets"
@@ -61,9 +61,10 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
             "0" if name.ends_with(".rp_filter") => "accepts packets with a forged sender",
             _ => continue,
         };
+
         let service = named(service);
         found
-            .report(it.name.place, format!("with {}, {service} {effect}", code(name)))
+            .report(sysctl.name.place, format!("with {}, {service} {effect}", code(name)))
             .help(format!("remove {}, unless {service} is a router", code(name)));
     }
 }

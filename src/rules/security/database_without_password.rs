@@ -68,6 +68,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let variables = service.environment.iter().map(|it| it.name.value.as_str());
     let line = commands(service);
     let variables = variables.chain(line.assignments.iter().map(|it| it.text.as_str()));
+
     let may_have_password = service.entrypoint.is_some()
         || known.program().open.iter().flat_map(|it| &it.files).any(|it| may_exist(service, it))
         || has_unknown_option(service)
@@ -75,22 +76,21 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     if may_have_password || !is_open(&image.value, command, variables) {
         return;
     }
+
     let serves = |it: u32| known.product.ports.contains(&it);
     for port in
-        service.ports.iter().filter(|it| it.target.as_ref().is_some_and(|it| serves(it.value)))
+        service.ports.iter().filter(|port| port.target.as_ref().is_some_and(|it| serves(it.value)))
     {
         let help = Action::ClosePort(port, found)
             .advise("remove the port, or set a password from a Docker secret");
+        let message = format!(
+            "everyone who can reach a node can read and delete the data of {}",
+            known.product.speaks
+        );
         found
             .draft()
             .assuming(unchanged_copy(service))
-            .report(
-                published_at(port),
-                format!(
-                    "everyone who can reach a node can read and delete the data of {}",
-                    known.product.speaks
-                ),
-            )
+            .report(published_at(port), message)
             .note(format!(
                 "The port is published, and {} does not ask for a password.",
                 known.product.speaks

@@ -34,7 +34,6 @@
 //! Docker's manual, "Protect the Docker daemon socket".
 
 use swarm_plan_core::source::Named;
-use swarm_plan_core::source::Spanned;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::advice::Action;
@@ -58,13 +57,9 @@ pub(crate) const TRAITS: Traits = Traits::EXPOSES;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     for port in &service.ports {
-        let is_api = |it: &Option<Spanned<u32>>| it.as_ref().is_some_and(|it| it.value == API);
-        let place = if is_api(&port.published) {
-            port.published.as_ref().map(|it| it.place)
-        } else {
-            port.target.as_ref().filter(|it| it.value == API).map(|it| it.place)
-        };
-        let Some(place) = place else { continue };
+        let mut numbers = [&port.published, &port.target].into_iter().flatten();
+        let Some(place) = numbers.find(|it| it.value == API).map(|it| it.place) else { continue };
+
         let help = Action::ClosePort(port, found).advise("remove the port");
         found
             .report(place, "port 2375 opens the Docker API to everyone who can reach a node")

@@ -80,11 +80,9 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
                 _ if path.contains("podman") => "Podman",
                 _ => "Docker",
             };
+            let message = format!("{service} can control {engine} through {}", code(&source.value));
             found
-                .report(
-                    source,
-                    format!("{service} can control {engine} through {}", code(&source.value)),
-                )
+                .report(source, message)
                 .note(
                     "A process that can use the socket has root access to the node. `:ro` does \
                      not prevent this.",

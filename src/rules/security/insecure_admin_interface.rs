@@ -89,47 +89,54 @@ pub(crate) const TRAITS: Traits =
     Traits { can_be_info: true, can_rise_to: Some(Severity::Error), ..Traits::OPENS };
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
-    for it in service.environment.iter().filter(|it| it.env_file.is_none()) {
-        let Field::Known(value) = Field::of(&it.value) else { continue };
+    check_variables(service, stack, found);
+    check_apis(service, found);
+    check_options(service, stack, found);
+}
+
+/// Reports the variables that turn off a login.
+fn check_variables(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+    for variable in service.environment.iter().filter(|it| it.env_file.is_none()) {
+        let Field::Known(value) = Field::of(&variable.value) else { continue };
         let given = value.value.to_ascii_lowercase();
-        let row =
-            VARIABLES.iter().find(|row| row.0 == it.name.value && row.1.contains(&given.as_str()));
-        if let Some((name, _, what)) = row {
-            let setting = code(&format!("{name}={given}"));
-            // These images apply their variables only to an empty data directory.
-            let is_stored = ["MARIADB", "MYSQL", "POSTGRES"].iter().any(|it| name.starts_with(it));
-            let also = if is_stored {
-                ", also in the running database"
-            } else if name.starts_with("xpack") {
-                " in `ELASTIC_PASSWORD_FILE`, with `mode: 0400` and `uid: \"1000\"`; a cluster also needs TLS between its nodes"
-            } else {
-                ""
-            };
-            let help = Action::RequireLogin.advise(format!(
-                "remove {setting}, and require a password from a Docker secret{also}"
-            ));
-            report(
-                value.place,
-                &format!("{setting} {what}"),
-                help,
-                is_internal(service, stack),
-                found,
-            );
-        }
+        let row = VARIABLES.iter().find(|(name, insecure, _)| {
+            *name == variable.name.value && insecure.contains(&given.as_str())
+        });
+        let Some((name, _, what)) = row else { continue };
+
+        let setting = code(&format!("{name}={given}"));
+        let also = further_step(name);
+        let help = Action::RequireLogin
+            .advise(format!("remove {setting}, and require a password from a Docker secret{also}"));
+        report(value.place, &format!("{setting} {what}"), help, is_internal(service, stack), found);
     }
+}
+
+/// Returns the end of the help for the variable `name`, if a password alone is not enough.
+fn further_step(name: &str) -> &'static str {
+    // These images apply their variables only to an empty data directory.
+    let is_stored = ["MARIADB", "MYSQL", "POSTGRES"].iter().any(|it| name.starts_with(it));
+    if is_stored {
+        ", also in the running database"
+    } else if name.starts_with("xpack") {
+        " in `ELASTIC_PASSWORD_FILE`, with `mode: 0400` and `uid: \"1000\"`; a cluster also needs TLS between its nodes"
+    } else {
+        ""
+    }
+}
+
+/// Reports the APIs that listen on a published port.
+fn check_apis(service: &Named<Service>, found: &mut Findings) {
     for (name, ports) in APIS {
         let variable = service.environment.iter().find(|it| it.name.value == *name);
         let Some(address) = variable.and_then(|it| it.value.as_ref()) else { continue };
-        let is_inner = |it: &str| {
-            ["127.", "localhost", "[::1]", "off"]
-                .iter()
-                .any(|start| it.trim_start().starts_with(start))
-        };
-        if !Field::of(address).is_unknown()
-            && !address.value.split(',').all(is_inner)
-            && let Some(port) = ports.iter().find(|it| is_published(service, **it))
+        if Field::of(address).is_unknown() || address.value.split(',').all(is_inner) {
+            continue;
+        }
+
+        if let Some(port) = ports.iter().find(|it| is_published(service, **it))
             && let Some(published) =
-                service.ports.iter().find(|it| Field::of(&it.target).is(|it| it == port))
+                service.ports.iter().find(|entry| Field::of(&entry.target).is(|it| it == port))
         {
             let help = Action::ClosePort(published, found)
                 .advise(format!("remove port {port} from `ports`"));
@@ -139,39 +146,46 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
                 .at_least(Severity::Error);
         }
     }
+}
+
+/// Whether a listener is off, or only the container itself can reach it.
+fn is_inner(address: &str) -> bool {
+    ["127.", "localhost", "[::1]", "off"]
+        .iter()
+        .any(|start| address.trim_start().starts_with(start))
+}
+
+/// Reports the options that open a page or an API.
+fn check_options(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     for (option, written) in &options(service, stack) {
         let (name, value) = option.split_once('=').unwrap_or((option, "true"));
         if value != "true" {
             continue;
         }
+
         let setting = code(&format!("--{name}"));
-        let always = match name {
-            "api.insecure" => Some((
-                "opens the Traefik dashboard without a password",
-                dashboard_help(service, stack),
-            )),
-            "no-auth" => {
-                Some(("turns off the login", format!("remove {setting}, and set a password")))
-            }
-            _ => None,
+        let is_dashboard = name == "api.insecure";
+        let (what, help) = if is_dashboard {
+            ("opens the Traefik dashboard without a password", dashboard_help(service, stack))
+        } else if name == "no-auth" {
+            ("turns off the login", format!("remove {setting}, and set a password"))
+        } else if let Some(opened) = opening(service, name) {
+            (
+                opened.effect.as_str(),
+                format!("remove {setting}, or do not publish port {}", opened.port),
+            )
+        } else {
+            continue;
         };
-        let opened = || {
-            let it = opening(service, name)?;
-            Some((
-                it.effect.as_str(),
-                format!("remove {setting}, or do not publish port {}", it.port),
-            ))
-        };
-        if let Some((what, help)) = always.or_else(opened) {
-            let place = texts::word(written, found);
-            let is_closed = name == "api.insecure"
-                && !is_published(service, TRAEFIK)
-                && !is_routed_to(service, TRAEFIK, stack);
-            let is_internal = is_closed || is_internal(service, stack);
-            let finding = report(place, &format!("{setting} {what}"), help, is_internal, found);
-            if name == "api.insecure" && is_published(service, TRAEFIK) {
-                finding.at_least(Severity::Error);
-            }
+
+        let place = texts::word(written, found);
+        let is_closed = is_dashboard
+            && !is_published(service, TRAEFIK)
+            && !is_routed_to(service, TRAEFIK, stack);
+        let is_internal = is_closed || is_internal(service, stack);
+        let finding = report(place, &format!("{setting} {what}"), help, is_internal, found);
+        if is_dashboard && is_published(service, TRAEFIK) {
+            finding.at_least(Severity::Error);
         }
     }
 }
@@ -199,13 +213,15 @@ fn dashboard_help(service: &Named<Service>, stack: &Stack) -> String {
 /// Returns the ports of the container that the variables and options of this rule open.
 pub(crate) fn admin_ports(service: &Named<Service>, stack: &Stack) -> Vec<u32> {
     let has_variable = |name: &str| service.environment.iter().any(|it| it.name.value == name);
-    let apis = APIS.iter().filter(|it| has_variable(it.0)).flat_map(|it| it.1).copied();
+    let apis =
+        APIS.iter().filter(|(name, _)| has_variable(name)).flat_map(|(_, ports)| *ports).copied();
     let of_options = options(service, stack).into_iter().filter_map(|(option, _)| {
         match option.strip_suffix("=true").unwrap_or(&option) {
             "api.insecure" => Some(TRAEFIK),
             name => Some(opening(service, name)?.port),
         }
     });
+
     let ports: Vec<u32> = apis.chain(of_options).collect();
     if !ports.is_empty() {
         return ports;
@@ -227,24 +243,31 @@ fn is_routed_to(service: &Named<Service>, port: u32, stack: &Stack) -> bool {
 
 /// Reports a published page or API that has no login.
 fn check_published_page(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    let Some(image) = image(service).filter(|_| !service.ports.is_empty()) else { return };
+    if service.ports.is_empty() {
+        return;
+    }
+    let Some(image) = image(service) else { return };
     let Some(page) = page_port(&image.value) else { return };
     let port =
-        service.ports.iter().find(|it| it.target.as_ref().is_some_and(|it| it.value == page));
+        service.ports.iter().find(|port| port.target.as_ref().is_some_and(|it| it.value == page));
+    let Some(port) = port else { return };
+
     let has_own_finding =
         || arguments(service).any(|(option, _)| opening(service, &option).is_some());
-    let Some(port) = port.filter(|_| has_no_login(service) && !has_own_finding()) else { return };
+    if !has_no_login(service) || has_own_finding() {
+        return;
+    }
+
     // Metrics are published so that a program outside the swarm can read them.
     let is_metrics = is_node_agent(&image.value, false) || has_role(image, Role::Metrics);
     let help = Action::ClosePort(port, found)
         .advise("remove the port, or set up a login for all its clients");
+    let message =
+        format!("everyone who can reach a node can use {} without a login", named(service));
     found
         .draft()
         .milder_if(is_metrics, Severity::Info)
-        .report(
-            published_at(port),
-            format!("everyone who can reach a node can use {} without a login", named(service)),
-        )
+        .report(published_at(port), message)
         .note("Docker opens published ports before `ufw` and `firewalld` can block them.")
         .help(help);
 }
@@ -257,15 +280,17 @@ fn is_published(service: &Service, port: u32) -> bool {
 /// Returns the entry for an option if the port that it opens is published and unprotected.
 fn opening(service: &Service, option: &str) -> Option<&'static AdminOption> {
     let image = &image(service)?.value;
-    let it =
-        program(image)?.admin_options.iter().find(|it| it.names.iter().any(|it| it == option))?;
+    let entry = program(image)?
+        .admin_options
+        .iter()
+        .find(|entry| entry.names.iter().any(|it| it == option))?;
     let version = version(tag(image).unwrap_or_default());
-    let is_version = it.major.is_none() || it.major == version.first().copied();
-    let mut targets = service.ports.iter().filter_map(|it| it.target.as_ref());
-    let closes = |option: &str| it.unless.iter().any(|start| option.starts_with(start));
-    let is_open =
-        targets.any(|port| port.value == it.port) && !arguments(service).any(|it| closes(&it.0));
-    (is_version && is_open && !has_unknown_option(service)).then_some(it)
+    let is_version = entry.major.is_none() || entry.major == version.first().copied();
+
+    let closes = |option: &str| entry.unless.iter().any(|start| option.starts_with(start));
+    let is_open = is_published(service, entry.port)
+        && !arguments(service).any(|(argument, _)| closes(&argument));
+    (is_version && is_open && !has_unknown_option(service)).then_some(entry)
 }
 
 fn report<'a>(

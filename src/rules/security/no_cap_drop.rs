@@ -73,17 +73,16 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     if has_unknown(service.cap_add.iter().chain(&service.cap_drop)) {
         return;
     }
+
     let count = match kept(service) {
         Some(0) => return,
         Some(1) => "1 Linux capability".to_owned(),
         Some(count) => format!("{count} Linux capabilities"),
         None => "all Linux capabilities".to_owned(),
     };
+    let message = format!("{} has {count}, and most programs need none", named(service));
     found
-        .report(
-            head(service),
-            format!("{} has {count}, and most programs need none", named(service)),
-        )
+        .report(head(service), message)
         .help("add `cap_drop: [ALL]`, and add the needed ones with `cap_add`");
 }
 
@@ -97,6 +96,7 @@ fn kept(service: &Service) -> Option<usize> {
     if drop.iter().any(is_all) {
         return Some(0);
     }
+
     let is_kept = |it: &&&str| !drop.iter().any(|name| name == **it);
     let others = add.iter().filter(|it| !DEFAULT_CAPABILITIES.contains(&it.as_str()));
     (!add.iter().any(is_all))

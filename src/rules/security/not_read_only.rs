@@ -50,11 +50,9 @@ pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::EXPO
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     if !service.read_only().may_be(|it| *it) {
+        let message = format!("{} can change the files of its own image", named(service));
         found
-            .report(
-                head(service),
-                format!("{} can change the files of its own image", named(service)),
-            )
+            .report(head(service), message)
             .help("add `read_only: true`, and mount a `tmpfs` where the program must write");
     }
 }

@@ -69,15 +69,12 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         let is_handled = router.may_have("tls")
             || router.may_have("middlewares")
             || points.any(|it| it.has("http.tls") || it.has("http.redirections"));
+
         if matches!(list.written(), "web" | "http") && !is_handled {
+            let message =
+                format!("Traefik does not encrypt requests to the router {}", code(router.name()));
             found
-                .report(
-                    list.value_at.place,
-                    format!(
-                        "Traefik does not encrypt requests to the router {}",
-                        code(router.name())
-                    ),
-                )
+                .report(list.value_at.place, message)
                 .help("use the entry point with TLS, such as `websecure`, or redirect to it; check its name in Traefik's options");
         }
     }

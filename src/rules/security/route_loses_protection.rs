@@ -59,7 +59,7 @@ use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::plural::joined;
 
 use crate::models::subject::Subject;
-use crate::models::traefik::route_change::RouteEvent;
+use crate::models::traefik::route_change::{RouteChange, RouteEvent};
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
@@ -86,38 +86,49 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
 
         let first = routes[0];
         let Some(span) = first.span(diff, deployment.stack) else { continue };
-        let names: IndexSet<&str> = routes.iter().map(|it| it.name.as_str()).collect();
-        let (verb, its) = if names.len() == 1 { ("loses", "its") } else { ("lose", "their") };
-        let lost = routes.iter().map(|it| match it.change {
-            RouteEvent::LosesLogin => format!("{its} login"),
-            RouteEvent::LosesAddressFilter => format!("{its} filter for client addresses"),
-            _ => "TLS".to_owned(),
-        });
-        let lost = joined(&Vec::from_iter(lost.collect::<IndexSet<_>>()), "and");
+
         let draft = found
             .draft()
             .about(Subject::named(&first.name))
             .giving_up(routes.iter().map(|it| it.loss()));
-        let finding = if first.is_at_new_address() {
-            let loses = if first.certain { "loses" } else { "may lose" };
-            let service = code(&first.route.target);
-            draft.report_known_part(
-                span,
-                format!(
-                    "{service} {loses} its login: the new route for {} has none",
-                    subject(names)
-                ),
-            )
-        } else if first.certain {
-            draft.report_known_part(span, format!("{} {verb} {lost}", subject(names)))
+        let finding = if first.is_at_new_address() || first.certain {
+            draft.report_known_part(span, message(&routes))
         } else {
-            draft.report(span, format!("{} may lose {lost}", subject(names)))
+            draft.report(span, message(&routes))
         };
+
         finding.service = first.key_in(diff.name).map(str::to_owned);
         finding.help(match first.change {
             RouteEvent::LosesTls => "keep `tls` on the router or on its entry point",
             _ if first.is_at_new_address() => "give the new router the middleware for the login",
             _ => "keep the middleware on the router, or replace it in the same deploy",
         });
+    }
+}
+
+fn message(routes: &[&RouteChange]) -> String {
+    let first = routes[0];
+    let names: IndexSet<&str> = routes.iter().map(|it| it.name.as_str()).collect();
+    if first.is_at_new_address() {
+        let loses = if first.certain { "loses" } else { "may lose" };
+        let service = code(&first.route.target);
+        return format!(
+            "{service} {loses} its login: the new route for {} has none",
+            subject(names)
+        );
+    }
+
+    let (verb, its) = if names.len() == 1 { ("loses", "its") } else { ("lose", "their") };
+    let lost = routes.iter().map(|route| match route.change {
+        RouteEvent::LosesLogin => format!("{its} login"),
+        RouteEvent::LosesAddressFilter => format!("{its} filter for client addresses"),
+        _ => "TLS".to_owned(),
+    });
+    let lost = joined(&Vec::from_iter(lost.collect::<IndexSet<_>>()), "and");
+
+    if first.certain {
+        format!("{} {verb} {lost}", subject(names))
+    } else {
+        format!("{} may lose {lost}", subject(names))
     }
 }

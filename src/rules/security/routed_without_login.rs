@@ -51,6 +51,7 @@
 //! programs.
 
 use swarm_plan_core::image::is_open_page;
+use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::mounts::has_unknown_target;
@@ -114,39 +115,47 @@ fn check(stack: &Stack, found: &mut Findings) {
         let routers =
             view.entry(&service.name).into_iter().flat_map(|it| it.definitions(Section::Routers));
         for router in routers.filter(|it| it.object.protocol == Protocol::Http) {
-            let node = router.object.node;
-            let Some(rule) = node.child("rule").filter(|it| !it.is_unknown()) else { continue };
-            let has_api = view.proxy().is_none_or(|it| it.is_open || it.options.has("api"));
-            let page = match node.text_at("service") {
-                Some("api@internal" | "dashboard@internal") if has_api => {
-                    "the dashboard of Traefik".to_owned()
-                }
-                Some(it) if it.contains('@') => continue,
-                _ if has_no_login(service) => code(&service.name),
-                _ => continue,
+            let Some(rule) = router.object.node.child("rule").filter(|it| !it.is_unknown()) else {
+                continue;
             };
+            let Some(page) = open_page(router, service, view) else { continue };
             if rule.written().contains("ClientIP(") || is_checked(router, view) {
                 continue;
             }
+
             let finding = found
                 .report(rule.value_at.place, format!("everyone can use {page} without a login"));
             finding.service = Some(service.name.value.clone());
             finding.help("give the router a middleware such as `basicauth.usersfile`, and give Traefik that file as a Docker secret; programs that call this address then need the login too");
-            let is_private = router
-                .object
-                .requests()
-                .iter()
-                .all(|it| it.host.as_deref().is_some_and(is_private));
-            let may_be_private = view.proxy().is_some_and(|proxy| {
-                let resolvers = proxy.options.below("certificatesresolvers");
-                proxy.is_open && proxy.provider().is_none()
-                    || resolvers.iter().any(|it| it.has("acme.dnschallenge"))
-            });
-            if !may_be_private && !is_private {
+            if !may_be_private(router, view) {
                 finding.at_least(Severity::Warning);
             }
         }
     }
+}
+
+/// Describes the page to which a router leads, if it has no login of its own.
+fn open_page(router: Definition, service: &Named<Service>, view: &View) -> Option<String> {
+    let has_api = view.proxy().is_none_or(|it| it.is_open || it.options.has("api"));
+    match router.object.node.text_at("service") {
+        Some("api@internal" | "dashboard@internal") if has_api => {
+            Some("the dashboard of Traefik".to_owned())
+        }
+        Some(target) if target.contains('@') => None,
+        _ => has_no_login(service).then(|| code(&service.name)),
+    }
+}
+
+/// Whether the hosts of a router, or its whole proxy, may be out of reach from the internet.
+fn may_be_private(router: Definition, view: &View) -> bool {
+    let has_private_hosts =
+        router.object.requests().iter().all(|it| it.host.as_deref().is_some_and(is_private));
+    has_private_hosts
+        || view.proxy().is_some_and(|proxy| {
+            let resolvers = proxy.options.below("certificatesresolvers");
+            proxy.is_open && proxy.provider().is_none()
+                || resolvers.iter().any(|it| it.has("acme.dnschallenge"))
+        })
 }
 
 /// Whether a host is a single word, a private address, or has a label such as `lan`.
@@ -154,6 +163,7 @@ fn is_private(host: &str) -> bool {
     if let Ok(address) = host.parse::<std::net::Ipv4Addr>() {
         return address.is_private() || address.is_loopback();
     }
+
     // These services resolve a name to the address in it.
     if let Some(name) =
         [".nip.io", ".sslip.io", ".traefik.me"].iter().find_map(|it| host.strip_suffix(it))
@@ -164,6 +174,7 @@ fn is_private(host: &str) -> bool {
             .parse::<std::net::Ipv4Addr>()
             .map_or(true, |it| it.is_private() || it.is_loopback());
     }
+
     !host.contains('.')
         || host.ends_with(".ts.net")
         || host.split('.').skip(1).any(|it| PRIVATE_LABELS.contains(&it))
@@ -175,6 +186,7 @@ pub(super) fn has_no_login(service: &Service) -> bool {
     if has_unknown_option(service) || has_unknown_variable(service) || has_unknown_target(service) {
         return false;
     }
+
     let words = service.command.iter().chain(&service.entrypoint).flatten();
     let files = service.configs.iter().filter_map(|it| it.target.as_ref());
     let mounts = service.volumes.iter().filter_map(|it| it.target.as_ref());

@@ -101,11 +101,10 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     for mount in service.volumes.iter().filter(|it| is_writable(it) && !is_read_only(it, stack)) {
         if let Some(source) = host_path(mount, stack).filter(|it| is_dangerous_to_write(&it.value))
         {
+            let message =
+                format!("{} can write to {} on its node", named(service), code(&source.value));
             found
-                .report(
-                    source,
-                    format!("{} can write to {} on its node", named(service), code(&source.value)),
-                )
+                .report(source, message)
                 .note("An attacker in the container can get root access to the node.")
                 .help("make the mount read-only, or mount only the files that the service has to write");
         }

@@ -55,11 +55,10 @@ pub(crate) const TRAITS: Traits = Traits::EXPOSES;
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     for mount in service.volumes.iter().filter(|it| is_read_only(it, stack)) {
         if let Some(source) = host_path(mount, stack).filter(|it| is_system(&it.value)) {
+            let message =
+                format!("{} can read {} on its node", named(service), code(&source.value));
             found
-                .report(
-                    source,
-                    format!("{} can read {} on its node", named(service), code(&source.value)),
-                )
+                .report(source, message)
                 .note("These files can contain passwords, keys and the data of other containers.")
                 .help("mount only the files that the service needs");
         }

@@ -58,17 +58,18 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     for mount in &service.volumes {
         let Some(option) = mount.bind.as_ref().and_then(Option::as_ref) else { continue };
         let is_shared = matches!(option.value.as_str(), "shared" | "rshared");
-        if let Some(source) = bind_source(mount).filter(|it| is_shared && is_system(&it.value)) {
+        if is_shared
+            && let Some(source) = bind_source(mount)
+            && is_system(&source.value)
+        {
             let patch = Patch::part(option.place, &(0..option.value.len()), "rslave");
+            let message = format!(
+                "mounts that {} creates in {} also appear on the node",
+                named(service),
+                code(&source.value)
+            );
             found
-                .report(
-                    option,
-                    format!(
-                        "mounts that {} creates in {} also appear on the node",
-                        named(service),
-                        code(&source.value)
-                    ),
-                )
+                .report(option, message)
                 .help(format!("replace {} with `rslave`", code(&option.value)))
                 .fix(Patch::risky(patch, "use `rslave`"));
         }

@@ -56,6 +56,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     if !is_proxy {
         return;
     }
+
     let is_on = |it: &str| matches!(it, "1" | "true" | "yes" | "on");
     let post = service.environment.iter().find(|it| it.name.value == "POST");
     if let Some(value) = post.and_then(|it| it.value.as_ref()).filter(|it| is_on(&it.value)) {

@@ -52,6 +52,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     if !service.user().is_absent() || config.is_some_and(|it| !it.user.is_empty()) {
         return;
     }
+
     let image = if config.is_some_and(ImageConfig::is_complete) {
         "its image starts as root"
     } else {

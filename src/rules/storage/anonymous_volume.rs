@@ -38,7 +38,7 @@
 use swarm_plan_core::image::Known;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::Field;
-use swarm_plan_core::stack::model::{is_true, text};
+use swarm_plan_core::stack::model::{Mount, is_true, text};
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::mounts::{could_mount, holds, volume};
@@ -74,11 +74,13 @@ fn check_image(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let targets = || service.volumes.iter().filter_map(|it| it.target.as_ref());
     // `data-outside-volume` reports the data directory of a known product.
     let data = known(service).filter(Known::is_keeper).and_then(|it| it.data());
+
     for path in config.volumes.iter().map(|it| it.trim_end_matches('/')) {
         let is_mounted = could_mount(service, path) || targets().any(|it| holds(path, it));
         if is_mounted || data == Some(path) || TRANSIENT.iter().any(|it| holds(it, path)) {
             continue;
         }
+
         let parent = targets().find(|it| holds(&it.value, path));
         let place = parent.map_or_else(|| head(service), |it| it.place);
         let finding = found
@@ -105,25 +107,18 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         if !is_volume || !is_unnamed || mount.place.is_unset() {
             continue;
         }
+
         let target = text(mount.target.as_ref());
         // Docker reads `a:/data` as a Windows path.
         if mount.short && target.get(1..).is_some_and(|it| it.starts_with(":/")) {
             // `windows-path` reports this for declared volumes, and on Linux.
-            if volume(stack, &target[..1]).is_some() || !may_be_for_windows(service) {
-                continue;
+            let drive = &target[..1];
+            if volume(stack, drive).is_none() && may_be_for_windows(service) {
+                report_drive(mount, drive, found);
             }
-            found
-                .report(
-                    mount.place,
-                    format!(
-                        "Docker reads {} as a Windows drive, not as a volume",
-                        code(&format!("{}:", &target[..1]))
-                    ),
-                )
-                .help("give the volume a name with 2 or more letters")
-                .note("Docker mounts a new volume without a name at this path.");
             continue;
         }
+
         // A read-only root needs a volume for each directory that the program writes to.
         let may_be_scratch =
             is_true(&service.read_only) || TRANSIENT.iter().any(|it| holds(it, target));
@@ -136,6 +131,15 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             .note("The mount has no volume name, so Docker creates a new volume for each task.")
             .help(help(service, target, stack));
     }
+}
+
+fn report_drive(mount: &Mount, drive: &str, found: &mut Findings) {
+    let message =
+        format!("Docker reads {} as a Windows drive, not as a volume", code(&format!("{drive}:")));
+    found
+        .report(mount.place, message)
+        .help("give the volume a name with 2 or more letters")
+        .note("Docker mounts a new volume without a name at this path.");
 }
 
 /// Whether a directory of a service is known to hold data.
@@ -162,6 +166,7 @@ fn help(service: &Named<Service>, target: &str, stack: &Stack) -> String {
     while volume(stack, &name).is_some() {
         name.push_str("-2");
     }
+
     // Such a mount often only makes the image's files writable, and a name would keep them after an upgrade.
     let condition =
         if is_true(&service.read_only) { " only if it holds no files of the image" } else { "" };

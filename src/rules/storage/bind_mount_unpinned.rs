@@ -88,6 +88,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     if moves == Holds::No || may_be_global(service) {
         return;
     }
+
     let mut needed: Vec<(&Text, &str)> =
         service.volumes.iter().filter_map(|it| in_variable(it, stack, found)).collect();
     for source in service.volumes.iter().filter_map(|it| host_path(it, stack)) {
@@ -98,13 +99,13 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             needed.push((source, &source.value));
         }
     }
+
     for (source, directory) in needed {
+        let message =
+            format!("every node that can run {} must have {}", named(service), path(directory));
         found
             .given(moves)
-            .report_known_part(
-                source,
-                format!("every node that can run {} must have {}", named(service), path(directory)),
-            )
+            .report_known_part(source, message)
             .note("Swarm does not create or copy it. Without it, the node rejects the task.")
             .note("If all nodes mount it, list it under `shared-paths` in `nodes.yml`.")
             .help(format!(

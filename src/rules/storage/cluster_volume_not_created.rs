@@ -67,6 +67,7 @@ fn own(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         let Some(volume) = declared_volume(mount, stack).filter(|it| !is_true(&it.external)) else {
             continue;
         };
+
         let driver = known_items(&volume.value.driver).next().map_or("DRIVER", |it| &it.value);
         let name = match &volume.value.name {
             Some(_) => known_items(&volume.value.name).next().map_or("NAME", |it| &it.value),
@@ -75,11 +76,11 @@ fn own(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         let create = Command::create(&found.swarm(), Object::Volume)
             .option("--driver", driver)
             .argument(name);
+
+        let message =
+            format!("Docker does not create the cluster volume {}", code(&volume.name.value));
         found
-            .report(
-                mount.place,
-                format!("Docker does not create the cluster volume {}", code(&volume.name.value)),
-            )
+            .report(mount.place, message)
             .related(volume.name.span(), "declared here")
             .help(format!("run `{create}`, and replace `driver` with `external: true`"));
     }
@@ -96,11 +97,10 @@ fn external(service: &Named<Service>, deployment: &Deployment, found: &mut Findi
         if !known.any(|it| it.name.value == *name && !is_plain(&it.driver)) {
             continue;
         }
+
+        let message = format!("each node creates an empty volume instead of using {}", code(name));
         found
-            .report(
-                mount.place,
-                format!("each node creates an empty volume instead of using {}", code(name)),
-            )
+            .report(mount.place, message)
             .note("This is a cluster volume. Only a mount of the type `cluster` can use it.")
             .help("write the mount in the long form with `type: cluster`");
     }

@@ -71,6 +71,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         let is_file = ending(&target.value).is_some_and(|it| FILES.contains(&it));
         let is_shared = stack.surroundings.shared_paths.holds(&source.value);
         let is_rewritten = REWRITTEN.iter().any(|it| source.ends_with(it));
+
         if is_file && !is_rewritten && !is_shared && ending(&source.value) == ending(&target.value)
         {
             let message = if stack.surroundings.nodes.let_move(service) == Holds::Yes {

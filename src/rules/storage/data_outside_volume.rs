@@ -68,46 +68,69 @@ pub(crate) const TRAITS: Traits =
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(known) = known(service).filter(Known::is_keeper) else { return };
+
     // If the data directory is configurable, we can report only a service with no volumes at all.
     if known.product.kind == Kind::Quorum
         && known.product.data.is_empty()
         && service.volumes.is_empty()
     {
-        found
-            .report(
-                head(service),
-                format!(
-                    "the data of {} is not on a volume, so each new task starts without it",
-                    named(service)
-                ),
-            )
-            .help(
-                Action::AddVolume(service, stack)
-                    .advise("mount a named volume at its data directory"),
-            );
-        return;
+        report_without_volumes(service, stack, found);
+    } else if let Some(path) = known.data()
+        && !declares_other_version(service, &known, path, stack)
+        && !may_keep_data_elsewhere(service, &known, path)
+    {
+        check_directories(service, &known, path, stack, found);
     }
-    let Some(path) = known.data() else { return };
-    // If the image declares the directory of another version, `anonymous-volume` checks that one.
+}
+
+fn report_without_volumes(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+    let message = format!(
+        "the data of {} is not on a volume, so each new task starts without it",
+        named(service)
+    );
+    found.report(head(service), message).help(
+        Action::AddVolume(service, stack).advise("mount a named volume at its data directory"),
+    );
+}
+
+/// Whether the image declares the data directory of another version, which `anonymous-volume` checks.
+fn declares_other_version(
+    service: &Named<Service>,
+    known: &Known,
+    path: &str,
+    stack: &Stack,
+) -> bool {
     let declared = stack.images.config(service).map_or(&[][..], |it| &it.volumes);
     let is_declared = |path: &str| declared.iter().any(|it| it.trim_end_matches('/') == path);
-    if !is_declared(path) && known.product.data.iter().any(|(_, other)| is_declared(other)) {
-        return;
-    }
-    // The data is elsewhere if a command, a variable or a config file says so.
+    !is_declared(path) && known.product.data.iter().any(|(_, other)| is_declared(other))
+}
+
+/// Whether a command, a variable or a config file may put the data elsewhere than in `path`.
+fn may_keep_data_elsewhere(service: &Service, known: &Known, path: &str) -> bool {
     let moved = has_unknown_option(service)
         || has_unknown_variable(service)
         || service.command.iter().flatten().any(|it| may_move(&it.value, path))
         || service.entrypoint.as_deref().is_some_and(|it| !ends_as_usual(it))
-        || service.environment.iter().any(|it| {
-            is_about_data(&it.name.value) || known.program().moved_by.contains(&it.name.value)
+        || service.environment.iter().any(|variable| {
+            is_about_data(&variable.name.value)
+                || known.program().moved_by.contains(&variable.name.value)
         });
+
+    // An application with a database server keeps its data there.
+    moved || known.product.single_writer && !has_one_writer(service, known)
+}
+
+/// Reports the data directory `path`, and the further ones of the program, if no mount keeps them.
+fn check_directories(
+    service: &Named<Service>,
+    known: &Known,
+    path: &str,
+    stack: &Stack,
+    found: &mut Findings,
+) {
     let program = known.program();
     let Some(data) = program.data.iter().find(|it| it.path == path) else { return };
-    // An application with a database server keeps its data there.
-    if moved || known.product.single_writer && !has_one_writer(service, &known) {
-        return;
-    }
+
     let targets = || service.volumes.iter().filter_map(|it| it.target.as_ref());
     let above = |path: &str| targets().find(|it| holds(it, path));
     // A mount under the data directory may hold the part that matters.
@@ -116,22 +139,23 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             || targets().any(|it| holds(path, it))
             || data.is_plain && above(path).is_some()
     };
+
     let has_data = program.data.iter().any(|it| it.since == data.since && is_kept(&it.path));
     let more = program.more_data.iter().map(String::as_str).filter(|it| !is_kept(it));
     let lost: Vec<&str> = (!has_data).then_some(path).into_iter().chain(more).collect();
     let Some(path) = lost.first() else { return };
+
     let mut files = targets().chain(service.configs.iter().filter_map(|it| it.target.as_ref()));
     let is_provisioned = program.provisioning.as_ref().is_some_and(|directory| {
         known.is_copy() || files.any(|it| holds(directory, it) || holds(it, directory))
     });
     let places: Vec<_> = lost.iter().map(|it| code(it)).collect();
+    let message =
+        format!("{} is not on a volume, so each new task starts without the data", code(path));
     found
         .draft()
         .assuming_if(data.is_optional || is_provisioned, Assumption::Possible)
-        .report(
-            above(path).map_or_else(|| head(service), |it| it.place),
-            format!("{} is not on a volume, so each new task starts without the data", code(path)),
-        )
+        .report(above(path).map_or_else(|| head(service), |it| it.place), message)
         .help(
             Action::AddVolume(service, stack)
                 .advise(format!("mount a named volume at {}", places.join(", and one at "))),

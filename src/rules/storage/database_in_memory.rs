@@ -70,11 +70,9 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         let Some(target) = mount.target.as_ref().filter(|it| holds(&it.value, data)) else {
             continue;
         };
+        let message = format!("the data in {} is lost when the task stops", code(&target.value));
         found
-            .report(
-                target,
-                format!("the data in {} is lost when the task stops", code(&target.value)),
-            )
+            .report(target, message)
             .note("A `tmpfs` is memory of the node. It is empty at each start.")
             .help(Action::AddVolume(service, stack).advise("use a volume on disk"));
     }

@@ -37,6 +37,7 @@ use swarm_plan_core::image::program::NeededPassword;
 use swarm_plan_core::image::{tag, version};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::model::{Text, Variable};
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::services::{has_unknown_variable, head, image, known};
@@ -63,25 +64,16 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let Some(NeededPassword { server, variable, enough }) = &known.program().needs_password else {
         return;
     };
+
     let command = service.command.iter().flatten().next().map_or("-", |it| it.value.as_str());
     let is_server = command.starts_with('-') || [server.as_str(), "mysqld"].contains(&command);
-    let tag = tag(&image.value).unwrap_or_default();
-    let numbers = version(tag);
-    let may_be_old = service.has_unknown_image_part() && numbers.first().is_none_or(|it| *it <= 12);
-    let is_old = known.product.speaks == "PostgreSQL" && (may_be_old || starts_without(&numbers));
-    let has_password = service.environment.iter().any(|it| {
-        enough.iter().any(|part| match part.split_once('=') {
-            Some((name, value)) => {
-                it.name.value == name
-                    && (it.value.is_none()
-                        || Field::of(&it.value).may_be(|it| it.as_str() == value))
-            }
-            None => it.name.value.contains(part),
-        })
-    });
+    let is_old = known.product.speaks == "PostgreSQL" && may_predate_password(service, image);
+    let has_password =
+        service.environment.iter().any(|set| enough.iter().any(|pattern| may_match(set, pattern)));
     // An env file that could not be read may set the password.
     let is_known =
         service.env_file.is_empty() || service.environment.iter().any(|it| it.env_file.is_some());
+
     if service.entrypoint.is_none()
         && is_server
         && is_known
@@ -102,6 +94,26 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
                 advice(&format!("{variable}: /run/secrets/{secret}"))
             ));
     }
+}
+
+/// Whether a variable may match a pattern, which is `NAME=VALUE` or a part of a name.
+fn may_match(variable: &Variable, pattern: &str) -> bool {
+    match pattern.split_once('=') {
+        Some((name, value)) => {
+            variable.name.value == name
+                && (variable.value.is_none()
+                    || Field::of(&variable.value).may_be(|it| it.as_str() == value))
+        }
+        None => variable.name.value.contains(pattern),
+    }
+}
+
+/// Whether an image of PostgreSQL may be so old that it needs no password.
+fn may_predate_password(service: &Service, image: &Text) -> bool {
+    let tag = tag(&image.value).unwrap_or_default();
+    let numbers = version(tag);
+    let may_be_old = service.has_unknown_image_part() && numbers.first().is_none_or(|it| *it <= 12);
+    may_be_old || starts_without(&numbers)
 }
 
 /// Returns whether a PostgreSQL version predates February 2020, when the image began to require a

@@ -85,11 +85,10 @@ pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     for source in service.volumes.iter().filter_map(bind_source) {
         if is_device(&source.value) {
+            let message =
+                format!("{} cannot open the device {}", named(service), code(&source.value));
             found
-                .report(
-                    source,
-                    format!("{} cannot open the device {}", named(service), code(&source.value)),
-                )
+                .report(source, message)
                 .note("A mount does not give the permission to use a device.")
                 .help(Action::LeaveSwarm.advise(INSTEAD));
         }

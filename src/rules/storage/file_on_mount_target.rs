@@ -71,6 +71,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     if service.volumes.is_empty() || may_be_on_windows(service) {
         return;
     }
+
     let is_known = |it: &&Text| !it.place.is_unset() && !stack.is_unknown(it.span());
     let configs = service.configs.iter().map(|it| ("config", it, config_path(it)));
     let secrets = service.secrets.iter().map(|it| ("secret", it, secret_path(it)));
@@ -80,6 +81,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         else {
             continue;
         };
+
         let cleaned = clean(Path::new(&file));
         let conflict = service.volumes.iter().find_map(|mount| {
             let target = mount.target.as_ref().filter(is_known)?;
@@ -87,15 +89,15 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             directory.starts_with(&cleaned).then(|| (mount, target, directory == cleaned))
         });
         let Some((mount, target, is_same)) = conflict else { continue };
+
         let may_be_file =
             is_same && !matches!(text(mount.kind.as_ref()), "volume" | "tmpfs" | "cluster");
+        let message =
+            format!("the {object} is the file {}, where the service has a mount", path(&file));
         let finding = found
             .draft()
             .assuming_if(may_be_file, Assumption::Likely)
-            .report(
-                written,
-                format!("the {object} is the file {}, where the service has a mount", path(&file)),
-            )
+            .report(written, message)
             .related(target.span(), "the mount")
             .help("set `target` to the full path of a file, which can be inside the mount");
         if may_be_file {
@@ -112,7 +114,10 @@ fn check_read_only(service: &Named<Service>, stack: &Stack, found: &mut Findings
     if missing.is_empty() {
         return;
     }
-    for (inner, outer, _) in mounts_in_read_only(service).filter(|it| missing.contains(&it.2)) {
+
+    for (inner, outer, _) in
+        mounts_in_read_only(service).filter(|(.., point)| missing.contains(point))
+    {
         let target = path(text(inner.target.as_ref()));
         // The node may have a directory that the repository lacks.
         found

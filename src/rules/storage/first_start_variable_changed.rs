@@ -60,6 +60,8 @@
 //! manual, `admin_password`.
 
 use swarm_plan_core::plan::diff::{Change, Diff, Outcome};
+use swarm_plan_core::source::Span;
+use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::model::text;
 use swarm_plan_core::swarm::spec::ContainerSpec;
 
@@ -92,26 +94,17 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         let Some((old, new)) = old.zip(deployment.spec(service)) else { continue };
         let old = &old.spec.task_template.container_spec;
         let new = &new.task_template.container_spec;
+
         // On another volume, the program starts from nothing.
         let target = data_mount(service, &known).map(|it| text(it.target.as_ref()));
         let data = new.mounts.iter().find(|it| Some(it.target.as_str()) == target);
         if !data.is_some_and(|data| old.mounts.iter().any(|it| it.source == data.source)) {
             continue;
         }
+
         for name in &known.program().first_start {
-            let variables = service.environment.iter();
-            let mut forms = variables.filter(|it| {
-                matches!(it.name.strip_prefix(name.as_str()), Some("" | "_FILE" | "__FILE"))
-            });
-            let changed = forms.find_map(|it| {
-                let is_changed = if it.name.value == *name {
-                    has_new_value(change, name)
-                } else {
-                    has_new_secret(old, new, &it.name)
-                };
-                is_changed.then_some(it.name.span())
-            });
-            let Some(span) = changed else { continue };
+            let Some(span) = changed_variable(name, service, change, old, new) else { continue };
+
             let message = format!(
                 "{} keeps the old value of {}, because {} reads it only at its first start",
                 named(service),
@@ -123,6 +116,23 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
             finding.help("make the same change in the running program before you deploy");
         }
     }
+}
+
+/// Returns the variable `name` if its value changes, or its `_FILE` variant if that names another secret.
+fn changed_variable(
+    name: &str,
+    service: &Service,
+    change: &Change,
+    old: &ContainerSpec,
+    new: &ContainerSpec,
+) -> Option<Span> {
+    let changed =
+        service.environment.iter().find(|variable| match variable.name.strip_prefix(name) {
+            Some("") => has_new_value(change, name),
+            Some("_FILE" | "__FILE") => has_new_secret(old, new, &variable.name),
+            _ => false,
+        })?;
+    Some(changed.name.span())
 }
 
 /// Whether a variable has a value before and after a change, and these certainly differ.
@@ -149,5 +159,7 @@ fn value_of<'a>(container: &'a ContainerSpec, variable: &str) -> Option<&'a str>
 fn secret_at<'a>(container: &'a ContainerSpec, path: &str) -> Option<&'a str> {
     let is_it = |name: &str| name == path || path.strip_prefix("/run/secrets/") == Some(name);
     let mut secrets = container.secrets.iter();
-    secrets.find(|it| it.file.as_ref().is_some_and(|it| is_it(&it.name))).map(|it| it.name.as_str())
+    secrets
+        .find(|secret| secret.file.as_ref().is_some_and(|it| is_it(&it.name)))
+        .map(|secret| secret.name.as_str())
 }

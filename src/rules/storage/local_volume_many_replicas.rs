@@ -71,6 +71,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     if one_each || moves == Holds::No || second_writer(service, stack).is_some() {
         return;
     }
+
     let written = service.volumes.iter().filter(|it| is_writable(it));
     let kept = written.filter(|it| !is_cache(it));
     for volume in kept.filter_map(|it| local_volume(it, stack)) {
@@ -78,17 +79,16 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         let uses = mounts.filter(|it| text(it.source.as_ref()) == volume.value).count();
         let everywhere = if uses > 1 { ", in all mounts of this one" } else { "" };
         let help = format!("use a volume with a new name that every node can reach{everywhere}");
+
+        let message = format!(
+            "the {count} replicas of {} share the volume {} only if they run on the same \
+             node",
+            named(service),
+            code(&volume.value)
+        );
         found
             .given(moves)
-            .report(
-                volume,
-                format!(
-                    "the {count} replicas of {} share the volume {} only if they run on the same \
-                     node",
-                    named(service),
-                    code(&volume.value)
-                ),
-            )
+            .report(volume, message)
             .help(Action::ReplaceMount.advise(help) + single_node_choice(stack));
     }
 }

@@ -74,33 +74,25 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     if moves == Holds::No || is_named {
         return;
     }
+
     // Caches and proxies can recreate their files.
     let known = known(service).filter(|it| !matches!(it.product.kind, Kind::Cache | Kind::Proxy));
     let data = known.and_then(|it| data_mount(service, &it));
-    let written = service.volumes.iter().filter(|it| is_writable(it));
-    let local = data.into_iter().chain(written).find_map(|it| local_volume(it, stack));
-    let (volume, assumption) =
-        match (local, data.and_then(|it| own_volume(it, stack)), replicas(service)) {
-            (_, Some((volume, Own::External)), Some(1)) => (volume, Some(Assumption::LocalDriver)),
-            (_, Some((volume, Own::PerSlot)), Some(1..)) | (Some(volume), _, Some(1)) => {
-                (volume, None)
-            }
-            _ => return,
-        };
+    let Some((volume, assumption)) = volume_left_behind(service, data, stack) else { return };
+
+    let message = format!(
+        "if {} starts on another node, its volume {} is empty there",
+        named(service),
+        code(&volume.value)
+    );
     // For an unknown image, the volume may hold only files that can be recreated.
     let finding = found
         .given(moves)
         .assuming(assumption)
         .assuming_if(data.is_none(), Assumption::Possible)
-        .report(
-            volume,
-            format!(
-                "if {} starts on another node, its volume {} is empty there",
-                named(service),
-                code(&volume.value)
-            ),
-        );
+        .report(volume, message);
     finding.note("Each node has its own local volumes. The old data stays on the old node.");
+
     let help = if replicas(service) == Some(1) {
         "add a placement constraint for the node that has the data"
     } else {
@@ -108,6 +100,24 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         "split it into one service for each replica, with the name of its volume and a constraint for its node"
     };
     finding.help(format!("{help}{}", single_node_choice(stack)));
+}
+
+/// Returns a volume that stays on its node when a task moves, preferably that of `data`, and what this assumes.
+fn volume_left_behind<'a>(
+    service: &'a Service,
+    data: Option<&'a Mount>,
+    stack: &'a Stack,
+) -> Option<(&'a Text, Option<Assumption>)> {
+    match (data.and_then(|it| own_volume(it, stack)), replicas(service)?) {
+        (Some((volume, Own::External)), 1) => Some((volume, Some(Assumption::LocalDriver))),
+        (Some((volume, Own::PerSlot)), 1..) => Some((volume, None)),
+        (None, 1) => {
+            let written = service.volumes.iter().filter(|it| is_writable(it));
+            let local = data.into_iter().chain(written).find_map(|it| local_volume(it, stack));
+            Some((local?, None))
+        }
+        _ => None,
+    }
 }
 
 /// Returns the end of a help for a swarm that is assumed to have one node. A constraint or a network volume would end
@@ -136,6 +146,7 @@ fn own_volume<'a>(mount: &'a Mount, stack: &Stack) -> Option<(&'a Text, Own)> {
         && matches!(text(volume.driver.as_ref()), "" | "local")
         && volume.cluster_spec.is_none();
     let name = text(volume.value.name.as_ref());
+
     match (is_true(&volume.external), may_be_per_task(volume)) {
         _ if !is_plain || name.starts_with("group:") => None,
         (false, true) if name.contains(".Task.Slot") => Some((source, Own::PerSlot)),

@@ -70,17 +70,16 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         if path.is_empty() || path.starts_with(['/', '{']) || is_windows_absolute(path) {
             continue;
         }
+
         let absolute = format!("/{}", path.trim_start_matches("./"));
         let fix = Patch::part(target.place, &(0..path.len()), &absolute);
+        let message = format!(
+            "no task of {} can start, because the path {} is not absolute",
+            named(service),
+            code(path)
+        );
         found
-            .report(
-                target,
-                format!(
-                    "no task of {} can start, because the path {} is not absolute",
-                    named(service),
-                    code(path)
-                ),
-            )
+            .report(target, message)
             .help(format!("write {}", advice(&absolute)))
             .fix(Patch::risky(fix, "write an absolute path"));
     }

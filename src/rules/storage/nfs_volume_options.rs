@@ -65,68 +65,69 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 fn check(stack: &Stack, found: &mut Findings) {
-    for volume in &stack.volumes {
+    for volume in stack.volumes.iter().filter(|it| is_local(it)) {
         let Some(options) = &volume.driver_opts else { continue };
-        let option = |name: &str| options.iter().find(|it| it.name.value == name);
-        let Some(kind) = option("type").filter(|_| is_local(volume)) else { continue };
-        let is_nfs = matches!(kind.value.value.as_str(), "nfs" | "nfs4");
-        if !is_nfs && kind.value.value != "cifs" {
+        let option =
+            |name: &str| options.iter().find(|it| it.name.value == name).map(|it| &it.value);
+        let Some(kind) = option("type") else { continue };
+        let is_nfs = matches!(kind.value.as_str(), "nfs" | "nfs4");
+        if !is_nfs && kind.value != "cifs" {
             continue;
         }
+
         let name = code(&volume.name.value);
         if option("device").is_none() {
+            let message =
+                format!("no node can mount the volume {name}, because `device` is missing");
             found
-                .report(
-                    kind.value.place,
-                    format!("no node can mount the volume {name}, because `device` is missing"),
-                )
+                .report(kind.place, message)
                 .help(Action::EditVolume.advise("add `device`, such as `device: \":/data\"`"));
         }
-        let Some(text) = option("o") else {
-            if is_nfs {
-                found
-                    .report(
-                        kind.value.place,
-                        format!(
-                            "no node can mount the volume {name}, because it has no server address"
-                        ),
-                    )
-                    .help(Action::EditVolume.advise("add `o: addr=SERVER,nfsvers=4.2`"));
-            }
-            continue;
-        };
-        let mut words = text.value.value.split(',');
-        let is_known = !Field::of(&text.value).is_unknown();
-        if is_nfs && is_known && !words.clone().any(|it| it.starts_with("addr=")) {
-            found
-                .report(
-                    text.value.place,
-                    format!(
-                        "no node can mount the volume {name}, because it has no server address"
-                    ),
-                )
-                .help(Action::EditVolume.advise("add `addr=SERVER` to `o`"));
+
+        if is_nfs {
+            check_nfs(kind, option("o"), &name, found);
+        } else if let Some(options) = option("o")
+            && !Field::of(options).is_unknown()
+        {
+            check_credentials_file(options, &name, found);
         }
-        if !is_nfs && is_known {
-            check_credentials_file(&text.value, &name, found);
-        }
-        if is_nfs && words.any(|it| it == "soft") {
-            let start = text.value.value.find("soft").unwrap_or_default();
-            let patch = Patch::part(text.value.place, &(start..start + 4), "hard");
-            found
-                .draft()
-                .milder(Severity::Warning)
-                .report_known_part(
-                    text.value.place,
-                    format!("writes to the volume {name} fail if its server is slow"),
-                )
-                .note(
-                    "`soft` makes NFS report an error instead of waiting. Many programs ignore it \
+    }
+}
+
+/// Checks the `o` of the NFS volume `name`. If there is none, the finding is at its `type`, which is `kind`.
+fn check_nfs(kind: &Text, options: Option<&Text>, name: &str, found: &mut Findings) {
+    let no_server =
+        || format!("no node can mount the volume {name}, because it has no server address");
+    let Some(options) = options else {
+        found
+            .report(kind.place, no_server())
+            .help(Action::EditVolume.advise("add `o: addr=SERVER,nfsvers=4.2`"));
+        return;
+    };
+
+    let mut words = options.value.split(',');
+    let is_known = !Field::of(options).is_unknown();
+    if is_known && !words.clone().any(|it| it.starts_with("addr=")) {
+        found
+            .report(options.place, no_server())
+            .help(Action::EditVolume.advise("add `addr=SERVER` to `o`"));
+    }
+
+    if words.any(|it| it == "soft") {
+        let start = options.value.find("soft").unwrap_or_default();
+        let patch =
+            if is_known { Patch::part(options.place, &(start..start + 4), "hard") } else { None };
+        let message = format!("writes to the volume {name} fail if its server is slow");
+        found
+            .draft()
+            .milder(Severity::Warning)
+            .report_known_part(options.place, message)
+            .note(
+                "`soft` makes NFS report an error instead of waiting. Many programs ignore it \
                      and lose data.",
-                )
-                .help(Action::EditVolume.advise("replace `soft` with `hard`"))
-                .fix(Patch::risky(patch, "use `hard`").filter(|_| is_known));
-        }
+            )
+            .help(Action::EditVolume.advise("replace `soft` with `hard`"))
+            .fix(Patch::risky(patch, "use `hard`"));
     }
 }
 
@@ -140,11 +141,9 @@ fn check_credentials_file(options: &Text, volume: &str, found: &mut Findings) {
         return;
     }
 
+    let message = format!("no node can mount the volume {volume} with a file of credentials");
     found
-        .report(
-            options,
-            format!("no node can mount the volume {volume} with a file of credentials"),
-        )
+        .report(options, message)
         .note("Only the program `mount.cifs` reads that file, and Docker does not run it.")
         .help(Action::EditVolume.advise(
             "use `username=USER,password=${PASSWORD}`, or mount the share on each node, as \

@@ -72,16 +72,15 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     if is_named || service.key("hostname").is_some() {
         return;
     }
+
     let site = found.site(service.name.span());
     let patch = site.and_then(|it| it.insert(&["hostname"], New::text(&service.name.value)));
+    let message = format!(
+        "{} starts without its data after each update, because it has no `hostname`",
+        named(service)
+    );
     found
-        .report(
-            mount.place,
-            format!(
-                "{} starts without its data after each update, because it has no `hostname`",
-                named(service)
-            ),
-        )
+        .report(mount.place, message)
         .note(
             "RabbitMQ names its data directory after the host name, and each new container has a \
              new one.",

@@ -74,20 +74,23 @@ pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::STOPS_NO
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     for mount in &service.volumes {
         let is_bind = text(mount.kind.as_ref()) == "bind";
-        let source = mount.source.as_ref().filter(|_| is_bind);
+        let source = if is_bind { mount.source.as_ref() } else { None };
         let Some(source) = source.or_else(|| bound_directory(mount, stack)) else { continue };
         if stack.surroundings.shared_paths.holds(&source.value) {
             continue;
         }
+
         let written = source_part(found.text(source.span()));
         if !(is_of_shell(written) || is_bind && is_relative(written, source, stack)) {
             continue;
         }
+
         // The deploy can run on another machine than this check, so the absolute path is unknown.
         let message = format!(
             "{} is a path of the machine that deploys, which every node must have",
             path(written)
         );
+
         let nodes = &stack.surroundings.nodes;
         let must_leave = nodes.force_off_manager(service);
         let moves = if must_leave { Holds::Yes } else { nodes.let_move(service) };
@@ -120,6 +123,7 @@ fn help(service: &Service, mount: &Mount, moves: Holds, found: &Findings) -> Str
             version_for(3, found)
         );
     }
+
     let pin = if moves == Holds::No {
         ""
     } else if may_be_global(service) {
@@ -164,6 +168,7 @@ fn is_relative(written: &str, source: &Text, stack: &Stack) -> bool {
         return !is_drive
             && written.starts_with(|it: char| it.is_alphanumeric() || ".~_".contains(it));
     }
+
     let default = written.split_once('-').and_then(|(_, rest)| rest.split('}').next());
     let relative = default.filter(|it| it.starts_with(['.', '~']));
     let tail = relative.map(|it| it.trim_start_matches(['.', '~', '/']).trim_end_matches('/'));
@@ -173,7 +178,8 @@ fn is_relative(written: &str, source: &Text, stack: &Stack) -> bool {
 
 /// Whether a mount is a single file that the service only reads.
 fn is_settings(mount: &Mount) -> bool {
-    let end = |it: &Option<Text>| it.as_ref().and_then(|it| ending(&it.value).map(str::to_owned));
+    let end =
+        |path: &Option<Text>| path.as_ref().and_then(|it| ending(&it.value).map(str::to_owned));
     let Some(ending) = end(&mount.target).filter(|it| end(&mount.source).as_ref() == Some(it))
     else {
         return false;

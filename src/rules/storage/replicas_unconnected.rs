@@ -86,6 +86,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     if may_be_cluster(service, speaks) || second_writer(service, stack).is_some() {
         return;
     }
+
     let deploy = service.deploy.as_ref();
     let name = named(service);
     let (at, message) = if let Some(count) = replicas(service).filter(|it| *it > 1) {
@@ -98,6 +99,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     } else {
         return;
     };
+
     found
         .report(at.unwrap_or_else(|| head(service)), message)
         .note(
@@ -135,7 +137,8 @@ fn may_be_cluster(service: &Service, speaks: &str) -> bool {
 
 /// Returns whether an option or a variable configures clustering or replication.
 pub(in crate::rules) fn has_links(service: &Service, speaks: &str) -> bool {
-    let links = LINKS.iter().find(|it| it.0 == speaks).map_or(&[][..], |it| it.1);
+    let links =
+        LINKS.iter().find(|(protocol, _)| *protocol == speaks).map_or(&[][..], |(_, links)| links);
     let words = service.command.iter().chain(&service.entrypoint).flatten();
     let names = service.environment.iter().map(|it| &it.name);
     words.chain(names).any(|it| contains_any(it, links) || it.contains("tasks."))

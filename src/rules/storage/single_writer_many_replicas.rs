@@ -71,39 +71,42 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
-    let Some((count, mount, product)) = second_writer(service, stack) else { return };
+    let Some(SecondWriter { count, mount, product }) = second_writer(service, stack) else {
+        return;
+    };
     let at = service.deploy.as_ref().and_then(|it| it.replicas.as_ref());
+
     // Custom images are often built for clusters, whose members usually run on separate nodes.
     let is_sure = known(service).is_some();
     let is_apart = !is_sure || local_volume(mount, stack).is_some();
     let shared = if is_apart { " if they run on the same node" } else { "" };
-    let run_one = Action::RunOne(service, stack);
-    let fix = if !is_cluster(service, product) {
-        let patch = at.filter(|it| is_sure && !it.place.is_interpolated());
-        Patch::risky(
-            patch.and_then(|it| run_one.offer(found.site(it.span())?.write("1")?)),
-            "run 1 replica",
-        )
-    } else if is_apart {
-        let keys = ["deploy", "placement", "max_replicas_per_node"];
-        let site = found.site(service.name.span());
-        let patch = site.and_then(|it| it.insert(&keys, New::Inline("1".to_owned())));
-        Patch::risky(patch, "run at most 1 replica on each node")
-    } else {
-        None
-    };
+
     // With 1 replica, a cluster loses its quorum.
-    let help = if !is_cluster(service, product) {
-        run_one.advise("run 1 replica")
+    let (help, fix) = if !is_cluster(service, product) {
+        let run_one = Action::RunOne(service, stack);
+        let patch = match at {
+            Some(at) if is_sure && !at.place.is_interpolated() => {
+                found.site(at.span()).and_then(|site| run_one.offer(site.write("1")?))
+            }
+            _ => None,
+        };
+        (run_one.advise("run 1 replica"), Patch::risky(patch, "run 1 replica"))
     } else if is_apart {
-        format!("add `max_replicas_per_node: 1`{}; that needs {count} nodes", version_for(8, found))
+        let help = format!(
+            "add `max_replicas_per_node: 1`{}; that needs {count} nodes",
+            version_for(8, found)
+        );
+        (help, Patch::risky(one_per_node(service, found), "run at most 1 replica on each node"))
     } else {
-        Action::ReplaceMount.advise("give each member its own data directory")
+        (Action::ReplaceMount.advise("give each member its own data directory"), None)
     };
-    let finding = found.draft().assuming_if(!is_sure, Assumption::Likely).report(
-        at.map_or(mount.place, |it| it.place),
-        format!("{count} replicas of {} write to the same data directory{shared}", named(service)),
-    );
+
+    let message =
+        format!("{count} replicas of {} write to the same data directory{shared}", named(service));
+    let finding = found
+        .draft()
+        .assuming_if(!is_sure, Assumption::Likely)
+        .report(at.map_or(mount.place, |it| it.place), message);
     finding
         .related(mount.place.span, "the data directory")
         .note("The second replica does not start, or it damages the data.")
@@ -111,31 +114,39 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         .fix(fix);
 }
 
+fn one_per_node(service: &Named<Service>, found: &Findings) -> Option<Patch> {
+    let keys = ["deploy", "placement", "max_replicas_per_node"];
+    found.site(service.name.span())?.insert(&keys, New::Inline("1".to_owned()))
+}
+
 /// Returns whether the replicas may be members of a cluster, which 1 replica cannot replace.
 fn is_cluster(service: &Service, product: &Product) -> bool {
     product.kind == Kind::Quorum || has_links(service, product.speaks)
 }
 
-/// Returns the replica count, data mount and product if several replicas of a single-writer
-/// database use the same data.
-pub(super) fn second_writer<'a>(
-    service: &'a Service,
-    stack: &Stack,
-) -> Option<(u64, &'a Mount, &'static Product)> {
+/// Replicas of a single-writer database that use the same data.
+pub(super) struct SecondWriter<'a> {
+    count: u64,
+    mount: &'a Mount,
+    product: &'static Product,
+}
+
+/// Returns the replicas of a service if they write to the same data, although only one may.
+pub(super) fn second_writer<'a>(service: &'a Service, stack: &Stack) -> Option<SecondWriter<'a>> {
     let count = replicas(service).filter(|it| *it > 1)?;
     let known = known(service).or_else(|| built_on(service));
     let known = known.filter(|it| has_one_writer(service, it))?;
     let mount = data_mount(service, &known)?;
     let source = mount.source.as_ref()?;
+
     // The data is not shared if each replica has its own node or its own volume.
     let one_each = may_have_one_per_node(service);
     let volume = volume(stack, &source.value);
     let one_each = one_each || volume.is_some_and(|it| may_be_per_task(it));
-    (!one_each && !source.contains("{{") && !could_be_anything(source)).then_some((
-        count,
-        mount,
-        known.product,
-    ))
+    if one_each || source.contains("{{") || could_be_anything(source) {
+        return None;
+    }
+    Some(SecondWriter { count, mount, product: known.product })
 }
 
 /// Recognizes the database in a custom image by the path of its data directory.

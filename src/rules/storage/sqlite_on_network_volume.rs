@@ -63,20 +63,15 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
-    let file_system = |mount: &Mount| match text(volume_option(mount, stack, "type")) {
-        "nfs" | "nfs4" => Some("NFS"),
-        "cifs" | "smb3" => Some("CIFS"),
-        _ => host_path(mount, stack)
-            .filter(|it| stack.surroundings.shared_paths.holds(it))
-            .map(|_| "shared storage"),
-    };
-    if !service.volumes.iter().any(|it| file_system(it).is_some()) {
+    if !service.volumes.iter().any(|it| file_system(it, stack).is_some()) {
         return;
     }
+
     let variables =
         service.environment.iter().map(|it| (it.name.value.as_str(), text(it.value.as_ref())));
     let of_image = image(service).and_then(|it| sqlite_path(&it.value, variables));
     let values = service.environment.iter().map(|it| text(it.value.as_ref()));
+
     for path in values.filter_map(database_file).chain(of_image) {
         // The innermost mount hides the others.
         let target = |mount: &Mount| text(mount.target.as_ref()).len();
@@ -84,12 +79,11 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         let Some(mount) = mounts.max_by_key(|it| target(it)).filter(|it| is_writable(it)) else {
             continue;
         };
-        if let Some(file_system) = file_system(mount) {
+
+        if let Some(file_system) = file_system(mount, stack) {
+            let message = format!("the SQLite database of {} is on {file_system}", named(service));
             found
-                .report(
-                    mount.place,
-                    format!("the SQLite database of {} is on {file_system}", named(service)),
-                )
+                .report(mount.place, message)
                 .note("File locks are not reliable there, so the database can become corrupt.")
                 .help(
                     Action::ReplaceMount.advise(
@@ -98,6 +92,19 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
                 );
             return;
         }
+    }
+}
+
+/// Names the network file system of a mount, if it has one.
+fn file_system(mount: &Mount, stack: &Stack) -> Option<&'static str> {
+    match text(volume_option(mount, stack, "type")) {
+        "nfs" | "nfs4" => Some("NFS"),
+        "cifs" | "smb3" => Some("CIFS"),
+        _ => stack
+            .surroundings
+            .shared_paths
+            .holds(host_path(mount, stack)?)
+            .then_some("shared storage"),
     }
 }
 

@@ -52,14 +52,12 @@ pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     for mount in service.volumes.iter().filter(|it| text(it.kind.as_ref()) == "tmpfs") {
         if mount.tmpfs.unwrap_or_default() == 0 {
+            let message = format!(
+                "the `tmpfs` at {} can use half of the memory of its node",
+                code(text(mount.target.as_ref()))
+            );
             found
-                .report(
-                    mount.place,
-                    format!(
-                        "the `tmpfs` at {} can use half of the memory of its node",
-                        code(text(mount.target.as_ref()))
-                    ),
-                )
+                .report(mount.place, message)
                 .help("add a size in bytes, such as `tmpfs: {size: 67108864}`");
         }
     }

@@ -69,28 +69,28 @@ pub(crate) const TRAITS: Traits = Traits { is_in_diff: true, ..Traits::STOPS_NOT
 fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     let mut reported = FxHashSet::default();
     for change in diff.changes() {
-        let kept =
-            |it: &&swarm_plan_core::plan::diff::Field| it.note == Some(FieldNote::VolumeKept);
-        let paths: Vec<&str> =
-            change.fields.iter().filter(kept).map(|it| it.path.as_str()).collect();
+        let kept = change.fields.iter().filter(|it| it.note == Some(FieldNote::VolumeKept));
+        let paths: Vec<&str> = kept.map(|it| it.path.as_str()).collect();
         let service = change.key.as_ref().and_then(|it| deployment.stack.service(it));
+
         for mount in service.iter().flat_map(|it| &it.volumes) {
             let target = mount.target.as_ref().map_or("", |it| it.value.as_str());
             let of_mount = |path: &str| path.contains(&format!("[{target}]"));
             let is_changed = paths.iter().any(|it| of_mount(it));
-            let Some(source) = volume_source(mount).filter(|_| is_changed) else { continue };
+            if !is_changed {
+                continue;
+            }
+
+            let Some(source) = volume_source(mount) else { continue };
             let Some(volume) = volume(deployment.stack, &source.value) else { continue };
             if reported.insert(&source.value) {
                 let name = code(&source.value);
-                found
-                    .report(
-                        volume.name.place,
-                        format!("nodes that already have the volume {name} keep its old options"),
-                    )
-                    .help(
-                        Action::RecreateVolume(mount, deployment.stack)
-                            .advise("keep the old options, or give the volume a new name"),
-                    );
+                let message =
+                    format!("nodes that already have the volume {name} keep its old options");
+                found.report(volume.name.place, message).help(
+                    Action::RecreateVolume(mount, deployment.stack)
+                        .advise("keep the old options, or give the volume a new name"),
+                );
             }
         }
     }

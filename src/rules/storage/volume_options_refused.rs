@@ -68,48 +68,62 @@ const NEEDS: &[(&str, &[&str])] =
 fn check(stack: &Stack, found: &mut Findings) {
     for volume in stack.volumes.iter().filter(|it| is_local(it)) {
         let options = volume.driver_opts.as_deref().unwrap_or_default();
-        let option = |name: &str| options.iter().find(|it| it.name.value == name);
-        for it in options.iter().filter(|it| !KNOWN.contains(&it.name.value.as_str())) {
-            let help = did_you_mean(&it.name.value, KNOWN.iter().copied());
-            found
-                .report(
-                    it.name.place,
-                    format!("the `local` driver has no option {}", code(&it.name.value)),
-                )
-                .help(Action::EditVolume.advise(
-                    help.unwrap_or_else(|| "remove it, or name the `driver` that has it".into()),
-                ));
-        }
-        let is_share =
-            option("type").is_some_and(|it| matches!(&*it.value.value, "nfs" | "nfs4" | "cifs"));
-        let missing = NEEDS.iter().find_map(|(name, needed)| {
-            let written = option(name)?;
-            let missing = needed.iter().find(|it| option(it).is_none())?;
-            Some((written, *missing))
-        });
-        // `nfs-volume-options` gives more specific advice for file servers.
-        if let Some((written, missing)) = missing.filter(|it| !is_share || it.1 == "type") {
-            let own = &written.name.value;
-            found
-                .report(
-                    written.name.place,
-                    format!("nodes refuse the volume option {} without `{missing}`", code(own)),
-                )
-                .help(Action::EditVolume.advise(match missing {
-                    "type" => "add `type`, which is `none` for a directory of the node",
-                    _ => "add `device`, the directory or the address to mount",
-                }));
-        }
-        let share =
-            option("device").filter(|_| option("type").is_some_and(|it| it.value.value == "cifs"));
-        if let Some(port) = share.and_then(|it| port(&it.value)) {
-            found
-                .report(
-                    share.map(|it| it.value.place).unwrap_or_default(),
-                    format!("nodes refuse a port in the address of a CIFS volume, here {port}"),
-                )
-                .help(Action::EditVolume.advise(format!("write the port in `o`: `port={port}`")));
-        }
+        check_unknown(options, found);
+        check_missing(options, found);
+        check_cifs_port(options, found);
+    }
+}
+
+fn option<'a>(options: &'a [Named<Text>], name: &str) -> Option<&'a Named<Text>> {
+    options.iter().find(|it| it.name.value == name)
+}
+
+fn check_unknown(options: &[Named<Text>], found: &mut Findings) {
+    for unknown in options.iter().filter(|it| !KNOWN.contains(&it.name.value.as_str())) {
+        let help = did_you_mean(&unknown.name.value, KNOWN.iter().copied());
+        let message = format!("the `local` driver has no option {}", code(&unknown.name.value));
+        found.report(unknown.name.place, message).help(
+            Action::EditVolume.advise(
+                help.unwrap_or_else(|| "remove it, or name the `driver` that has it".into()),
+            ),
+        );
+    }
+}
+
+/// Reports the first option that lacks another one.
+fn check_missing(options: &[Named<Text>], found: &mut Findings) {
+    let missing = NEEDS.iter().find_map(|(name, needed)| {
+        let written = option(options, name)?;
+        let missing = needed.iter().find(|it| option(options, it).is_none())?;
+        Some((written, *missing))
+    });
+    let Some((written, missing)) = missing else { return };
+
+    // `nfs-volume-options` gives more specific advice for file servers.
+    let is_share = option(options, "type")
+        .is_some_and(|it| matches!(&*it.value.value, "nfs" | "nfs4" | "cifs"));
+    if is_share && missing != "type" {
+        return;
+    }
+
+    let own = &written.name.value;
+    let message = format!("nodes refuse the volume option {} without `{missing}`", code(own));
+    found.report(written.name.place, message).help(Action::EditVolume.advise(match missing {
+        "type" => "add `type`, which is `none` for a directory of the node",
+        _ => "add `device`, the directory or the address to mount",
+    }));
+}
+
+fn check_cifs_port(options: &[Named<Text>], found: &mut Findings) {
+    let is_cifs = option(options, "type").is_some_and(|it| it.value.value == "cifs");
+    if is_cifs
+        && let Some(share) = option(options, "device")
+        && let Some(port) = port(&share.value)
+    {
+        let message = format!("nodes refuse a port in the address of a CIFS volume, here {port}");
+        found
+            .report(share.value.place, message)
+            .help(Action::EditVolume.advise(format!("write the port in `o`: `port={port}`")));
     }
 }
 
@@ -119,7 +133,7 @@ fn is_local(volume: &Named<Volume>) -> bool {
 
 /// The port in an address such as `//files:1445/inbox`.
 fn port(address: &Text) -> Option<&str> {
-    let host = address.value.split_once("//")?.1.split('/').next()?;
-    let port = host.rsplit_once(':')?.1;
+    let (_, rest) = address.value.split_once("//")?;
+    let (_, port) = rest.split('/').next()?.rsplit_once(':')?;
     (!port.is_empty() && port.bytes().all(|it| it.is_ascii_digit())).then_some(port)
 }

@@ -69,50 +69,78 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::BREAKS };
 
 /// A service and how it mounts the volume.
-type VolumeUser<'a> = (&'a Named<Service>, &'a Mount);
+struct VolumeUser<'a> {
+    service: &'a Named<Service>,
+    mount: &'a Mount,
+}
+
+impl VolumeUser<'_> {
+    fn moves(&self, stack: &Stack) -> Holds {
+        stack.surroundings.nodes.let_move(self.service)
+    }
+
+    fn may_be_global(&self) -> bool {
+        may_be_global(self.service)
+    }
+}
 
 fn check(stack: &Stack, found: &mut Findings) {
-    let moves = |it: &VolumeUser| stack.surroundings.nodes.let_move(it.0);
+    for (volume, users) in users_by_volume(stack) {
+        let is_written = users.iter().any(|it| is_writable(it.mount));
+        if users.len() > 1 && is_written && !are_meant_to_meet(&users, stack) {
+            report(volume, &users, stack, found);
+        }
+    }
+}
+
+/// Returns the services that use each local volume, each with its first mount of it.
+fn users_by_volume(stack: &Stack) -> BTreeMap<&str, Vec<VolumeUser<'_>>> {
     let mut users: BTreeMap<&str, Vec<VolumeUser>> = BTreeMap::new();
     for service in &stack.services {
         for mount in &service.volumes {
             let Some(volume) = local_volume(mount, stack) else { continue };
             let list = users.entry(volume.value.as_str()).or_default();
-            if list.last().is_none_or(|it| it.0.name.value != service.name.value) {
-                list.push((service, mount));
+            if list.last().is_none_or(|it| it.service.name.value != service.name.value) {
+                list.push(VolumeUser { service, mount });
             }
         }
     }
-    for (volume, users) in users {
-        let is_global = |it: &VolumeUser| may_be_global(it.0);
-        // A global service can use a volume to offer a socket or similar to readers on the same
-        // node.
-        let is_offered = users.iter().any(|it| is_global(it) && !is_true(&it.1.read_only))
-            && users.iter().all(|it| is_global(it) || !is_writable(it.1));
-        let meet = users.iter().all(|it| moves(it) == Holds::No)
-            || is_offered
-            || users.iter().all(is_global);
-        let only_read = users.iter().all(|it| !is_writable(it.1));
-        if users.len() < 2 || meet || only_read {
-            continue;
-        }
-        let (kept, free): (Vec<&VolumeUser>, Vec<&VolumeUser>) =
-            users.iter().partition(|it| moves(it) == Holds::No);
-        let (mount, other) = match (kept.as_slice(), free.as_slice()) {
-            ([], [first, second, ..]) => (second.1, first.1),
-            ([pinned, ..], [first, ..]) => (first.1, pinned.1),
-            _ => continue,
-        };
-        let names = together(users.iter().map(|it| it.0.name.value.as_str()));
-        let message =
-            format!("{names} share the volume {} only if they run on the same node", code(volume));
-        found
-            .given(users.iter().map(moves).max().unwrap_or(Holds::No))
-            .report(mount.source.as_ref().map_or(mount.place, |it| it.place), message)
-            .related(other.place.span, "also mounted here")
-            .help(Action::ReplaceMount.advise(if users.iter().any(is_global) {
-                "use a volume with a new name that every node can reach, because a global service runs on all nodes"
-            } else {
-                "keep them all on the node that has the data, or use a volume with a new name that every node can reach"}));
-    }
+    users
+}
+
+/// Whether the users of a volume are placed so that they can share it.
+fn are_meant_to_meet(users: &[VolumeUser], stack: &Stack) -> bool {
+    // A global service can use a volume to offer a socket or similar to readers on the same
+    // node.
+    let is_offered = users.iter().any(|it| it.may_be_global() && !is_true(&it.mount.read_only))
+        && users.iter().all(|it| it.may_be_global() || !is_writable(it.mount));
+
+    users.iter().all(|it| it.moves(stack) == Holds::No)
+        || is_offered
+        || users.iter().all(VolumeUser::may_be_global)
+}
+
+fn report(volume: &str, users: &[VolumeUser], stack: &Stack, found: &mut Findings) {
+    let (kept, free): (Vec<&VolumeUser>, Vec<&VolumeUser>) =
+        users.iter().partition(|it| it.moves(stack) == Holds::No);
+    let (mount, other) = match (kept.as_slice(), free.as_slice()) {
+        ([], [first, second, ..]) => (second.mount, first.mount),
+        ([pinned, ..], [first, ..]) => (first.mount, pinned.mount),
+        _ => return,
+    };
+
+    let names = together(users.iter().map(|it| it.service.name.value.as_str()));
+    let message =
+        format!("{names} share the volume {} only if they run on the same node", code(volume));
+    let help = if users.iter().any(VolumeUser::may_be_global) {
+        "use a volume with a new name that every node can reach, because a global service runs on all nodes"
+    } else {
+        "keep them all on the node that has the data, or use a volume with a new name that every node can reach"
+    };
+
+    found
+        .given(users.iter().map(|it| it.moves(stack)).max().unwrap_or(Holds::No))
+        .report(mount.source.as_ref().map_or(mount.place, |it| it.place), message)
+        .related(other.place.span, "also mounted here")
+        .help(Action::ReplaceMount.advise(help));
 }

@@ -9,7 +9,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::calls::Program;
 use crate::models::calls::config::{ConfigFile, config_files};
-use crate::models::traefik::{Definition, View, table};
+use crate::models::traefik::{Definition, Node, View, table};
 use crate::rules::shared::caddy;
 
 /// An address in Docker's default ingress network.
@@ -46,24 +46,27 @@ pub(super) enum Matches {
 /// Judges the words of a list. `None` if it only names the container itself or Docker's networks, which
 /// works as intended.
 fn matches<'a>(words: impl IntoIterator<Item = &'a str>) -> Option<Matches> {
-    let judge = |word: &str| {
-        if word == "private_ranges" {
-            return Some(Matches::Everyone);
+    words.into_iter().filter_map(judge_range).max()
+}
+
+/// Like [`matches()`], for one address or subnet.
+fn judge_range(word: &str) -> Option<Matches> {
+    if word == "private_ranges" {
+        return Some(Matches::Everyone);
+    }
+
+    let (address, bits) = word.split_once('/').unwrap_or((word, "32"));
+    let address = address.parse::<IpAddr>().ok()?;
+    let bits = bits.parse::<u32>().ok()?;
+    match address {
+        _ if bits == 0 || address.is_loopback() => None,
+        IpAddr::V4(it) if (it.to_bits() ^ MESH.to_bits()).leading_zeros() >= bits => {
+            // Whoever names the ingress network alone knows about it.
+            (bits < 24).then_some(Matches::Everyone)
         }
-        let (address, bits) = word.split_once('/').unwrap_or((word, "32"));
-        let address = address.parse::<IpAddr>().ok()?;
-        let bits = bits.parse::<u32>().ok()?;
-        match address {
-            _ if bits == 0 || address.is_loopback() => None,
-            IpAddr::V4(it) if (it.to_bits() ^ MESH.to_bits()).leading_zeros() >= bits => {
-                // Whoever names the ingress network alone knows about it.
-                (bits < 24).then_some(Matches::Everyone)
-            }
-            IpAddr::V4(it) if matches!(it.octets(), [10, 0, ..] | [172, 16..32, ..]) => None,
-            _ => Some(Matches::Nobody),
-        }
-    };
-    words.into_iter().filter_map(judge).max()
+        IpAddr::V4(it) if matches!(it.octets(), [10, 0, ..] | [172, 16..32, ..]) => None,
+        _ => Some(Matches::Nobody),
+    }
 }
 
 fn has_word(files: &[ConfigFile], test: impl Fn(&str) -> bool) -> bool {
@@ -82,6 +85,7 @@ pub(super) fn has_real_addresses(proxy: &Service, stack: &Stack) -> bool {
 pub(super) fn of_files<'a>(proxy: &Service, stack: &'a Stack) -> Vec<Filter<'a>> {
     let files = config_files(proxy, stack);
     let reads_header = has_word(&files, |it| it == "trusted_proxies");
+
     let mut found = Vec::new();
     for file in &files {
         let servers = file
@@ -92,20 +96,12 @@ pub(super) fn of_files<'a>(proxy: &Service, stack: &'a Stack) -> Vec<Filter<'a>>
             let ports: Vec<u32> = listens
                 .filter_map(|it| it.words.get(1)?.rsplit(':').next()?.parse().ok())
                 .collect();
+
             for directive in server {
                 let words = &directive.words[..];
-                let has = |name: &str| {
-                    words.iter().any(|it| it.trim_end_matches(':').eq_ignore_ascii_case(name))
-                };
-                let is_filter = match file.program {
-                    Program::Nginx => matches!(words[0], "allow" | "deny"),
-                    Program::Caddy => {
-                        has("remote_ip") && !has("forwarded") || has("client_ip") && !reads_header
-                    }
-                    Program::HaProxy => has("src"),
-                    Program::Prometheus | Program::Traefik => false,
-                };
-                if let Some(matches) = is_filter.then(|| matches(words.iter().copied())).flatten() {
+                if is_filter(words, file, reads_header)
+                    && let Some(matches) = matches(words.iter().copied())
+                {
                     let line = Some((file.name, directive.line));
                     found.push(Filter { matches, place: file.place, line, ports: ports.clone() });
                 }
@@ -115,51 +111,75 @@ pub(super) fn of_files<'a>(proxy: &Service, stack: &'a Stack) -> Vec<Filter<'a>>
     found
 }
 
+/// Whether a directive tests the address of the connection. With `reads_header`, Caddy has `trusted_proxies`.
+fn is_filter(words: &[&str], file: &ConfigFile, reads_header: bool) -> bool {
+    let has =
+        |name: &str| words.iter().any(|it| it.trim_end_matches(':').eq_ignore_ascii_case(name));
+    match file.program {
+        Program::Nginx => matches!(words[0], "allow" | "deny"),
+        Program::Caddy => {
+            has("remote_ip") && !has("forwarded") || has("client_ip") && !reads_header
+        }
+        Program::HaProxy => has("src"),
+        Program::Prometheus | Program::Traefik => false,
+    }
+}
+
 /// Returns the allow lists among the wanted definitions that something uses.
 fn of_traefik(view: &View, is_wanted: fn(&Definition) -> bool) -> Vec<Filter<'_>> {
     let sees_mesh = view.proxy().is_some_and(|proxy| {
         !proxy.is_open
             && !proxy.options.below("entrypoints").iter().any(|it| it.has("proxyprotocol"))
     });
+    if !sees_mesh {
+        return Vec::new();
+    }
+
     let mut applied = None;
-    let filters = view.definitions().filter(|it| sees_mesh && is_wanted(it)).filter_map(
-        |Definition { object, .. }| {
-            let kind =
-                ["ipallowlist", "ipwhitelist"].iter().find_map(|it| object.node.child(it))?;
-            let list = kind.child("sourcerange").filter(|it| !it.is_unknown())?;
-            let judged = list
-                .items()
-                .into_iter()
-                .enumerate()
-                .filter_map(|(at, it)| Some((matches([it])?, at)));
-            let (matches, item) = judged.min_by_key(|it| it.0 != Matches::Everyone)?;
-            let is_applied =
-                applied.get_or_insert_with(|| view.applied_middlewares()).contains(object.name());
-            let line = list
-                .value_at
-                .file()
-                .map(|it| (it.name(), list.item_lines.get(item).copied().unwrap_or(it.line)));
-            (is_applied && !object.is_open && !kind.has("ipstrategy")).then(|| Filter {
-                matches,
-                place: list.value_at.place,
-                line,
-                ports: Vec::new(),
-            })
-        },
-    );
-    filters.collect()
+    let mut filters = Vec::new();
+    for Definition { object, .. } in view.definitions().filter(is_wanted) {
+        if !object.is_open
+            && let Some(filter) = allow_list(object.node)
+            && applied.get_or_insert_with(|| view.applied_middlewares()).contains(object.name())
+        {
+            filters.push(filter);
+        }
+    }
+    filters
+}
+
+/// Returns the filter of a middleware that allows clients by the address of their connection.
+fn allow_list(middleware: &Node) -> Option<Filter<'_>> {
+    let kind = ["ipallowlist", "ipwhitelist"].iter().find_map(|it| middleware.child(it))?;
+    let list = kind.child("sourcerange").filter(|it| !it.is_unknown())?;
+    if kind.has("ipstrategy") {
+        return None;
+    }
+
+    let judged = list
+        .items()
+        .into_iter()
+        .enumerate()
+        .filter_map(|(at, range)| Some((matches([range])?, at)));
+    let (matches, item) = judged.min_by_key(|(matches, _)| *matches != Matches::Everyone)?;
+
+    let line = list
+        .value_at
+        .file()
+        .map(|file| (file.name(), list.item_lines.get(item).copied().unwrap_or(file.line)));
+    Some(Filter { matches, place: list.value_at.place, line, ports: Vec::new() })
 }
 
 /// Returns the allow lists in the labels of a stack.
 pub(super) fn of_traefik_labels(view: &View) -> Vec<Filter<'_>> {
-    of_traefik(view, |it| it.entry.is_some_and(|it| it.stack.is_none()))
+    of_traefik(view, |definition| definition.entry.is_some_and(|it| it.stack.is_none()))
 }
 
 /// Returns the allow lists in the files of routes of a service, if it runs Traefik.
 pub(super) fn of_traefik_files<'a>(proxy: &Named<Service>, stack: &'a Stack) -> Vec<Filter<'a>> {
     table(stack)
         .view_from(&proxy.name)
-        .map(|it| of_traefik(it, |it| it.entry.is_none()))
+        .map(|view| of_traefik(view, |it| it.entry.is_none()))
         .unwrap_or_default()
 }
 
@@ -170,11 +190,15 @@ pub(super) fn of_caddy_labels<'a>(stack: &Stack) -> Vec<Filter<'a>> {
     if labels.clone().any(|it| it.name.contains("proxy_protocol")) {
         return Vec::new();
     }
+
     let filters = labels.filter_map(|label| {
         let value = known_items([&label.value]).next()?;
         let is_filter = label.name.ends_with("remote_ip") || value.contains("remote_ip ");
-        let matches = matches(value.split_whitespace())
-            .filter(|_| is_filter && !value.contains("forwarded"))?;
+        if !is_filter || value.contains("forwarded") {
+            return None;
+        }
+
+        let matches = matches(value.split_whitespace())?;
         Some(Filter { matches, place: value.place, line: None, ports: Vec::new() })
     });
     filters.collect()

@@ -86,20 +86,25 @@ fn check(stack: &Stack, found: &mut Findings) {
     if let [proxy] = caddy::proxies(stack)[..] {
         of_labels.push((proxy, filters::of_caddy_labels(stack)));
     }
+
     let proxies = stack.services.iter().filter(|it| mesh_ports(it).next().is_some());
-    let of_files = proxies.map(|it| {
-        let mut filters = filters::of_files(it, stack);
-        filters.extend(filters::of_traefik_files(it, stack));
-        (Peer::Own(it), filters)
+    let of_files = proxies.map(|proxy| {
+        let mut filters = filters::of_files(proxy, stack);
+        filters.extend(filters::of_traefik_files(proxy, stack));
+        (Peer::Own(proxy), filters)
     });
+
     let mut reported: Vec<&Named<Service>> = Vec::new();
     for (proxy, filters) in of_labels.into_iter().chain(of_files) {
         let service = proxy.service();
         let hidden = filters.iter().filter_map(|it| Some((it, entrance(service, it)?)));
         // A filter that lets everyone in is worse, and harder to notice.
-        let Some((filter, port)) = hidden.min_by_key(|it| it.0.matches != Matches::Everyone) else {
+        let Some((filter, port)) =
+            hidden.min_by_key(|(filter, _)| filter.matches != Matches::Everyone)
+        else {
             continue;
         };
+
         if !reported.iter().any(|it| std::ptr::eq(*it, service))
             && (matches!(proxy, Peer::Neighbor(_)) || !filters::has_real_addresses(service, stack))
         {
@@ -112,7 +117,7 @@ fn check(stack: &Stack, found: &mut Findings) {
 /// Returns a port in the routing mesh through which requests reach a filter.
 fn entrance<'a>(proxy: &'a Service, filter: &Filter) -> Option<&'a Port> {
     let is_all_in_mesh =
-        proxy.ports.iter().all(|it| it.mode.as_ref().is_none_or(|it| it.value == "ingress"));
+        proxy.ports.iter().all(|port| port.mode.as_ref().is_none_or(|it| it.value == "ingress"));
     let leads_there = |(port, target): &(&Port, u32)| match &filter.ports[..] {
         [] => {
             let is_web = |it: u32| matches!(it, 80 | 443);
@@ -122,7 +127,7 @@ fn entrance<'a>(proxy: &'a Service, filter: &Filter) -> Option<&'a Port> {
         }
         ports => ports.contains(target),
     };
-    mesh_ports(proxy).find(leads_there).map(|it| it.0)
+    mesh_ports(proxy).find(leads_there).map(|(port, _)| port)
 }
 
 fn report(proxy: Peer, filter: &Filter, port: &Port, found: &mut Findings) {
@@ -135,6 +140,7 @@ fn report(proxy: Peer, filter: &Filter, port: &Port, found: &mut Findings) {
             format!("behind the routing mesh, the address filter of {name} matches no client")
         }
     };
+
     let finding = match proxy {
         Peer::Own(service) => {
             let finding = found.report(port.place, message);
@@ -146,6 +152,7 @@ fn report(proxy: Peer, filter: &Filter, port: &Port, found: &mut Findings) {
     if let Some((file, line)) = filter.line {
         finding.note(format!("The filter is in line {line} of `{file}`."));
     }
+
     let has_replicas = proxy.service().deploy.iter().any(|it| it.replicas.is_some());
     let how =
         if has_replicas { "; for all nodes, replace `replicas` with `mode: global`" } else { "" };

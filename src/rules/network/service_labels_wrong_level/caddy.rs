@@ -15,38 +15,41 @@ use crate::rules::shared::fixes::labels_to_deploy;
 
 pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(first) = service.labels.iter().find(|it| is_label(&it.name.value)) else { return };
-    if service
-        .deploy
-        .iter()
-        .flat_map(|it| &it.labels)
-        .any(|it| is_label(&it.name.value) || could_start_with(&it.name, "caddy"))
-    {
+    let mut deploy_labels = service.deploy.iter().flat_map(|it| &it.labels);
+    if deploy_labels.any(|it| is_label(&it.name.value) || could_start_with(&it.name, "caddy")) {
         return;
     }
+
     let proxies = proxies(stack);
-    let shares_node = |proxy: &Named<Service>| {
-        let constraints = constraints(proxy);
-        std::ptr::eq(proxy, service)
-            || [proxy, service].iter().all(|it| stack.surroundings.nodes.let_move(it) == Holds::No)
-                && (has_unknown_constraint(proxy) || has_unknown_constraint(service))
-            || proxy.mode().may_be(|it| it == "global") && constraints.is_empty()
-            || has_one_node(proxy) && constraints == self::constraints(service)
-    };
-    if proxies.iter().any(|it| shares_node(it.service())) {
+    if proxies.iter().any(|it| shares_node(it.service(), service, stack)) {
         return;
     }
+
     let patch = labels_to_deploy(found, service, is_label);
     // The same constraints can mean the same node.
     let may_share_node = |proxy: &Service| {
         !constraints(proxy).is_empty() && constraints(proxy) == constraints(service)
     };
     let may_be_read = proxies.iter().all(|it| may_share_node(it.service()));
+
     found
         .draft()
         .assuming_if(may_be_read, Assumption::Possible)
         .report(first.name.place, "Caddy reads `labels` only of containers on its own node")
         .help("move the Caddy labels to `deploy.labels`")
         .fix(Patch::risky(patch, "move the labels to `deploy.labels`"));
+}
+
+/// Whether Caddy is taken to run on each node of a service.
+fn shares_node(proxy: &Named<Service>, service: &Named<Service>, stack: &Stack) -> bool {
+    let may_be_pinned_together =
+        [proxy, service].iter().all(|it| stack.surroundings.nodes.let_move(it) == Holds::No)
+            && (has_unknown_constraint(proxy) || has_unknown_constraint(service));
+    let may_run_everywhere =
+        proxy.mode().may_be(|it| it == "global") && constraints(proxy).is_empty();
+    let has_same_node = has_one_node(proxy) && constraints(proxy) == constraints(service);
+
+    std::ptr::eq(proxy, service) || may_be_pinned_together || may_run_everywhere || has_same_node
 }
 
 /// The placement constraints of a service, without spaces.

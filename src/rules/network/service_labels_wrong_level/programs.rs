@@ -25,13 +25,13 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
             .iter()
             .flat_map(|it| &it.labels)
             .any(|it| starts(&it) || could_start_with(&it.name, prefix));
-        if let Some(first) = service.labels.iter().find(starts).filter(|_| !seen) {
+
+        if !seen && let Some(first) = service.labels.iter().find(starts) {
             let patch = labels_to_deploy(found, service, |it| it.starts_with(prefix));
+            let message =
+                format!("{program} ignores labels under `labels`; it reads `deploy.labels`");
             found
-                .report(
-                    first.name.place,
-                    format!("{program} ignores labels under `labels`; it reads `deploy.labels`"),
-                )
+                .report(first.name.place, message)
                 .help("move these labels to `deploy.labels`")
                 .fix(Patch::risky(patch, "move the labels to `deploy.labels`"));
         }

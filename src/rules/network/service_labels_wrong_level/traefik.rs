@@ -1,6 +1,7 @@
 //! Reports Traefik labels that are set on containers instead of the service.
 
 use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::calls::route::RouteFault;
@@ -18,43 +19,20 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Finding
     let Some(first) = service.labels.iter().find(|it| is_label(&it.name)) else { return };
     let table = table(stack);
     let labels = Labels::read(&service.labels, Version::default());
-    let may_be_off = labels.is_off() || labels.tree.child("enable").is_some_and(Node::is_unknown);
     let deployed = table.views.iter().find_map(|it| it.entry(&service.name)).map(|it| &*it.labels);
-    let is_enough = |it: &Labels| {
-        it.is_open || it.is_off() || it.router().is_some() || labels.router().is_none()
-    };
-    if may_be_off || deployed.is_some_and(is_enough) {
+    if may_be_unneeded(&labels, deployed) || may_read_containers(stack) {
         return;
     }
-    let may_read = |it: &Proxy| it.container_provider().is_some() || it.has_unknown_flag;
-    if table.proxies().any(may_read) || stack.services.iter().any(|it| is_unnamed_reader(it)) {
-        return;
-    }
-    // Traefik finds the port of a container by itself, but not that of a service.
-    let mut names = service
-        .labels
-        .iter()
-        .chain(service.deploy.iter().flat_map(|it| &*it.labels))
-        .map(|it| it.name.to_ascii_lowercase());
-    let has_port = names.any(|it| matches!(it.rsplit('.').next(), Some("port" | "url")));
-    let port = if has_port || labels.router().is_none() {
-        ""
-    } else {
-        ", and add `traefik.http.services.NAME.loadbalancer.server.port=PORT`"
-    };
+
+    let port = port_advice(service, &labels);
     // Moving the labels would take every route from a proxy that reads containers.
     let is_sure =
         table.proxies().any(|it| it.provider().is_some()) && table.proxies().all(|it| !it.is_open);
     let fault = RouteFault::ContainerLabels(service.name.value.clone());
+
     if is_sure {
         let patch =
             if deployed.is_none() { labels_to_deploy(found, service, is_label) } else { None };
-        let of_service = service.deploy.iter().flat_map(|it| &*it.labels);
-        let all: Vec<_> = service.labels.iter().chain(of_service).cloned().collect();
-        let is_outage = labels.router().is_some()
-            && replicas(service) != Some(0)
-            && table.proxies().all(Proxy::is_known)
-            && table.views.iter().any(|it| it.would_read(&all));
         let finding = found
             .draft()
             .of_route_faults([fault])
@@ -65,25 +43,69 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Finding
             .note("Requests to this service get `404 page not found`.")
             .help(format!("move the Traefik labels to `deploy.labels`{port}"))
             .fix(Patch::risky(patch, "move the labels to `deploy.labels`"));
-        if is_outage {
+        if is_outage(service, &labels, stack) {
             finding.at_least(Severity::Error);
         }
     } else if deployed.is_none() {
+        let message = "if Traefik reads the swarm, it ignores `labels` and needs `deploy.labels`";
+        let help = format!(
+            "move the Traefik labels to `deploy.labels` if Traefik uses its provider for Swarm{port}"
+        );
         found
-            .draft().of_route_faults([fault])
+            .draft()
+            .of_route_faults([fault])
             .assuming(Assumption::Likely)
-            .report(
-                first.name.place,
-                "if Traefik reads the swarm, it ignores `labels` and needs `deploy.labels`",
-            )
-            .help(
-                format!("move the Traefik labels to `deploy.labels` if Traefik uses its provider for Swarm{port}"),
-            );
+            .report(first.name.place, message)
+            .help(help);
     }
+}
+
+/// Whether the `labels` of the containers may be turned off, or the `deployed` ones of the service may be enough.
+fn may_be_unneeded(labels: &Labels, deployed: Option<&Labels>) -> bool {
+    let may_be_off = labels.is_off() || labels.tree.child("enable").is_some_and(Node::is_unknown);
+    let is_enough = |deployed: &Labels| {
+        deployed.is_open
+            || deployed.is_off()
+            || deployed.router().is_some()
+            || labels.router().is_none()
+    };
+    may_be_off || deployed.is_some_and(is_enough)
+}
+
+/// Whether some Traefik may read the labels of containers.
+fn may_read_containers(stack: &Stack) -> bool {
+    let may_read = |it: &Proxy| it.container_provider().is_some() || it.has_unknown_flag;
+    table(stack).proxies().any(may_read) || stack.services.iter().any(|it| is_unnamed_reader(it))
+}
+
+/// Returns the labels of the containers, and then those of the service.
+fn all_labels(service: &Service) -> impl Iterator<Item = &Named<Text>> {
+    service.labels.iter().chain(service.deploy.iter().flat_map(|it| &*it.labels))
+}
+
+/// Returns the end of the help. Traefik finds the port of a container by itself, but not that of a service.
+fn port_advice(service: &Service, labels: &Labels) -> &'static str {
+    let mut names = all_labels(service).map(|it| it.name.to_ascii_lowercase());
+    let has_port = names.any(|it| matches!(it.rsplit('.').next(), Some("port" | "url")));
+    if has_port || labels.router().is_none() {
+        ""
+    } else {
+        ", and add `traefik.http.services.NAME.loadbalancer.server.port=PORT`"
+    }
+}
+
+/// Whether Traefik would certainly route to the service if its labels were in the right place.
+fn is_outage(service: &Named<Service>, labels: &Labels, stack: &Stack) -> bool {
+    let table = table(stack);
+    let all: Vec<_> = all_labels(service).cloned().collect();
+    labels.router().is_some()
+        && replicas(service) != Some(0)
+        && table.proxies().all(Proxy::is_known)
+        && table.views.iter().any(|it| it.would_read(&all))
 }
 
 /// Whether a service has the flags of a Traefik that reads containers, although its image has another name.
 fn is_unnamed_reader(service: &Service) -> bool {
-    let has = |start: &str| arguments(service).any(|it| it.0.starts_with(start));
+    let has = |start: &str| arguments(service).any(|(option, _)| option.starts_with(start));
     has("providers.docker") && !has("providers.docker.swarmmode") && !is_traefik(service)
 }

@@ -21,25 +21,27 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Finding
     {
         return;
     }
+
     let options = options(service, stack);
     // Traefik 1 can share certificates in a key-value store, and then only one instance requests
     // them.
-    if options.iter().any(|it| STORES.iter().any(|store| it.0.starts_with(store))) {
+    if options.iter().any(|(option, _)| STORES.iter().any(|store| option.starts_with(store))) {
         return;
     }
+
     // A DNS challenge works whichever instance requested it.
     let has_acme = |it: &str| it.starts_with("acme.") || it.contains(".acme.");
-    let mut all = options.iter().filter(|it| has_acme(&it.0));
+    let mut all = options.iter().filter(|(option, _)| has_acme(option));
     let Some((_, option)) =
-        all.find(|it| it.0.contains("tlschallenge") || it.0.contains("httpchallenge"))
+        all.find(|(option, _)| option.contains("tlschallenge") || option.contains("httpchallenge"))
     else {
         return;
     };
+
+    let message =
+        format!("each instance of {} requests its own certificates", code(&service.name.value));
     found
-        .report(
-            texts::word(option, found),
-            format!("each instance of {} requests its own certificates", code(&service.name.value)),
-        )
+        .report(texts::word(option, found), message)
         .note("Let's Encrypt can reach the wrong instance. Then the request fails.")
         .help(
             Action::RunOne(service, stack)

@@ -35,19 +35,9 @@ pub(super) fn check(
     service: &Named<Service>,
     found: &mut Findings,
 ) {
-    // A mount with a variable may hold the data, unless its target is known to be elsewhere.
-    let mut places: Vec<_> = data_mounts(old).map(|it| it.target.as_str()).collect();
-    places.extend(DataDirectory::of(new).map(|it| it.path));
-    let is_open = service.volumes.iter().any(|mount| {
-        let target = text(mount.target.as_ref());
-        let is_elsewhere = target.starts_with('/')
-            && !target.contains('$')
-            && !places.iter().any(|it| holds(it, target) || holds(target, it));
-        has_unknown(mount.source.iter().chain(&mount.target)) && !is_elsewhere
-    });
-
+    let is_open = may_hold_data_in_unknown_mount(old, new, service);
     let mut losses = replaced_mounts(old, new);
-    losses.retain(|it| it.after.map_or(!is_open, |it| !it.source.contains('$')));
+    losses.retain(|loss| loss.after.map_or(!is_open, |it| !it.source.contains('$')));
 
     // The old spec lacks a mount whose source was not known.
     let was_open = change.fields.iter().any(|field| {
@@ -57,6 +47,7 @@ pub(super) fn check(
     if losses.is_empty() && !is_open && !was_open {
         losses.extend(moved_directory(old, new));
     }
+
     // The same key and image in another stack only suggest a move.
     let subject = if old.labels.get(NAMESPACE_LABEL) == new.labels.get(NAMESPACE_LABEL) {
         code(&service.name.value)
@@ -71,6 +62,20 @@ pub(super) fn check(
         finding.service = Some(service.name.value.clone());
         finding.help(help);
     }
+}
+
+/// Whether a mount has a variable, and its target is not known to be elsewhere than the data.
+fn may_hold_data_in_unknown_mount(old: &ServiceSpec, new: &ServiceSpec, service: &Service) -> bool {
+    let mut places: Vec<_> = data_mounts(old).map(|it| it.target.as_str()).collect();
+    places.extend(DataDirectory::of(new).map(|it| it.path));
+
+    service.volumes.iter().any(|mount| {
+        let target = text(mount.target.as_ref());
+        let is_elsewhere = target.starts_with('/')
+            && !target.contains('$')
+            && !places.iter().any(|it| holds(it, target) || holds(target, it));
+        has_unknown(mount.source.iter().chain(&mount.target)) && !is_elsewhere
+    })
 }
 
 /// Returns the line of a mount, or else the key above it.
@@ -88,51 +93,54 @@ fn replaced_mounts<'a>(old: &ServiceSpec, new: &'a ServiceSpec) -> Vec<Loss<'a>>
     let is = DataDirectory::of(new);
     let stays =
         was.as_ref().zip(is.as_ref()).is_some_and(|(was, is)| was.location() == is.location());
-    let loss = |before: &Mount| {
+
+    let mut losses = Vec::new();
+    for before in data_mounts(old) {
         let is_main = was.as_ref().is_some_and(|it| it.mount == Some(before));
-        // An existing volume keeps its directory, even if the options name another one.
-        let is_kept = mounts.iter().any(|it| {
-            it.source == before.source
-                || storage(it) == storage(before)
-                || share(it).is_some_and(|it| Some(it) == share(before))
-                || it.target == before.target && share(before).is_some() && has_unknown_option(it)
-        });
+        let is_kept = mounts.iter().any(|it| may_have_same_files(before, it));
         if is_kept || is_main && stays || before.source.contains('$') {
-            return None;
+            continue;
         }
+
         let successor = if is_main { is.as_ref().and_then(|it| it.mount) } else { None };
         let after = mounts.iter().find(|it| it.target == before.target).or(successor);
-        let source = path(&before.source);
-        let reason = match after.filter(|it| !it.source.is_empty()) {
-            Some(after) => {
-                format!(", unless you have copied it from {source} to {}", path(&after.source))
-            }
-            None => format!(": it no longer mounts {source}"),
-        };
-        Some(Loss {
-            storage: before.source.clone(),
-            after,
-            reason,
-            help: format!("copy the data before the deploy, or keep {source}"),
-        })
+        losses.push(lost_mount(before, after));
+    }
+    losses
+}
+
+fn may_have_same_files(before: &Mount, after: &Mount) -> bool {
+    // An existing volume keeps its directory, even if the options name another one.
+    after.source == before.source
+        || storage(after) == storage(before)
+        || share(after).is_some_and(|it| Some(it) == share(before))
+        || after.target == before.target && share(before).is_some() && has_unknown_option(after)
+}
+
+fn lost_mount<'a>(before: &Mount, after: Option<&'a Mount>) -> Loss<'a> {
+    let source = path(&before.source);
+    let reason = match after.filter(|it| !it.source.is_empty()) {
+        Some(after) => {
+            format!(", unless you have copied it from {source} to {}", path(&after.source))
+        }
+        None => format!(": it no longer mounts {source}"),
     };
-    data_mounts(old).filter_map(loss).collect()
+    Loss {
+        storage: before.source.clone(),
+        after,
+        reason,
+        help: format!("copy the data before the deploy, or keep {source}"),
+    }
 }
 
 /// Finds data that is in the task, or in a part of a mount where the program no longer looks.
 fn moved_directory<'a>(old: &ServiceSpec, new: &'a ServiceSpec) -> Option<Loss<'a>> {
     let was = DataDirectory::of(old)?;
     let is = DataDirectory::of(new)?;
-    let [before, after] = [old, new].map(|it| &it.task_template.container_spec);
-    // Other rules report what a new version alone does to the data.
-    let is_only_image =
-        before.mounts == after.mounts && chosen_directory(old) == chosen_directory(new);
-    let is_upgrade = before.image != after.image && (is_only_image || gets_same_data(old, new));
-    let [old_program, new_program] =
-        [before, after].map(|it| image::known(&it.image).map(|it| it.program().origin()));
-    if is_upgrade || old_program != new_program {
+    if is_other_version(old, new) {
         return None;
     }
+
     let is_same_mount = was
         .mount
         .zip(is.mount)
@@ -154,8 +162,21 @@ fn moved_directory<'a>(old: &ServiceSpec, new: &'a ServiceSpec) -> Option<Loss<'
                 .to_owned(),
         ),
     };
+
     let storage = was.location().unwrap_or_else(|| was.path.to_owned());
     Some(Loss { storage, after: is.mount, reason, help })
+}
+
+/// Whether the image has another program, or only a new version. Other rules report what that alone does to the data.
+fn is_other_version(old: &ServiceSpec, new: &ServiceSpec) -> bool {
+    let [before, after] = [old, new].map(|it| &it.task_template.container_spec);
+    let is_only_image =
+        before.mounts == after.mounts && chosen_directory(old) == chosen_directory(new);
+    let is_upgrade = before.image != after.image && (is_only_image || gets_same_data(old, new));
+
+    let [old_program, new_program] = [before, after]
+        .map(|container| image::known(&container.image).map(|it| it.program().origin()));
+    is_upgrade || old_program != new_program
 }
 
 /// Whether an option of the volume's driver has a variable whose value is not known.

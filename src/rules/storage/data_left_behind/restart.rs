@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use swarm_plan_core::cluster::TaskState;
+use swarm_plan_core::cluster::{Cluster, TaskState};
 use swarm_plan_core::plan::diff::{Change, Outcome};
 use swarm_plan_core::plan::{local_volumes, replaces_all_tasks};
 use swarm_plan_core::source::Named;
@@ -13,6 +13,7 @@ use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
 
 use crate::models::services::named;
 use crate::models::words::code;
+use crate::rules::framework::diagnostic::Diagnostic;
 use crate::rules::framework::rule::{Deployment, Findings};
 use crate::rules::shared::data::is_scratch;
 
@@ -38,7 +39,11 @@ pub(super) fn of_listed_tasks(
     found: &mut Findings,
 ) {
     let cluster = deployment.cluster;
-    let Some(spec) = deployment.spec(service).filter(|_| cluster.running.is_none()) else { return };
+    if cluster.running.is_some() {
+        return;
+    }
+
+    let Some(spec) = deployment.spec(service) else { return };
     if local_volumes(spec).next().is_some() && replaces_all_tasks(spec, cluster) {
         check(spec, service, deployment, found);
     }
@@ -52,31 +57,26 @@ fn check(
 ) {
     let Some(new) = deployment.spec(service) else { return };
     let has_tasks =
-        |it: &ServiceSpec| matches!(&it.mode, Mode::Replicated(it) if it.replicas != Some(0));
-    let mut kept = local_volumes(new).filter(|it| {
-        !is_scratch(&it.target) && local_volumes(old).any(|old| old.source == it.source)
-    });
-    let Some(volume) = kept.next().filter(|_| has_tasks(old) && has_tasks(new)) else { return };
+        |spec: &ServiceSpec| matches!(&spec.mode, Mode::Replicated(it) if it.replicas != Some(0));
+    if !has_tasks(old) || !has_tasks(new) {
+        return;
+    }
 
-    let cluster = deployment.cluster;
+    let mut kept = local_volumes(new).filter(|mount| {
+        !is_scratch(&mount.target) && local_volumes(old).any(|old| old.source == mount.source)
+    });
+    let Some(volume) = kept.next() else { return };
     let homes = nodes_with_tasks(&old.name, deployment);
-    let can_move = match deployment.schedule.zip(deployment.scheduled(service)) {
-        Some((schedule, scheduled)) => {
-            let nodes: Vec<usize> =
-                schedule.candidates(scheduled).map(|it| it.node as usize).collect();
-            let leaves = !homes.is_empty() && nodes.iter().any(|it| !homes.contains(it));
-            if leaves || nodes.len() > homes.len().max(1) { Holds::Yes } else { Holds::No }
-        }
-        None if cluster.nodes.is_empty() => deployment.stack.surroundings.nodes.let_move(service),
-        None => Holds::No,
-    };
+    let can_move = can_move(service, &homes, deployment);
     if can_move == Holds::No {
         return;
     }
+
     let written = service.volumes.iter().find(|it| text(it.target.as_ref()) == volume.target);
     let could_move = deployment.diff.is_some_and(|it| !it.running.is_whole)
         && old.name == new.name
         && old.task_template.placement == new.task_template.placement;
+
     let finding = found
         .given(can_move)
         .giving_up([format!("{}(restart)", volume.source)])
@@ -93,7 +93,33 @@ fn check(
     finding.service = Some(service.name.value.clone());
     finding
         .note("Swarm does not keep a task on its node, and each node has its own local volumes.");
+    advise_pin(finding, old, new, &homes, deployment.cluster);
+}
 
+/// Whether a new task can start on a node without the data. `homes` are the nodes of the running tasks.
+fn can_move(service: &Named<Service>, homes: &BTreeSet<usize>, deployment: &Deployment) -> Holds {
+    match deployment.schedule.zip(deployment.scheduled(service)) {
+        Some((schedule, scheduled)) => {
+            let nodes: Vec<usize> =
+                schedule.candidates(scheduled).map(|it| it.node as usize).collect();
+            let leaves = !homes.is_empty() && nodes.iter().any(|it| !homes.contains(it));
+            if leaves || nodes.len() > homes.len().max(1) { Holds::Yes } else { Holds::No }
+        }
+        None if deployment.cluster.nodes.is_empty() => {
+            deployment.stack.surroundings.nodes.let_move(service)
+        }
+        None => Holds::No,
+    }
+}
+
+/// Says where the data is, and how to keep the service there.
+fn advise_pin(
+    finding: &mut Diagnostic,
+    old: &ServiceSpec,
+    new: &ServiceSpec,
+    homes: &BTreeSet<usize>,
+    cluster: &Cluster,
+) {
     // The tasks of earlier stack files are only simulated, so their nodes are a guess.
     let is_real = cluster.running.as_ref().is_none_or(|it| it.is_whole);
     let hosts: Vec<&str> =
@@ -101,6 +127,7 @@ fn check(
     if is_real && old.name != new.name && !hosts.is_empty() {
         finding.note(format!("The data of {} stays on {}.", code(&old.name), hosts.join(", ")));
     }
+
     finding.help(match hosts[..] {
         [host] if is_real => {
             format!("add the constraint {}", code(&format!("node.hostname == {host}")))
@@ -118,6 +145,7 @@ fn nodes_with_tasks(service: &str, deployment: &Deployment) -> BTreeSet<usize> {
     let cluster = deployment.cluster;
     let own = cluster.tasks.iter().flatten().filter(|it| it.service.value == service);
     let listed = own.filter(|it| it.state <= TaskState::Running).filter_map(|it| it.node_index);
+
     // The tasks of a service that the deploy removes first are only in the running state.
     let running = deployment
         .diff

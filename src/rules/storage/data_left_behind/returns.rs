@@ -37,14 +37,12 @@ pub(super) fn to_earlier_node(
         |id: &str| cluster.node(id).map_or(id, |it| &cluster.nodes[it].name.value).to_owned();
     let there = code(&name(target));
     let now = code(&name(&current.node));
-    let finding = found.draft().giving_up([name(target)]).report(
-        service.name.place,
-        format!(
-            "{} returns to {there}, where it ran before: both that node and {now} have a volume {}",
-            named(service),
-            code(&volume.source)
-        ),
+    let message = format!(
+        "{} returns to {there}, where it ran before: both that node and {now} have a volume {}",
+        named(service),
+        code(&volume.source)
     );
+    let finding = found.draft().giving_up([name(target)]).report(service.name.place, message);
     finding.service = Some(service.name.value.clone());
     finding.note(format!("What it has written since it moved stays on {now}."));
     finding

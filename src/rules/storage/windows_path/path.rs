@@ -13,23 +13,21 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     if may_be_for_windows(service) {
         return;
     }
+
     for mount in &service.volumes {
         let Some(source) = bind_source(mount) else { continue };
         let target = text(mount.target.as_ref());
-        let starts = |path: &str| {
-            let bytes = path.as_bytes();
-            bytes.len() > 2
-                && bytes[0].is_ascii_alphabetic()
-                && bytes[1] == b':'
-                && matches!(bytes[2], b'\\' | b'/')
-        };
-        if starts(&source.value) && !starts(target) {
+        if starts_with_drive(&source.value) && !starts_with_drive(target) {
             found
                 .report(source, format!("no Linux node has the path {}", code(&source.value)))
                 .note("A Linux node rejects each task.")
                 .help("write a path that the nodes have, such as `/srv/data`");
         }
     }
+}
+
+fn starts_with_drive(path: &str) -> bool {
+    matches!(path.as_bytes(), [letter, b':', b'\\' | b'/', ..] if letter.is_ascii_alphabetic())
 }
 
 /// Whether a service has a constraint or a key that can mean Windows nodes.

@@ -1,0 +1,145 @@
+//! Finds data that stays on a node which a new constraint excludes.
+
+use swarm_plan_core::plan::diff::{Change, FieldNote, Outcome};
+use swarm_plan_core::source::{Named, Spanned};
+use swarm_plan_core::stack::model::text;
+use swarm_plan_core::stack::nodes::Holds;
+use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::swarm::spec::{Mode, Mount, ServiceSpec};
+use swarm_plan_core::value::constraint::{Constraint, Operator};
+
+use crate::models::constraints::{constraints, pins};
+use crate::models::mounts::{data_mount, host_path, local_volume};
+use crate::models::services;
+use crate::models::words::code;
+use crate::rules::framework::assumption::Assumption;
+use crate::rules::framework::rule::{Deployment, Findings};
+use crate::rules::shared::data::is_scratch;
+
+/// Reports a local volume or a data directory that stays on a node which the new constraints exclude. Returns whether it did.
+pub(super) fn by_constraint(
+    change: &Change,
+    old: &ServiceSpec,
+    new: &ServiceSpec,
+    service: &Named<Service>,
+    deployment: &Deployment,
+    found: &mut Findings,
+) -> bool {
+    let stack = deployment.stack;
+    let before = constraints(old);
+    let after = constraints(new);
+    let is_added = |constraint: &Constraint| !before.iter().any(|old| is_same(old, constraint));
+    let Some(first_added) = after.iter().position(is_added) else { return false };
+    let Some(NodeStorage { name, kind, note }) = node_storage(old, new, service, stack) else {
+        return false;
+    };
+    if matches!(new.mode, Mode::Global(_)) || stack.surroundings.nodes.are_several() == Holds::No {
+        return false;
+    }
+
+    let excludes = after.iter().any(|new| before.iter().any(|old| contradicts(old, new)));
+    let may_leave = old.name == new.name && may_move_tasks(change);
+    if !excludes && !may_leave {
+        return false;
+    }
+
+    let verb = if excludes { "starts" } else { "might start" };
+    let message = format!(
+        "{} {verb} on another node without its data: the {kind} {} stays where it is",
+        code(&service.name.value),
+        code(name)
+    );
+    let written = service.deploy.as_ref().and_then(|it| it.placement.constraints.get(first_added));
+
+    let knows_tasks = deployment.diff.is_some_and(|it| it.running.is_whole);
+    // Any restart could have moved the service, and only its operator knows where it is.
+    let is_repair = !excludes && !knows_tasks && !before.iter().any(pins) && after.iter().any(pins);
+    let finding = found
+        .draft()
+        .giving_up(after.iter().filter(|it| is_added(it)).map(destination))
+        .assuming_if(is_repair, Assumption::Possible)
+        .report(written.map_or(service.name.span(), Spanned::span), message);
+    finding.service = Some(service.name.value.clone());
+    finding.note(note);
+    finding.help(format!("copy the {kind} to the new node before the deploy"));
+    true
+}
+
+/// Whether a change may replace tasks, and is not known to leave all on their nodes.
+fn may_move_tasks(change: &Change) -> bool {
+    let moves = change.fields.iter().find_map(|field| match field.note {
+        Some(FieldNote::Moves(count)) => Some(count > 0),
+        _ => None,
+    });
+    change.outcome >= Outcome::Unknown && moves != Some(false)
+}
+
+/// A volume or a directory that each node has for itself, as a finding describes it.
+struct NodeStorage<'a> {
+    name: &'a str,
+    kind: &'static str,
+    note: &'static str,
+}
+
+/// Returns a local volume, or else the data directory on the node, that the old version has written to.
+fn node_storage<'a>(
+    old: &ServiceSpec,
+    new: &ServiceSpec,
+    service: &'a Named<Service>,
+    stack: &'a Stack,
+) -> Option<NodeStorage<'a>> {
+    let mut kept = service.volumes.iter().filter(|mount| {
+        let target = text(mount.target.as_ref());
+        let source = mounts(new).iter().find(|it| it.target == target).map(|it| &it.source);
+        let is_old =
+            |it: &Mount| !it.read_only && (it.target == target || Some(&it.source) == source);
+        !is_scratch(target) && mounts(old).iter().any(is_old)
+    });
+    if let Some(volume) = kept.clone().find_map(|it| local_volume(it, stack)) {
+        let note = "Each node has its own local volume of this name, and a new one is empty.";
+        return Some(NodeStorage { name: volume, kind: "volume", note });
+    }
+
+    let data = data_mount(service, &services::known(service)?)?;
+    let directory = host_path(kept.find(|it| std::ptr::eq(*it, data))?, stack)?;
+    if stack.surroundings.shared_paths.holds(&directory.value) {
+        return None;
+    }
+
+    let note = "If all nodes mount it, list it under `shared-paths` in `nodes.yml`.";
+    Some(NodeStorage { name: directory, kind: "directory", note })
+}
+
+fn mounts(spec: &ServiceSpec) -> &[Mount] {
+    &spec.task_template.container_spec.mounts
+}
+
+/// Returns the word by which a comment accepts a new constraint: its node, or else the whole constraint.
+fn destination(constraint: &Constraint) -> String {
+    let key = &constraint.key_part.text;
+    let value = &constraint.value.text;
+    match constraint.operator {
+        Operator::Equal if key == "node.hostname" => value.clone(),
+        Operator::Equal => format!("{key}=={value}"),
+        Operator::NotEqual => format!("{key}!={value}"),
+    }
+}
+
+fn has_same_value(one: &Constraint, other: &Constraint) -> bool {
+    one.value.text.eq_ignore_ascii_case(&other.value.text)
+}
+
+fn is_same(one: &Constraint, other: &Constraint) -> bool {
+    one.key == other.key && one.operator == other.operator && has_same_value(one, other)
+}
+
+/// Whether no node can meet both constraints.
+fn contradicts(old: &Constraint, new: &Constraint) -> bool {
+    old.key == new.key
+        && match (old.operator, new.operator) {
+            (Operator::Equal, Operator::Equal) => !has_same_value(old, new),
+            (old_operator, new_operator) => {
+                old_operator != new_operator && has_same_value(old, new)
+            }
+        }
+}
