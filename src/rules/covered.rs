@@ -25,7 +25,8 @@ const fn pairs() -> [(&'static str, &'static str); COUNT] {
         let mut by = 0;
         while by < rule.covered_by.len() {
             pairs[count] = (rule.covered_by[by], rule.id);
-            (count, by) = (count + 1, by + 1);
+            count += 1;
+            by += 1;
         }
         at += 1;
     }

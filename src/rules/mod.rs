@@ -128,7 +128,7 @@ pub(crate) static ABOUT_ENGINES: [&Rule; 4] = [
 pub fn about(there: Subjects) -> impl Iterator<Item = &'static Rule> {
     static SUBJECTS: LazyLock<Vec<(Subjects, &Rule)>> =
         LazyLock::new(|| ALL.iter().map(|it| (Subjects::of(&it.rule.check), it.rule)).collect());
-    SUBJECTS.iter().filter(move |it| it.0.intersects(there)).map(|it| it.1)
+    SUBJECTS.iter().filter(move |(subjects, _)| subjects.intersects(there)).map(|(_, rule)| *rule)
 }
 
 /// Returns the rule that has `id` as its current or former ID.

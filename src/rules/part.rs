@@ -12,8 +12,8 @@ pub fn is_part<'a>(mut files: impl Iterator<Item = &'a Node>) -> bool {
     let services = file.get("services").and_then(Node::as_map).map_or(&[][..], |it| &it.entries);
     // A typo such as `images` counts as an image, and another rule reports it.
     let is_of_image = |key: &str| key.starts_with("image") || key == "build";
-    let lacks_image = |it: &Node| {
-        it.as_map().is_some_and(|map| !map.entries.iter().any(|it| is_of_image(&it.key.text)))
+    let lacks_image = |service: &Node| {
+        service.as_map().is_some_and(|map| !map.entries.iter().any(|it| is_of_image(&it.key.text)))
     };
     services.len() > 1 && services.iter().all(|it| lacks_image(&it.node))
 }

@@ -68,6 +68,7 @@ fn check(stack: &Stack, found: &mut Findings) {
             finding.note("For an exact answer, pipe that output to `swarm-plan check -`.");
         }
     }
+
     if let Some(output) = outputs.iter().find(|it| it.likelihood == Likelihood::Unknown) {
         found
             .draft()

@@ -45,9 +45,10 @@
 //!
 //! SwarmKit, `manager/controlapi/config.go` and `secret.go`.
 
+use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::beside::DIGITS;
-use swarm_plan_core::stack::model::{Text, is_true, text};
+use swarm_plan_core::stack::model::{FileObject, Text, is_true, text};
 
 use crate::models::words::{advice, code};
 use crate::rules::framework::diagnostic::Severity;
@@ -67,38 +68,63 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(stack: &Stack, found: &mut Findings) {
-    let secrets = stack.secrets.iter().map(|it| (it, false));
-    for (it, is_config) in secrets.chain(stack.configs.iter().map(|it| (it, true))) {
-        let Some(file) = it.file.as_ref().filter(|_| !is_true(&it.external)) else { continue };
-        let hash = stack.beside.hashes.get(&file.value).filter(|_| is_config);
-        let hash = hash.map(String::as_str);
-        let name = it.value.name.as_ref().filter(|it| !it.value.is_empty());
-        let wanted = hash.and_then(|hash| versioned(&it.name.value, hash));
-        let shown = code(&it.name.value);
-        let (at, message) = match name {
-            None => {
-                (it.name.place, format!("the next deploy stops if the content of {shown} changes"))
-            }
-            Some(name) if is_stale(name, &it.name.value, hash) => {
-                (name.place, format!("the name of {shown} contains the hash of its old content"))
-            }
-            Some(_) => continue,
-        };
-        let patch = wanted.filter(|_| !is_credential_spec(stack, &it.name.value)).and_then(|new| {
-            let site = found.site(it.name.place.span)?;
-            match name {
-                Some(_) => site.child("name")?.replace(&new),
-                None => site.insert(&["name"], New::text(&new)),
-            }
-        });
-        found
-            .report(at, message)
-            .note("Swarm cannot change the content of a config or secret.")
-            .help(format!(
-                "use a new name for each content, such as {}",
-                advice(&format!("name: {}-${{VERSION}}", it.name.value))
-            ))
-            .fix(Patch::safe(patch, "add a hash of the content to the name"));
+    for secret in stack.secrets.iter().filter(|it| it.file.is_some()) {
+        check_name(secret, None, stack, found);
+    }
+
+    for config in &stack.configs {
+        let Some(file) = &config.file else { continue };
+        let hash = stack.beside.hashes.get(&file.value).map(String::as_str);
+        check_name(config, hash, stack, found);
+    }
+}
+
+/// Checks a config or secret that is made from a file. `hash` is that of its content.
+fn check_name(object: &Named<FileObject>, hash: Option<&str>, stack: &Stack, found: &mut Findings) {
+    if is_true(&object.external) {
+        return;
+    }
+
+    let name = object.value.name.as_ref().filter(|it| !it.value.is_empty());
+    let shown = code(&object.name.value);
+    let (at, message) = match name {
+        None => {
+            (object.name.place, format!("the next deploy stops if the content of {shown} changes"))
+        }
+        Some(name) if is_stale(name, &object.name.value, hash) => {
+            (name.place, format!("the name of {shown} contains the hash of its old content"))
+        }
+        Some(_) => return,
+    };
+
+    let patch = hash.and_then(|hash| add_hash(object, hash, stack, found));
+    found
+        .report(at, message)
+        .note("Swarm cannot change the content of a config or secret.")
+        .help(format!(
+            "use a new name for each content, such as {}",
+            advice(&format!("name: {}-${{VERSION}}", object.name.value))
+        ))
+        .fix(Patch::safe(patch, "add a hash of the content to the name"));
+}
+
+/// Returns a patch that gives a config a `name` that ends in `hash`.
+fn add_hash(
+    config: &Named<FileObject>,
+    hash: &str,
+    stack: &Stack,
+    found: &Findings,
+) -> Option<Patch> {
+    let new = versioned(&config.name.value, hash)?;
+    if is_credential_spec(stack, &config.name.value) {
+        return None;
+    }
+
+    let site = found.site(config.name.place.span)?;
+    if text(config.value.name.as_ref()).is_empty() {
+        site.insert(&["name"], New::text(&new))
+    } else {
+        site.child("name")?.replace(&new)
     }
 }
 
@@ -116,7 +142,11 @@ fn versioned(key: &str, hash: &str) -> Option<String> {
 /// Returns whether a name ends in a hash that no longer matches the content. Names with variables
 /// are managed by the user and are never stale.
 fn is_stale(name: &Text, key: &str, hash: Option<&str>) -> bool {
-    let (Some(hash), false) = (hash, name.place.is_interpolated()) else { return false };
+    let Some(hash) = hash else { return false };
+    if name.place.is_interpolated() {
+        return false;
+    }
+
     let Some((_, old)) = name.value.rsplit_once('.') else { return false };
     let is_hash = old.len() == DIGITS
         && old.bytes().all(|it| it.is_ascii_digit() || (b'a'..=b'f').contains(&it));

@@ -56,9 +56,9 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    for it in service.configs.iter().filter(|it| text(it.target.as_ref()).is_empty()) {
-        let Field::Known(source) = Field::of(&it.source) else { continue };
-        let path = config_path(it);
+    for config in service.configs.iter().filter(|it| text(it.target.as_ref()).is_empty()) {
+        let Field::Known(source) = Field::of(&config.source) else { continue };
+        let path = config_path(config);
         // If the command or a variable mentions the default path, the user intends it.
         let words = [&service.command, &service.entrypoint].into_iter().flatten().flatten();
         let mut values = service.environment.iter().filter_map(|it| it.value.as_ref());
@@ -67,11 +67,9 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         {
             continue;
         }
-        found
-            .report(
-                source,
-                format!("Docker mounts the config at {}, because it has no `target`", code(&path)),
-            )
-            .help("add `target` with the path that the program reads");
+
+        let message =
+            format!("Docker mounts the config at {}, because it has no `target`", code(&path));
+        found.report(source, message).help("add `target` with the path that the program reads");
     }
 }

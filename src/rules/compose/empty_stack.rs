@@ -57,6 +57,7 @@ fn check(stack: &Stack, found: &mut Findings) {
     if creates || is_refused {
         return;
     }
+
     let start = file.document.root.span().start();
     found
         .report(

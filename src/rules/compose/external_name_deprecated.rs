@@ -64,7 +64,11 @@ fn check(problem: &Problem, found: &mut Findings) {
 fn move_name(name: &Site) -> Option<Patch> {
     let external = name.up()?;
     let alone = external.node().as_map()?.entries.len() == 1 && name.is_single();
+    if !alone {
+        return None;
+    }
+
     let name = New::Inline(name.as_written().to_owned());
     let named = external.up()?.insert(&["name"], name)?;
-    external.collapse("true").filter(|_| alone)?.and(named)
+    external.collapse("true")?.and(named)
 }

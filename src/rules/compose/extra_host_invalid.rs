@@ -56,14 +56,11 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         if is_address(address) {
             continue;
         }
-        found
-            .report(
-                written,
-                format!("nodes reject the task: {} is not an IP address", code(address)),
-            )
-            .help(format!(
-                "write the IP address of {}, or `{HOST_GATEWAY}` for the node",
-                code(&host.name)
-            ));
+
+        let message = format!("nodes reject the task: {} is not an IP address", code(address));
+        found.report(written, message).help(format!(
+            "write the IP address of {}, or `{HOST_GATEWAY}` for the node",
+            code(&host.name)
+        ));
     }
 }

@@ -63,6 +63,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     for reference in service.secrets.iter().chain(&service.configs) {
         let Some(mode) = &reference.mode else { continue };
         let written = found.text(mode.span());
+
         // A number with a leading zero is decimal only if a deploy tool has rewritten the file.
         if let Some(digits) = written.strip_prefix('0')
             && mode.value > 7
@@ -76,6 +77,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
                 .note("Dokploy rewrites the file as YAML 1.2, in which a leading zero has no meaning.")
                 .fix(Patch::safe(patch, "add the prefix `0o`"));
         }
+
         if mode.place.is_interpolated() || !MODES.contains(&written) {
             continue;
         }

@@ -52,17 +52,16 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    for it in known_items(service.dns.iter().flatten()) {
+    for server in known_items(service.dns.iter().flatten()) {
         // An IPv6 address can end in `%` and an interface name.
-        let address = it.value.split('%').next().unwrap_or_default();
+        let address = server.value.split('%').next().unwrap_or_default();
         if address.parse::<IpAddr>().is_err() {
-            found
-                .report(it, format!("the DNS server {} is not an IP address", code(&it.value)))
-                .help(if it.starts_with('-') {
-                    "add a space after the dash"
-                } else {
-                    "use the IP address of the server"
-                });
+            let message = format!("the DNS server {} is not an IP address", code(&server.value));
+            found.report(server, message).help(if server.starts_with('-') {
+                "add a space after the dash"
+            } else {
+                "use the IP address of the server"
+            });
         }
     }
 }

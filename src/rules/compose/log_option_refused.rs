@@ -172,22 +172,31 @@ impl Driver {
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(logging) = &service.logging else { return };
     let options = logging.options.as_deref().unwrap_or_default();
-    let Some(name) = &logging.driver else {
-        // The default driver of the nodes is unknown, so report only misspellings.
-        for option in options {
-            let name = option.name.value.as_str();
-            let is_known = DRIVERS.iter().flat_map(Driver::all_options).any(|it| it == name);
-            if !is_known && nearest(name, JSON_FILE.all_options()).is_some() {
-                report_unknown(option, &JSON_FILE, Some(Assumption::Likely), found);
-            }
+    match &logging.driver {
+        Some(name) => check_driver(name, options, stack, found),
+        None => check_spelling(options, found),
+    }
+}
+
+/// Checks the options for the default driver of the nodes. That is unknown, so only misspellings are reported.
+fn check_spelling(options: &[Named<Text>], found: &mut Findings) {
+    for option in options {
+        let name = option.name.value.as_str();
+        let is_known = DRIVERS.iter().flat_map(Driver::all_options).any(|it| it == name);
+        if !is_known && nearest(name, JSON_FILE.all_options()).is_some() {
+            report_unknown(option, &JSON_FILE, Some(Assumption::Likely), found);
         }
-        return;
-    };
+    }
+}
+
+/// Checks the options of a built-in driver.
+fn check_driver(name: &Text, options: &[Named<Text>], stack: &Stack, found: &mut Findings) {
     let Some(driver) =
         DRIVERS.iter().find(|it| it.name == name.value && !Field::of(name).is_unknown())
     else {
         return;
     };
+
     let mut has_unknown = false;
     for option in options.iter().filter(|it| !it.name.value.starts_with("cache-")) {
         if !driver.all_options().any(|it| it == option.name.value) {
@@ -206,6 +215,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
                 .help(format!("use {expected}"));
         }
     }
+
     if !has_unknown && options.iter().all(|it| !Field::of(&it.value).is_unknown()) {
         check_together(name, options, driver, found);
         check_conflicts(options, stack, found);
@@ -218,10 +228,11 @@ fn check_versions(service: &Named<Service>, deployment: &Deployment, found: &mut
     let driver = text(logging.driver.as_ref());
     for option in logging.options.iter().flatten() {
         let name = option.name.value.as_str();
-        let has_option = |it: &&(&str, &str, OptionChange)| {
-            it.0 == driver && it.1.split(' ').any(|it| it == name)
+        let has_option = |(changed_driver, options, _): &&(&str, &str, OptionChange)| {
+            *changed_driver == driver && options.split(' ').any(|it| it == name)
         };
         let Some((.., change)) = CHANGES.iter().find(has_option) else { continue };
+
         let nodes = eligible(service, deployment.cluster);
         let (lacking, help) = match *change {
             OptionChange::Added(since) => (
@@ -233,6 +244,7 @@ fn check_versions(service: &Named<Service>, deployment: &Deployment, found: &mut
             }
         };
         let Some(node) = lacking.first() else { continue };
+
         let message =
             format!("the `{driver}` driver of {} has no option {}", described(node), code(name));
         // An unknown constraint may keep the tasks off that node.
@@ -256,8 +268,9 @@ fn check_conflicts(options: &[Named<Text>], stack: &Stack, found: &mut Findings)
     let option = |name: &str| options.iter().find(|it| it.name.value == name);
     let address = option("gelf-address").filter(|it| !stack.is_unknown(it.value.span()));
     let has_scheme = |scheme| address.is_some_and(|it| it.value.value.starts_with(scheme));
-    for it in options {
-        let other = match it.name.value.as_str() {
+
+    for entry in options {
+        let other = match entry.name.value.as_str() {
             name if name.starts_with("gelf-compression-") && has_scheme("tcp://") => {
                 "a TCP address"
             }
@@ -267,11 +280,11 @@ fn check_conflicts(options: &[Named<Text>], stack: &Stack, found: &mut Findings)
             }
             _ => continue,
         };
+
+        let message =
+            format!("the driver refuses {} together with {other}", code(&entry.name.value));
         found
-            .report(
-                &it.name,
-                format!("the driver refuses {} together with {other}", code(&it.name.value)),
-            )
+            .report(&entry.name, message)
             .note("The nodes reject every task of the service.")
             .help("remove the option");
     }
@@ -301,12 +314,14 @@ fn expected_value(option: &str, value: &Text, driver: &Driver) -> Option<&'stati
     if Field::of(value).is_unknown() {
         return None;
     }
+
     let value = value.value.as_str();
     let is_one_of = |words: &str| value.is_empty() || words.split(' ').any(|it| it == value);
     let has_scheme = |schemes: &str| {
         let scheme = value.split_once("://").map(|(scheme, _)| scheme.to_ascii_lowercase());
         value.is_empty() || scheme.is_some_and(|scheme| schemes.split(' ').any(|it| it == scheme))
     };
+
     let (is_valid, expected) = match option {
         "max-size" if driver.name == JSON_FILE.name && is_size(value) => {
             (value.contains(|it| matches!(it, '1'..='9')), "a size above 0, or remove the option")
@@ -361,16 +376,20 @@ fn check_together(name: &Text, options: &[Named<Text>], driver: &Driver, found: 
             .note("The nodes reject every task, unless their `daemon.json` sets the option.")
             .help(help);
     };
+
     for missing in driver.required.split_whitespace().filter(|it| option(it).is_none()) {
         report(name, &format!("the option `{missing}`"), "add it under `logging.options`");
     }
-    if let Some(size) = option("max-buffer-size").filter(|_| value("mode") != "non-blocking") {
+    if value("mode") != "non-blocking"
+        && let Some(size) = option("max-buffer-size")
+    {
         report(
             &size.name,
             "`mode: non-blocking` for `max-buffer-size`",
             "set `mode: non-blocking`",
         );
     }
+
     let compress = option("compress");
     let is_on = matches!(value("compress"), "1" | "t" | "T" | "true" | "True" | "TRUE");
     match (driver.name, compress, option("max-file")) {

@@ -78,6 +78,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         return;
     }
     let Some(near) = nearest(&driver.value, KNOWN.iter().copied()) else { return };
+
     let patch = found.site(driver.span()).and_then(|it| it.replace(near));
     found
         .draft()
@@ -92,7 +93,9 @@ const REMOVED: &[(&str, Version)] = &[("logentries", Version(25, 0, 0))];
 
 fn check_removed(service: &Named<Service>, deployment: &Deployment, found: &mut Findings) {
     let Some(driver) = service.logging.as_ref().and_then(|it| it.driver.as_ref()) else { return };
-    let Some((name, since)) = REMOVED.iter().find(|it| it.0 == driver.value) else { return };
+    let Some((name, since)) = REMOVED.iter().find(|(name, _)| *name == driver.value) else {
+        return;
+    };
     let lacking = running(&eligible(service, deployment.cluster), |it| it >= *since);
     let Some(node) = lacking.first() else { return };
     found

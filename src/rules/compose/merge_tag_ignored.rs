@@ -56,23 +56,23 @@ fn check(stack: &Stack, found: &mut Findings) {
     {
         return;
     }
+
     texts::each(stack, &mut |_, item| {
         let Item::Key(entry) = item else { return };
         let written = entry.key.tag(found.whole_text(entry.key.span));
         let Some(tag) = TAGS.iter().find(|it| written.starts_with(*it)) else { return };
+
         // These are replaced without a tag, too.
         let is_replaced = ["command", "entrypoint", "test"].contains(&&*entry.key.text)
             || !matches!(entry.node.value, Value::List(_) | Value::Map(_));
         if *tag == "!reset" || !is_replaced {
+            let message = format!(
+                "Docker ignores {}, and keeps {} of earlier files",
+                code(tag),
+                code(&entry.key.text)
+            );
             found
-                .report(
-                    entry.key.span,
-                    format!(
-                        "Docker ignores {}, and keeps {} of earlier files",
-                        code(tag),
-                        code(&entry.key.text)
-                    ),
-                )
+                .report(entry.key.span, message)
                 .help("move the earlier value to a file that this deploy does not use");
         }
     });

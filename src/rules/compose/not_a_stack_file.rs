@@ -63,6 +63,7 @@ fn check(stack: &Stack, found: &mut Findings) {
         if map.get("services").is_some() {
             continue;
         }
+
         let known = PROGRAMS.iter().find(|(keys, _)| keys.iter().all(|it| map.get(it).is_some()));
         let Some((keys, program)) = known else { continue };
         let Some(entry) = keys.first().and_then(|it| map.entry(it)) else { continue };

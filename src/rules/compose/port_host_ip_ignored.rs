@@ -59,16 +59,13 @@ fn check(problem: &Problem, found: &mut Findings) {
     let firewall = "use the firewall chain `DOCKER-USER` to limit access";
     let service =
         found.stack().zip(problem.service.as_ref()).and_then(|(stack, name)| stack.service(name));
-    let port =
-        service.and_then(|it| it.ports.iter().find(|it| it.place.span.contains(problem.span)));
+    let port = service
+        .and_then(|service| service.ports.iter().find(|it| it.place.span.contains(problem.span)));
     let help = port.map_or_else(
         || firewall.to_owned(),
         |port| Action::ClosePort(port, found).advise(format!("remove the port, or {firewall}")),
     );
-    found
-        .report(
-            problem,
-            format!("Swarm ignores {} and publishes the port on every node", code(address)),
-        )
-        .help(help);
+
+    let message = format!("Swarm ignores {} and publishes the port on every node", code(address));
+    found.report(problem, message).help(help);
 }

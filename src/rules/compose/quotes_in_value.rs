@@ -63,25 +63,26 @@ fn check(stack: &Stack, found: &mut Findings) {
     if !texts::is_any(stack, found, may_have_some) {
         return;
     }
+
     texts::each(stack, &mut |path, item| {
         let Item::Text(text, node) = item else { return };
         let Some((name, plain)) = without_quotes(path, text) else { return };
         if !is_literal(path, name, stack) {
             return;
         }
+
         let cost = if is_secret_name(name) {
             "; that changes the secret, so its other users need the new one"
         } else {
             ""
         };
         let whole = if text.contains(":-") { "" } else { ", or move them around the whole item" };
+
         let patch = found.site(node.span()).and_then(|it| it.replace(&plain));
         let place = quoted(text).map_or(node.span(), |it| node.place.part(it.start, it.end));
+        let message = format!("the quotes are a part of the value of {}", code(name));
         found
-            .report(
-                Place { span: place, ..node.place },
-                format!("the quotes are a part of the value of {}", code(name)),
-            )
+            .report(Place { span: place, ..node.place }, message)
             .help(format!("remove the quotes{whole}{cost}"))
             .fix(Patch::risky(patch, "remove the quotes"));
     });
@@ -115,7 +116,10 @@ fn without_quotes<'a>(path: &[&'a str], text: &'a str) -> Option<(&'a str, Strin
 /// Removes the quotes from the default in `${NAME:-"value"}`.
 fn default(value: &str) -> Option<String> {
     let (name, value) = value.strip_prefix("${")?.strip_suffix('}')?.split_once(":-")?;
-    Some(format!("${{{name}:-{}}}", inside(value).filter(|_| !name.contains('}'))?))
+    if name.contains('}') {
+        return None;
+    }
+    Some(format!("${{{name}:-{}}}", inside(value)?))
 }
 
 /// Returns the text inside a pair of quotes. Returns `None` if the quotes may be needed, as around

@@ -60,15 +60,14 @@ fn check(stack: &Stack, found: &mut Findings) {
     let volumes = stack.volumes.iter().flat_map(|it| &it.labels);
     let files = stack.secrets.iter().chain(&stack.configs).flat_map(|it| &it.labels);
     let everywhere = labels.chain(networks).chain(volumes).chain(files).map(|it| (it, false));
+
     for (label, is_service) in deployed.map(|it| (it, true)).chain(everywhere) {
         let name = label.name.value.as_str();
         if name == NAMESPACE_LABEL || is_service && name == IMAGE_LABEL {
             let patch = found.site(label.name.span()).and_then(|it| it.remove());
+            let message = format!("`docker stack deploy` replaces the value of {}", code(name));
             found
-                .report(
-                    label.name.place,
-                    format!("`docker stack deploy` replaces the value of {}", code(name)),
-                )
+                .report(label.name.place, message)
                 .help("use a different name for the label")
                 .fix(Patch::risky(patch, "remove the label"));
         }

@@ -62,7 +62,11 @@ pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::STOPS_NO
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let (Some(restart), Some(key)) = (&service.restart, service.key("restart")) else { return };
     let policy = service.deploy.as_ref().and_then(|it| it.restart_policy.as_ref());
-    let Some(policy) = policy.filter(|_| !Field::of(restart).is_unknown()) else { return };
+    let Some(policy) = policy else { return };
+    if Field::of(restart).is_unknown() {
+        return;
+    }
+
     let condition = match text(policy.condition.as_ref()) {
         "" => "any",
         it => it,
@@ -75,17 +79,17 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     if meant == condition || Field::of(&policy.condition).is_unknown() {
         return;
     }
+
     // If Swarm restarts a service that is meant to end, removing the key would only hide that.
-    let patch = found.site(key.span).filter(|_| condition != "any").and_then(|it| it.remove());
+    let patch =
+        if condition == "any" { None } else { found.site(key.span).and_then(|it| it.remove()) };
     let ignored = code(&format!("restart: {}", restart.value));
     let used = code(&format!("condition: {condition}"));
+    let message = format!("Docker ignores {ignored}, because `deploy.restart_policy` has {used}");
     found
         .draft()
         .mild_unless_added()
-        .report(
-            key,
-            format!("Docker ignores {ignored}, because `deploy.restart_policy` has {used}"),
-        )
+        .report(key, message)
         .related(policy.place.span, "Docker uses this policy")
         .help(if condition == "any" {
             "remove `restart`, or set `condition` if the service is meant to end"

@@ -59,9 +59,11 @@ fn check(problem: &Problem, found: &mut Findings) {
         Fact::UnsupportedKey { key } if key == "restart" => {}
         _ => return,
     }
+
     let site = found.site(problem.span);
     let is_dropped = site.as_ref().is_some_and(|it| has_policy(it));
     let fix = site.and_then(|it| if is_dropped { dropped(&it) } else { moved(&it) });
+
     let (message, help) = if is_dropped {
         ("Docker ignores `restart` because `deploy.restart_policy` is set", "remove `restart`")
     } else {
@@ -90,12 +92,14 @@ fn dropped(restart: &Site) -> Option<Fix> {
 /// may still need the key.
 fn moved(restart: &Site) -> Option<Fix> {
     let text = restart.node().as_text()?;
-    let (word, count) = text.split_once(':').map_or((text, None), |it| (it.0, Some(it.1)));
+    let (word, count) =
+        text.split_once(':').map_or((text, None), |(word, count)| (word, Some(count)));
     let condition = match word {
         "always" | "unless-stopped" => "any",
         "on-failure" => "on-failure",
         _ => return None,
     };
+
     let mut policy = vec![("condition".to_owned(), New::text(condition))];
     if let Some(count) = count {
         let count: u32 = count.parse().ok()?;

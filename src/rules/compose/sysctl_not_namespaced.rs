@@ -71,19 +71,17 @@ const OWN: &[&str] = &[
 const OF_NODE: &[&str] = &["kernel.", "vm.", "fs.", "dev.", "debug."];
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    for it in &service.sysctls {
-        let name = it.name.value.replace('/', ".");
+    for sysctl in &service.sysctls {
+        let name = sysctl.name.value.replace('/', ".");
         let of_node = OF_NODE.iter().any(|prefix| name.starts_with(prefix));
         if of_node && !name.starts_with("fs.mqueue.") && !OWN.contains(&name.as_str()) {
-            let patch = found.site(it.name.span()).and_then(|it| it.remove());
+            let patch = found.site(sysctl.name.span()).and_then(|it| it.remove());
+            let message = format!(
+                "no task can start, because {} is a setting of the whole node",
+                code(&name)
+            );
             found
-                .report(
-                    it.name.place,
-                    format!(
-                        "no task can start, because {} is a setting of the whole node",
-                        code(&name)
-                    ),
-                )
+                .report(sysctl.name.place, message)
                 .help(format!("set {} on each node, in `/etc/sysctl.d`", code(&name)))
                 .fix(Patch::risky(patch, format!("remove {}", code(&name))));
         }

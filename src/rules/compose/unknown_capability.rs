@@ -54,29 +54,23 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits { suggests_spelling: true, ..Traits::STOPS_TASKS };
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    for it in service.cap_add.iter().chain(&service.cap_drop) {
-        let full = normalize(&it.value);
+    for capability in service.cap_add.iter().chain(&service.cap_drop) {
+        let full = normalize(&capability.value);
         let name = full.strip_prefix("CAP_").unwrap_or(&full);
-        if Field::of(it).is_unknown() || KNOWN.split_whitespace().any(|known| known == name) {
+        if Field::of(capability).is_unknown() || KNOWN.split_whitespace().any(|known| known == name)
+        {
             continue;
         }
+
         let near = nearest(name, KNOWN.split_whitespace());
-        let patch = near.and_then(|near| found.site(it.span())?.replace(near));
-        found
-            .report(
-                it,
-                format!(
-                    "no task of {} can start: unknown capability {}",
-                    named(service),
-                    code(&it.value)
-                ),
-            )
-            .help(
-                near.map_or_else(
-                    || "use a name from the manual page capabilities(7)".into(),
-                    guess,
-                ),
-            )
-            .fix(Patch::risky(patch, change_to(near)));
+        let patch = near.and_then(|near| found.site(capability.span())?.replace(near));
+        let help =
+            near.map_or_else(|| "use a name from the manual page capabilities(7)".into(), guess);
+        let message = format!(
+            "no task of {} can start: unknown capability {}",
+            named(service),
+            code(&capability.value)
+        );
+        found.report(capability, message).help(help).fix(Patch::risky(patch, change_to(near)));
     }
 }

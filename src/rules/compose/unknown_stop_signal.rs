@@ -59,21 +59,17 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     if is_known(&signal.value) {
         return;
     }
+
     let upper = signal.value.to_uppercase();
     let name = upper.strip_prefix("SIG").unwrap_or(&upper);
     // Compare without the `SIG` prefix, which would make all names look similar.
     let near = nearest(name, KNOWN.iter().filter_map(|it| it.strip_prefix("SIG")));
     let near = near.map(|it| format!("SIG{it}"));
     let patch = near.as_ref().and_then(|near| found.site(signal.span())?.replace(near));
+    let message =
+        format!("no task of {} can start: unknown signal {}", named(service), code(&signal.value));
     found
-        .report(
-            signal,
-            format!(
-                "no task of {} can start: unknown signal {}",
-                named(service),
-                code(&signal.value)
-            ),
-        )
+        .report(signal, message)
         .help(near.as_deref().map_or_else(|| "use a signal such as `SIGTERM`".into(), guess))
         .fix(Patch::risky(patch, change_to(near.as_deref())));
 }

@@ -77,15 +77,13 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     for limit in service.ulimits.iter().filter(|it| !is_known(&it.name.value)) {
         let near = nearest(&limit.name.value, KNOWN.iter().copied());
         let patch = near.and_then(|near| found.site(limit.name.span())?.rename(near));
+        let message = format!(
+            "no task of {} can start: unknown limit {}",
+            named(service),
+            code(&limit.name.value)
+        );
         found
-            .report(
-                limit.name.place,
-                format!(
-                    "no task of {} can start: unknown limit {}",
-                    named(service),
-                    code(&limit.name.value)
-                ),
-            )
+            .report(limit.name.place, message)
             .help(near.map_or_else(
                 || format!("use one of {}", listed(KNOWN.iter().copied())).into(),
                 guess,

@@ -70,6 +70,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         } else {
             "a variable".to_owned()
         };
+
         found
             .report(variable.place, format!("{subject} has no name"))
             .note("The nodes reject every task of the service.")

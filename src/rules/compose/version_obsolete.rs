@@ -55,7 +55,8 @@ fn check(stack: &Stack, found: &mut Findings) {
         // Offer the fix only for a single valid file: merged files must have the same version, and
         // errors should be fixed first.
         let alone = stack.files.len() == 1 && stack.problems.iter().all(|it| it.refusal.is_none());
-        let site = found.site(entry.key.span).filter(|_| alone);
+        let site = if alone { found.site(entry.key.span) } else { None };
+
         found
             .report(Place::at(entry.key.span), "`version` is obsolete")
             .note("Docker 23 and newer use the latest format if `version` is missing.")

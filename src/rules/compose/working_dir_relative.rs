@@ -61,16 +61,13 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     if path.is_empty() || path.starts_with('/') || is_windows_absolute(path) {
         return;
     }
+
     let absolute = format!("/{}", path.trim_start_matches("./"));
     let fix = found.site(directory.span()).and_then(|it| it.replace(&absolute));
+    let message =
+        format!("no task of {} can start, because `working_dir` is not absolute", named(service));
     found
-        .report(
-            directory,
-            format!(
-                "no task of {} can start, because `working_dir` is not absolute",
-                named(service)
-            ),
-        )
+        .report(directory, message)
         .help(format!("write {}", advice(&absolute)))
         .fix(Patch::risky(fix, "write an absolute path"));
 }

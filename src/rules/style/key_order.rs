@@ -59,13 +59,14 @@ fn check(stack: &Stack, found: &mut Findings) {
         let rank = |key: &str| ORDER.iter().position(|it| *it == key);
         let keys = map.entries.iter().filter_map(|it| Some((rank(&it.key.text)?, &it.key)));
         let mut highest: Option<(usize, &str)> = None;
+
         for (rank, key) in keys {
-            if let Some((_, before)) = highest.filter(|it| rank < it.0) {
+            if let Some((highest_rank, before)) = highest
+                && rank < highest_rank
+            {
+                let message = format!("{} usually comes before {}", code(&key.text), code(before));
                 found
-                    .report(
-                        key.span,
-                        format!("{} usually comes before {}", code(&key.text), code(before)),
-                    )
+                    .report(key.span, message)
                     .help(format!("use this order: {}", ORDER[1..].join(", ")));
                 break;
             }

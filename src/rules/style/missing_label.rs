@@ -59,14 +59,14 @@ pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::STOP
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     for name in found.required() {
         let mut labels = service.deploy.iter().flat_map(|it| &it.labels);
-        if !labels.any(|it| {
-            it.name.value == *name && !it.value.is_empty() || could_start_with(&it.name, name)
-        }) {
+        let may_have_label = labels.any(|label| {
+            label.name.value == *name && !label.value.is_empty()
+                || could_start_with(&label.name, name)
+        });
+        if !may_have_label {
+            let message = format!("{} does not have the label {}", named(service), code(name));
             found
-                .report(
-                    service.name.place,
-                    format!("{} does not have the label {}", named(service), code(name)),
-                )
+                .report(service.name.place, message)
                 .help(format!("add {} to `deploy.labels`", code(name)));
         }
     }

@@ -61,6 +61,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
             continue;
         }
         last = Some(port.place.span);
+
         let patch = Patch::raw(port.place.span, format!("\"{written}\""));
         let sure = !written.contains(['"', '\\', '\n']);
         found

@@ -54,6 +54,7 @@ fn check(stack: &Stack, found: &mut Findings) {
     if stack.files.len() != 1 {
         return;
     }
+
     for pair in stack.services.windows(2) {
         if pair[0].name.value > pair[1].name.value {
             let before = code(&pair[0].name.value);

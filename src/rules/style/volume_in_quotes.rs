@@ -57,6 +57,7 @@ fn check(stack: &Stack, found: &mut Findings) {
         if !has_quotes || quoted(text) != text {
             return;
         }
+
         let patch = found.site(node.span()).and_then(|it| it.write(text));
         found
             .report(node.place, format!("{} does not need quotes", code(text)))

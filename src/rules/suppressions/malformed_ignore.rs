@@ -59,7 +59,8 @@ fn check(directive: &Directive, found: &mut Findings) {
             "move the comment to the top of the file, or use `ignore[…]` for the next block",
         ),
     };
-    let patch = (malformed == Malformed::Verb).then(|| verb(directive, found)).flatten();
+    let patch = if malformed == Malformed::Verb { verb(directive, found) } else { None };
+
     found
         .report(directive.span, message)
         .help(help)

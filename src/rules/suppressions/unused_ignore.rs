@@ -62,6 +62,7 @@ fn check(directive: &Directive, found: &mut Findings) {
         };
         let patch = without(name, directive, found.whole_text(name.span));
         let fix = Patch::safe(patch, what.as_str());
+
         let message = match name.standing {
             Standing::Powerless => {
                 format!("a comment cannot turn off {}: Docker refuses the deploy", code(&name.id))
@@ -78,6 +79,7 @@ fn without(name: &Name, directive: &Directive, text: &str) -> Option<Patch> {
     if directive.names.iter().all(is_idle) {
         return Some(Patch::comment(text, directive.span));
     }
+
     let start = name.span.start();
     let end = name.span.end();
     let behind = text.get(end..)?;

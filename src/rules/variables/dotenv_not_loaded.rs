@@ -53,24 +53,22 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits { loses_variable: true, ..Traits::BREAKS };
 
 fn check(stack: &Stack, found: &mut Findings) {
-    let is_lost = |it: &&VariableUse| {
-        stack.assumed.contains(&it.name) || !it.is_set && stack.beside.dotenv.contains(&it.name)
+    let is_lost = |variable: &&VariableUse| {
+        stack.assumed.contains(&variable.name)
+            || !variable.is_set && stack.beside.dotenv.contains(&variable.name)
     };
     let mut lost = stack.variables.iter().filter(is_lost);
     let Some(first) = lost.next() else { return };
+
     let others = lost.filter(|it| it.name != first.name).count();
     let names = match others {
         0 => format!("{} is", code(&first.name)),
         1 => format!("{} and 1 more variable are", code(&first.name)),
         others => format!("{} and {others} more variables are", code(&first.name)),
     };
-    found
-        .report(
-            Place { span: first.span, ..first.place },
-            format!("{names} set only in `.env`, which `docker stack deploy` does not read"),
-        )
-        .help(
-            "run `set -a; . ./.env; set +a` before the deploy; for this check, use `--env-file \
+    let message = format!("{names} set only in `.env`, which `docker stack deploy` does not read");
+    found.report(Place { span: first.span, ..first.place }, message).help(
+        "run `set -a; . ./.env; set +a` before the deploy; for this check, use `--env-file \
              .env`",
-        );
+    );
 }

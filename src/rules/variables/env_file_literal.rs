@@ -57,6 +57,12 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
+    check_carriage_returns(service, found);
+    check_env_files(service, found);
+}
+
+/// Reports the values that the deploy fills in with the end of a Windows line.
+fn check_carriage_returns(service: &Service, found: &mut Findings) {
     for variable in &service.environment {
         let Some(value) = &variable.value else { continue };
         let is_filled_in =
@@ -68,12 +74,17 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
                 .help("save the env file that the deploy sources with LF line ends");
         }
     }
+}
+
+fn check_env_files(service: &Service, found: &mut Findings) {
     let names: BTreeSet<_> = service.environment.iter().map(|it| it.name.value.as_str()).collect();
     for variable in service.environment.iter().filter(|it| it.env_file.is_some()) {
-        let (name, Some(value)) = (variable.name.value.as_str(), &variable.value) else { continue };
+        let name = variable.name.value.as_str();
+        let Some(value) = &variable.value else { continue };
         if variable.from_shell || is_for_shell(name) || Field::of(value).is_unknown() {
             continue;
         }
+
         if let Some(used) = used(&value.value, &names) {
             found
                 .report(value, format!("Docker does not replace {} in {}", code(used), code(name)))
@@ -115,6 +126,7 @@ fn used<'a>(value: &'a str, names: &BTreeSet<&str>) -> Option<&'a str> {
         let braces = rest.strip_prefix('{');
         let name = braces.unwrap_or(rest);
         let end = name.find(|c: char| !c.is_ascii_alphanumeric() && c != '_').unwrap_or(name.len());
+
         let begins = name.starts_with(|c: char| c.is_ascii_alphabetic() || c == '_');
         let is_whole = braces.is_some() && name[end..].starts_with(['}', ':', '-']);
         let is_used = begins && (is_whole || braces.is_none() && names.contains(&name[..end]));

@@ -68,14 +68,17 @@ fn check(stack: &Stack, found: &mut Findings) {
     if stack.tool.misread_lines.is_empty() {
         return;
     }
+
     let variables = stack.services.iter().flat_map(|it| &it.environment);
     let passed =
         variables.filter(|it| it.from_shell || it.value.is_none()).map(|it| &it.name.value);
     let used: BTreeSet<&String> = stack.variables.iter().map(|it| &it.name).chain(passed).collect();
+
     for line in &stack.tool.misread_lines {
         if !used.contains(&line.name) && (used.is_empty() || !line.affects_others) {
             continue;
         }
+
         let (message, help) = describe(line);
         let edits: Vec<_> = line
             .edits

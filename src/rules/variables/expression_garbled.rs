@@ -56,33 +56,32 @@ fn check(stack: &Stack, found: &mut Findings) {
     if !texts::hold(stack, b'$', found) {
         return;
     }
+
     texts::each(stack, &mut |_, item| {
         let Item::Text(text, node) = item else { return };
         let substitution = substitute(text, &|_| Some("VALUE".to_owned()));
-        let is_garbled = |it: &&swarm_plan_core::value::interpolation::Error| {
-            matches!(it.kind, ErrorKind::Format { .. }) && text[it.range.start..].starts_with("${")
-        };
-        let Some(lost) =
-            substitution.lost.iter().find(is_garbled).filter(|_| substitution.result.is_ok())
-        else {
+        if substitution.result.is_err() {
             return;
-        };
+        }
+
+        let garbled = substitution.lost.iter().find(|error| {
+            matches!(error.kind, ErrorKind::Format { .. })
+                && text[error.range.start..].starts_with("${")
+        });
+        let Some(lost) = garbled else { return };
+
         let name = text[lost.range.start + 2..]
             .split(|it: char| !it.is_ascii_alphanumeric() && it != '_')
             .next()
             .unwrap_or_default();
         let span =
             found.part(text, &(lost.range.start..lost.range.start + 2 + name.len()), node.place);
-        found
-            .report(
-                span,
-                format!(
-                    "Docker does not know this expression, so the value has the text {}",
-                    code(&format!("{{{name}…}}"))
-                ),
-            )
-            .help(
-                "set the whole value before the deploy, or write `$$` for a shell in the container",
-            );
+        let message = format!(
+            "Docker does not know this expression, so the value has the text {}",
+            code(&format!("{{{name}…}}"))
+        );
+        found.report(span, message).help(
+            "set the whole value before the deploy, or write `$$` for a shell in the container",
+        );
     });
 }

@@ -53,6 +53,7 @@ fn check(stack: &Stack, found: &mut Findings) {
     if !stack.tool.interpolates_twice {
         return;
     }
+
     texts::each(stack, &mut |_, item| {
         let Item::Text(text, node) = item else { return };
         // Four dollar signs survive both rounds.

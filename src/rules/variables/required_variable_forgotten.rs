@@ -63,29 +63,32 @@ fn check(stack: &Stack, found: &mut Findings) {
     if stack.tool.is_merged || !texts::hold(stack, b'?', found) {
         return;
     }
+
     texts::each(stack, &mut |_, item| {
         let Item::Text(text, node) = item else { return };
         if !text.contains('?') || !text.contains('$') {
             return;
         }
+
         // If a later required variable fails, the deploy stops anyway.
-        let names = substitute(text, &|_| None);
-        let last = names.result.is_err();
-        for it in names.lost.iter().filter(|_| !last) {
-            let ErrorKind::Required { name, .. } = &it.kind else { continue };
-            let span = found.part(text, &it.range, node.place);
+        let substitution = substitute(text, &|_| None);
+        if substitution.result.is_err() {
+            return;
+        }
+
+        for error in &substitution.lost {
+            let ErrorKind::Required { name, .. } = &error.kind else { continue };
+            let span = found.part(text, &error.range, node.place);
             let help = format!(
                 "write `${{{name}}}` here, and `x-required: [\"${{{name}:?}}\"]` at the top level{}",
                 version_for(4, found)
             );
+            let message = format!(
+                "Docker does not check that {} is set, because another variable follows it",
+                code(name)
+            );
             found
-                .report(
-                    span,
-                    format!(
-                        "Docker does not check that {} is set, because another variable follows it",
-                        code(name)
-                    ),
-                )
+                .report(span, message)
                 .note(
                     "If the variable is missing, Docker uses an empty string and prints no error.",
                 )

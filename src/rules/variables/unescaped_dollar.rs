@@ -35,7 +35,7 @@
 
 use rustc_hash::FxHashSet;
 use swarm_plan_core::source::Span;
-use swarm_plan_core::stack::{Fact, Stack};
+use swarm_plan_core::stack::{Fact, Stack, VariableUse};
 use swarm_plan_core::value::interpolation::substitute;
 
 use crate::models::words::code;
@@ -67,30 +67,33 @@ fn check(stack: &Stack, found: &mut Findings) {
             report_secret(span, hash, stack, found);
         }
     }
-    for it in &stack.variables {
-        if !is_meant_for_container(it, stack, found) {
+
+    for variable in &stack.variables {
+        if !is_meant_for_container(variable, stack, found) {
             continue;
         }
-        if let Some(hash) = Hash::around(it.span, found) {
+        if let Some(hash) = Hash::around(variable.span, found) {
             if reported.insert(hash.span) {
                 report_secret(hash.span, Some(hash), stack, found);
             }
-            continue;
+        } else {
+            report_variable(variable, found);
         }
-        let dollar = it.span.part(0, 1);
-        let patch = (found.text(dollar) == "$").then(|| Patch::raw(dollar, "$$"));
-        found
-            .report(
-                it.span,
-                format!(
-                    "Docker replaces {} before the container can read it",
-                    code(&format!("${}", it.name))
-                ),
-            )
-            .note("The variable is not set for the deploy, so Docker uses an empty string.")
-            .help(format!("double the dollar sign: {}", code(&format!("$${}", it.name))))
-            .fix(Patch::risky(patch, "double the dollar sign"));
     }
+}
+
+fn report_variable(variable: &VariableUse, found: &mut Findings) {
+    let dollar = variable.span.part(0, 1);
+    let patch = (found.text(dollar) == "$").then(|| Patch::raw(dollar, "$$"));
+    let message = format!(
+        "Docker replaces {} before the container can read it",
+        code(&format!("${}", variable.name))
+    );
+    found
+        .report(variable.span, message)
+        .note("The variable is not set for the deploy, so Docker uses an empty string.")
+        .help(format!("double the dollar sign: {}", code(&format!("$${}", variable.name))))
+        .fix(Patch::risky(patch, "double the dollar sign"));
 }
 
 /// Reports a password or a hash with dollar signs, without showing any part of it.
@@ -99,6 +102,7 @@ fn report_secret(span: Span, hash: Option<Hash>, stack: &Stack, found: &mut Find
     if refused(stack, span) {
         return;
     }
+
     let written = found.text(span);
     let length = written.replace("$$", "$").chars().count();
     let note = match substitute(written, &|_| None).result {
@@ -110,12 +114,14 @@ fn report_secret(span: Span, hash: Option<Hash>, stack: &Stack, found: &mut Find
             "Docker takes `?` to mean that a variable is required, and refuses the file.".to_owned()
         }
     };
+
     let message = match hash {
         Some(_) => "Docker reads parts of a password hash as variables",
         None => "Docker reads parts of a password as variables, and deploys it without them",
     };
     let help = hash.map_or_else(|| "write `$$` for each dollar sign; a database that was set up with the shorter password still expects that".to_owned(), |it| it.help());
     let patch = doubled(span, found);
+
     found
         .report(span, message)
         .note(note)
@@ -125,8 +131,8 @@ fn report_secret(span: Span, hash: Option<Hash>, stack: &Stack, found: &mut Find
 
 /// Returns whether Docker refuses an expression that starts within the span.
 fn refused(stack: &Stack, text: Span) -> bool {
-    let inside = |it: Span| {
-        it.source == text.source && text.start() <= it.start() && it.start() < text.end()
+    let inside = |span: Span| {
+        span.source == text.source && text.start() <= span.start() && span.start() < text.end()
     };
     let mut all = stack.problems.iter();
     all.any(|it| matches!(it.fact, Fact::Interpolation { .. }) && inside(it.span))

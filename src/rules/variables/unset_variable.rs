@@ -68,60 +68,79 @@ pub(crate) const TRAITS: Traits =
 const GIVEN: &str = "If the deploy sets it, add it to `given` in swarm-plan.toml.";
 
 fn check(stack: &Stack, found: &mut Findings) {
-    let mut uses: BTreeMap<&str, Vec<&VariableUse>> = BTreeMap::new();
+    let uses = unset_uses(stack, found);
+    if stack.unknown.variables {
+        return report_misspelled(&uses, stack, found);
+    }
+
+    for (name, uses) in uses {
+        report(name, &uses, stack, found);
+    }
+}
+
+/// Returns the uses of each variable that Docker replaces with an empty string.
+fn unset_uses<'a>(stack: &'a Stack, found: &Findings) -> BTreeMap<&'a str, Vec<&'a VariableUse>> {
     let casts: Vec<Span> = stack
         .problems
         .iter()
         .filter(|it| matches!(it.fact, Fact::Cast { .. }))
         .map(|it| it.span)
         .collect();
-    for it in stack.variables.iter().filter(|it| !it.is_set && !it.has_default && !it.is_required) {
+
+    let mut uses: BTreeMap<&str, Vec<&VariableUse>> = BTreeMap::new();
+    for variable in
+        stack.variables.iter().filter(|it| !it.is_set && !it.has_default && !it.is_required)
+    {
         // Other rules report variables in typed fields and dollar signs that should be doubled.
-        if casts.contains(&it.place.span) || is_meant_for_container(it, stack, found) {
+        if casts.contains(&variable.place.span) || is_meant_for_container(variable, stack, found) {
             continue;
         }
-        uses.entry(&it.name).or_default().push(it);
+        uses.entry(&variable.name).or_default().push(variable);
     }
+
     uses.retain(|name, _| !found.allows(name));
-    if stack.unknown.variables {
-        return report_misspelled(&uses, stack, found);
+    uses
+}
+
+fn report(name: &str, uses: &[&VariableUse], stack: &Stack, found: &mut Findings) {
+    // Point at a use that makes Docker refuse the stack, or else at the first use.
+    let worst = uses.iter().find_map(|it| Some((*it, refusal(stack, it)?)));
+    let (shown, docker) = worst.map_or((uses[0], None), |(it, docker)| (it, Some(docker)));
+    let at = Place { span: shown.span, ..shown.place };
+
+    let meant = meant(name, stack);
+    let patch = meant.and_then(|it| found.corrected(shown.place.span, name, it));
+    let is_secret = uses.iter().any(|it| may_be_secret(it, found));
+    let help = meant.map_or_else(|| how_to_set(name, is_secret).into(), guess);
+
+    let finding = found
+        .draft()
+        .about(Subject::named(name))
+        .milder_if(docker.is_none(), Severity::Warning)
+        .report(at, format!("variable {} is not set and has no default", code(name)));
+    match docker {
+        Some(docker) => finding.note(format!(
+            "Docker uses an empty string instead, and then refuses the result. Docker's error: {}",
+            docker.in_one_line().shortened()
+        )),
+        None => finding.note("Docker uses an empty string instead. It prints no error."),
+    };
+    finding.note(GIVEN).help(help).fix(Patch::risky(patch, change_to(meant)));
+
+    // A use in an anchor that several services share is listed once.
+    let others: BTreeSet<Span> = uses.iter().map(|it| it.span).collect();
+    for other in others.into_iter().filter(|it| *it != shown.span) {
+        finding.related(other, ALSO_HERE);
     }
-    for (name, uses) in uses {
-        // Point at a use that makes Docker refuse the stack, or else at the first use.
-        let worst = uses.iter().find_map(|it| Some((*it, refusal(stack, it)?)));
-        let (shown, docker) = worst.map_or((uses[0], None), |(it, docker)| (it, Some(docker)));
-        let at = Place { span: shown.span, ..shown.place };
-        let meant = meant(name, stack);
-        let patch = meant.and_then(|it| found.corrected(shown.place.span, name, it));
-        let is_secret = uses.iter().any(|it| may_be_secret(it, found));
-        let finding = found
-            .draft()
-            .about(Subject::named(name))
-            .milder_if(docker.is_none(), Severity::Warning)
-            .report(at, format!("variable {} is not set and has no default", code(name)));
-        match docker {
-            Some(docker) => finding.note(format!(
-                "Docker uses an empty string instead, and then refuses the result. Docker's error: {}",
-                docker.in_one_line().shortened()
-            )),
-            None => finding
-                .note("Docker uses an empty string instead. It prints no error."),
-        };
-        finding.note(GIVEN);
-        // A use in an anchor that several services share is listed once.
-        let others: BTreeSet<Span> = uses.iter().map(|it| it.span).collect();
-        for other in others.into_iter().filter(|it| *it != shown.span) {
-            finding.related(other, ALSO_HERE);
-        }
-        let set = format!("export {name}=VALUE");
-        let default = format!("${{{name}:-VALUE}}");
-        let both = || {
-            let or_default =
-                if is_secret { String::new() } else { format!(", or write {}", code(&default)) };
-            format!("run {} before the deploy{or_default}", code(&set)).into()
-        };
-        finding.help(meant.map_or_else(both, guess)).fix(Patch::risky(patch, change_to(meant)));
-    }
+}
+
+/// Says how to give a variable a value. A secret must not get a default.
+fn how_to_set(name: &str, is_secret: bool) -> String {
+    let set = format!("export {name}=VALUE");
+    let default = format!("${{{name}:-VALUE}}");
+    let or_default =
+        if is_secret { String::new() } else { format!(", or write {}", code(&default)) };
+    format!("run {} before the deploy{or_default}", code(&set))
 }
 
 /// Whether a default for a variable could put a secret into the file: its name says so, or that of its key or option
@@ -131,6 +150,7 @@ pub(super) fn may_be_secret(variable: &VariableUse, found: &Findings) -> bool {
     let mut words =
         before.rsplit(|it: char| !it.is_alphanumeric() && it != '_').filter(|it| !it.is_empty());
     let after = found.whole_text(variable.span).get(variable.span.end()..).unwrap_or_default();
+
     // Options such as `-p` and `-a` do not say what they take.
     let is_argument =
         variable.path.iter().any(|it| ["command", "entrypoint", "test"].contains(&it.as_str()));
@@ -151,15 +171,14 @@ fn report_misspelled(
     let mut misspelled =
         uses.iter().filter_map(|(name, uses)| Some((*uses.first()?, meant(name, stack)?)));
     let Some((variable, meant)) = misspelled.next() else { return };
+
     let name = &variable.name;
+    let message = format!("nothing sets variable {}, but {} is set", code(name), code(meant));
     found
         .draft()
         .about(Subject::named(name))
         .milder(Severity::Warning)
-        .report(
-            Place { span: variable.span, ..variable.place },
-            format!("nothing sets variable {}, but {} is set", code(name), code(meant)),
-        )
+        .report(Place { span: variable.span, ..variable.place }, message)
         .note(GIVEN)
         .help(if stack.variables.iter().any(|it| it.name == meant) {
             guess(meant)
@@ -177,9 +196,9 @@ fn meant<'a>(name: &str, stack: &'a Stack) -> Option<&'a str> {
 }
 
 /// Returns Docker's error if it refuses the value that uses the variable.
-fn refusal(stack: &Stack, it: &VariableUse) -> Option<Sentence> {
+fn refusal(stack: &Stack, variable: &VariableUse) -> Option<Sentence> {
     let inside = |span: Span| {
-        let outer = it.place.span;
+        let outer = variable.place.span;
         span.source == outer.source && span.start() < outer.end() && outer.start() <= span.start()
     };
     stack.incomplete.iter().find(|it| it.refusal.is_some() && inside(it.span))?.answer()

@@ -53,28 +53,29 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(stack: &Stack, found: &mut Findings) {
-    texts::each_variable(stack, found, look);
+    texts::each_variable(stack, found, check_variable);
 }
 
-fn look(it: &VariableUse, text: &str, place: Place, found: &mut Findings) {
+fn check_variable(variable: &VariableUse, text: &str, place: Place, found: &mut Findings) {
     let is_default =
-        matches!(it.operator, Some(Operator::DefaultIfEmpty | Operator::DefaultIfUnset));
-    let begins = it.argument.find('$').and_then(|at| it.argument.get(at + 1..));
-    let is_variable = begins.is_some_and(|it| {
-        it.starts_with(|c: char| c == '{' || c == '_' || c.is_ascii_alphabetic())
+        matches!(variable.operator, Some(Operator::DefaultIfEmpty | Operator::DefaultIfUnset));
+    let begins = variable.argument.find('$').and_then(|at| variable.argument.get(at + 1..));
+    let is_variable = begins.is_some_and(|rest| {
+        rest.starts_with(|c: char| c == '{' || c == '_' || c.is_ascii_alphabetic())
     });
-    if !is_default || !is_variable || !it.braced {
+    if !is_default || !is_variable || !variable.braced {
         return;
     }
-    let span = found.part(text, &it.range, place);
-    let name = code(&it.written);
+
+    let span = found.part(text, &variable.range, place);
+    let name = code(&variable.written);
     let finding = found
         .report(span, format!("Docker does not replace the variable in the default of {name}"));
-    if it.argument.contains("${") {
+    if variable.argument.contains("${") {
         finding.note(format!("If {name} is set, Docker adds a stray `}}` to its value, so a repair changes what is deployed."));
     }
     finding.help(format!(
         "set the whole value before the deploy, and write only {}",
-        code(&format!("${{{}}}", it.written))
+        code(&format!("${{{}}}", variable.written))
     ));
 }

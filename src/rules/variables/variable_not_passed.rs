@@ -69,6 +69,7 @@ fn check(stack: &Stack, found: &mut Findings) {
             continue;
         }
         let Some(used) = stack.variables.iter().find(|it| it.name == lost.name) else { continue };
+
         let name = code(&lost.name);
         let command = code(&format!("{}:{}", lost.path, lost.line));
         let (message, help) = match lost.cause {
@@ -86,17 +87,31 @@ fn check(stack: &Stack, found: &mut Findings) {
                 "use `sudo -E`, or name the variable in `--preserve-env`",
             ),
         };
+
         let instead = if used.has_default { "the default" } else { "an empty string" };
         found
             .report(Place { span: used.span, ..used.place }, message)
             .note(format!("The deploy at {command} gets {instead} instead."))
             .help(help);
     }
+
     not_loaded(stack, &reported, found);
 }
 
-/// Reports the commands that skip the env file of another, at the first variable that they lose.
-fn not_loaded(stack: &Stack, reported: &BTreeSet<&str>, found: &mut Findings) {
+/// The commands whose first lost variable is the same.
+struct SkippingCommands<'a> {
+    first: &'a VariableUse,
+    /// The least number of other variables that one of them loses.
+    others: usize,
+    /// The file and the line of each.
+    commands: Vec<String>,
+}
+
+/// Finds the commands that skip the env file of another, by the name of the first variable that they lose.
+fn skipping_commands<'a>(
+    stack: &'a Stack,
+    reported: &BTreeSet<&str>,
+) -> BTreeMap<&'a str, SkippingCommands<'a>> {
     let mut by_command: BTreeMap<_, Vec<&VariableUse>> = BTreeMap::new();
     for lost in stack.tool.lost_variables.iter().filter(|it| !reported.contains(it.name.as_str())) {
         let Loss::NotLoaded { is_certain } = lost.cause else { continue };
@@ -104,16 +119,26 @@ fn not_loaded(stack: &Stack, reported: &BTreeSet<&str>, found: &mut Findings) {
         let first = uses.find(|it| it.name == lost.name && (is_certain || !it.has_default));
         by_command.entry((&lost.path, lost.line)).or_default().extend(first);
     }
-    // The first lost variable, the least number of others, and the commands.
-    let mut by_variable: BTreeMap<_, (&VariableUse, usize, Vec<String>)> = BTreeMap::new();
+
+    let mut by_variable = BTreeMap::new();
     for ((path, line), uses) in by_command {
         let Some(first) = uses.iter().copied().min_by_key(|it| it.span) else { continue };
-        let (_, others, commands) =
-            by_variable.entry(&first.name).or_insert((first, usize::MAX, Vec::new()));
-        *others = (uses.len() - 1).min(*others);
-        commands.push(format!("{path}:{line}"));
+        let group = by_variable.entry(first.name.as_str()).or_insert(SkippingCommands {
+            first,
+            others: usize::MAX,
+            commands: Vec::new(),
+        });
+        group.others = group.others.min(uses.len() - 1);
+        group.commands.push(format!("{path}:{line}"));
     }
-    for (first, others, commands) in by_variable.into_values() {
+    by_variable
+}
+
+/// Reports the commands that skip the env file of another, at the first variable that they lose.
+fn not_loaded(stack: &Stack, reported: &BTreeSet<&str>, found: &mut Findings) {
+    for SkippingCommands { first, others, commands } in
+        skipping_commands(stack, reported).into_values()
+    {
         let verb = if commands.len() == 1 { "deploys" } else { "deploy" };
         let commands = listed(commands.iter().map(String::as_str));
         let name = code(&first.name);
@@ -121,11 +146,10 @@ fn not_loaded(stack: &Stack, reported: &BTreeSet<&str>, found: &mut Findings) {
             0 => String::new(),
             others => format!(" and {}", count(others, "more variable")),
         };
+
+        let message = format!("{commands} {verb} this stack without variable {name}{more}");
         found
-            .report(
-                Place { span: first.span, ..first.place },
-                format!("{commands} {verb} this stack without variable {name}{more}"),
-            )
+            .report(Place { span: first.span, ..first.place }, message)
             .note("Another command for this stack loads an env file first.")
             .help(format!(
                 "export {name}{more} before each deploy, for example from that env file"
@@ -140,12 +164,11 @@ fn forgotten(name: &str, other: &str, stack: &Stack, found: &mut Findings) {
     else {
         return;
     };
+
     let or_default = if may_be_secret(used, found) { "" } else { ", or write a default" };
+    let message = format!("the env file of this deploy does not set variable {}", code(name));
     found
-        .report(
-            Place { span: used.span, ..used.place },
-            format!("the env file of this deploy does not set variable {}", code(name)),
-        )
+        .report(Place { span: used.span, ..used.place }, message)
         .note(format!("Another deploy of these files gets it from {other}."))
         .help(format!("set it in each environment{or_default}"));
 }

@@ -50,13 +50,13 @@ pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 
 fn check(stack: &Stack, found: &mut Findings) {
     let anchors = stack.files.iter().flat_map(|it| &it.document.anchors);
-    for it in anchors.filter(|it| it.uses.is_empty()) {
-        let behind = &found.whole_text(it.span)[it.span.end()..];
+    for anchor in anchors.filter(|it| it.uses.is_empty()) {
+        let behind = &found.whole_text(anchor.span)[anchor.span.end()..];
         let spaces = behind.len() - behind.trim_start_matches(' ').len();
-        let span = Span::new(it.span.source, it.span.start(), it.span.end() + spaces);
-        let title = format!("remove {}", code(&format!("&{}", it.name)));
+        let span = Span::new(anchor.span.source, anchor.span.start(), anchor.span.end() + spaces);
+        let title = format!("remove {}", code(&format!("&{}", anchor.name)));
         found
-            .report(it.span, format!("the anchor {} is not used", code(&it.name)))
+            .report(anchor.span, format!("the anchor {} is not used", code(&anchor.name)))
             .help(title.as_str())
             .fix(Patch::safe(Some(Patch::raw(span, "")), title.as_str()));
     }

@@ -73,9 +73,11 @@ fn check(stack: &Stack, found: &mut Findings) {
             if base.entries.len() > MOST_KEYS {
                 continue;
             }
+
             for alias in &anchor.uses {
-                let map = around(&document.root, *alias).filter(|_| is_merged(*alias, found));
-                if let Some(map) = map {
+                if let Some(map) = around(&document.root, *alias)
+                    && is_merged(*alias, found)
+                {
                     compare(map, base, found);
                 }
             }
@@ -145,16 +147,16 @@ fn compare(map: &Map, base: &Map, found: &mut Findings) {
         let (Some(ours), Some(merged)) = (entry.node.as_map(), theirs.node.as_map()) else {
             continue;
         };
+
         let keys = merged.entries.iter().map(|it| it.key.text.as_str()).take(MOST_KEYS);
         let lost: Vec<_> = keys.filter(|it| ours.get(it).is_none()).collect();
         if !lost.is_empty() {
             let key = code(&entry.key.text);
             let are = if lost.len() == 1 { "is" } else { "are" };
+            let message =
+                format!("{key} replaces the merged {key}, so {} {are} missing", together(lost));
             found
-                .report(
-                    entry.key.span,
-                    format!("{key} replaces the merged {key}, so {} {are} missing", together(lost)),
-                )
+                .report(entry.key.span, message)
                 .related(theirs.key.span, "this value is not used")
                 .help("add an anchor to the merged mapping, and merge it here with `<<`");
         }

@@ -58,18 +58,19 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let written = |it: &&Variable| !it.from_shell && it.env_file.is_none();
     for variable in service.environment.iter().filter(written) {
         if let Some(text) = &variable.value {
-            value(&variable.name.value, text, found);
+            check_value(&variable.name.value, text, found);
         }
     }
+
     let labels = service.deploy.iter().flat_map(|it| &it.labels);
     let logging = service.logging.iter().flat_map(|it| &it.options);
     let all = labels.chain(&service.labels).chain(&service.sysctls);
-    for it in all.chain(logging.flat_map(|it: &Labels| it)) {
-        value(&it.name.value, &it.value, found);
+    for entry in all.chain(logging.flat_map(|it: &Labels| it)) {
+        check_value(&entry.name.value, &entry.value, found);
     }
 }
 
-fn value(name: &str, text: &Text, found: &mut Findings) {
+fn check_value(name: &str, text: &Text, found: &mut Findings) {
     let written = found.text(text.span());
     let number = written.starts_with(|c: char| c.is_ascii_digit() || "+-.".contains(c))
         && written.contains(|c: char| c.is_ascii_digit());
@@ -77,6 +78,7 @@ fn value(name: &str, text: &Text, found: &mut Findings) {
     if !number || is_same || text.place.is_interpolated() || text.value.is_empty() {
         return;
     }
+
     let site = found.site(text.span());
     let quoted = site.and_then(|it| it.write(&format!("\"{written}\"")));
     let message = if in_variable(name, "Kx9-vTq27LmW").is_empty() {

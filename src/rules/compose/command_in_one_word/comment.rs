@@ -15,18 +15,10 @@ pub(super) fn check(stack: &Stack, found: &mut Findings) {
         if !matches!(path, ["services", _, "command" | "entrypoint"]) || !text.contains('#') {
             return;
         }
-        // A `#` starts a comment if the text before it splits into the same words as the whole
-        // command.
-        let Ok(all) = shlex::words(text) else { return };
-        let cut = text.match_indices('#').find(|(at, _)| {
-            let before = text.get(..*at).unwrap_or_default();
-            let begins = before.is_empty() || before.ends_with(char::is_whitespace);
-            let rest = text.get(*at..).unwrap_or_default();
-            begins
-                && !rest.trim_end().contains('\n')
-                && shlex::words(before).is_ok_and(|it| it == all)
-        });
-        if let Some((at, _)) = cut.filter(|_| !ends_in_comments(found.text(node.span()))) {
+
+        if let Some(at) = comment_start(text)
+            && !ends_in_comments(found.text(node.span()))
+        {
             found
                 .draft()
                 .stopping(Stops::Nothing)
@@ -37,6 +29,20 @@ pub(super) fn check(stack: &Stack, found: &mut Findings) {
                 .help("put the word with `#` in quotes, or write the command as a list");
         }
     });
+}
+
+/// Returns the offset of the `#` after which Docker ignores the rest of a command.
+fn comment_start(text: &str) -> Option<usize> {
+    // A `#` starts a comment if the text before it splits into the same words as the whole
+    // command.
+    let all = shlex::words(text).ok()?;
+    text.match_indices('#').map(|(at, _)| at).find(|&at| {
+        let (before, rest) = text.split_at(at);
+        let begins_word = before.is_empty() || before.ends_with(char::is_whitespace);
+        begins_word
+            && !rest.trim_end().contains('\n')
+            && shlex::words(before).is_ok_and(|it| it == all)
+    })
 }
 
 /// Returns whether a multi-line command ends in whole-line comments, which are probably

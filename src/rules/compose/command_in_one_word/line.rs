@@ -22,6 +22,7 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         if !is_item(word, found) {
             continue;
         }
+
         let site = found.site(word.span());
         let patch = site.and_then(|site| {
             let list = site.up().filter(|it| it.node().as_list().is_some())?;

@@ -20,11 +20,10 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     if text.contains(char::is_whitespace) || text.contains('$') || Field::of(script).is_unknown() {
         return;
     }
+
+    let message = format!("the shell runs only {}, without the rest of the command", code(text));
     found
-        .report(
-            texts::word(script, found),
-            format!("the shell runs only {}, without the rest of the command", code(text)),
-        )
+        .report(texts::word(script, found), message)
         .help("write the whole script as one list item")
         .at_least(Severity::Error);
 }

@@ -24,9 +24,7 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
                 )
                 .note("Docker adds the space or line break after it to the next word.")
                 .help("remove `\\\\` at the end of each line; Docker already joins the lines");
-            continue;
-        }
-        if let Some(place) = words.iter().find_map(|it| lost_backslash(it, found)) {
+        } else if let Some(place) = words.iter().find_map(|it| lost_backslash(it, found)) {
             found
                 .draft()
                 .stopping(Stops::Nothing)
@@ -35,27 +33,28 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
                     "Docker removes `\\\\`, so the shell reads each line as a separate command",
                 )
                 .help("write the whole script as one list item, or put the command on one line");
-            continue;
+        } else if let Some(word) = syntax_without_shell(entrypoint, words) {
+            let sign = if word.value.contains("$(") { "$(…)" } else { word.value.as_str() };
+            let message = format!(
+                "Docker passes {} to the program, because no shell reads the command",
+                code(sign)
+            );
+            found
+                .draft()
+                .stopping(Stops::Nothing)
+                .report(word, message)
+                .help("run the command with a shell: `[sh, -c, \"COMMAND\"]`");
         }
-        let may_be_shell =
-            entrypoint.iter().chain(words.first()).any(|it| known_start(it).is_some());
-        if may_be_shell || shell(entrypoint) || shell(words) {
-            continue;
-        }
-        let Some(word) = words.iter().find(|it| is_syntax(&it.value)) else { continue };
-        let sign = if word.value.contains("$(") { "$(…)" } else { word.value.as_str() };
-        found
-            .draft()
-            .stopping(Stops::Nothing)
-            .report(
-                word,
-                format!(
-                    "Docker passes {} to the program, because no shell reads the command",
-                    code(sign)
-                ),
-            )
-            .help("run the command with a shell: `[sh, -c, \"COMMAND\"]`");
     }
+}
+
+/// Returns the first word that only a shell understands, unless a shell may read the words.
+fn syntax_without_shell<'a>(entrypoint: &[Text], words: &'a [Text]) -> Option<&'a Text> {
+    let may_be_shell = entrypoint.iter().chain(words.first()).any(|it| known_start(it).is_some());
+    if may_be_shell || shell(entrypoint) || shell(words) {
+        return None;
+    }
+    words.iter().find(|it| is_syntax(&it.value))
 }
 
 /// Returns the location of a backslash that escapes whitespace, making it the start of the next
@@ -66,9 +65,10 @@ fn line_end(word: &Text, found: &Findings) -> Option<Place> {
     if !word.value.starts_with(char::is_whitespace) || is_script {
         return None;
     }
+
     let written = found.text(word.place.span);
     let ends = |at: usize| written[at + 1..].starts_with(char::is_whitespace);
-    let (at, _) = written.match_indices('\\').find(|it| ends(it.0))?;
+    let (at, _) = written.match_indices('\\').find(|(at, _)| ends(*at))?;
     Some(Place { span: word.place.span.part(at, at + 1), ..word.place })
 }
 
@@ -78,8 +78,9 @@ fn lost_backslash(word: &Text, found: &Findings) -> Option<Place> {
     if !word.value.contains('\n') {
         return None;
     }
+
     let written = found.text(word.place.span);
-    let mut ends = written.match_indices("\\\n").map(|it| it.0);
+    let mut ends = written.match_indices("\\\n").map(|(at, _)| at);
     let at = ends.find(|at| {
         let line = written[..*at].rsplit(['\n', '"']).next().unwrap_or_default();
         // After these tokens, the shell continues on the next line without a backslash.
@@ -98,8 +99,7 @@ fn is_syntax(word: &str) -> bool {
 
 /// Returns whether the command may run a shell.
 pub(crate) fn shell(words: &[Text]) -> bool {
-    words.iter().any(|it| {
-        let word = it.value.as_str();
+    words.iter().map(|it| it.as_str()).any(|word| {
         let program = matches!(word, "cmd" | "eval" | "powershell" | "fish");
         program
             || word.ends_with("sh")

@@ -20,45 +20,58 @@ pub(super) fn check(problem: &Problem, found: &mut Findings) {
         Fact::DeprecatedKey { key, .. } => key,
         _ => return,
     };
-    // `docker compose build` may read `build` from the same file.
-    let site = found.site(problem.span).filter(|_| key != "build");
+
     let value = found.seen(problem.span).map(|it| it.node());
     let is_default = value.is_some_and(is_default);
     let is_harmless = is_default || value.is_some_and(|it| is_harmless(key, it));
-    // Removing a key that the service needs would only hide that Swarm ignores it.
-    let fix = if is_harmless {
-        let patch =
-            site.filter(|it| is_default || !names_container(key, it)).and_then(|it| it.remove());
-        Patch::risky(patch, format!("remove {}", code(key))).map(Fix::without_effect)
-    } else {
-        let patch = site.filter(|_| key == "shm_size").and_then(|it| as_tmpfs(&it));
-        Patch::risky(patch, "mount a `tmpfs` at `/dev/shm`")
-    };
-    // An option that lifts a restriction is needed. A service runs without one that adds a restriction.
-    let hardens = |it: &Node| it.as_text().is_some_and(|it| it.starts_with("no-new-privileges"));
-    let is_dispensable = key == "security_opt"
-        && found.is_established()
-        && value.and_then(Node::as_list).is_some_and(|it| it.iter().all(hardens));
     let is_replaced = found.seen(problem.span).is_some_and(|it| is_replaced(key, &it));
     let is_minor = is_harmless || is_replaced;
-    let version = if key == "shm_size" { version_for(6, found) } else { String::new() };
-    let finding = found
-        .draft()
-        .milder_if(is_minor, Severity::Info)
-        .mild_unless_added_if(is_dispensable)
-        .report(problem, format!("Swarm ignores {}", code(key)));
+    let is_dispensable =
+        key == "security_opt" && found.is_established() && value.is_some_and(only_hardens);
+
     let help = match value {
         Some(links) if key == "links" && !is_harmless => as_alias(links),
         Some(_) if key == "devices" && !is_default => {
             Some(Action::LeaveSwarm.advise(device_as_bind::INSTEAD))
         }
         Some(value) if !is_default && !is_replaced => {
+            let version = if key == "shm_size" { version_for(6, found) } else { String::new() };
             instead(key, value).map(|it| format!("{it}{version}"))
         }
         _ => None,
     };
     let help = help.unwrap_or_else(|| format!("remove {}", code(key)));
+    let fix = found.site(problem.span).and_then(|site| fix(key, &site, is_default, is_harmless));
+
+    let finding = found
+        .draft()
+        .milder_if(is_minor, Severity::Info)
+        .mild_unless_added_if(is_dispensable)
+        .report(problem, format!("Swarm ignores {}", code(key)));
     finding.help(help).fix(fix);
+}
+
+/// Whether `security_opt` only adds a restriction. A service runs without that, but needs an option that lifts one.
+fn only_hardens(options: &Node) -> bool {
+    let hardens =
+        |option: &Node| option.as_text().is_some_and(|it| it.starts_with("no-new-privileges"));
+    options.as_list().is_some_and(|it| it.iter().all(hardens))
+}
+
+fn fix(key: &str, site: &Site, is_default: bool, is_harmless: bool) -> Option<Fix> {
+    // `docker compose build` may read `build` from the same file.
+    if key == "build" {
+        return None;
+    }
+
+    // Removing a key that the service needs would only hide that Swarm ignores it.
+    if is_harmless && (is_default || !names_container(key, site)) {
+        Patch::risky(site.remove(), format!("remove {}", code(key))).map(Fix::without_effect)
+    } else if !is_harmless && key == "shm_size" {
+        Patch::risky(as_tmpfs(site), "mount a `tmpfs` at `/dev/shm`")
+    } else {
+        None
+    }
 }
 
 /// Returns the help for `links` that give a service another name.
@@ -88,6 +101,7 @@ fn as_tmpfs(shm_size: &Site) -> Option<Patch> {
         entry("target", New::text("/dev/shm")),
         entry("tmpfs", New::Map(vec![entry("size", New::Inline(bytes.to_string()))])),
     ]);
+
     match shm_size.up()?.child("volumes") {
         Some(volumes) if volumes.as_written().contains("/dev/shm") => None,
         Some(volumes) => shm_size.remove()?.and(volumes.append(mount)?),

@@ -85,13 +85,16 @@ fn is_replaced(key: &str, site: &Site) -> bool {
     let Some(service) = site.up() else { return false };
     let items = |key| service.node().get(key).and_then(Node::as_list).unwrap_or_default();
     let mounts = |test: &dyn Fn(&str) -> bool| {
-        items("volumes").iter().any(|it| match it.as_text() {
+        items("volumes").iter().any(|mount| match mount.as_text() {
             Some(short) => short.split(':').any(test),
-            None => ["source", "target"].iter().filter_map(|key| it.get(key)?.as_text()).any(test),
+            None => {
+                ["source", "target"].iter().filter_map(|key| mount.get(key)?.as_text()).any(test)
+            }
         })
     };
     let has = |key: &str| service.node().get(key).is_some();
     let is_host = site.node().as_text() == Some("host");
+
     match key {
         "network_mode" => is_host && !items("ports").is_empty(),
         // An option has to tell the program where the mount is.

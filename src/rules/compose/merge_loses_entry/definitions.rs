@@ -1,6 +1,7 @@
 //! Definitions of networks, volumes, secrets and configs that replace others as a whole.
 
 use swarm_plan_core::stack::Stack;
+use swarm_plan_core::yaml::Node;
 
 use crate::models::words::{code, together};
 use crate::rules::compose::merge_loses_entry::files::{entries, pairs};
@@ -11,22 +12,19 @@ pub(super) fn check(stack: &Stack, found: &mut Findings) {
         for section in ["networks", "volumes", "secrets", "configs"] {
             let Some(theirs) = base.tree().get(section) else { continue };
             for ours in entries(over.tree(), &[section]) {
-                let keys = theirs.get(&ours.key.text).and_then(|it| it.as_map());
-                let keys = keys.into_iter().flat_map(|it| &it.entries);
+                let lost = theirs
+                    .get(&ours.key.text)
+                    .map(|earlier| lost_keys(earlier, &ours.node))
+                    .unwrap_or_default();
                 // A definition with `external` replaces the earlier one on purpose.
-                let lost: Vec<_> = keys
-                    .filter(|it| ours.node.get(&it.key.text).is_none() && !it.node.is_null())
-                    .map(|it| it.key.text.as_str())
-                    .collect();
                 if lost.is_empty() || ours.node.get("external").is_some() {
                     continue;
                 }
+
                 let name = code(&ours.key.text);
+                let message = format!("the later definition of {name} removes {}", together(lost));
                 found
-                    .report(
-                        ours.key.span,
-                        format!("the later definition of {name} removes {}", together(lost)),
-                    )
+                    .report(ours.key.span, message)
                     .note(
                         "A definition in a later file replaces the whole definition of the \
                          earlier one.",
@@ -35,4 +33,13 @@ pub(super) fn check(stack: &Stack, found: &mut Findings) {
             }
         }
     }
+}
+
+/// Returns the keys that have a value in the earlier definition, and that the later one lacks.
+fn lost_keys<'a>(earlier: &'a Node, later: &Node) -> Vec<&'a str> {
+    entries(earlier, &[])
+        .iter()
+        .filter(|it| later.get(&it.key.text).is_none() && !it.node.is_null())
+        .map(|it| it.key.text.as_str())
+        .collect()
 }

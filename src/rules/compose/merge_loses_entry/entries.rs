@@ -2,7 +2,7 @@
 
 use rustc_hash::FxHashSet;
 use swarm_plan_core::source::Span;
-use swarm_plan_core::stack::model::text;
+use swarm_plan_core::stack::model::{Port, text};
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::yaml::Node;
 
@@ -27,33 +27,21 @@ fn ports(service: &Service, theirs: &Node, ours: &Node, found: &mut Findings) {
     let kept: FxHashSet<Span> = service.ports.iter().map(|it| it.place.span).collect();
     let before = items(theirs, "ports");
     let after = items(ours, "ports");
-    let protocol = |it: &str| {
-        let it = it.trim_matches(['"', '\'']);
-        it.split_once('/').map_or_else(|| "tcp".to_owned(), |it| it.1.to_ascii_lowercase())
-    };
+
     for at in before.iter().chain(&after).filter(|it| !kept.contains(it)) {
         let written = found.text(*at).to_owned();
         // Only the short syntax without variables shows the protocol in this text.
         if written.contains(['\n', '{', '$']) {
             continue;
         }
-        let has_number = written.contains(':');
-        let number = written.trim_matches(['"', '\'']).split(':').rev().nth(1).unwrap_or_default();
-        let instead = service.ports.iter().find(|it| {
-            let published = it.published.as_ref().map_or(0, |it| it.value);
-            if has_number { number == published.to_string() } else { published == 0 }
-        });
-        let Some(instead) = instead else { continue };
-        let other = text(instead.protocol.as_ref());
-        if !has_number || !other.eq_ignore_ascii_case(&protocol(&written)) {
+
+        if let Some(instead) = replacing_port(service, written.trim_matches(['"', '\''])) {
+            let message = format!(
+                "Docker does not publish the port {}",
+                code(written.trim_matches(['"', '\'']))
+            );
             found
-                .report(
-                    *at,
-                    format!(
-                        "Docker does not publish the port {}",
-                        code(written.trim_matches(['"', '\'']))
-                    ),
-                )
+                .report(*at, message)
                 .related(instead.place.span, "Docker publishes this port instead")
                 .note("When Docker merges files, it keeps only 1 port for each published number.")
                 .help("write all ports of the service in one file");
@@ -61,29 +49,44 @@ fn ports(service: &Service, theirs: &Node, ours: &Node, found: &mut Findings) {
     }
 }
 
+/// Returns the port that the merge keeps instead of the one in this short syntax, unless it has the same number and protocol.
+fn replacing_port<'a>(service: &'a Service, written: &str) -> Option<&'a Port> {
+    let published = |port: &Port| port.published.as_ref().map_or(0, |it| it.value);
+    let Some(number) = written.split(':').rev().nth(1) else {
+        return service.ports.iter().find(|port| published(port) == 0);
+    };
+
+    let kept = service.ports.iter().find(|port| number == published(port).to_string())?;
+    let protocol = written.split_once('/').map_or("tcp", |(_, protocol)| protocol);
+    (!text(kept.protocol.as_ref()).eq_ignore_ascii_case(protocol)).then_some(kept)
+}
+
+fn source(reference: &Node) -> &str {
+    reference.get("source").unwrap_or(reference).as_text().unwrap_or_default()
+}
+
+fn target(reference: &Node) -> &str {
+    reference.get("target").map_or_else(|| source(reference), |it| it.as_text().unwrap_or_default())
+}
+
 /// Reports mounts that are lost because the same secret or config is mounted twice.
 fn mounts(service: &Service, theirs: &Node, ours: &Node, found: &mut Findings) {
     for (key, kept) in [("secrets", &service.secrets), ("configs", &service.configs)] {
         let kept: FxHashSet<Span> = kept.iter().map(|it| it.place.span).collect();
-        let target = |it: &Node| {
-            let target = it.get("target").or_else(|| it.get("source")).unwrap_or(it);
-            target.as_text().unwrap_or_default().to_owned()
-        };
-        let source =
-            |it: &Node| it.get("source").unwrap_or(it).as_text().unwrap_or_default().to_owned();
         let list = |it: &'_ Node| it.get(key).and_then(Node::as_list).unwrap_or_default().to_vec();
         let all: Vec<Node> = [list(theirs), list(ours)].concat();
+
         for lost in all.iter().filter(|it| !kept.contains(&it.span())) {
             let twin =
                 all.iter().find(|it| kept.contains(&it.span()) && source(it) == source(lost));
             if let Some(twin) = twin.filter(|it| target(it) != target(lost)) {
                 found
-                    .report(lost.place, format!("Docker does not mount {}", code(&target(lost))))
+                    .report(lost.place, format!("Docker does not mount {}", code(target(lost))))
                     .related(twin.span(), "Docker uses this mount instead")
                     .note(
                         "When Docker merges files, it keeps only 1 mount of each secret or config.",
                     )
-                    .help(format!("declare {} again under another key of the top-level `{key}`, and use that as this `source`", code(&source(lost))));
+                    .help(format!("declare {} again under another key of the top-level `{key}`, and use that as this `source`", code(source(lost))));
             }
         }
     }
@@ -96,12 +99,11 @@ fn aliases(service: &Service, theirs: &Node, ours: &Node, found: &mut Findings) 
         let before = theirs.get("networks").and_then(|it| it.get(name)?.get("aliases")?.as_list());
         let now = service.networks.iter().find(|it| it.name.value == name);
         let is_left = now.and_then(|it| it.value.as_ref()).is_some_and(|it| !it.aliases.is_empty());
-        if let Some(first) = before.and_then(|it| it.first()).filter(|_| !is_left) {
+
+        if !is_left && let Some(first) = before.and_then(|it| it.first()) {
+            let message = format!("Docker removes the aliases on the network {}", code(name));
             found
-                .report(
-                    network.key.span,
-                    format!("Docker removes the aliases on the network {}", code(name)),
-                )
+                .report(network.key.span, message)
                 .related(first.span(), "the aliases of the earlier file")
                 .help("repeat the aliases in the later file");
         }
@@ -113,7 +115,7 @@ fn options(service: &Service, ours: &Node, found: &mut Findings) {
     let left = service.logging.as_ref().and_then(|it| it.options.as_ref());
     for option in entries(ours, &["logging", "options"]) {
         let name = option.key.text.as_str();
-        if !left.is_some_and(|it| it.iter().any(|it| it.name.value == name)) {
+        if !left.is_some_and(|options| options.iter().any(|it| it.name.value == name)) {
             found
                 .report(option.key.span, format!("Docker ignores the log option {}", code(name)))
                 .note("Docker does not merge log options if the first file has none.")

@@ -22,9 +22,9 @@ pub(super) fn entries<'a>(root: &'a Node, path: &[&str]) -> &'a [Entry] {
 pub(super) fn both<'a>(base: &'a File, over: &'a File) -> Vec<(&'a str, &'a Node, &'a Node)> {
     let ours = entries(over.tree(), &["services"]);
     let theirs = base.tree().get("services");
-    let pair = |it: &'a Entry| {
-        let name = it.key.text.as_str();
-        theirs?.get(name).map(|base| (name, base, &it.node))
+    let pair = |service: &'a Entry| {
+        let name = service.key.text.as_str();
+        theirs?.get(name).map(|base| (name, base, &service.node))
     };
     ours.iter().filter_map(pair).collect()
 }

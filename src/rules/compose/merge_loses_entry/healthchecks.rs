@@ -1,6 +1,8 @@
 //! Reports health checks from two files that Docker concatenates into one command.
 
+use swarm_plan_core::source::Place;
 use swarm_plan_core::stack::Stack;
+use swarm_plan_core::yaml::Node;
 
 use crate::rules::compose::merge_loses_entry::files::{both, pairs};
 use crate::rules::framework::rule::Findings;
@@ -8,12 +10,7 @@ use crate::rules::framework::rule::Findings;
 pub(super) fn check(stack: &Stack, found: &mut Findings) {
     for (base, over) in pairs(stack) {
         for (_, theirs, ours) in both(base, over) {
-            let test = |it: &'_ swarm_plan_core::yaml::Node| {
-                let test = it.get("healthcheck")?.get("test")?;
-                let is_empty = test.is_null() || test.as_text() == Some("");
-                (!is_empty).then_some(test.place)
-            };
-            if let (Some(first), Some(second)) = (test(theirs), test(ours)) {
+            if let (Some(first), Some(second)) = (test_place(theirs), test_place(ours)) {
                 found
                     .report(
                         second,
@@ -24,4 +21,11 @@ pub(super) fn check(stack: &Stack, found: &mut Findings) {
             }
         }
     }
+}
+
+/// Returns the place of the `test` of a service's health check, unless it is empty.
+fn test_place(service: &Node) -> Option<Place> {
+    let test = service.get("healthcheck")?.get("test")?;
+    let is_empty = test.is_null() || test.as_text() == Some("");
+    (!is_empty).then_some(test.place)
 }

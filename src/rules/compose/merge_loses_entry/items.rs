@@ -34,6 +34,7 @@ fn overwritten(items: &[Node], found: &mut Findings) {
             last.insert(name, (value, item));
             continue;
         };
+
         if *kept != value {
             // Traefik expects one comma-separated list of middlewares.
             let help = if name.ends_with(".middlewares") {
@@ -44,6 +45,7 @@ fn overwritten(items: &[Node], found: &mut Findings) {
             } else {
                 "remove the value that you do not need".to_owned()
             };
+
             found
                 .report(item.place, format!("a later item replaces the value of {}", code(name)))
                 .related(other.span(), "Docker uses this value")

@@ -15,6 +15,7 @@ pub(super) fn check(stack: &Stack, found: &mut Findings) {
     if stack.files.len() < 2 {
         return;
     }
+
     let merged = parse(SourceId::default(), &show(stack)).root;
     for file in stack.files.iter().skip(1) {
         for service in entries(file.tree(), &["services"]) {
@@ -33,11 +34,10 @@ fn compare(ours: &Map, merged: &Node, depth: usize, found: &mut Findings) {
         match entry.node.as_map() {
             Some(ours) if depth > 0 => compare(ours, left, depth - 1, found),
             None if is_zero(&entry.node) && is_single && !left.is_null() && !is_zero(left) => {
+                let message =
+                    format!("{} keeps the value of the earlier file", code(&entry.key.text));
                 found
-                    .report(
-                        entry.node.place,
-                        format!("{} keeps the value of the earlier file", code(&entry.key.text)),
-                    )
+                    .report(entry.node.place, message)
                     .note("In a later file, Docker reads `false`, `0` and empty values as missing.")
                     .help("move the earlier value to a file that only the other deploys use");
             }

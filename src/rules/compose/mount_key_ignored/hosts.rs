@@ -10,15 +10,11 @@ pub(super) fn check(stack: &Stack, found: &mut Findings) {
     texts::of_services(stack, &["extra_hosts"], &mut |path, item| {
         let Item::Text(text, node) = item else { return };
         if matches!(path, ["services", _, "extra_hosts", "[]"]) && !text.contains([':', '=', '$']) {
-            found
-                .report(
-                    node.place,
-                    format!(
-                        "Docker ignores {} in `extra_hosts`, because it has no address",
-                        code(text)
-                    ),
-                )
-                .help("write `HOST:ADDRESS`");
+            let message = format!(
+                "Docker ignores {} in `extra_hosts`, because it has no address",
+                code(text)
+            );
+            found.report(node.place, message).help("write `HOST:ADDRESS`");
         }
     });
 }

@@ -22,6 +22,7 @@ pub(super) fn check(problem: &Problem, found: &mut Findings) {
         _ => did_you_mean(option, KNOWN.iter().copied())
             .unwrap_or_else(|| format!("remove {}", code(option)).into()),
     };
+
     let meant = nearest(option, KNOWN.iter().copied());
     let patch = meant.and_then(|it| found.corrected(problem.span, option, it));
     let is_harmless = WITHOUT_HARM.contains(&option.as_str());

@@ -16,18 +16,18 @@ pub(super) fn check(stack: &Stack, found: &mut Findings) {
         if !LISTS.contains(list) || text.contains('=') {
             return;
         }
+
         let Some((name, value)) = text.split_once(':') else { return };
         let is_name = |c: char| c.is_ascii_alphanumeric() || "._-/".contains(c);
         if name.is_empty() || !name.chars().all(is_name) || !value.starts_with([' ', '"', '\'']) {
             return;
         }
+
         let end = name.len() + 1 + (value.len() - value.trim_start().len());
         let patch = Patch::part(node.place, &(name.len()..end), "=");
+        let message = format!("{} has no value, because it has `:` instead of `=`", code(name));
         found
-            .report(
-                node.place,
-                format!("{} has no value, because it has `:` instead of `=`", code(name)),
-            )
+            .report(node.place, message)
             .help("replace `:` with `=`")
             .fix(Patch::risky(patch, "replace `:` with `=`"));
     });

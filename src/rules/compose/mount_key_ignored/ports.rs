@@ -24,16 +24,15 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
             if lower.is_empty() || known.contains(&lower.as_str()) {
                 continue;
             }
+
             let meant = near(&lower, known.iter().copied());
             let patch = meant.and_then(|meant| found.site(word.span())?.replace(meant));
+            let message = format!(
+                "Swarm publishes the port {becomes}, because it does not know {}",
+                code(&word.value)
+            );
             found
-                .report(
-                    word,
-                    format!(
-                        "Swarm publishes the port {becomes}, because it does not know {}",
-                        code(&word.value)
-                    ),
-                )
+                .report(word, message)
                 .help(format!("use one of {}", listed(known.iter().copied())))
                 .fix(Patch::risky(patch, change_to(meant)))
                 .at_least(Severity::Error);

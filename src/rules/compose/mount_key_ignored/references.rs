@@ -16,6 +16,7 @@ pub(super) fn check(stack: &Stack, found: &mut Findings) {
         if KEYS.contains(&key) || key.starts_with("x-") {
             return;
         }
+
         let help = did_you_mean(key, KEYS.iter().copied());
         found
             .report(entry.key.span, format!("Docker ignores {}", code(key)))

@@ -13,14 +13,16 @@ pub(super) fn check(stack: &Stack, found: &mut Findings) {
             path,
             ["services", _, "volumes", "[]"] | ["services", _, "volumes", "[]", "source"]
         );
-        let Some(rest) = text.strip_prefix('~').filter(|_| is_source) else { return };
+        if !is_source {
+            return;
+        }
+
+        let Some(rest) = text.strip_prefix('~') else { return };
         let user = rest.split(['/', ':']).next().unwrap_or_default();
         if !user.is_empty() {
+            let message = format!("Docker does not know the home directory of {}", code(user));
             found
-                .report(
-                    node.place,
-                    format!("Docker does not know the home directory of {}", code(user)),
-                )
+                .report(node.place, message)
                 .note("It replaces only `~`, with the home directory of the user who deploys.")
                 .help("write the full path");
         }

@@ -15,18 +15,14 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
             || written.trim_matches(['"', '\'']) == format!("{name}=");
         // In an env file, an empty value is a blank for the user to fill in.
         if is_empty && variable.env_file.is_none() {
-            found
-                .report(
-                    variable.place,
-                    format!(
-                        "{} gets the value of the shell, because its own value is empty",
-                        code(name)
-                    ),
-                )
-                .help(format!(
-                    "run {} before the deploy, or remove the line",
-                    code(&format!("unset {name}"))
-                ));
+            let message = format!(
+                "{} gets the value of the shell, because its own value is empty",
+                code(name)
+            );
+            found.report(variable.place, message).help(format!(
+                "run {} before the deploy, or remove the line",
+                code(&format!("unset {name}"))
+            ));
         }
     }
 }

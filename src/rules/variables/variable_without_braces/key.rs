@@ -14,6 +14,7 @@ pub(super) fn check(stack: &Stack, found: &mut Findings) {
     if !texts::hold(stack, b'$', found) {
         return;
     }
+
     texts::each(stack, &mut |path, item| {
         let Item::Key(entry) = item else { return };
         let key = entry.key.text.as_str();
@@ -21,12 +22,8 @@ pub(super) fn check(stack: &Stack, found: &mut Findings) {
             || path.first().is_some_and(|it| it.starts_with("x-"));
         let begins = key.split("${").nth(1).and_then(|it| it.chars().next());
         if is_free && begins.is_some_and(|it| it == '_' || it.is_ascii_alphabetic()) {
-            found
-                .report(
-                    entry.key.span,
-                    format!("Docker does not replace the variable in the key {}", code(key)),
-                )
-                .help("write the list form: `- NAME=VALUE`");
+            let message = format!("Docker does not replace the variable in the key {}", code(key));
+            found.report(entry.key.span, message).help("write the list form: `- NAME=VALUE`");
         }
     });
 }

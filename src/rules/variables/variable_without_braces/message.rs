@@ -14,22 +14,23 @@ pub(super) fn check(stack: &Stack, found: &mut Findings) {
     texts::each_variable(stack, found, check_variable);
 }
 
-fn check_variable(it: &VariableUse, text: &str, place: Place, found: &mut Findings) {
-    let is_cut = it.name.len() > it.written.len();
-    let rest = it.name.get(it.written.len()..).unwrap_or_default();
+fn check_variable(variable: &VariableUse, text: &str, place: Place, found: &mut Findings) {
+    let is_cut = variable.name.len() > variable.written.len();
+    let rest = variable.name.get(variable.written.len()..).unwrap_or_default();
     if !is_cut || !(rest.starts_with('?') || rest.starts_with(":?")) {
         return;
     }
-    let message = it.name_range.end..it.range.end;
-    let without = text.get(message.clone()).unwrap_or_default().replace('-', " ");
-    let patch = Patch::part(place, &message, &without);
-    let span = found.part(text, &it.range, place);
+
+    let range = variable.name_range.end..variable.range.end;
+    let without = text.get(range.clone()).unwrap_or_default().replace('-', " ");
+    let patch = Patch::part(place, &range, &without);
+    let span = found.part(text, &variable.range, place);
     found
         .report(
             span,
             format!(
                 "{} is not required, because Docker reads `-` in its message as a default",
-                code(&it.written)
+                code(&variable.written)
             ),
         )
         .help("write the message without `-`")

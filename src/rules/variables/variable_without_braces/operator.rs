@@ -14,36 +14,37 @@ pub(super) fn check(stack: &Stack, found: &mut Findings) {
     // `unescaped-dollar` reports the dollar signs in a password.
     let stray = stack.exposures.iter().flat_map(|it| it.stray_variables(found.whole_text(it.span)));
     let stray: FxHashSet<_> = stray.map(|it| (it.source, it.start())).collect();
-    texts::each_variable(stack, found, |it, _, place, found| {
-        let span = place.part(it.range.start, it.range.end);
+    texts::each_variable(stack, found, |variable, _, place, found| {
+        let span = place.part(variable.range.start, variable.range.end);
         if !stray.contains(&(span.source, span.start())) {
-            check_variable(it, place, found);
+            check_variable(variable, place, found);
         }
     });
 }
 
-fn check_variable(it: &VariableUse, place: Place, found: &mut Findings) {
+fn check_variable(variable: &VariableUse, place: Place, found: &mut Findings) {
     // If the text has spaces, it is probably an intended default or message.
-    let is_command = it.argument.contains(char::is_whitespace);
+    let is_command = variable.argument.contains(char::is_whitespace);
     if is_command
-        || it.braced
-        || it.operator.is_none()
-        || it.written.is_empty()
-        || it.name != it.written
+        || variable.braced
+        || variable.operator.is_none()
+        || variable.written.is_empty()
+        || variable.name != variable.written
     {
         return;
     }
-    let name = it.name_range.clone();
-    let patch = Patch::part(place, &name, &format!("{{{}}}", it.written));
-    let span = place.part(it.range.start, it.range.end);
+
+    let name = variable.name_range.clone();
+    let patch = Patch::part(place, &name, &format!("{{{}}}", variable.written));
+    let span = place.part(variable.range.start, variable.range.end);
     found
         .report(
             span,
             format!(
                 "Docker reads the text after {} as its default or message",
-                code(&format!("${}", it.written))
+                code(&format!("${}", variable.written))
             ),
         )
-        .help(format!("put the name in braces: {}", code(&format!("${{{}}}", it.written))))
+        .help(format!("put the name in braces: {}", code(&format!("${{{}}}", variable.written))))
         .fix(Patch::risky(patch, "put the name in braces"));
 }
