@@ -84,6 +84,8 @@ impl Amount {
                 divide_exactly(&(dividend * 1_000_000_000_u32), &divisor)?
             }
             Self::Scaled { mut digits, twos, fives } => {
+                // The result is `digits × 2^(twos + 9) × 5^(fives + 9)`. Positive powers go into `factor`, which may
+                // wrap. Negative ones must divide the digits.
                 for (prime, power) in [(2_u64, twos + 9), (5, fives + 9)] {
                     let count = power.unsigned_abs();
                     if power >= 0 {
@@ -99,7 +101,8 @@ impl Amount {
             }
         };
 
-        Some(whole.iter_u64_digits().next().unwrap_or(0).wrapping_mul(factor))
+        let low_bits = whole.iter_u64_digits().next().unwrap_or(0);
+        Some(low_bits.wrapping_mul(factor))
     }
 }
 

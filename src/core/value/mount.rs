@@ -62,12 +62,14 @@ pub fn read(text: &str) -> Result<Mount, Misfit<Reason>> {
 
     let sections = sections(text);
     let has_colon = |section: &Range<usize>| text[section.end..].starts_with(':');
+
+    // Find the indexes of the source, the target and the first section with options.
     let source = sections.iter().position(has_colon);
-    // Only a NUL character can end a section before the source.
     let (target, options) = match source {
         None => (sections.len() - 1, sections.len()),
         Some(0) => (1, 2),
-        Some(at) => (at - 1, at + 1),
+        // Only a NUL character can end a section before the source.
+        Some(source) => (source - 1, source + 1),
     };
 
     for (index, section) in sections.iter().enumerate() {

@@ -67,7 +67,8 @@ fn correction(
     advice: &Advice,
     span: impl Fn(usize, usize) -> Span,
 ) -> Option<Correction> {
-    let is_word = |it: &str| it.bytes().all(|it| it.is_ascii_alphanumeric() || b"_-".contains(&it));
+    let is_word =
+        |text: &str| text.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"_-".contains(&byte));
     let lacks_colon = match fault.cause {
         Cause::MissingColon { .. } => true,
         Cause::Unknown => fault.failure.problem == Problem::NoColon,

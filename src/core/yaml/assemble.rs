@@ -37,6 +37,7 @@ pub(super) fn document(
     let mut late_aliases = early_aliases.split_off(known.min(early_aliases.len()));
     let mut type_errors = decoded.errors;
 
+    // On a line with a syntax error, other errors may be only its consequences.
     let broken = broken_lines(text, &syntax);
     let is_reliable = |error: &Error| !broken.iter().any(|line| line.contains(&error.span.start()));
     late_aliases.retain(is_reliable);
@@ -143,20 +144,23 @@ fn second_document(text: &str, end: usize) -> Option<(usize, usize)> {
     let mut marker = None;
 
     while at < bytes.len() {
-        let width = break_width(bytes, at);
+        let break_length = break_width(bytes, at);
         let rest = &bytes[at..];
-        if width > 0 || is_blank(bytes[at]) {
-            at += width.max(1);
-        } else if bytes[at] == b'#' {
-            at += rest.iter().position(|&it| it == b'\n').unwrap_or(rest.len());
-        } else if rest.starts_with(b"---") || rest.starts_with(b"...") {
-            if bytes[at] == b'-' {
-                marker = marker.or(Some((at, at + 3)));
-            }
-            at += 3;
+        let line_length = || memchr::memchr(b'\n', rest).unwrap_or(rest.len());
+
+        if break_length > 0 {
+            at += break_length;
+        } else if is_blank(bytes[at]) {
+            at += 1;
+        } else if rest.starts_with(b"#") {
+            at += line_length();
+        } else if rest.starts_with(b"---") {
+            marker.get_or_insert((at, at + "---".len()));
+            at += "---".len();
+        } else if rest.starts_with(b"...") {
+            at += "...".len();
         } else {
-            let line = rest.iter().position(|&it| it == b'\n').unwrap_or(rest.len());
-            return marker.or(Some((at, at + line)));
+            return marker.or(Some((at, at + line_length())));
         }
     }
     None

@@ -249,20 +249,12 @@ fn is_forbidden(bytes: &[u8], at: usize) -> bool {
 /// Finds the first forbidden character, and returns the offsets of its block and of the character.
 /// go-yaml decodes 512 bytes at a time and rejects the whole block.
 pub(super) fn first_unreadable(text: &str) -> Option<(usize, usize)> {
-    let bytes = text.as_bytes();
-    // Skip chunks without a suspicious byte. This check has no branches, so it is fast.
-    let suspicious = |byte: u8| matches!(byte, 0..=9 | 11..=0x1F | 0x7F | 0xC2 | 0xEF);
-    let at = bytes.chunks(64).enumerate().find_map(|(number, chunk)| {
-        if !chunk.iter().fold(false, |found, &byte| found | suspicious(byte)) {
-            return None;
-        }
-        let start = number * 64;
-        (start..start + chunk.len()).find(|&at| is_forbidden(bytes, at))
-    })?;
+    const BLOCK_SIZE: usize = 512;
 
+    let at = first_forbidden(text.as_bytes())?;
     let mut block = 0;
     loop {
-        let mut next = (block + 512).min(text.len());
+        let mut next = (block + BLOCK_SIZE).min(text.len());
         while !text.is_char_boundary(next) {
             next -= 1;
         }
@@ -271,4 +263,19 @@ pub(super) fn first_unreadable(text: &str) -> Option<(usize, usize)> {
         }
         block = next;
     }
+}
+
+/// Returns the offset of the first character that YAML forbids.
+fn first_forbidden(bytes: &[u8]) -> Option<usize> {
+    const CHUNK_SIZE: usize = 64;
+
+    // Skip chunks without a suspicious byte. This check has no branches, so it is fast.
+    let suspicious = |byte: u8| matches!(byte, 0..=9 | 11..=0x1F | 0x7F | 0xC2 | 0xEF);
+    bytes.chunks(CHUNK_SIZE).enumerate().find_map(|(number, chunk)| {
+        if !chunk.iter().fold(false, |found, &byte| found | suspicious(byte)) {
+            return None;
+        }
+        let start = number * CHUNK_SIZE;
+        (start..start + chunk.len()).find(|&at| is_forbidden(bytes, at))
+    })
 }

@@ -57,13 +57,10 @@ fn time(timestamp: &Timestamp) -> String {
     let part = |range: Range<usize>| -> usize {
         timestamp.rfc3339.get(range).and_then(|it| it.parse().ok()).unwrap_or_default()
     };
+    // The text starts like `2001-02-03T04:05:06`.
+    let year = part(0..4);
     let month = MONTHS.get(part(5..7).wrapping_sub(1)).unwrap_or(&MONTHS[0]);
-    format!(
-        "time.Date({}, time.{month}, {}, {}, {}, {}, 0, time.UTC)",
-        part(0..4),
-        part(8..10),
-        part(11..13),
-        part(14..16),
-        part(17..19),
-    )
+    let day = part(8..10);
+    let [hour, minute, second] = [11..13, 14..16, 17..19].map(part);
+    format!("time.Date({year}, time.{month}, {day}, {hour}, {minute}, {second}, 0, time.UTC)")
 }

@@ -48,6 +48,7 @@ enum TraversalStep {
     Emit(Step),
 }
 
+/// Adds the steps of the tree below `root` in the order of the document, without recursion.
 fn walk(graph: &Graph, root: Id, steps: &mut Vec<Step>) {
     let mut work = vec![TraversalStep::Visit(root)];
     while let Some(next) = work.pop() {

@@ -129,6 +129,7 @@ pub fn substitute(text: &str, lookup: &dyn Fn(&str) -> Option<String>) -> Substi
 
     // Docker keeps only the error of the last expression. `$$` is not an expression.
     let mut error: Option<Error> = None;
+    // One copy of the text, which all errors about its format share.
     let mut whole: Option<Arc<str>> = None;
 
     for (range, found) in Scanner::new(text) {
@@ -173,13 +174,7 @@ fn evaluate(
     let name_range = expression.start..name_end;
     let written = text.get(name_range.clone()).unwrap_or_default().to_owned();
     let whole = text.get(expression).unwrap_or_default();
-    let split = Operator::ALL
-        .into_iter()
-        .find_map(|it| whole.split_once(it.as_str()).map(|(name, rest)| (it, name, rest)));
-    let (operator, name, argument) = match split {
-        Some((operator, name, argument)) => (Some(operator), name, argument),
-        None => (None, whole, ""),
-    };
+    let (name, operator, argument) = split_at_operator(whole);
 
     let value = lookup(name);
     let set = value.is_some();
@@ -190,6 +185,7 @@ fn evaluate(
     let variable = VariableUse {
         name: name.to_owned(),
         written,
+        // The caller sets `range` and `braced`.
         range: 0..0,
         name_range,
         operator,
@@ -207,6 +203,17 @@ fn evaluate(
         (None, _) => Ok(argument.to_owned()),
     };
     (variable, outcome)
+}
+
+/// Splits `TAG:-latest` into its name, operator and argument. The order of [`Operator::ALL`] decides between
+/// several operators, and not their position.
+fn split_at_operator(expression: &str) -> (&str, Option<Operator>, &str) {
+    for operator in Operator::ALL {
+        if let Some((name, argument)) = expression.split_once(operator.as_str()) {
+            return (name, Some(operator), argument);
+        }
+    }
+    (expression, None, "")
 }
 
 #[cfg(test)]

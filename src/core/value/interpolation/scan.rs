@@ -55,6 +55,26 @@ impl<'a> Scanner<'a> {
         self.brace = Some(brace);
         brace
     }
+
+    /// Reads what follows a `$`, from the offset `start`. Returns its end and its kind, unless it is invalid.
+    fn after_dollar(&mut self, start: usize) -> Option<(usize, DollarSyntax)> {
+        match self.text.as_bytes().get(start) {
+            Some(b'$') => Some((start + 1, DollarSyntax::Dollar)),
+            Some(b'{') => {
+                let (expression, name_end) = self.expression(start + 1)?;
+                if !self.rest(expression.end).starts_with('}') {
+                    return None;
+                }
+                let end = expression.end + 1;
+                Some((end, DollarSyntax::Expression { expression, name_end, braced: true }))
+            }
+            _ => {
+                let (expression, name_end) = self.expression(start)?;
+                let end = expression.end;
+                Some((end, DollarSyntax::Expression { expression, name_end, braced: false }))
+            }
+        }
+    }
 }
 
 impl Iterator for Scanner<'_> {
@@ -63,23 +83,7 @@ impl Iterator for Scanner<'_> {
     fn next(&mut self) -> Option<Self::Item> {
         let start = self.at + self.rest(self.at).find('$')?;
         let after = start + 1;
-        let (end, found) = match self.text.as_bytes().get(after) {
-            Some(b'$') => (after + 1, DollarSyntax::Dollar),
-            Some(b'{') => match self.expression(after + 1) {
-                Some((expression, name_end)) if self.rest(expression.end).starts_with('}') => (
-                    expression.end + 1,
-                    DollarSyntax::Expression { expression, name_end, braced: true },
-                ),
-                _ => (after, DollarSyntax::Invalid),
-            },
-            _ => match self.expression(after) {
-                Some((expression, name_end)) => (
-                    expression.end,
-                    DollarSyntax::Expression { expression, name_end, braced: false },
-                ),
-                None => (after, DollarSyntax::Invalid),
-            },
-        };
+        let (end, found) = self.after_dollar(after).unwrap_or((after, DollarSyntax::Invalid));
 
         self.at = end;
         Some((start..end, found))

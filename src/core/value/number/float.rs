@@ -84,25 +84,30 @@ fn assemble(mantissa: u64, lost: bool, exponent: i64) -> f64 {
         return 0.0;
     }
 
+    // Two extra bits hold `lost`, so that lost digits break a tie but never create one.
     let exact = u128::from(mantissa) << 2 | u128::from(lost);
     let exponent = exponent - 2;
     let length = i64::from(u128::BITS - exact.leading_zeros());
     // An `f64` keeps 53 bits, and none below 2^-1074.
     let lowest = (exponent + length - 53).max(-1074);
     let shift = lowest - exponent;
+    // `exact` has at most 66 bits, so it rounds to zero long before the shift can overflow.
     if shift > 120 {
         return 0.0;
     }
 
-    let kept = if shift <= 0 {
-        exact << shift.unsigned_abs()
-    } else {
-        let kept = exact >> shift;
-        let rest = exact & ((1 << shift) - 1);
-        let half = 1 << (shift - 1);
-        kept + u128::from(rest > half || rest == half && kept & 1 == 1)
-    };
+    let kept =
+        if shift <= 0 { exact << shift.unsigned_abs() } else { shift_and_round(exact, shift) };
     kept as f64 * power_of_two(lowest)
+}
+
+/// Drops the lowest `shift` bits, rounding to the nearest number with ties to even.
+fn shift_and_round(exact: u128, shift: i64) -> u128 {
+    let kept = exact >> shift;
+    let dropped = exact & ((1 << shift) - 1);
+    let half = 1 << (shift - 1);
+    let rounds_up = if dropped == half { kept & 1 == 1 } else { dropped > half };
+    kept + u128::from(rounds_up)
 }
 
 fn power_of_two(exponent: i64) -> f64 {

@@ -98,14 +98,16 @@ pub fn read_as(text: &str, release: Release) -> Result<Ports, Misfit<Reason>> {
     let protocol = fields.protocol()?;
 
     let mut ports = expand(protocol, targets.clone(), published.clone());
+    // The order is that of text, in which 10 comes before 9.
     ports.sort_by_cached_key(|it| it.target.to_string());
 
+    // Swarm ignores an address, and Docker warns about that once for each target port.
     let warnings = address.map_or_else(Vec::new, |address| {
         let warn = |published: &str, target| warning(address, published, target, protocol);
         match &published {
             None => ports.iter().map(|it| warn("", it.target)).collect(),
-            Some(all) if all.len() > targets.len() => {
-                vec![warn(&format!("{}-{}", all.start(), all.end()), *targets.start())]
+            Some(range) if range.len() > targets.len() => {
+                vec![warn(&format!("{}-{}", range.start(), range.end()), *targets.start())]
             }
             Some(_) => ports.iter().map(|it| warn(&it.published.to_string(), it.target)).collect(),
         }
@@ -191,7 +193,8 @@ impl<'a> Fields<'a> {
                 let reason = Reason::Published { text: published.to_owned() };
                 Err(Misfit::new(reason, self.published.clone()))
             }
-            Some(it) if targets.len() > 1 && targets.len() != it.len() => {
+            // A range of targets needs a published range of the same length.
+            Some(numbers) if targets.len() > 1 && targets.len() != numbers.len() => {
                 let reason =
                     Reason::Ranges { targets: target.to_owned(), published: published.to_owned() };
                 Err(Misfit::new(reason, self.published.start..self.target.end))

@@ -69,6 +69,7 @@ fn words(template: &str, mut at: usize) -> (Vec<Word<'_>>, Option<&str>) {
     loop {
         let rest = &template[at..];
         if let Some(after) = after_end(rest) {
+            // The last word is the `}}`, unless a parenthesis is still open.
             words.push(match parentheses {
                 0 => Word::read(template, at + rest.find('}').unwrap_or(0)),
                 _ => Word::invalid(Flaw::OpenParenthesis, at),

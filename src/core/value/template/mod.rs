@@ -66,6 +66,7 @@ pub enum Problem {
 /// Returns the placeholders in `text`, in order.
 pub fn placeholders(text: &str) -> Vec<Placeholder> {
     let mut found = Vec::new();
+    // Whether a keyword such as `with` may have changed what `.` refers to.
     let mut rebound = false;
     for action in actions(text) {
         let range = action.range;
@@ -74,7 +75,8 @@ pub fn placeholders(text: &str) -> Vec<Placeholder> {
             placeholder.problems.push(Problem::Empty);
         }
 
-        // A field after a variable or a parenthesis does not refer to the template's data.
+        // Group the words of a chain such as `.Node.ID`. One that starts with a variable or a parenthesis does not
+        // refer to the template's data.
         let chains = action.words.chunk_by(|left, right| {
             left.is_followed_by_field(right)
                 && matches!(left.class, Class::Field | Class::Variable | Class::Close)

@@ -25,6 +25,7 @@ impl Collection {
 impl Composer<'_> {
     /// Reads until no collection is open.
     pub(super) fn fill_collections(&mut self) -> Outcome<()> {
+        // The last `-`, `?`, `:` or `,` that was passed, by which an omitted node is located.
         let mut punctuation = Mark::default();
         while let Some(innermost) = self.open.last_mut() {
             let form = innermost.form;

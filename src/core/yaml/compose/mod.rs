@@ -101,8 +101,10 @@ impl<'t> Composer<'t> {
         }
     }
 
+    /// Reads the next document into the graph. Returns `false` if there is none.
     fn read_document(&mut self) -> Outcome<bool> {
         let is_first = self.graph.root.is_none();
+        // Skip any `...` that ends the previous document.
         while !is_first && self.walk.eat(Kind::Dots)?.is_some() {}
 
         match self.walk.ahead()? {
@@ -110,6 +112,7 @@ impl<'t> Composer<'t> {
                 self.graph.end = self.walk.piece().start.at;
                 return Ok(false);
             }
+            // Only the first document may omit its `---`.
             ahead if is_first && !ahead.is_any(&[Kind::Directive, Kind::Dashes]) => {
                 self.node(Position::Block)?;
             }
@@ -125,6 +128,7 @@ impl<'t> Composer<'t> {
         }
 
         self.fill_collections()?;
+        // Looking ahead fails if Docker finds an error right after the document.
         self.walk.ahead()?;
         self.graph.end = self.walk.piece().start.at;
         Ok(true)
@@ -137,7 +141,8 @@ impl<'t> Composer<'t> {
         while self.walk.ahead()? == Ahead::Piece(Kind::Directive) {
             let problem = match self.walk.detail() {
                 Some(Detail::Handle { handle, prefix }) => {
-                    self.handles.insert(handle, prefix).map(|_| Problem::SecondHandle)
+                    let is_repeated = self.handles.insert(handle, prefix).is_some();
+                    is_repeated.then_some(Problem::SecondHandle)
                 }
                 _ if has_version => Some(Problem::SecondVersion),
                 Some(Detail::Version { is_supported: true }) => {

@@ -21,6 +21,7 @@ impl Decoder<'_, '_> {
             return Vec::new();
         }
 
+        // In each group, the first key is the original, and the others repeat it.
         let groups = self.equal_keys(id);
         let mut repeated: Vec<Id> = groups.iter().flat_map(|it| it[1..].iter().copied()).collect();
         if repeated.is_empty() {

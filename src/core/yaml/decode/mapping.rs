@@ -17,6 +17,7 @@ impl Decoder<'_, '_> {
         // Docker turns inherited keys into strings if all of the mapping's own keys are strings.
         let as_text = self.graph.keys(id).all(|it| is_text(self.tag(it)));
         let route = self.layer(id, route, as_text, &mut entries, |_| true);
+
         let Some(merge) = self.merges.get(&id) else { return Map { entries } };
 
         // Toward Docker's limit on aliases, the keys of a mapping with bases count twice.
@@ -33,9 +34,11 @@ impl Decoder<'_, '_> {
             };
 
             let Some((id, route)) = self.reach_base(id, base, *route) else { continue };
-            let route =
-                self.layer(id, route, as_text, &mut entries, |it| taken.insert(identity(it)));
-            pending.extend(self.merges.get(&id).map(|it| (it.bases.iter(), route)));
+            let is_new = |key: &Key| taken.insert(identity(key));
+            let route = self.layer(id, route, as_text, &mut entries, is_new);
+            if let Some(nested) = self.merges.get(&id) {
+                pending.push((nested.bases.iter(), route));
+            }
         }
         Map { entries }
     }
@@ -89,7 +92,12 @@ impl Decoder<'_, '_> {
 
     /// Decodes a key. Returns `None` if it is not a scalar, or if it is null and is wanted `as_text`.
     fn key(&mut self, id: Id, as_text: bool, route: Route) -> Option<Key> {
-        let written = Some(self.graph.resolved(id)).filter(|it| *it != NONE)?;
+        // The key may be an alias, whose anchor may be unknown.
+        let written = self.graph.resolved(id);
+        if written == NONE {
+            return None;
+        }
+
         let node = self.graph.node(written);
         let Shape::Scalar { text, .. } = &node.shape else {
             let kind = if matches!(node.shape, Shape::List { .. }) { "list" } else { "mapping" };
@@ -105,6 +113,7 @@ impl Decoder<'_, '_> {
         }
 
         let is_text = as_text || is_text(tag);
+        // An explicit tag such as `!!binary` can change the text.
         let text = match node.tag.is_some().then(|| self.scalar(written, route)) {
             Some(Value::Text(converted)) => converted,
             _ => text.to_string(),

@@ -104,6 +104,7 @@ impl Decoder<'_, '_> {
                 }
                 Value::List(items)
             }
+            // `len` counts both keys and values.
             Shape::Map { len, .. } => Value::Map(self.mapping(id, len as usize / 2, route)),
         };
 
@@ -145,6 +146,7 @@ impl Decoder<'_, '_> {
         is_beyond
     }
 
+    /// Gives a scalar the type that its tag asks for, or that its plain text implies. Reports a tag that does not fit.
     fn scalar(&mut self, id: Id, route: Route) -> Value {
         let node = self.graph.node(id);
         let Shape::Scalar { text, style, .. } = &node.shape else { return Value::Null };

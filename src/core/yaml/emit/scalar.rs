@@ -22,14 +22,14 @@ pub(super) fn write(value: &str, indent: usize, out: &mut String) {
     let fits_block = value.contains('\n')
         && printable
         && !value.ends_with(' ')
-        && !has_space_at_line_break(value, false);
+        && !has_space_before_break(value);
 
     if fits_block {
         block(value, indent, out);
     } else if !printable || value.contains(['\n', '\t']) || needs_quotes_for_type(value) {
         double(value, out);
     } else if value.contains(BREAKS) {
-        if has_space_at_line_break(value, true) {
+        if has_space_before_break(value) || has_space_after_break(value) {
             double(value, out);
         } else {
             folded(value, indent, out);
@@ -43,12 +43,12 @@ pub(super) fn write(value: &str, indent: usize, out: &mut String) {
     }
 }
 
-/// Whether a space precedes a line break, or follows one if `both` is set.
-fn has_space_at_line_break(value: &str, both: bool) -> bool {
-    let mut pairs = value.chars().zip(value.chars().skip(1));
-    pairs.any(|(a, b)| {
-        (a == ' ' && BREAKS.contains(&b)) || (both && b == ' ' && BREAKS.contains(&a))
-    })
+fn has_space_before_break(value: &str) -> bool {
+    value.match_indices(BREAKS).any(|(offset, _)| value[..offset].ends_with(' '))
+}
+
+fn has_space_after_break(value: &str) -> bool {
+    value.split(BREAKS).skip(1).any(|line| line.starts_with(' '))
 }
 
 /// Writes a literal block. Like go-yaml, this loses the first of any leading line breaks, because
@@ -154,6 +154,7 @@ fn is_plain(value: &str) -> bool {
         && !value.contains(" #")
 }
 
+/// Writes a string in double quotes, with escapes.
 pub(super) fn double(value: &str, out: &mut String) {
     // go-yaml escapes every character of a string that starts with a byte order mark.
     let marked = value.starts_with('\u{feff}');

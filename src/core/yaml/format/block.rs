@@ -23,8 +23,9 @@ pub(super) struct Block {
 /// Returns all blocks in the order in which they start.
 pub(super) fn blocks(pieces: &[Piece], lines: &[Line]) -> Vec<Block> {
     let mut found: Vec<Block> = Vec::new();
+    // The indexes in `found` of the blocks around the current piece.
     let mut open: Vec<usize> = Vec::new();
-    let mut last = 0;
+    let mut last_written_line = 0;
 
     for piece in pieces {
         let line = piece.start.line as usize;
@@ -44,11 +45,11 @@ pub(super) fn blocks(pieces: &[Piece], lines: &[Line]) -> Vec<Block> {
         }
 
         if piece.is_written() {
-            last = last_line(piece, lines);
+            last_written_line = last_line(piece, lines);
         } else if piece.kind == Kind::Dedent
             && let Some(block) = open.pop().and_then(|at| found.get_mut(at))
         {
-            block.last_line = last;
+            block.last_line = last_written_line;
         }
     }
     found

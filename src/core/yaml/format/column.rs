@@ -90,16 +90,11 @@ impl Columns<'_> {
         let Some(block) = self.blocks.get(number).cloned() else { return };
         let is_free = self.is_free(&block);
         let new = if self.begins_line(piece.start) {
-            let new = match self.innermost() {
-                _ if !is_free => block.old,
-                None => 0,
-                Some(parent) if parent.is_list || follows_dash(last) => parent.new + 2,
-                Some(parent) if block.is_list => parent.new + self.steps.list,
-                Some(parent) => parent.new + self.steps.map,
-            };
+            let new = if is_free { self.regular_column(&block, last) } else { block.old };
             self.begin(piece.start, new);
             new
         } else {
+            // The block starts within a line, as after `- `, and moves with that line.
             if is_free {
                 self.gap(piece, last);
             }
@@ -178,20 +173,35 @@ impl Columns<'_> {
         }
     }
 
+    /// Returns the column for a block that begins a line after the piece `last`: one step deeper than its parent.
+    fn regular_column(&self, block: &Block, last: Option<&Piece>) -> usize {
+        match self.innermost() {
+            None => 0,
+            Some(parent) if parent.is_list || follows_dash(last) => parent.new + "- ".len(),
+            Some(parent) if block.is_list => parent.new + self.steps.list,
+            Some(parent) => parent.new + self.steps.map,
+        }
+    }
+
+    /// Whether the header of a block scalar has a `+`, which makes trailing empty lines part of the value.
+    fn keeps_empty_lines(&self, scalar: &Piece) -> bool {
+        let line_end = self.lines.get(scalar.start.line as usize).map_or(0, |it| it.end);
+        let header = self.text.get(scalar.start.at as usize..line_end).unwrap_or_default();
+        header.split(' ').next().is_some_and(|it| it.contains('+'))
+    }
+
     /// Moves the continuation lines of a scalar, and marks the lines whose trailing whitespace belongs to it.
     fn scalar(&mut self, piece: &Piece, style: Style) {
         let first = piece.start.line as usize;
         let mut last = last_line(piece, self.lines);
         let is_block = matches!(style, Style::Literal | Style::Folded);
-        let header = self.lines.get(first).map_or(0, |it| it.end);
-        let header = self.text.get(piece.start.at as usize..header).unwrap_or_default();
-        if is_block && header.split(' ').next().is_some_and(|it| it.contains('+')) {
-            // With `+` chomping, trailing empty lines are part of the value.
+        if is_block && self.keeps_empty_lines(piece) {
             while self.lines.get(last + 1).is_some_and(|it| it.role == LineRole::Blank) {
                 last += 1;
             }
         }
 
+        // Continuation lines move as far as the enclosing brackets or block.
         let shift = match self.innermost() {
             _ if self.brackets > 0 => self.bracket_shift,
             Some(block) => block.new as isize - block.old as isize,
@@ -203,6 +213,7 @@ impl Columns<'_> {
                 line.shift = shift;
                 self.shift = shift;
             }
+            // A block scalar has the ends of the lines after its header. Others end within their last line.
             line.is_open |= if is_block { number > first } else { number < last };
         }
     }

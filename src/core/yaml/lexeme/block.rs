@@ -25,6 +25,7 @@ pub(in crate::yaml) fn header(cursor: &mut Cursor) -> ParseResult<Header> {
     let start = cursor.mark();
     let is_folded = cursor.byte() == b'>';
 
+    // A sign and a digit may follow in either order, as in `|+2` and `|2+`.
     let mut chomping = None;
     let mut indentation = None;
     loop {
@@ -58,13 +59,10 @@ pub(in crate::yaml) fn body<'t>(
         None => leading_indentation(cursor.clone()).max(margin).max(1),
     };
 
-    let mut value = String::new();
+    let mut content = Content::default();
+    // The offsets in the input at which the text starts and ends.
     let mut first = None;
     let mut end = header.end;
-    // The lengths of the value without and with the break of its last line of text.
-    let mut stripped = 0;
-    let mut clipped = 0;
-    let mut follows_prose = false;
 
     loop {
         let sets_column = first.is_none() && header.indentation.is_none();
@@ -73,39 +71,62 @@ pub(in crate::yaml) fn body<'t>(
             Line::Tab => {
                 return Err(Failure::within(Problem::TabForIndentation, header.start, cursor));
             }
-            Line::Empty => value.push_str(cursor.skip_break()),
+            Line::Empty => content.value.push_str(cursor.skip_break()),
             Line::Text => {
-                // Folding turns a break between two unindented lines into a space, or drops it
-                // if empty lines follow it.
                 let is_prose = header.is_folded && !cursor.is_blank(0);
-                if follows_prose && is_prose && value[stripped..].starts_with('\n') {
-                    let joint = if value.len() == clipped { " " } else { "" };
-                    value.replace_range(stripped..clipped, joint);
-                }
-                follows_prose = is_prose;
-
                 let start = cursor.at;
                 first.get_or_insert(start);
                 cursor.skip_line_rest();
-                value.push_str(cursor.since(start));
                 end = cursor.at;
 
-                stripped = value.len();
-                value.push_str(cursor.skip_break());
-                clipped = value.len();
+                let line = cursor.since(start);
+                content.add_line(line, cursor.skip_break(), is_prose);
             }
         }
     }
 
-    match header.chomping {
-        Some(b'+') => {}
-        Some(_) => value.truncate(stripped),
-        None => value.truncate(clipped),
-    }
-
+    let value = content.chomped(header.chomping);
     let first = first.unwrap_or(cursor.at);
     let is_verbatim = cursor.slice(first, first + value.len()) == value;
     Ok((end, Detail::Text(Cow::Owned(value), is_verbatim.then_some(first as u32))))
+}
+
+/// The value of a block scalar while it is being read.
+#[derive(Default)]
+struct Content {
+    value: String,
+    /// The length of the value up to the end of its last line of text.
+    stripped: usize,
+    /// The same length with the break of that line.
+    clipped: usize,
+    /// Whether that line is prose: an unindented line of a folded scalar.
+    ends_with_prose: bool,
+}
+
+impl Content {
+    fn add_line(&mut self, line: &str, line_break: &str, is_prose: bool) {
+        // Folding turns a break between two lines of prose into a space, or drops it if empty lines follow it.
+        if self.ends_with_prose && is_prose && self.value[self.stripped..].starts_with('\n') {
+            let joint = if self.value.len() == self.clipped { " " } else { "" };
+            self.value.replace_range(self.stripped..self.clipped, joint);
+        }
+        self.ends_with_prose = is_prose;
+
+        self.value.push_str(line);
+        self.stripped = self.value.len();
+        self.value.push_str(line_break);
+        self.clipped = self.value.len();
+    }
+
+    /// Returns the value with all final line breaks for `+`, none for `-`, and otherwise one.
+    fn chomped(mut self, sign: Option<u8>) -> String {
+        match sign {
+            Some(b'+') => {}
+            Some(_) => self.value.truncate(self.stripped),
+            None => self.value.truncate(self.clipped),
+        }
+        self.value
+    }
 }
 
 /// Returns the longest run of spaces before the first character that is neither a space nor a line break.

@@ -55,6 +55,8 @@ pub(super) fn uri(cursor: &mut Cursor) -> Result<String, Problem> {
 
         require(cursor.byte() == b'%', Problem::NoEscapedOctet)?;
         let byte = cursor.hexadecimal(1, 2).ok_or(Problem::NoEscapedOctet)? as u8;
+
+        // In UTF-8, the leading ones of a first byte give the length. Each further byte has one.
         missing = match (missing, byte.leading_ones()) {
             (0, 0) => 0,
             (0, length @ 2..=4) => length - 1,
@@ -63,7 +65,7 @@ pub(super) fn uri(cursor: &mut Cursor) -> Result<String, Problem> {
             _ => return Err(Problem::WrongTrailingOctet),
         };
         bytes.push(byte);
-        cursor.advance(3);
+        cursor.advance("%XX".len());
     }
     Ok(String::from_utf8_lossy(&bytes).into_owned())
 }

@@ -50,12 +50,14 @@ pub(in crate::yaml) fn read<'t>(
         }
 
         skip_to_text(cursor, margin, first.mark())?;
-        if !in_brackets && cursor.column() < margin || cursor.is_document_indicator() {
+        let is_outdented = !in_brackets && cursor.column() < margin;
+        if is_outdented || cursor.is_document_indicator() {
             break;
         }
     }
 
     let ends_line = cursor.line > last_line;
+    // Only a scalar of several lines has a value that differs from its text.
     let detail =
         (last_line > first.line).then(|| Detail::Text(fold::plain(first, end).into(), None));
     Ok(Plain { end, detail, ends_line })

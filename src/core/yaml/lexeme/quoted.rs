@@ -40,6 +40,7 @@ pub(in crate::yaml) fn read<'t>(
     let inside = cursor.at;
     let mut value = String::new();
     loop {
+        // Each round reads a run of ordinary characters, and the quote, escape or line break after it.
         let from = cursor.at;
         cursor.advance(ordinary_width(cursor, quote));
         let run = cursor.since(from);
@@ -61,6 +62,7 @@ pub(in crate::yaml) fn read<'t>(
                 value.push('\'');
                 cursor.advance(2);
             }
+            // An escaped line break joins two lines without a space.
             b'\\' if cursor.break_width(1) > 0 => {
                 cursor.advance(1);
                 cursor.skip_break();

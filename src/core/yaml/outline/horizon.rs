@@ -50,7 +50,7 @@ struct Progress {
 impl<'t> Outliner<'t> {
     /// Reads pieces until `extent` is covered or an error is found.
     pub(super) fn run(mut self, mut extent: Extent) -> Outline<'t> {
-        let mut has_begun = false;
+        let mut is_in_document = false;
         loop {
             let before = self.progress();
             if self.covers(extent, before) {
@@ -58,6 +58,7 @@ impl<'t> Outliner<'t> {
             }
 
             let outcome = self.piece();
+            // Docker decodes the input before it reads a piece, so a control character is reported first.
             if let Some(failure) = self.control_character() {
                 return self.stop(before, Some(failure));
             }
@@ -69,21 +70,28 @@ impl<'t> Outliner<'t> {
             if let Some(index) = self.owes_colon
                 && self.is_overdue(index, kind)
             {
-                let failure = self.failure(Problem::NoColon, self.outline.pieces[index].start);
-                let steps = steps(&self.outline.pieces[..self.waiting_place(index)]);
-                return Outline { steps, failure: Some(failure), ..self.outline };
+                return self.stop_at_missing_colon(index);
+            }
+            if kind == Kind::End {
+                return Outline { steps: usize::MAX, ..self.outline };
             }
 
-            match kind {
-                Kind::End => return Outline { steps: usize::MAX, ..self.outline },
-                Kind::Directive | Kind::Dashes | Kind::Dots
-                    if has_begun && extent == Extent::FirstDocument =>
-                {
-                    extent = Extent::Step(self.outline.pieces.len() + self.marks - 1);
-                }
-                _ => has_begun |= kind != Kind::Directive,
+            // After the first document, Docker reads on until its grammar reaches the piece that ends it.
+            let ends_document =
+                is_in_document && matches!(kind, Kind::Directive | Kind::Dashes | Kind::Dots);
+            if ends_document && extent == Extent::FirstDocument {
+                let last_step = self.outline.pieces.len() + self.marks - 1;
+                extent = Extent::Step(last_step);
             }
+            is_in_document |= kind != Kind::Directive;
         }
+    }
+
+    /// Ends the outline with the error that the piece with the index `key` has no colon.
+    fn stop_at_missing_colon(self, key: usize) -> Outline<'t> {
+        let failure = self.failure(Problem::NoColon, self.outline.pieces[key].start);
+        let steps = steps(&self.outline.pieces[..self.waiting_place(key)]);
+        Outline { steps, failure: Some(failure), ..self.outline }
     }
 
     #[inline]
@@ -108,27 +116,28 @@ impl<'t> Outliner<'t> {
     fn checked(&self, progress: Progress) -> usize {
         let Progress { pieces, marks, at } = progress;
         let read = &self.outline.pieces[..pieces];
+        let key = self.outermost_awaited_key(read, at);
+        let behind = key.map_or(0, |it| steps(&read[self.waiting_place(it)..]));
+        (pieces + marks).saturating_sub(behind.max(LAG))
+    }
 
-        // The outermost piece that may be a key is either in the last phrase or in one that leads
-        // to an open bracket.
-        let mut waiting = None;
-        let mut count = pieces;
-        let brackets = self.brackets.iter().rev().map(|&it| it as usize);
-        let mut brackets = brackets.filter(|&it| it < pieces);
-        loop {
-            waiting = self.key_before(count, at).filter(|&it| is_awaited(&read[it..])).or(waiting);
-            let Some(bracket) = brackets.next() else { break };
-            if !is_within_reach(read[bracket].start, at) {
+    /// Returns the index of the outermost piece of `read` that a colon could still make a key. It is either in the
+    /// last phrase or in one that leads to an open bracket, like `&a` in `&a [b`.
+    fn outermost_awaited_key(&self, read: &[Piece], cursor: Mark) -> Option<usize> {
+        let awaited_before =
+            |end| self.key_before(end, cursor).filter(|&key| is_awaited(&read[key..]));
+        let mut outermost = awaited_before(read.len());
+
+        let open_brackets = self.brackets.iter().rev().map(|&it| it as usize);
+        for index in open_brackets.filter(|&it| it < read.len()) {
+            let bracket = &read[index];
+            if !is_within_reach(bracket.start, cursor) {
                 break;
             }
-            if read[bracket].may_be_key {
-                waiting = Some(bracket);
-            }
-            count = if read[bracket].may_be_key { 0 } else { bracket };
+            let key = if bracket.may_be_key { Some(index) } else { awaited_before(index) };
+            outermost = key.or(outermost);
         }
-
-        let behind = waiting.map_or(0, |it| steps(&read[self.waiting_place(it)..]));
-        (pieces + marks).saturating_sub(behind.max(LAG))
+        outermost
     }
 
     /// Returns the index of the piece at which Docker's grammar waits for the colon of the piece
@@ -140,37 +149,35 @@ impl<'t> Outliner<'t> {
         // The nearest single piece on the way that has lost its chance of being a key.
         let mut expired = None;
 
+        // Walk back from one possible key to the one before it, up to the nearest colon.
         for _ in 0..MAX_PHRASES {
-            let Some(at) = pieces[..phrase].iter().rposition(|it| it.kind != Kind::Dedent) else {
+            let Some(previous) = pieces[..phrase].iter().rposition(|it| it.kind != Kind::Dedent)
+            else {
                 break;
             };
-            let last = &pieces[at];
-            if last.kind == Kind::Colon {
-                let has_lost_key = |piece: &Piece| {
-                    piece.may_be_key
-                        && !piece.is_key
-                        && !matches!(piece.kind, Kind::OpenList | Kind::OpenMap)
-                };
-                let is_late = !last.opens_block && pieces[..at].last().is_some_and(has_lost_key);
-                return if is_late { expired.unwrap_or(at - 1) } else { index };
+            if pieces[previous].kind == Kind::Colon {
+                let Some(missed_key) = key_of_late_colon(pieces, previous) else { break };
+                return expired.unwrap_or(missed_key);
             }
 
-            if let Some(start) = self.key_before(at + 1, last.start)
-                && self.stays_on_line(last)
-            {
+            if let Some(start) = self.possible_key_ending_at(previous) {
                 phrase = start;
-                continue;
-            }
-
-            let is_entry = matches!(last.kind, Kind::Dash | Kind::Question) && !last.opens_block;
-            phrase = at.saturating_sub(usize::from(is_entry));
-            if !matches!(pieces[phrase], Piece { may_be_key: true, kind: Kind::Scalar(_), .. }) {
+            } else if let Some(scalar) = expired_key_at(pieces, previous) {
+                phrase = scalar;
+                expired.get_or_insert(scalar);
+            } else {
                 break;
             }
-            expired = expired.or(Some(phrase));
         }
 
         index
+    }
+
+    /// Returns the start of the phrase that ends with the piece `last`, if it could still be a key once that was read.
+    fn possible_key_ending_at(&self, last: usize) -> Option<usize> {
+        let piece = &self.outline.pieces[last];
+        let start = self.key_before(last + 1, piece.start)?;
+        self.stays_on_line(piece).then_some(start)
     }
 
     /// Whether reading the last piece of a line left the cursor on that line.
@@ -229,6 +236,28 @@ fn is_awaited(phrase: &[Piece]) -> bool {
         }
     }
     true
+}
+
+/// Returns the index of the piece right before `colon`, if the colon came too late to make it a key.
+fn key_of_late_colon(pieces: &[Piece], colon: usize) -> Option<usize> {
+    if pieces[colon].opens_block {
+        return None;
+    }
+
+    let index = colon.checked_sub(1)?;
+    let piece = &pieces[index];
+    let is_missed = piece.may_be_key && !piece.is_key;
+    let is_bracket = matches!(piece.kind, Kind::OpenList | Kind::OpenMap);
+    (is_missed && !is_bracket).then_some(index)
+}
+
+/// Returns `index` if a scalar that might have been a key is there. For a `-` or `?` that opens no block, this
+/// looks at the piece before it instead.
+fn expired_key_at(pieces: &[Piece], index: usize) -> Option<usize> {
+    let piece = &pieces[index];
+    let is_entry = matches!(piece.kind, Kind::Dash | Kind::Question) && !piece.opens_block;
+    let index = if is_entry { index.saturating_sub(1) } else { index };
+    matches!(pieces[index], Piece { may_be_key: true, kind: Kind::Scalar(_), .. }).then_some(index)
 }
 
 /// Returns the number of steps in `pieces`.

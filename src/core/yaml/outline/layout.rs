@@ -31,16 +31,24 @@ impl Outliner<'_> {
     /// Checks that `piece` may stand at the cursor, and records its effect on the layout.
     #[inline]
     pub(super) fn place(&mut self, piece: &mut Piece) -> ParseResult<()> {
+        // Each arm says whether a new entry may start right after the piece.
         self.is_fresh = match piece.kind {
-            Kind::Colon => !self.mark_key(piece)? && self.entry(piece, Problem::NoValueHere)?,
+            Kind::Colon => {
+                let has_key = self.mark_key(piece)?;
+                !has_key && self.entry(piece, Problem::NoValueHere)?
+            }
             Kind::Question => self.entry(piece, Problem::NoKeyHere)?,
             Kind::Dash => {
                 self.entry(piece, Problem::NoListHere)?;
                 true
             }
-            Kind::Comma | Kind::Scalar(Style::Literal | Style::Folded) => {
+            Kind::Comma => {
                 self.end_phrase()?;
-                self.values += usize::from(piece.kind != Kind::Comma);
+                true
+            }
+            Kind::Scalar(Style::Literal | Style::Folded) => {
+                self.end_phrase()?;
+                self.values += 1;
                 true
             }
             Kind::CloseList | Kind::CloseMap => {

@@ -78,6 +78,7 @@ impl<'t> Outliner<'t> {
     fn piece(&mut self) -> ParseResult<Kind> {
         let before = self.cursor.mark();
         self.skip_gap();
+        // The blocks that are indented more than this piece end before it.
         self.close_blocks(self.cursor.column() + 1, before);
 
         let kind = self.classify();
@@ -89,9 +90,11 @@ impl<'t> Outliner<'t> {
             return Err(Failure::within(Problem::CannotStart, start, &self.cursor));
         };
 
+        // The boundary of a document ends all blocks.
         if matches!(kind, Kind::Directive | Kind::Dashes | Kind::Dots | Kind::End) {
             self.close_blocks(0, start);
         }
+
         let mut piece = Piece::new(kind, start);
         self.place(&mut piece)?;
         self.spell(&mut piece)?;

@@ -43,22 +43,25 @@ pub(super) fn candidates(text: &str, failure: &Failure, end: &ParseEnd) -> Candi
 
     let line = Line::at(text, at).or_above();
     let (likely, beyond) = open(text, failure, end, &line);
-    let begin = match (failure.stage, failure.context) {
+
+    let token_start = match (failure.stage, failure.context) {
         (Stage::Scanner, Some(token)) => Some(token.at as usize),
         _ => None,
     };
     let suspects = Suspects {
         line,
-        begin: begin.map(|it| Line::at(text, it)),
+        begin: token_start.map(|it| Line::at(text, it)),
         above: line.above().take(LINES_ABOVE).collect(),
     };
 
     let mut gentle = by_problem(text, failure.problem, at);
     gentle.extend(suspects.explained());
-    if failure.stage == Stage::Parser || begin == Some(at) {
+
+    // The remaining repairs drop text: the rest of the line, a word, or whole lines.
+    if failure.stage == Stage::Parser || token_start == Some(at) {
         gentle.push(Candidate::plain(vec![Edit::blank(at, line.end.max(at))]));
     }
-    gentle.extend(begin.into_iter().chain([at]).map(|it| blank_word(text, it)));
+    gentle.extend(token_start.into_iter().chain([at]).map(|it| blank_word(text, it)));
     gentle.extend(suspects.dropped_lines());
     gentle.retain(|it| it.changes(text));
 

@@ -149,31 +149,43 @@ fn helpful_moves(rows: &[Row], at: usize) -> Vec<(Rank, Move)> {
 
     let mut ranked = Vec::new();
     for suspect in suspects(rows, at) {
-        let row = &rows[suspect];
-        let run = rows[suspect..].iter().take_while(|it| it.indent >= row.indent).count();
-        for width in widths(rows, suspect, step) {
-            let twins = rows.iter().filter(|it| it.key == row.key && it.indent == width).count();
-
-            // The row moves alone, or with the rest of its block.
-            for count in BTreeSet::from([1, run]) {
-                let shift = Move { rows: suspect..suspect + count, width };
-                let after = irregularity(&shift.applied(rows), step);
-                let moves_only_failed = suspect == at && count == 1;
-                if after < before || after == before && moves_only_failed {
-                    let rank = Rank {
-                        irregularity: after,
-                        moved_rows: count,
-                        rows_above_failure: at - suspect,
-                        twins: Reverse(twins),
-                        distance: width.abs_diff(row.indent),
-                        width: Reverse(width),
-                    };
-                    ranked.push((rank, shift));
-                }
+        for shift in possible_moves(rows, suspect, step) {
+            let after = irregularity(&shift.applied(rows), step);
+            let moves_only_failed = suspect == at && shift.rows.len() == 1;
+            let is_helpful = if moves_only_failed { after <= before } else { after < before };
+            if is_helpful {
+                ranked.push((rank_move(&shift, rows, at, after), shift));
             }
         }
     }
     ranked
+}
+
+/// Returns the moves of the row `suspect` to each plausible width, alone and with the rest of its block.
+fn possible_moves(rows: &[Row], suspect: usize, step: usize) -> Vec<Move> {
+    let indent = rows[suspect].indent;
+    let rest_of_block = rows[suspect..].iter().take_while(|it| it.indent >= indent).count();
+    let counts = BTreeSet::from([1, rest_of_block]);
+
+    let mut moves = Vec::new();
+    for width in widths(rows, suspect, step) {
+        moves.extend(counts.iter().map(|count| Move { rows: suspect..suspect + count, width }));
+    }
+    moves
+}
+
+/// Ranks a move that leaves `rows` with this `irregularity`. Parsing stopped at the row `failed`.
+fn rank_move(shift: &Move, rows: &[Row], failed: usize, irregularity: usize) -> Rank {
+    let row = &rows[shift.rows.start];
+    let twins = rows.iter().filter(|it| it.key == row.key && it.indent == shift.width).count();
+    Rank {
+        irregularity,
+        moved_rows: shift.rows.len(),
+        rows_above_failure: failed - shift.rows.start,
+        twins: Reverse(twins),
+        distance: shift.width.abs_diff(row.indent),
+        width: Reverse(shift.width),
+    }
 }
 
 /// Returns the rows that can make parsing fail at the row `at`: itself, the one above, its parent, and the first one

@@ -120,10 +120,23 @@ impl Repair {
 
     /// Records the failure in `end`, and applies the best repair if there is one.
     pub(super) fn fix_failure(&mut self, end: &ParseEnd) {
-        let patch = &mut self.patch;
         let Some(failure) = &end.failure else { return };
-        let repair = best_repair(&patch.text, failure, end, &mut self.effort);
-        let cause = repair.as_ref().map_or(Cause::Unknown, |it| it.cause);
+        let repair = best_repair(&self.patch.text, failure, end, &mut self.effort);
+        self.record_failure(failure, repair.as_ref());
+
+        match repair {
+            Some(repair) => {
+                self.apply_edits(&repair.edits);
+                self.rounds -= 1;
+            }
+            None => self.rounds = 0,
+        }
+    }
+
+    /// Adds a fault for `failure`, and notes its place in the original input as changed.
+    fn record_failure(&mut self, failure: &Failure, repair: Option<&Candidate>) {
+        let patch = &self.patch;
+        let cause = repair.map_or(Cause::Unknown, |it| it.cause);
 
         let place = match cause {
             Cause::OpenQuote(start) => Line::at(&patch.text, start).start,
@@ -134,7 +147,7 @@ impl Repair {
         // reported.
         if self.passed.is_none_or(|it| place > it) {
             self.passed = Some(place);
-            let edits = repair.as_ref().map(|it| corrections(&it.edits, patch)).unwrap_or_default();
+            let edits = repair.map(|it| corrections(&it.edits, patch)).unwrap_or_default();
             self.faults.push(Fault { edits, ..original_fault(failure, cause, patch) });
         }
 
@@ -142,19 +155,18 @@ impl Repair {
         if let Cause::Indentation { start, .. } = cause {
             self.changed.push(patch.original(start)..patch.original(start));
         }
+    }
 
-        match repair {
-            Some(Candidate { edits, .. }) => {
-                // Changing only the indentation loses no content.
-                let moves = |it: &Edit| replaces_blanks(it, patch) && it.with.trim().is_empty();
-                let places = edits.iter().filter(|it| !moves(it));
-                let places = places.map(|it| patch.original(it.start)..patch.original(it.end));
-                self.changed.extend(places);
-                patch.apply_all(&edits);
-                self.rounds -= 1;
+    /// Edits the text, and notes the ranges of the original input whose content changes.
+    fn apply_edits(&mut self, edits: &[Edit]) {
+        let patch = &mut self.patch;
+        for edit in edits {
+            let is_only_spacing = replaces_blanks(edit, patch) && edit.with.trim().is_empty();
+            if !is_only_spacing {
+                self.changed.push(patch.original(edit.start)..patch.original(edit.end));
             }
-            None => self.rounds = 0,
         }
+        patch.apply_all(edits);
     }
 }
 
@@ -243,13 +255,15 @@ fn best_repair(
 
     let candidates = candidates(text, failure, end);
     let mut try_all = |list| try_candidates(text, failure, list, effort);
+
+    // Closing a quote or bracket is accepted as soon as parsing gets past it.
     let likely = try_all(candidates.likely);
     if let Some(attempt) = likely.into_iter().find(|it| it.progress > candidates.beyond) {
         return Some(attempt.repair);
     }
 
     let gentle = try_all(candidates.gentle);
-    // Prefer a repair with a known cause to one that only drops content.
+    // Unless a repair fixes the whole input, prefer one with a known cause to one that only drops content.
     let reaches_end = gentle.iter().any(|it| it.progress == END);
     let is_explained = |attempt: &Attempt| {
         !reaches_end

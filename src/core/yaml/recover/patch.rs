@@ -70,6 +70,7 @@ impl Patch {
         let mut text = String::with_capacity(self.text.len() + 16);
         let mut changes = Vec::with_capacity(self.changes.len() + edits.len());
         let mut kept = self.changes.iter().peekable();
+        // The offset in the old text up to which it has been copied or replaced.
         let mut from = 0;
 
         for Edit { start, end, with } in edits {
@@ -81,6 +82,8 @@ impl Patch {
             while kept.next_if(|it| it.start < *end).is_some() {}
 
             text.push_str(between);
+
+            // Offsets shift only where the new text has another length than the original.
             let original = self.original(*start);
             let original_length = self.original(*end) - original;
             if with.len() != original_length {

@@ -13,6 +13,9 @@ const LINES_BELOW: usize = 30;
 /// The maximum size of a window, in bytes.
 const MAX_PART: usize = 64 << 10;
 
+/// The maximum indentation of a window's first line, which is the usual one of a service's name.
+const MAX_FIRST_INDENT: usize = 2;
+
 /// A byte range of whole lines.
 #[derive(Debug)]
 pub(super) struct Window {
@@ -33,6 +36,7 @@ impl Window {
         if first_failure(window.text(text)).is_some_and(|it| same(&it)) { window } else { whole }
     }
 
+    /// Returns the blocks around the failure and all edits, or `None` if they are too large or there is no edit.
     fn blocks(text: &str, failure: &Failure, candidates: &[Candidate]) -> Option<Self> {
         let edits = || candidates.iter().flat_map(|it| &it.edits);
         let at = (failure.at.at as usize).min(text.len());
@@ -41,17 +45,16 @@ impl Window {
         let top = Line::at(text, top);
         let bottom = Line::at(text, bottom);
 
-        let inside = std::iter::successors(Some(top), Line::next)
-            .take_while(|it| it.start <= bottom.start)
-            .filter(Line::has_content);
-        let least = inside.chain(bottom.below().next()).map(|it| it.indent()).min()?.min(2);
+        // Start at a line above the edits that is indented no more than any of them.
+        let least = Self::least_indent(top, bottom)?.min(MAX_FIRST_INDENT);
         let first = top.above().find(|it| it.indent() <= least);
         let (start, outer) = first.map_or((0, 0), |it| (it.start, it.indent()));
 
         let mut end = text.len();
         for (count, line) in bottom.below().enumerate() {
             let indent = line.indent();
-            if indent < outer || count > LINES_BELOW && indent == outer {
+            let is_distant_sibling = indent == outer && count > LINES_BELOW;
+            if indent < outer || is_distant_sibling {
                 end = line.start;
                 break;
             }
@@ -60,6 +63,14 @@ impl Window {
             }
         }
         (end - start <= MAX_PART).then_some(Self { start, end })
+    }
+
+    /// Returns the least indentation of the lines with content from `top` to the one below `bottom`.
+    fn least_indent<'t>(top: Line<'t>, bottom: Line<'t>) -> Option<usize> {
+        let inside = std::iter::successors(Some(top), Line::next)
+            .take_while(|it| it.start <= bottom.start)
+            .filter(Line::has_content);
+        inside.chain(bottom.below().next()).map(|it| it.indent()).min()
     }
 
     pub(super) fn text<'t>(&self, text: &'t str) -> &'t str {

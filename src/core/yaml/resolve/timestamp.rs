@@ -23,13 +23,14 @@ struct Parts {
 
 /// Reads `Y-M-D`, `Y-M-D h:m:s[.f]` or `Y-M-D{T|t}h:m:s[.f]{Z|±hh:mm}`; the year has four digits.
 pub(super) fn parse(text: &str) -> Option<Timestamp> {
-    let bytes = text.as_bytes();
-    if bytes.len() < 8 || bytes[4] != b'-' || !bytes[..4].iter().all(u8::is_ascii_digit) {
+    let (year, rest) = text.split_at_checked("YYYY".len())?;
+    let rest = rest.strip_prefix('-')?;
+    if rest.len() < "M-D".len() || !year.bytes().all(|it| it.is_ascii_digit()) {
         return None;
     }
 
-    let mut reader = Reader { rest: &bytes[5..] };
-    let mut parts = Parts { year: text[..4].parse().ok()?, ..Parts::default() };
+    let mut reader = Reader { rest: rest.as_bytes() };
+    let mut parts = Parts { year: year.parse().ok()?, ..Parts::default() };
     parts.month = reader.number(1, 12)?;
     reader.sign(b'-')?;
     parts.day = reader.number(1, days_in(parts.month, parts.year))?;
