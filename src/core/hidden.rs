@@ -13,8 +13,12 @@ use crate::stack::environment::Environment;
 use crate::stack::exposure::{self, Section};
 use crate::stack::model::Text;
 use crate::stack::public_names::NamingVariables;
-use crate::stack::{Fact, Stack};
+use crate::stack::{Fact, Service, Stack};
 use crate::yaml::{Document, Node, Value};
+
+pub use crate::secret::unmistakable::is_odd;
+#[doc(hidden)]
+pub use crate::secret::unmistakable::is_unmistakable;
 
 /// The locations and values to mask in output.
 #[derive(Clone, Debug, Default)]
@@ -24,13 +28,6 @@ pub struct Hidden {
     /// The secret values of variables, whether or not they appear in a file.
     pub values: Vec<String>,
 }
-
-/// The minimum length of a secret to search for elsewhere, in bytes. Shorter strings could match by
-/// chance.
-const MIN_SEARCH_LENGTH: usize = 8;
-
-/// The maximum length of a secret to search for elsewhere, in bytes.
-const MAX_SEARCH_LENGTH: usize = 256;
 
 /// The maximum number of secrets to search for elsewhere.
 const MAX_SEARCHED_SECRETS: usize = 10_000;
@@ -99,6 +96,7 @@ enum Resolved {
 }
 
 impl Resolved {
+    /// Returns the variables, labels and commands of all services into which a value of `environment` was substituted.
     fn all(stack: &Stack, environment: &Environment) -> Vec<Self> {
         let set = stack.variables.iter().filter(|it| environment.contains_key(&it.name));
         let strings: BTreeSet<Span> = set.map(|it| it.place.span).collect();
@@ -106,37 +104,22 @@ impl Resolved {
             return Vec::new();
         }
 
-        // A value can be a part of its string, as in `NAME=value`.
-        let has_variable = |text: &Text| {
-            let span = text.span();
-            let last =
-                strings.range(..=Span::new(span.source, span.start(), usize::MAX)).next_back();
-            last.is_some_and(|it| it.source == span.source && span.start() < it.end())
-        };
-
-        let mut all = Vec::new();
+        let has_variable = |text: &Text| starts_in_any(text.span(), &strings);
+        let mut found = Vec::new();
         for service in &stack.services {
-            let variables = (service.environment.iter())
-                .filter_map(|it| Some((&it.name.value, it.value.as_ref()?, Context::Environment)));
-            let labels =
-                service.labels.iter().chain(service.deploy.iter().flat_map(|it| &it.labels));
-            let labels = labels.map(|it| (&it.name.value, &it.value, Context::Label));
-            for (name, value, context) in variables.chain(labels) {
+            for (name, value, context) in named_values(service) {
                 if has_variable(value) {
-                    all.push(Self::Named {
-                        name: name.clone(),
-                        value: value.value.clone(),
-                        context,
-                    });
+                    let name = name.value.clone();
+                    found.push(Self::Named { name, value: value.value.clone(), context });
                 }
             }
 
             let words = service.entrypoint.iter().chain(&service.command).flat_map(|it| it.iter());
             if words.clone().any(has_variable) {
-                all.push(Self::Command(words.map(|it| it.value.clone()).collect()));
+                found.push(Self::Command(words.map(|it| it.value.clone()).collect()));
             }
         }
-        all
+        found
     }
 
     fn secrets(&self) -> Vec<&str> {
@@ -252,6 +235,7 @@ impl Clues {
         let resolved = self.resolved.iter().flat_map(Resolved::secrets);
         // The stand-in for an unknown value is no secret.
         let resolved: BTreeSet<_> = resolved.filter(|it| !it.contains("${")).collect();
+        // Mask those secrets where they come from: in files other than the stack files.
         for (id, source) in sources.all() {
             if !resolved.is_empty() && self.files.iter().all(|it| it.source != id) {
                 add(id, assignments(&source.text, &resolved));
@@ -263,6 +247,7 @@ impl Clues {
         }
         spans.retain(|it| !self.naming.has_span(*it, &sources.get(it.source).text));
 
+        // What is masked in one place must not show in another.
         let mut values = self.values.clone();
         values.extend(resolved.into_iter().map(str::to_owned));
         spans.extend(other_occurrences(sources, &spans, &values));
@@ -336,6 +321,21 @@ fn inline_secrets(root: &Node) -> Vec<Span> {
     found
 }
 
+/// Returns the name, the value and the context of each environment variable and label of a service.
+fn named_values(service: &Service) -> impl Iterator<Item = (&Text, &Text, Context)> {
+    let variables = service.environment.iter();
+    let variables =
+        variables.filter_map(|it| Some((&it.name, it.value.as_ref()?, Context::Environment)));
+    let labels = service.labels.iter().chain(service.deploy.iter().flat_map(|it| &it.labels));
+    variables.chain(labels.map(|it| (&it.name, &it.value, Context::Label)))
+}
+
+/// Whether `span` starts inside one of `strings`, as the value of `NAME=value` does.
+fn starts_in_any(span: Span, strings: &BTreeSet<Span>) -> bool {
+    let nearest = strings.range(..=Span::new(span.source, span.start(), usize::MAX)).next_back();
+    nearest.is_some_and(|it| it.source == span.source && span.start() < it.end())
+}
+
 /// Like [`inline_secrets`], but scans the lines and returns byte ranges. This covers entries that YAML
 /// misreads: `NAME=VALUE`, `NAME:VALUE`, list items, and lines indented with no-break spaces.
 fn inline_secrets_by_line(text: &str) -> Vec<Range<usize>> {
@@ -345,14 +345,14 @@ fn inline_secrets_by_line(text: &str) -> Vec<Range<usize>> {
 
     let mut found = Vec::new();
     let mut end = 0;
-    let mut is_inside = false;
+    let mut is_in_secrets = false;
     // The indentation of the enclosing property, such as `labels`, whose children are skipped.
-    let mut described = None;
+    let mut property_depth = None;
 
     for line in text.split_inclusive(['\n', '\r']) {
         let start = end;
         end += line.len();
-        if !is_inside && line.starts_with(' ') {
+        if !is_in_secrets && line.starts_with(' ') {
             continue;
         }
 
@@ -364,25 +364,30 @@ fn inline_secrets_by_line(text: &str) -> Vec<Range<usize>> {
 
         let depth = line[..line.len() - entry.len()].chars().count();
         if depth == 0 {
-            is_inside = entry.trim_start_matches('\u{feff}') == "secrets:";
-            described = None;
-        } else if is_inside
-            && described.is_none_or(|it| depth <= it)
-            && let Some((key, value)) = entry.split_once([':', '='])
-        {
-            described =
-                is_secret_property(key.trim_matches(['"', '\'', ' ', '{'])).then_some(depth);
+            is_in_secrets = entry.trim_start_matches('\u{feff}') == "secrets:";
+            property_depth = None;
+            continue;
+        }
+        if !is_in_secrets || property_depth.is_some_and(|it| depth > it) {
+            continue;
+        }
 
-            let value = value.trim_start();
-            // A password may begin like an alias or an anchor.
-            let value = value.strip_prefix(['*', '&']).filter(|it| is_odd(it)).unwrap_or(value);
-            if described.is_none() && !value.is_empty() && !value.starts_with(['{', '[', '*', '&'])
-            {
-                found.push(start + line.len() - value.len()..start + line.len());
-            }
+        let Some((key, value)) = entry.split_once([':', '=']) else { continue };
+        let is_property = is_secret_property(key.trim_matches(['"', '\'', ' ', '{']));
+        property_depth = is_property.then_some(depth);
+        if !is_property && let Some(value) = literal_value(value.trim_start()) {
+            let line_end = start + line.len();
+            found.push(line_end - value.len()..line_end);
         }
     }
     found
+}
+
+/// Returns the part of `value` to mask, unless it is empty, a collection, an alias or an anchor.
+fn literal_value(value: &str) -> Option<&str> {
+    // A password may begin like an alias or an anchor.
+    let value = value.strip_prefix(['*', '&']).filter(|it| is_odd(it)).unwrap_or(value);
+    (!value.is_empty() && !value.starts_with(['{', '[', '*', '&'])).then_some(value)
 }
 
 /// Returns whether the file is still read as its author meant it, despite this problem.
@@ -418,17 +423,6 @@ fn other_occurrences(sources: &Sources, spans: &[Span], values: &[String]) -> Ve
     found.collect()
 }
 
-/// Whether a secret cannot also be a name or a word, so that it is hidden wherever it appears.
-#[doc(hidden)]
-pub fn is_unmistakable(text: &str) -> bool {
-    let bytes = text.as_bytes();
-    let is_token = bytes.iter().all(u8::is_ascii_alphanumeric)
-        || bytes.iter().all(|it| it.is_ascii_hexdigit() || *it == b'-');
-    let switches = bytes.windows(2).filter(|it| it[0].is_ascii_digit() != it[1].is_ascii_digit());
-    (MIN_SEARCH_LENGTH..=MAX_SEARCH_LENGTH).contains(&text.len())
-        && (is_odd(text) || is_token && switches.count() >= 4 && text.contains(char::is_alphabetic))
-}
-
 /// Returns where the lines `NAME=value` of a file give one of the `secrets` to a variable. A value that two variables have may be
 /// a name too.
 fn assignments(text: &str, secrets: &BTreeSet<&str>) -> Vec<Range<usize>> {
@@ -445,16 +439,6 @@ fn assignments(text: &str, secrets: &BTreeSet<&str>) -> Vec<Range<usize>> {
         start += line.len();
     }
     found.into_values().flatten().collect()
-}
-
-/// Whether `text` looks like a password rather than a name: a single word with lowercase letters,
-/// uppercase letters and digits.
-pub fn is_odd(text: &str) -> bool {
-    let has = |class: fn(&u8) -> bool| text.as_bytes().iter().any(class);
-    has(u8::is_ascii_lowercase)
-        && has(u8::is_ascii_uppercase)
-        && has(u8::is_ascii_digit)
-        && !text.contains(char::is_whitespace)
 }
 
 /// Sorts spans and merges those that overlap or touch.

@@ -54,6 +54,7 @@ pub fn in_parallel<T: Send, R: Send>(work: Vec<T>, each: impl Fn(T) -> R + Sync)
             })
             .collect();
 
+        // This thread works too, so the queue is emptied even if no other could be started.
         let mut results = drain_queue();
         for handle in threads {
             match handle.join() {

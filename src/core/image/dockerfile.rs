@@ -40,6 +40,7 @@ pub fn read(text: &str, target: Option<&str>, arguments: &Variables) -> Option<I
             }
             ("ARG", None) => declare(words(rest), arguments, &Variables::new(), &mut globals),
             ("ARG", Some(stage)) => {
+                // `ARG` does not replace a variable that `ENV` has set.
                 let is_free = |word: &String| {
                     !stage.environment.contains(word.split('=').next().unwrap_or_default())
                 };
@@ -283,6 +284,7 @@ fn instructions(text: &str) -> Vec<String> {
         }
 
         current.push_str(line);
+        // Skip the lines of each here-document.
         for delimiter in heredoc_delimiters(&current) {
             lines.find(|it| it.trim_start() == delimiter);
         }

@@ -52,6 +52,7 @@ struct Row {
 pub fn file_variable(image: &str, variable: &str) -> Option<FileVariable> {
     let tag = tag(image).unwrap_or_default();
 
+    // A row for the exact name wins over one with a wildcard.
     let mut rows = rows_of(image);
     let exact = rows.clone().find(|it| it.variable == variable);
     let matches = |it: &&Row| {

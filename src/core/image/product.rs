@@ -109,19 +109,25 @@ fn look_up(image: &str) -> Option<Known<'static>> {
     let Row { program, product } = rows.for_tag(tag);
 
     let is_copy = public.is_none();
-    // Applications are often named after the server that they are built on, but not after a data store.
-    if is_copy && !name.contains('/') && !is_release(name, tag).unwrap_or(!product.ports.is_empty())
-    {
-        return None;
+    if is_copy && !name.contains('/') {
+        // Applications are often named after the server that they are built on, but not after a data store.
+        let is_same_product = is_release(name, tag).unwrap_or(!product.ports.is_empty());
+        if !is_same_product {
+            return None;
+        }
     }
 
+    // The newest major version applies only to the original image, under a tag that moves with it.
+    let has_digest = image.contains('@');
     let newest = program.newest.as_ref().filter(|newest| {
-        let is_followed =
+        let is_moving =
             tag.is_none_or(|tag| tag == "latest" || newest.tags.iter().any(|it| it == tag));
-        is_followed && !is_copy && program.names[0] == name && !image.contains('@')
+        let is_original = || !is_copy && program.names[0] == name;
+        is_moving && !has_digest && is_original()
     });
 
-    let is_open = tag.map_or_else(|| image.contains('@'), |it| it.contains('$'));
+    // A digest alone, or a tag with a variable, does not show the variant.
+    let is_open = tag.map_or(has_digest, |it| it.contains('$'));
     let newest = newest.map(|it| it.major);
     let open_variants = is_open.then_some(rows);
     Some(Known { product, program, tag: None, newest, name, is_copy, open_variants })

@@ -109,11 +109,13 @@ impl Entry {
 /// Adds the fields that `own` takes from another row, or else from the row `outer` whose variant it is.
 fn completed(mut own: Table, outer: &Table) -> Result<Table, toml::de::Error> {
     let except: Vec<String> = own.remove("except").map_or(Ok(Vec::new()), Value::try_into)?;
-    let other = |key: &str| {
+    let row_named_by = |key: &str| {
         let text = BY_NAME.get(own.get(key)?.as_str()?)?.text;
         Some(toml::from_str::<Table>(&text.replace("[[program.", "[[")))
     };
-    let mut fields: Table = match (other("like"), other("runs")) {
+
+    // `like` takes all fields but those about the names. `runs` takes only those about the program.
+    let mut fields: Table = match (row_named_by("like"), row_named_by("runs")) {
         (Some(row), _) => {
             row?.into_iter().filter(|(key, _)| !OF_NAMES.contains(&key.as_str())).collect()
         }

@@ -171,6 +171,7 @@ impl Key {
         matches!(self.scope, Scope::Files | Scope::NotLabels)
     }
 
+    /// Applies one word from the key's line in the table: a type, a scope, a flag, `=MEANING` or `@RELEASES`.
     fn read_word(&mut self, word: &'static str) {
         match word {
             "section" => self.kind = Type::Section,
@@ -191,16 +192,19 @@ impl Key {
             "text-in-2" => self.is_text_in_2 = true,
             "offered" => self.is_offered = true,
             _ if word.starts_with('=') => self.meaning = Some(Meaning::read(&word[1..])),
-            _ => {
-                debug_assert!(word.starts_with('@'), "unknown word `{word}` in the table");
-                self.is_start_vague = word.starts_with("@~");
-                let ranges = word.trim_start_matches(['@', '~']).split(',');
-                let read = |text, missing| release(&super::version(text), missing);
-                let ends = ranges.filter_map(|it| it.split_once('-'));
-                self.releases =
-                    ends.map(|(first, last)| [read(first, 0), read(last, u32::MAX)]).collect();
-            }
+            _ => self.read_releases(word),
         }
+    }
+
+    /// Reads `@FIRST-LAST,…`, in which either end can be left out. `@~` says that the start is vague.
+    fn read_releases(&mut self, word: &str) {
+        debug_assert!(word.starts_with('@'), "unknown word `{word}` in the table");
+        self.is_start_vague = word.starts_with("@~");
+
+        let ranges = word.trim_start_matches(['@', '~']).split(',');
+        let read = |text, missing| release(&super::version(text), missing);
+        let ends = ranges.filter_map(|it| it.split_once('-'));
+        self.releases = ends.map(|(first, last)| [read(first, 0), read(last, u32::MAX)]).collect();
     }
 
     /// Returns the paths of the wanted keys below this one, without those that only files have.

@@ -35,6 +35,7 @@ fn by_option(program: &str, word: &Word, next: Option<&Word>, hits: &mut Vec<Hit
     }
 
     if let Some((name, value)) = name.split_once('=') {
+        // Java's `-Dname=value` sets the property `name`.
         let name = if dashes == 1 { name.strip_prefix('D').unwrap_or(name) } else { name };
         if !names_secret(program, name, value) {
             with_value(name, word, text.len() - value.len(), hits);
@@ -42,26 +43,30 @@ fn by_option(program: &str, word: &Word, next: Option<&Word>, hits: &mut Vec<Hit
         return true;
     }
 
-    let level = level(name);
-    let password = next.and_then(|it| after_user(name, &it.text));
-    match (next, password) {
-        (Some(next), Some(password)) if dashes == 2 => {
-            let from = next.text.len() - password.len();
-            report(name, next, from..next.text.len(), Level::Password, hits);
-            true
-        }
-        // Matches `-password x`, but not `-px`.
-        _ if level >= Level::Secret && (dashes == 2 || name.len() > 3) => {
-            let is_value = |it: &&Word| !it.text.starts_with('-') && !it.text.contains("id=");
-            if let Some(next) =
-                next.filter(is_value).filter(|it| !names_secret(program, name, &it.text))
-            {
-                report(text, next, 0..next.text.len(), level, hits);
-            }
-            true
-        }
-        _ => false,
+    let is_long = dashes == 2;
+    if is_long
+        && let Some(next) = next
+        && let Some(password) = after_user(name, &next.text)
+    {
+        let from = next.text.len() - password.len();
+        report(name, next, from..next.text.len(), Level::Password, hits);
+        return true;
     }
+
+    // `-password` is a name, but `-pw` may be a group of letters.
+    let is_name = is_long || name.len() > 3;
+    let level = level(name);
+    if !is_name || level < Level::Secret {
+        return false;
+    }
+
+    let value = next.filter(|it| !it.text.starts_with('-') && !it.text.contains("id="));
+    if let Some(value) = value
+        && !names_secret(program, name, &value.text)
+    {
+        report(text, value, 0..value.text.len(), level, hits);
+    }
+    true
 }
 
 /// Whether the value of an option names a secret, as in `--secret db` of Docker or `--secret id=npm`.
@@ -114,8 +119,9 @@ fn by_name(word: &Word, hits: &mut Vec<Hit>) {
 
     // Mount options separate pairs with commas, and Kafka encloses them in brackets.
     let has_list = text.contains("=[");
+    let is_separator = |c: char| c == ',' || (has_list && matches!(c, '[' | ']'));
     let mut start = 0;
-    for piece in text.split(|it| it == ',' || has_list && matches!(it, '[' | ']')) {
+    for piece in text.split(is_separator) {
         if let Some((name, value)) = piece.split_once('=')
             && is_name(name)
         {

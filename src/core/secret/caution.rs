@@ -25,40 +25,53 @@ const LONGEST_LINE: usize = 8192;
 /// ignoring brackets, quotes and YAML tags in between.
 pub fn suspects(text: &str) -> Vec<Range<usize>> {
     let mut found = Vec::new();
-    let mut at = 0;
+    let mut searched_to = 0;
     let bytes = text.as_bytes();
 
-    each_keyword(text, |hit| {
-        if hit < at {
+    each_keyword(text, |keyword| {
+        if keyword < searched_to {
             return;
         }
 
-        let start = hit - bytes[at..hit].iter().rev().take_while(|it| is_name(**it)).count();
-        let length = bytes[start..].iter().take_while(|it| is_name(**it)).count();
-        at = start + length;
-        if length > LONGEST_NAME {
-            return;
-        }
+        // Widen the keyword to the name that contains it.
+        let start = keyword
+            - bytes[searched_to..keyword].iter().rev().take_while(|it| is_name(**it)).count();
+        let end = start + bytes[start..].iter().take_while(|it| is_name(**it)).count();
+        searched_to = end;
 
-        let name = &text[start..at];
-        let Some(value) = value_after(text, at, name.starts_with('-')) else { return };
-        let wanted =
-            if text[at..value.start].contains('[') { Level::Password } else { Level::Secret };
-        let value = if text[..start].ends_with("${") {
-            suspicious_word(text, value.start, value.end)
-        } else {
-            written_out(text, value)
-        };
-
-        let word = &text[value.clone()];
-        let is_shown = word.len() < SHORTEST || is_reference(word) || reads_file(word);
-        // Classifying the name is the slowest check, so it comes last.
-        if !is_shown && level(name.trim_start_matches('-')) >= wanted {
-            at = value.end;
+        if let Some(value) = suspect_value(text, start..end) {
+            searched_to = value.end;
             found.push(value);
         }
     });
     found
+}
+
+/// Returns the range of the value after the name in the given range, if it may be a credential.
+fn suspect_value(text: &str, Range { start, end }: Range<usize>) -> Option<Range<usize>> {
+    if end - start > LONGEST_NAME {
+        return None;
+    }
+
+    let name = &text[start..end];
+    let value = value_after(text, end, name.starts_with('-'))?;
+    // A list, as in `secrets: [db]`, counts only under the name of a password.
+    let is_list = text[end..value.start].contains('[');
+    let least_level = if is_list { Level::Password } else { Level::Secret };
+
+    let is_variable = text[..start].ends_with("${");
+    let value = if is_variable {
+        suspicious_word(text, value.start, value.end)
+    } else {
+        written_out(text, value)
+    };
+    let word = &text[value.clone()];
+    if word.len() < SHORTEST || is_reference(word) || reads_file(word) {
+        return None;
+    }
+
+    // Classifying the name is the slowest check, so it comes last.
+    (level(name.trim_start_matches('-')) >= least_level).then_some(value)
 }
 
 /// Returns the byte ranges of credentials that are recognizable by format alone, such as tokens and
@@ -87,28 +100,41 @@ fn joined(mut ranges: Vec<Range<usize>>) -> Vec<Range<usize>> {
 
 /// Returns the credentials that the rule of a router asks for, as in ``Header(`X-Token`, `…`)``.
 fn in_matchers(text: &str) -> impl Iterator<Item = Range<usize>> {
-    const QUOTES: [char; 3] = ['`', '"', '\\'];
     memchr::memchr_iter(b'(', text.as_bytes()).filter_map(|at| {
         let matcher = text[..at].trim_end_matches("Regexp");
         if !["Header", "Headers", "Query"].iter().any(|it| matcher.ends_with(it)) {
             return None;
         }
 
-        let rest = text[at + 1..].trim_start().strip_prefix(QUOTES)?.trim_start_matches(QUOTES);
-        let (name, rest) = rest.split_at(rest.bytes().position(|it| !is_name(it))?);
-        let rest = rest.trim_start_matches(QUOTES).trim_start().strip_prefix([',', '='])?;
-        let rest = rest.trim_start().trim_start_matches(QUOTES).trim_start_matches('^');
-        let rest = rest.trim_start_matches("Bearer ").trim_start_matches("Basic ");
+        let (name, rest) = matcher_arguments(&text[at + 1..])?;
         let value = rest[..rest.find(['`', '"', '\n'])?].trim_end_matches(['\\', '$']);
-
-        let lower = name.to_ascii_lowercase();
-        let is_login = ["auth", "cookie", "key", "sig"].iter().any(|it| lower.contains(it))
-            && value.bytes().any(|it| it.is_ascii_digit());
-        let is_written =
-            value.len() >= SHORTEST && !value.starts_with("${") && !is_reference(value);
         let start = text.len() - rest.len();
-        (is_written && (is_login || is_secret_name(name))).then_some(start..start + value.len())
+        is_matched_credential(name, value).then_some(start..start + value.len())
     })
+}
+
+/// Returns the name that a matcher asks for, and the text from its value on, without a `^` or a scheme.
+fn matcher_arguments(arguments: &str) -> Option<(&str, &str)> {
+    const QUOTES: [char; 3] = ['`', '"', '\\'];
+
+    let unquoted = arguments.trim_start().strip_prefix(QUOTES)?.trim_start_matches(QUOTES);
+    let (name, rest) = unquoted.split_at(unquoted.bytes().position(|it| !is_name(it))?);
+
+    let second = rest.trim_start_matches(QUOTES).trim_start().strip_prefix([',', '='])?;
+    let value = second.trim_start().trim_start_matches(QUOTES).trim_start_matches('^');
+    Some((name, value.trim_start_matches("Bearer ").trim_start_matches("Basic ")))
+}
+
+/// Whether the `value` of the header or query parameter `name` may be a credential.
+fn is_matched_credential(name: &str, value: &str) -> bool {
+    if value.len() < SHORTEST || value.starts_with("${") || is_reference(value) {
+        return false;
+    }
+
+    let lower = name.to_ascii_lowercase();
+    let is_login = ["auth", "cookie", "key", "sig"].iter().any(|it| lower.contains(it))
+        && value.bytes().any(|it| it.is_ascii_digit());
+    is_login || is_secret_name(name)
 }
 
 /// Whether the name of a variable says that its value is secret.
@@ -170,12 +196,12 @@ fn is_name(byte: u8) -> bool {
 /// option, or the word after `:` or `=`.
 fn value_after(text: &str, end: usize, is_option: bool) -> Option<Range<usize>> {
     let line = &text[end..];
-    let gap = |from: usize| {
+    let skip_gap = |from: usize| {
         let is_gap = |c: char| matches!(c, ' ' | '\t') || "\"'[]{},:=!@*&%|>?\\".contains(c);
         line[from..].find(|c| !is_gap(c)).map(|it| from + it)
     };
 
-    let mut start = gap(0)?;
+    let mut start = skip_gap(0)?;
     let between = &line[..start];
     let is_meant = between.contains([':', '=']) || (is_option && start > 0);
     if !is_meant {
@@ -183,23 +209,30 @@ fn value_after(text: &str, end: usize, is_option: bool) -> Option<Range<usize>> 
     }
     if between.ends_with('!') {
         // Skip a YAML tag.
-        start = gap(start + line[start..].find([' ', '\t', '\n'])?)?;
+        start = skip_gap(start + line[start..].find([' ', '\t', '\n'])?)?;
     }
 
-    // The text around a variable belongs to the value, unless the variable comes first.
-    let mut last = None;
-    let mut is_in_variable = false;
-    let is_end = |c: char| {
-        is_in_variable |= c == '{' && last == Some('$') && !line[start..].starts_with("${");
-        last = Some(c);
-        c == '}' && !std::mem::take(&mut is_in_variable)
-            || c.is_whitespace()
-            || matches!(c, ',' | ']' | '"' | '\'')
-    };
-    let length = line[start..].find(is_end).unwrap_or(line.len() - start);
+    let length = value_length(&line[start..]);
     let value = &line[start..start + length];
     // A word that ends in `:` is another key, as in `db_password: {external: true}`.
     (!value.ends_with(':')).then_some(end + start..end + start + length)
+}
+
+/// Returns the length of the value that `text` starts with. The text around a variable belongs to the value, unless
+/// the variable comes first.
+fn value_length(text: &str) -> usize {
+    let starts_with_variable = text.starts_with("${");
+    let mut is_in_variable = false;
+    for (offset, character) in text.char_indices() {
+        match character {
+            '{' if !starts_with_variable && text[..offset].ends_with('$') => is_in_variable = true,
+            '}' if is_in_variable => is_in_variable = false,
+            '}' | ',' | ']' | '"' | '\'' => return offset,
+            _ if character.is_whitespace() => return offset,
+            _ => {}
+        }
+    }
+    text.len()
 }
 
 /// Narrows `${NAME:-value}` to the part after the operator, or to an empty range if that part does

@@ -35,30 +35,38 @@ pub(super) fn is_stray(text: &str, at: usize) -> bool {
     let name = &text[at + 1..][..name_length(&text.as_bytes()[at + 1..])];
     let has_lower = name.bytes().any(|it| it.is_ascii_lowercase());
     let has_upper = name.bytes().any(|it| it.is_ascii_uppercase());
-    if name.is_empty() || name.contains('_') && !(has_lower && has_upper) {
+    let is_snake_case = name.contains('_') && !(has_lower && has_upper);
+    if name.is_empty() || is_snake_case {
         return false;
     }
 
-    let before =
-        (at.saturating_sub(CONTEXT)..at).find_map(|it| text.get(it..at)).unwrap_or_default();
-    let is_separator = |c: char| c.is_whitespace() || "\"'`:=/,([{}".contains(c);
-    let before = before.rsplit(is_separator).next().unwrap_or_default();
+    let before = word_before(text, at);
     let with_sign = &text[at - before.len()..=at];
     if HASH_PREFIXES.iter().any(|it| text[at..].starts_with(it) || with_sign.contains(it)) {
         return true;
     }
 
-    // Not an option as in `-p$word`, and not a name that is put together as in `shop-$stage`.
+    // An option, as in `-p$word`, is not text.
     let follows_text = before.contains(char::is_alphanumeric) && !before.starts_with('-');
     if is_random(name) {
         return follows_text || level(name) == Level::None;
     }
 
+    // Names are put together as in `shop-$stage`, `$app$stage` and `shop$STAGE`.
     let is_joined = before.ends_with(['-', '_', '.', '@']);
     let follows_variable =
         before.strip_prefix('$').is_some_and(|it| !is_random(&it[..name_length(it.as_bytes())]));
     let is_plain = !has_lower && before.bytes().all(|it| it.is_ascii_lowercase());
-    follows_text && !is_joined && !follows_variable && !is_plain && level(name) == Level::None
+    let is_composed_name = is_joined || follows_variable || is_plain;
+    follows_text && !is_composed_name && level(name) == Level::None
+}
+
+/// Returns the part of a word that precedes the offset `end`, up to [`CONTEXT`] bytes of it.
+fn word_before(text: &str, end: usize) -> &str {
+    // The first offsets may be inside a character.
+    let context = (end.saturating_sub(CONTEXT)..end).find_map(|start| text.get(start..end));
+    let is_separator = |c: char| c.is_whitespace() || "\"'`:=/,([{}".contains(c);
+    context.unwrap_or_default().rsplit(is_separator).next().unwrap_or_default()
 }
 
 /// Whether a name is too jumbled for a person to have chosen it.

@@ -60,8 +60,7 @@ pub(super) fn find_scheme(
 ) {
     let value = &written.text[range.clone()];
     let Some((scheme, rest)) = value.split_once(' ') else { return };
-    let credential = rest.trim();
-    let credential = credential.split_whitespace().next().unwrap_or_default();
+    let credential = rest.split_whitespace().next().unwrap_or_default();
     let credential = credential.trim_end_matches(['"', '\'']);
 
     let gravity = match scheme.to_ascii_lowercase().as_str() {
@@ -75,7 +74,7 @@ pub(super) fn find_scheme(
     if let Some(gravity) = gravity
         && (!is_word || name == "Authorization")
     {
-        let start = range.start + scheme.len() + 1 + (rest.len() - rest.trim_start().len());
+        let start = range.end - rest.trim_start().len();
         let range = start..start + credential.len();
         let kind = LeakKind::Authorization;
         let confidence = Confidence::High;

@@ -33,6 +33,7 @@ pub(super) fn find(range: &Range<usize>, written: &Written, found: &mut LeakColl
     let mut has_keys = false;
     let mut at = 0;
 
+    // Visit each string. One that a colon follows is a key, and any other is a value.
     while let Some(open) = text[at..].find(quote).map(|it| at + it) {
         position.pass(&text[at..open]);
         let Some(close) = closing_quote(text, open, quote) else { break };

@@ -29,12 +29,20 @@ pub(super) fn find(context: Context, written: &Written, found: &mut LeakCollecto
         command::find(&(0..text.len()), written, found);
     }
 
+    find_by_line(context, written, found);
+}
+
+/// Searches each line that is neither a comment nor too long.
+fn find_by_line(context: Context, written: &Written, found: &mut LeakCollector) {
+    const USUAL_LINE_LENGTH: usize = 32;
+
+    let text: &str = &written.text;
     let mut reader = Reader::new(context, written);
     let mut start = 0;
     let mut end_of_comment = 0;
     // Lines already known to have no credential. Services in one file often repeat lines.
     let mut quiet: FxHashSet<&str> = FxHashSet::default();
-    quiet.reserve(text.len().min(LONGEST) / 32);
+    quiet.reserve(text.len().min(LONGEST) / USUAL_LINE_LENGTH);
 
     for line in text.split('\n') {
         let range = start..start + line.len();
@@ -44,8 +52,10 @@ pub(super) fn find(context: Context, written: &Written, found: &mut LeakCollecto
         }
         end_of_comment = comment(&text[range.start..]).map_or(0, |it| range.start + it);
 
+        // After `name: DB_PASSWORD`, a line can have a credential although it had none elsewhere.
         let follows_name = reader.named.is_some();
-        if line.len() > LONGEST || !follows_name && quiet.contains(line) {
+        let is_quiet = || !follows_name && quiet.contains(line);
+        if line.len() > LONGEST || is_quiet() {
             continue;
         }
 
@@ -87,6 +97,7 @@ impl<'a> Reader<'a> {
         }
     }
 
+    /// Finds the credentials in the settings of the line at `range`.
     fn line(&mut self, range: Range<usize>, found: &mut LeakCollector) {
         let text: &'a str = &self.written.text;
         if self.context == Context::Config {
@@ -98,6 +109,7 @@ impl<'a> Reader<'a> {
                 continue;
             }
 
+            // In `name: DB_PASSWORD` followed by `value: …`, the first setting names the second.
             let name = match name {
                 "value" => self.named.take().unwrap_or(name),
                 _ if self.has_users && name.starts_with("user_") => "password",
@@ -167,21 +179,14 @@ pub(super) fn is_comment(line: &str) -> bool {
 /// Returns the name and the value's byte range of each setting in one line.
 fn settings(text: &str, range: Range<usize>, context: Context) -> Vec<(&str, Range<usize>)> {
     let range = trimmed(text, range, &[]);
-    let line = &text[range.clone()];
-    let strip = |prefix: &str| line.strip_prefix(prefix).map(|rest| range.end - rest.len());
-    let start = ["export ", "- ", "set ", "SET ", "ENV ", "ARG ", "SetEnv "]
-        .iter()
-        .find_map(|it| strip(it));
-    // npm has the registry before the name: `//npm.example.com/:_password=…`.
-    let start = start.or_else(|| Some(range.start + line.strip_prefix("//")?.find("/:_")? + 4));
-    let range = start.unwrap_or(range.start)..range.end;
-    let line = &text[range.clone()];
+    let line = without_prefix(&text[range.clone()]);
+    let range = range.end - line.len()..range.end;
 
     if context == Context::EnvFile {
         return setting(text, range, &['=']).into_iter().collect();
     }
-    if let Some(it) = definition(text, &range).or_else(|| element(text, &range)) {
-        return vec![it];
+    if let Some(only) = definition(text, &range).or_else(|| element(text, &range)) {
+        return vec![only];
     }
     if line.starts_with('<') {
         let found = elements(text, &range);
@@ -194,6 +199,22 @@ fn settings(text: &str, range: Range<usize>, context: Context) -> Vec<(&str, Ran
         .or_else(|| directive(text, &range))
         .into_iter()
         .collect()
+}
+
+/// Removes what precedes the name of a setting, such as `export `.
+fn without_prefix(line: &str) -> &str {
+    let prefixes = ["export ", "- ", "set ", "SET ", "ENV ", "ARG ", "SetEnv "];
+    if let Some(rest) = prefixes.into_iter().find_map(|it| line.strip_prefix(it)) {
+        return rest;
+    }
+
+    // npm has the registry before the name: `//npm.example.com/:_password=…`.
+    if let Some(rest) = line.strip_prefix("//")
+        && let Some(registry_length) = rest.find("/:_")
+    {
+        return &rest[registry_length + "/:".len()..];
+    }
+    line
 }
 
 /// Parses `name = value`, with any of `separators` between the two.

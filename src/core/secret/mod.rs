@@ -34,6 +34,7 @@ mod strength;
 mod tests;
 mod text;
 mod token;
+pub(crate) mod unmistakable;
 mod url;
 mod value;
 mod words;

@@ -169,19 +169,18 @@ pub(super) fn level(name: &str) -> Level {
 
     let name = segments(name);
     let mut words: Vec<&str> = name.iter().collect();
+    // A final number, as in `PASSWORD_2`, does not change the meaning.
     while words.last().is_some_and(|it| it.bytes().all(|byte| byte.is_ascii_digit())) {
         words.pop();
     }
+
+    // The last word can show that the value is only something about a credential.
     let Some(&last) = words.last() else { return Level::None };
     if lists().head_nouns.contains(last) && last_word_level(&words).is_none() {
         return Level::None;
     }
 
-    // The last keyword decides.
-    let is_out_of_place = |end: &usize| words[end - 1] == ONLY_LAST && *end < words.len();
-    let mut ends = (1..=words.len()).rev().filter(|it| !is_out_of_place(it));
-    let found = ends.find_map(|end| Some((end, last_word_level(&words[..end])?)));
-    let Some((end, level)) = found else { return Level::None };
+    let Some((end, level)) = last_keyword(&words) else { return Level::None };
     if words[end..].iter().any(|it| LIFETIMES.contains(it)) {
         return Level::None;
     }
@@ -234,6 +233,13 @@ fn glued(word: &str) -> Option<Level> {
 /// a credential contains a keyword.
 pub(super) fn each_keyword(text: &str, mut hit: impl FnMut(usize)) {
     keywords().each(text, |at, _| hit(at));
+}
+
+/// Returns the number of words up to and including the last keyword, and the level of that keyword.
+fn last_keyword(words: &[&str]) -> Option<(usize, Level)> {
+    let is_out_of_place = |end: usize| words[end - 1] == ONLY_LAST && end < words.len();
+    let mut ends = (1..=words.len()).rev().filter(|&end| !is_out_of_place(end));
+    ends.find_map(|end| Some((end, last_word_level(&words[..end])?)))
 }
 
 /// Returns a case-insensitive filter that matches every ASCII name that suggests a credential.

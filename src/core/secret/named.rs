@@ -33,26 +33,31 @@ pub(super) fn find(
     }
 
     token::find_named(name, &range, written, found);
-    if context == Context::Label && is_label_of_users(name) {
+    let is_label = context == Context::Label;
+    if is_label && is_label_of_users(name) {
         return users(name, range, written, found);
     }
 
+    // Whatever its name, a value can have credentials in a syntax of its own.
     header::find_scheme(name, range.clone(), written, found);
     json::find(&range, written, found);
     pairs::find(&range, context == Context::Option, written, found);
-    if has_options(value) || context == Context::Label && name.ends_with(".command") {
+    let is_command_label = is_label && name.ends_with(".command");
+    if has_options(value) || is_command_label {
         command::find(&range, written, found);
     }
 
     let name_level = level(name);
     logins(name, name_level, &range, written, found);
 
-    if context == Context::Label && name.starts_with("caddy") && name.ends_with("dns") {
+    if is_label && name.starts_with("caddy") && name.ends_with("dns") {
         return dns_token(name, &range, written, found);
     }
-    if context == Context::Label && !is_secret_label(name) {
+    if is_label && !is_secret_label(name) {
         return;
     }
+
+    // The value as a whole may be the credential.
     encoded::find(name, &range, written, found);
     credential_at_level(name, name_level, range, LeakKind::Named, written, found);
 }
@@ -221,22 +226,28 @@ fn user_and_password(
     };
     let Some((user, rest)) = value.split_once(separator) else { return };
     // `LIVEKIT_KEYS` has a space after the colon.
-    let word = rest.strip_prefix(' ').unwrap_or(rest);
-    let word = if separator == ':' { word.split(':').next().unwrap_or_default() } else { word };
+    let rest = rest.strip_prefix(' ').unwrap_or(rest);
+    let word = if separator == ':' { rest.split(':').next().unwrap_or_default() } else { rest };
 
-    // Kafka's `User:name` is a principal, not a login.
-    let is_user = !user.is_empty()
-        && user != "User"
-        && user.bytes().all(|it| it.is_ascii_alphanumeric() || b"_@-".contains(&it));
-    let is_word = word.len() > 2
-        && !word.contains(['/', ' ', ','])
-        && !words().booleans.contains(word.to_ascii_lowercase().as_str())
-        && !word.bytes().all(|it| it.is_ascii_digit());
-
-    if is_user && is_word {
-        let start = range.start + user.len() + 1 + usize::from(rest.starts_with(' '));
+    if may_be_user(user) && may_be_password(word) {
+        let start = range.end - rest.len();
         password(name, start..start + word.len(), written, found);
     }
+}
+
+/// Whether `text` can be the user of a login. Kafka's `User:name` is a principal, not a login.
+fn may_be_user(text: &str) -> bool {
+    !text.is_empty()
+        && text != "User"
+        && text.bytes().all(|it| it.is_ascii_alphanumeric() || b"_@-".contains(&it))
+}
+
+/// Whether `text` can be the password of a login, and is not a path, a list, a Boolean or a port.
+fn may_be_password(text: &str) -> bool {
+    text.len() > 2
+        && !text.contains(['/', ' ', ','])
+        && !words().booleans.contains(text.to_ascii_lowercase().as_str())
+        && !text.bytes().all(|it| it.is_ascii_digit())
 }
 
 /// How password hashes start, and their schemes. Caddy takes bcrypt in base64.

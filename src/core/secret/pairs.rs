@@ -31,29 +31,34 @@ pub(super) fn find(
         (words(text), least),
     ];
 
-    for (pieces, least) in ways {
-        // Count before parsing, as an address can precede the first name:
-        // `jdbc:db2://db/shop:user=shop;`.
-        let count = pieces.iter().filter(|it| text[(*it).clone()].contains('=')).count();
-        let mut pairs: Vec<_> = pieces.into_iter().filter_map(|it| pair(text, it)).collect();
-        if count < least {
-            // A single pair may be part of other syntax, so its value must look random.
-            let is_whole = |it: &str| !it.contains(['=', ',', ';', '&', ' ']) && looks_random(it);
-            // `gitlab_rails['smtp_password'] = '…'` is always an assignment.
-            pairs.retain(|(name, value)| name.contains("['") || is_whole(&text[value.clone()]));
-        }
-        if pairs.is_empty() {
-            continue;
-        }
+    let mut attempts = ways.into_iter().map(|(pieces, least)| credible_pairs(text, pieces, least));
+    let Some(pairs) = attempts.find(|it| !it.is_empty()) else { return };
 
-        for (name, value) in pairs {
-            if level(name) >= Level::Secret {
-                let value = range.start + value.start..range.start + value.end;
-                credential(name, value, LeakKind::ConnectionString, written, found);
-            }
+    for (name, value) in pairs {
+        if level(name) >= Level::Secret {
+            let value = range.start + value.start..range.start + value.end;
+            credential(name, value, LeakKind::ConnectionString, written, found);
         }
-        return;
     }
+}
+
+/// Returns the name and the value's range of each piece that is a pair. Fewer than `least` pairs may be part of
+/// other syntax, so their values must look random.
+fn credible_pairs(
+    text: &str,
+    pieces: Vec<Range<usize>>,
+    least: usize,
+) -> Vec<(&str, Range<usize>)> {
+    // Count before parsing, as an address can precede the first name: `jdbc:db2://db/shop:user=shop;`.
+    let count = pieces.iter().filter(|it| text[(*it).clone()].contains('=')).count();
+    let mut pairs: Vec<_> = pieces.into_iter().filter_map(|it| pair(text, it)).collect();
+
+    if count < least {
+        let is_random_word = |it: &str| !it.contains(['=', ',', ';', '&', ' ']) && looks_random(it);
+        // `gitlab_rails['smtp_password'] = '…'` is always an assignment.
+        pairs.retain(|(name, value)| name.contains("['") || is_random_word(&text[value.clone()]));
+    }
+    pairs
 }
 
 /// Checks pairs written with colons, such as `username:shop,admin:true,token:…`.

@@ -22,11 +22,9 @@ pub(super) fn is_path(value: &str) -> bool {
         return true;
     }
 
-    let bytes = value.as_bytes();
-    if bytes.len() > 3 && bytes[0].is_ascii_alphabetic() && bytes[1..].starts_with(b":\\") {
-        return true;
-    }
-    is_relative_path(value)
+    let has_drive =
+        matches!(value.as_bytes(), [drive, b':', b'\\', _, ..] if drive.is_ascii_alphabetic());
+    has_drive || is_relative_path(value)
 }
 
 /// Whether the value is a path with a known extension, such as `certs/server.key`.

@@ -71,18 +71,22 @@ fn is_phrase(value: &str) -> bool {
     words.iter().enumerate().any(|(at, &word)| match word {
         "your" => at == 0 || words[at + 1..].iter().any(|it| WHAT.contains(it)),
         "replace" => matches!(next(at), "me" | "this" | "with" | "by"),
-        "change" => {
-            let object = matches!(next(at), "me" | "this" | "it");
-            let rest = at + usize::from(object);
-            object && matches!(next(rest), "to" | "please" | "now" | "before")
-                || next(rest) == "in" && next(rest + 1).starts_with("prod")
-        }
+        "change" => asks_for_change(&words[at + 1..]),
         "changeme" => matches!(next(at), "to" | "please" | "now" | "before" | "in"),
         "not" => next(at) == "set",
         "here" => at > 0 && WHAT.contains(&words[at - 1]),
         word if VERBS.contains(&word) => at == 0 && WHAT.contains(&next(at)),
         word => (GLUED.contains(&word) || is_glued_phrase(word)) && words.len() < 4,
     })
+}
+
+/// Whether the words after `change` make it a request, as in `change-me-now` or `change-in-production`.
+fn asks_for_change(words: &[&str]) -> bool {
+    match words {
+        ["me" | "this" | "it", "to" | "please" | "now" | "before", ..] => true,
+        ["me" | "this" | "it", "in", stage, ..] | ["in", stage, ..] => stage.starts_with("prod"),
+        _ => false,
+    }
 }
 
 /// Whether a word is a phrase without separators, such as `yourapikeyhere`.

@@ -134,6 +134,7 @@ impl Position {
     /// Returns the meaning of the word at index `at`, if this position applies to it.
     fn classify(self, command: &[Word], at: usize) -> Option<WordMeaning<'_>> {
         let text = command[at].text.as_str();
+        // Says that the whole word with the index `word` is the password of `option`.
         let whole = |option, word: usize| {
             Some(WordMeaning::Password { option, word, part: 0..command.get(word)?.text.len() })
         };
@@ -157,11 +158,13 @@ impl Position {
                 if !options.contains(&option) {
                     return None;
                 }
-                after_user(option, command, at, equals.map(|it| it + 1), sign)
+                let value_start = equals.map(|it| it + 1);
+                after_user(option, command, at, value_start, sign)
             }
             Bundled { switches, option, sign } => {
                 let end = end_of_bundle(text, switches, option)?;
-                after_user(&text[..end], command, at, (end < text.len()).then_some(end), sign)
+                let value_start = (end < text.len()).then_some(end);
+                after_user(&text[..end], command, at, value_start, sign)
             }
             Nth(word, distance) if text == word => whole(text, at + distance),
             Last(letter) if at + 1 == command.len() => {

@@ -28,6 +28,7 @@ impl Segments {
 /// Splits a name at punctuation, case changes and digits.
 pub(super) fn segments(name: &str) -> Segments {
     let mut found = Segments::default();
+    // The start and the length of the current word in the lowercase text.
     let mut start = 0;
     let mut length = 0;
     let mut before = None;

@@ -53,6 +53,7 @@ pub(super) struct Shape {
 }
 
 impl Shape {
+    /// Parses a line of `tokens.tsv`. The fields below are in the order of its columns.
     fn read(line: &'static str) -> Option<Self> {
         let mut columns = line.split('\t');
         let mut next = || columns.next();
@@ -140,53 +141,62 @@ pub(super) fn table() -> &'static Table {
     static TABLE: OnceLock<Table> = OnceLock::new();
     TABLE.get_or_init(|| {
         let lines = include_str!("tokens.tsv").lines().filter(|it| !it.starts_with('#'));
-        let shapes: Vec<Shape> = lines.filter_map(Shape::read).collect();
-        let keywords = |at: usize| shapes[at].keywords().map(move |word| (word, at));
-        let (texts, words): (Vec<_>, Vec<_>) =
-            (0..shapes.len()).partition(|at| shapes[*at].has_blanks);
-
-        let sign = |at: &usize| match shapes[*at].keywords.as_bytes() {
-            [sign] => Some((*sign, *at)),
-            _ => None,
-        };
-        let signs = words.iter().filter_map(sign).collect();
-        let longer = words.iter().filter(|it| sign(it).is_none());
-        let in_words = Prefilter::new(longer.copied().flat_map(keywords));
-
-        let in_texts = texts.into_iter().flat_map(keywords);
-        let in_texts = in_texts.map(|(word, at)| (Finder::new(word), at)).collect();
-
-        let shortest = words.iter().map(|it| shapes[*it].least).min().unwrap_or_default();
-        let is_named = |it: &usize| !shapes[*it].names.is_empty();
-        let named = (0..shapes.len()).filter(is_named).collect();
-        Table { shapes, in_words, signs, in_texts, shortest, named }
+        Table::new(lines.filter_map(Shape::read).collect())
     })
 }
 
 impl Table {
+    /// Sorts the keywords of the formats by the way in which they are searched for.
+    fn new(shapes: Vec<Shape>) -> Self {
+        let mut in_texts = Vec::new();
+        let mut signs = Vec::new();
+        let mut in_words = Vec::new();
+        for (index, shape) in shapes.iter().enumerate() {
+            if shape.has_blanks {
+                in_texts.extend(shape.keywords().map(|word| (Finder::new(word), index)));
+            } else if let [sign] = shape.keywords.as_bytes() {
+                signs.push((*sign, index));
+            } else {
+                in_words.extend(shape.keywords().map(|word| (word, index)));
+            }
+        }
+
+        let in_words = Prefilter::new(in_words.into_iter());
+        let single_words = shapes.iter().filter(|it| !it.has_blanks);
+        let shortest = single_words.map(|it| it.least).min().unwrap_or_default();
+        let named = (0..shapes.len()).filter(|&index| !shapes[index].names.is_empty()).collect();
+        Self { shapes, in_words, signs, in_texts, shortest, named }
+    }
+
+    /// Adds the formats to `found` that have a keyword in `word`, and that it is long enough for.
+    fn add_candidates_in_word(&self, text: &str, word: &Range<usize>, found: &mut Vec<usize>) {
+        let mut add = |offset: usize, owner: usize| {
+            let shape = &self.shapes[owner];
+            let fits = word.len() >= shape.least && !found.contains(&owner);
+            if fits && shape.may_begin(text, word.start + offset) {
+                found.push(owner);
+            }
+        };
+
+        let bytes = &text.as_bytes()[word.clone()];
+        for &(sign, owner) in &self.signs {
+            if bytes.len() >= self.shapes[owner].least
+                && let Some(offset) = memchr::memchr(sign, bytes)
+            {
+                add(offset, owner);
+            }
+        }
+        self.in_words.each(&text[word.clone()], add);
+    }
+
     /// Returns the sorted indexes of the formats whose keyword occurs in `text`.
     pub(super) fn candidates(&self, text: &str) -> Vec<usize> {
         let mut found: Vec<usize> = Vec::new();
         for word in long_words(text, self.shortest) {
-            let mut add = |at: usize, owner: usize| {
-                let shape = &self.shapes[owner];
-                let fits = word.len() >= shape.least && !found.contains(&owner);
-                if fits && shape.may_begin(text, word.start + at) {
-                    found.push(owner);
-                }
-            };
-
-            let bytes = &text.as_bytes()[word.clone()];
-            for &(sign, owner) in &self.signs {
-                if bytes.len() >= self.shapes[owner].least
-                    && let Some(at) = memchr::memchr(sign, bytes)
-                {
-                    add(at, owner);
-                }
-            }
-            self.in_words.each(&text[word.clone()], add);
+            self.add_candidates_in_word(text, &word, &mut found);
         }
 
+        // Formats with blanks span several words.
         for (keyword, owner) in &self.in_texts {
             let shape = &self.shapes[*owner];
             if text.len() < shape.least || found.contains(owner) {
@@ -281,6 +291,7 @@ pub(super) fn find_named(
     }
 }
 
+/// Reports a `token` that matches `shape`. A format without a gravity is harmless, so its range is allowed instead.
 fn report(
     shape: &Shape,
     token: &str,

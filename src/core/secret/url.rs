@@ -26,21 +26,23 @@ pub(super) fn find(written: &Written, found: &mut LeakCollector) {
     }
 
     for sign in signs {
-        let before = text[..sign].bytes().next_back();
-        if !before.is_some_and(|it| it.is_ascii_alphanumeric()) {
-            continue;
-        }
-        if let Some(range) = password(text, sign + 3) {
+        let has_scheme = text[..sign].ends_with(|it: char| it.is_ascii_alphanumeric());
+        if has_scheme && let Some(range) = password(text, sign + "://".len()) {
             report(range, written, found);
         }
     }
+    in_connection_strings(written, found);
+}
 
-    // The connection strings of Oracle and of Go's drivers have no `://`.
+/// Finds the passwords in the connection strings of Oracle and of Go's drivers, which have no `://`.
+fn in_connection_strings(written: &Written, found: &mut LeakCollector) {
+    let text: &str = &written.text;
     for (at, sign) in text.match_indices("oracle:thin:") {
         if let Some(range) = of_oracle(text, at + sign.len()) {
             report(range, written, found);
         }
     }
+
     for (sign, open) in [("@tcp(", ':'), ("@unix(", ':'), ("@//", '/'), ("@(", ':')] {
         for (at, _) in text.match_indices(sign) {
             if let Some(range) = before_at(text, at, open) {
@@ -137,23 +139,27 @@ fn in_queries(signs: &[usize], written: &Written, found: &mut LeakCollector) {
     for &sign in signs {
         let rest = head(&text[sign..]);
         let end = rest.find(|it| ends_url(it) || it == '#').unwrap_or(rest.len());
-        let Some(query) = rest[..end].find('?') else { continue };
-
-        let mut at = sign + query + 1;
-        // In `?u=user&p=password`, as NocoDB writes it, `p` is the password.
-        let has_user = rest[query + 1..end].split('&').any(|it| it.starts_with("u="));
-        for pair in rest[query + 1..end].split('&') {
-            let value = pair.find('=').map_or(pair.len(), |it| it + 1);
-            let name = match pair[..value].trim_end_matches('=') {
-                "p" if has_user => "password",
-                name => name,
-            };
-            if level(name) >= Level::Secret {
-                let range = at + value..at + pair.len();
-                credential(name, range, LeakKind::ConnectionString, written, found);
-            }
-            at += pair.len() + 1;
+        if let Some(question_mark) = rest[..end].find('?') {
+            in_query(sign + question_mark + 1..sign + end, written, found);
         }
+    }
+}
+
+/// Finds the credentials in the query at `range`, such as `user=ann&token=…`.
+fn in_query(range: Range<usize>, written: &Written, found: &mut LeakCollector) {
+    let mut start = range.start;
+    let query = &written.text[range];
+    // In `?u=user&p=password`, as NocoDB writes it, `p` is the password.
+    let has_user = query.split('&').any(|it| it.starts_with("u="));
+
+    for pair in query.split('&') {
+        let end = start + pair.len();
+        let (name, value) = pair.split_once('=').unwrap_or((pair, ""));
+        let name = if has_user && name == "p" { "password" } else { name };
+        if level(name) >= Level::Secret {
+            credential(name, end - value.len()..end, LeakKind::ConnectionString, written, found);
+        }
+        start = end + "&".len();
     }
 }
 

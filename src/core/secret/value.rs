@@ -147,6 +147,7 @@ fn is_duration(value: &str) -> bool {
         return false;
     }
 
+    // Read pairs of a number and a unit. ISO 8601 starts with `P`, and has a `T` before the time.
     let lower = value.to_ascii_lowercase();
     let mut rest = lower.strip_prefix('p').unwrap_or(&lower);
     while !rest.is_empty() {
@@ -179,16 +180,14 @@ fn is_description(value: &str) -> bool {
         && labels.clone().count() > 1
         && labels.all(is_label);
 
-    let is_short = |it: &str| it.len() < 6 && it.bytes().all(|it| it.is_ascii_alphabetic());
     let is_account = value.split_once('@').is_some_and(|(user, domain)| {
         let has_ending = domain.split(['.', '-']).skip(1).any(|it| ENDINGS.contains(&it));
         has_ending && domain.contains('.') && user.split('.').chain(domain.split('.')).all(is_label)
     });
 
-    is_sentence(value)
-        || is_host
-        || is_account
-        || value.contains(',') && value.split(',').all(is_short)
+    let is_short = |name: &str| name.len() < 6 && name.bytes().all(|it| it.is_ascii_alphabetic());
+    let is_list = || value.contains(',') && value.split(',').all(is_short);
+    is_sentence(value) || is_host || is_account || is_list()
 }
 
 /// Whether the value is a key written as a list of bytes, such as a Zigbee network key.

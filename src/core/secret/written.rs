@@ -127,6 +127,8 @@ struct Builder {
 }
 
 impl Builder {
+    /// Appends `text` with each variable replaced by its default, or else marked as unknown. `base` is the offset of
+    /// `text` in the source, and `depth` is the number of defaults around it.
     fn add(&mut self, text: &str, base: usize, depth: usize) {
         let mut from = 0;
         while let Some(dollar) = text[from..].find('$').map(|at| from + at) {
@@ -225,13 +227,15 @@ fn reference(text: &str, interpolated: bool) -> Reference<'_> {
     match bytes.get(1) {
         Some(b'$') if interpolated => Reference::Escape,
         Some(b'{') => {
-            let name = name_length(&bytes[2..]);
-            let goes_on = bytes.get(2 + name).is_some_and(|it| b"}:-?+".contains(it));
-            if name == 0 || !goes_on {
+            let name_start = "${".len();
+            let name_end = name_start + name_length(&bytes[name_start..]);
+            let goes_on = bytes.get(name_end).is_some_and(|it| b"}:-?+".contains(it));
+            if name_end == name_start || !goes_on {
                 return Reference::None;
             }
+
             let Some(close) = closing_brace(bytes) else { return Reference::None };
-            let default = default_of(text, 2 + name, close);
+            let default = default_of(text, name_end, close);
             Reference::Variable { end: close + 1, default }
         }
         Some(_) if interpolated => {

@@ -63,41 +63,43 @@ pub enum Redirect {
 
 /// Fills in the text of every here-document, which the parser reads only after the command.
 pub(super) fn fill(command: &mut Command, here: &[(usize, String)]) {
-    let all = |commands: &mut Vec<Command>| commands.iter_mut().for_each(|it| fill(it, here));
-    let lines = |redirects: &mut Vec<Redirect>| {
-        for it in redirects {
-            if let Redirect::Here { at, text } = it
-                && let Some(found) = here.get(*at)
-            {
-                (*at, *text) = found.clone();
-            }
-        }
-    };
+    let fill_all = |commands: &mut Vec<Command>| commands.iter_mut().for_each(|it| fill(it, here));
 
     match command {
-        Command::Simple(it) => lines(&mut it.redirects),
-        Command::Pipe(stages) => all(stages),
+        Command::Simple(simple) => fill_redirects(&mut simple.redirects, here),
+        Command::Pipe(stages) => fill_all(stages),
         Command::If { arms, otherwise } => {
             for (head, body) in arms {
-                all(head);
-                all(body);
+                fill_all(head);
+                fill_all(body);
             }
-            all(otherwise);
+            fill_all(otherwise);
         }
-        Command::For { body, .. } | Command::Group { body, .. } => all(body),
+        Command::For { body, .. } | Command::Group { body, .. } => fill_all(body),
         Command::While { head, body } => {
-            all(head);
-            all(body);
+            fill_all(head);
+            fill_all(body);
         }
-        Command::Case { arms, .. } => arms.iter_mut().for_each(|(_, body)| all(body)),
+        Command::Case { arms, .. } => arms.iter_mut().for_each(|(_, body)| fill_all(body)),
         Command::Function { body, .. } => {
             if let Some(body) = Rc::get_mut(body) {
-                all(body);
+                fill_all(body);
             }
         }
         Command::Redirected(inner, redirects) => {
-            lines(redirects);
+            fill_redirects(redirects, here);
             fill(inner, here);
+        }
+    }
+}
+
+/// Gives each here-document its offset and its text. Until then, its `at` is an index into `here`.
+fn fill_redirects(redirects: &mut [Redirect], here: &[(usize, String)]) {
+    for redirect in redirects {
+        if let Redirect::Here { at, text } = redirect
+            && let Some(found) = here.get(*at)
+        {
+            (*at, *text) = found.clone();
         }
     }
 }

@@ -152,6 +152,7 @@ impl Parser<'_> {
         Command::For { name, words, body: self.body(start) }
     }
 
+    /// Parses `WORD in PATTERN) …;; esac` after the keyword `case`, which is at the offset `start`.
     fn case(&mut self, start: usize) -> Command {
         self.skip_spaces();
         let word = self.word().unwrap_or_default();
@@ -176,6 +177,8 @@ impl Parser<'_> {
             self.skip_spaces();
             self.at += self.end_of_arm().map_or(0, str::len);
             arms.push((patterns, body));
+
+            // Invalid input must not cause an endless loop.
             if self.at == before {
                 break;
             }

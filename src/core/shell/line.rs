@@ -84,28 +84,27 @@ impl CommandLine {
             return Arc::clone(&EMPTY);
         }
 
-        PARSED.of_list(items, || {
-            let word = |(item, text): (usize, &&str)| Word {
-                text: (*text).to_owned(),
-                item,
-                expansion: None,
-            };
-            let mut reader = Reader::default();
-            match items {
-                // The entrypoint of the image must be a shell.
-                [script] | ["-c" | "-ec", script]
-                    if script.contains(' ')
-                        && !script.starts_with('-')
-                        && parse(script).error.is_none() =>
-                {
-                    reader
-                        .script(script, Position { item: items.len() - 1, ..Position::default() });
-                }
-                _ => reader
-                    .command(items.iter().enumerate().map(word).collect(), Position::default()),
+        PARSED.of_list(items, || Arc::new(Self::read_items(items)))
+    }
+
+    fn read_items(items: &[&str]) -> Self {
+        let is_script = |text: &str| {
+            text.contains(' ') && !text.starts_with('-') && parse(text).error.is_none()
+        };
+
+        let mut reader = Reader::default();
+        match items {
+            // The entrypoint of the image must be a shell.
+            [script] | ["-c" | "-ec", script] if is_script(script) => {
+                reader.script(script, Position { item: items.len() - 1, ..Position::default() });
             }
-            Arc::new(reader.line)
-        })
+            _ => {
+                let texts = items.iter().map(|&it| it.to_owned()).enumerate();
+                let words = texts.map(|(item, text)| Word { text, item, expansion: None });
+                reader.command(words.collect(), Position::default());
+            }
+        }
+        reader.line
     }
 
     /// Returns the words of all commands that can take options.
@@ -138,6 +137,7 @@ impl Reader {
         self.pipelines
     }
 
+    /// Records a command without its wrappers, and the variables that it sets. For `sh -c`, it reads the script instead.
     fn command(&mut self, mut words: Vec<Word>, at: Position) {
         let unwrapped = without_wrappers(&words);
         let is_export = words.first().is_some_and(|it| it.text == "export");
@@ -198,6 +198,7 @@ impl Reader {
         self.block(&script.commands, Position { depth: at.depth + 1, ..at });
     }
 
+    /// Records all commands of a block, including those in its branches, loops and functions.
     fn block(&mut self, commands: &[Command], at: Position) {
         for command in commands {
             match command {
@@ -208,6 +209,7 @@ impl Reader {
                 }
                 Command::If { arms, otherwise } => {
                     for (head, body) in arms {
+                        // The parser makes the `b` of `a || b` an arm without a condition.
                         let is_fallback = at.is_fallback || head.is_empty();
                         self.block(head, Position { is_condition: !body.is_empty(), ..at });
                         self.block(body, Position { is_fallback, ..at });

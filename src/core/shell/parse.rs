@@ -32,14 +32,15 @@ pub fn parse(text: &str) -> Script {
             parser.refuse(parser.at);
             parser.skip_word();
         }
+        // Always advance, even on invalid input.
         if parser.at == before {
             parser.at = parser.next_at();
         }
     }
 
     let here = std::mem::take(&mut parser.here);
-    for it in &mut commands {
-        fill(it, &here);
+    for command in &mut commands {
+        fill(command, &here);
     }
     Script { commands, skipped, error: parser.error }
 }
@@ -184,6 +185,8 @@ impl Parser<'_> {
                 let body = commands.split_off(count);
                 commands.push(Command::Group { body, is_subshell: true });
             }
+
+            // Always advance, even on invalid input.
             if self.at == before {
                 self.at = self.next_at();
             }
@@ -222,9 +225,8 @@ impl Parser<'_> {
             self.is_lost |= length == DEPTH;
             self.skip_spaces();
             let rest = self.rest();
-            let both = rest.starts_with("&&");
-            let either = rest.starts_with("||");
-            if !both && !either {
+            let is_and = rest.starts_with("&&");
+            if !is_and && !rest.starts_with("||") {
                 break;
             }
 
@@ -233,13 +235,14 @@ impl Parser<'_> {
             let Some(next) = self.pipe() else { break };
 
             // After a test, the next command is a branch. Otherwise `&&` is taken as a sequence.
-            if both && is_test(&last) {
+            if is_and && is_test(&last) {
                 last = Command::If { arms: vec![(vec![last], vec![next])], otherwise: Vec::new() };
-            } else if both {
+            } else if is_and {
                 commands.push(std::mem::replace(&mut last, next));
             } else if is_test(&last) {
                 last = Command::If { arms: vec![(vec![last], Vec::new())], otherwise: vec![next] };
             } else {
+                // The `b` of `a || b` may or may not run, so it is a branch without a condition.
                 commands.push(last);
                 last = Command::If { arms: vec![(Vec::new(), vec![next])], otherwise: Vec::new() };
             }
@@ -263,6 +266,7 @@ impl Parser<'_> {
         if stages.len() == 1 { stages.pop() } else { Some(Command::Pipe(stages)) }
     }
 
+    /// Parses one simple or compound command with its redirections. A leading `!` is ignored.
     pub(super) fn command(&mut self) -> Option<Command> {
         self.skip_spaces();
         if self.is_at_keyword("!") {
@@ -281,8 +285,8 @@ impl Parser<'_> {
         let mut redirects = Vec::new();
         loop {
             self.skip_spaces();
-            let Some(it) = self.redirect() else { break };
-            redirects.push(it);
+            let Some(redirect) = self.redirect() else { break };
+            redirects.push(redirect);
         }
         Some(if redirects.is_empty() {
             command
@@ -316,9 +320,11 @@ impl Parser<'_> {
 
             let rest = self.rest();
             let next = rest.trim_start();
+            // The test goes on in the next line only next to an operator, a bracket or a comment.
             let continues = matches!(last, "[[" | "&" | "|" | "(")
                 || next.starts_with(['&', '|', ')', ']', '#']);
-            if rest.is_empty() || rest.starts_with("; ") || rest.starts_with('\n') && !continues {
+            let ends_with_line = rest.starts_with('\n') && !continues;
+            if rest.is_empty() || rest.starts_with("; ") || ends_with_line {
                 self.refuse(start);
                 return words;
             }
@@ -359,19 +365,21 @@ impl Parser<'_> {
     /// Parses a redirection. Irrelevant ones, such as `2>&1`, become [`Redirect::Other`].
     fn redirect(&mut self) -> Option<Redirect> {
         let rest = self.rest();
-        let number = rest.len() - rest.trim_start_matches(|it: char| it.is_ascii_digit()).len();
-        let number = if rest.starts_with("&>") { 1 } else { number };
-        let sign = &rest[number..];
-        if sign.starts_with("<(") || sign.starts_with(">(") {
+        // The sign can follow a file descriptor, as in `2>`, or the `&` of `&>`.
+        let digits = rest.bytes().take_while(u8::is_ascii_digit).count();
+        let prefix_length = if rest.starts_with("&>") { 1 } else { digits };
+        let sign = &rest[prefix_length..];
+        let is_process_substitution = sign.starts_with("<(") || sign.starts_with(">(");
+        if is_process_substitution {
             return None;
         }
 
         let sign = ["<<<", "<<-", "<<", "<&", "<>", "<", ">>", ">&", ">|", ">"]
             .into_iter()
             .find(|it| sign.starts_with(it))?;
-        let is_error = rest.starts_with('2');
+        let is_stderr = rest.starts_with('2');
 
-        self.at += number + sign.len();
+        self.at += prefix_length + sign.len();
         self.skip_spaces();
         let at = self.at;
         let target = self.word().unwrap_or_default();
@@ -381,23 +389,23 @@ impl Parser<'_> {
 
         Some(match sign {
             "<<" | "<<-" => {
-                let end: String =
-                    target.chars().filter(|it| !matches!(it, '\'' | '"' | '\\')).collect();
-                let number = self.here.len();
-                self.here.push((at, String::new()));
-                self.pending_here.push((number, end));
-                Redirect::Here { at: number, text: String::new() }
+                let delimiter = target.replace(['\'', '"', '\\'], "");
+                self.pending_here.push((self.here.len(), delimiter));
+                self.register_here(at, String::new())
             }
-            "<<<" => {
-                let number = self.here.len();
-                self.here.push((at, target));
-                Redirect::Here { at: number, text: String::new() }
-            }
+            "<<<" => self.register_here(at, target),
             "<" => Redirect::From(target),
-            ">>" if !is_error => Redirect::Append(target),
-            ">" | ">|" if !is_error => Redirect::To(target),
+            ">>" if !is_stderr => Redirect::Append(target),
+            ">" | ">|" if !is_stderr => Redirect::To(target),
             _ => Redirect::Other,
         })
+    }
+
+    /// Stores a here-document or here-string. The redirection has only its index, until [`fill`] completes it.
+    fn register_here(&mut self, offset: usize, text: String) -> Redirect {
+        let index = self.here.len();
+        self.here.push((offset, text));
+        Redirect::Here { at: index, text: String::new() }
     }
 
     fn skip_word(&mut self) {

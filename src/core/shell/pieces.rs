@@ -85,9 +85,11 @@ impl<'t> Iterator for Pieces<'t> {
     type Item = Piece<'t>;
 
     fn next(&mut self) -> Option<Piece<'t>> {
+        // A backslash at the end of a line joins it to the next.
         while self.text[self.at..].starts_with("\\\n") {
             self.at += 2;
         }
+
         let rest = &self.text[self.at..];
         let is_quoted = self.in_double_quotes;
         let expansion = PieceKind::Expansion { is_quoted };
@@ -96,9 +98,11 @@ impl<'t> Iterator for Pieces<'t> {
             '"' => {
                 self.in_double_quotes = !is_quoted;
                 self.at += 1;
+                // The empty piece makes `""` a word.
                 self.consume(PieceKind::Literal, 0)
             }
             '\'' if !is_quoted => self.single_quoted(),
+            // In double quotes, a shell lets a backslash escape only these four characters.
             '\\' if self.escapes_all
                 || !is_quoted
                 || rest[1..].starts_with(['$', '`', '"', '\\']) =>

@@ -37,6 +37,8 @@ pub fn bracket(text: &str) -> usize {
     until(text, b'(', b')', 0)
 }
 
+/// Returns the length of the escape, quoted string, substitution or single character that `text` starts with.
+/// `depth` counts the enclosing ones, and limits the recursion.
 fn deep_step(text: &str, depth: usize) -> usize {
     let bytes = text.as_bytes();
     let is_deep = depth >= DEPTH;
@@ -44,18 +46,7 @@ fn deep_step(text: &str, depth: usize) -> usize {
         None => 0,
         Some(b'\\') => 1 + text[1..].chars().next().map_or(0, char::len_utf8),
         Some(b'\'') => text[1..].find('\'').map_or(text.len(), |it| it + 2),
-        Some(b'"') if !is_deep => {
-            let mut at = 1;
-            while at < bytes.len() && bytes[at] != b'"' {
-                // A single quote is an ordinary character inside double quotes.
-                at += if is_special(bytes[at]) && bytes[at] != b'\'' {
-                    deep_step(&text[at..], depth + 1)
-                } else {
-                    1
-                };
-            }
-            at + 1
-        }
+        Some(b'"') if !is_deep => double_quoted_length(text, depth + 1),
         Some(b'`') => text[1..].find('`').map_or(text.len(), |it| it + 2),
         Some(b'$') if !is_deep && bytes.get(1) == Some(&b'(') => {
             2 + until(&text[2..], b'(', b')', depth + 1)
@@ -68,21 +59,36 @@ fn deep_step(text: &str, depth: usize) -> usize {
     length.min(text.len())
 }
 
+/// Returns the length of a leading string in double quotes. It counts the closing quote even if that is missing.
+fn double_quoted_length(text: &str, depth: usize) -> usize {
+    let bytes = text.as_bytes();
+    let mut at = 1;
+    while at < bytes.len() && bytes[at] != b'"' {
+        // A single quote is an ordinary character inside double quotes.
+        let is_nested = is_special(bytes[at]) && bytes[at] != b'\'';
+        at += if is_nested { deep_step(&text[at..], depth) } else { 1 };
+    }
+    at + 1
+}
+
+/// Returns the offset after the bracket `close` that matches an `open` right before `text`, or else its length.
+/// Brackets in quotes, comments and here-documents do not count.
 fn until(text: &str, open: u8, close: u8, depth: usize) -> usize {
+    let has_commands = open == b'(';
     let bytes = text.as_bytes();
     let mut at = 0;
     let mut open_ones = 1;
 
     while at < bytes.len() {
         match bytes[at] {
-            it if it == open => open_ones += 1,
-            it if it == close => open_ones -= 1,
-            b'#' if open == b'(' && at > 0 && bytes[at - 1].is_ascii_whitespace() => {
+            byte if byte == open => open_ones += 1,
+            byte if byte == close => open_ones -= 1,
+            b'#' if has_commands && bytes[..at].last().is_some_and(u8::is_ascii_whitespace) => {
                 at += text[at..].find('\n').unwrap_or(text.len());
             }
-            b'<' if open == b'(' => at += here_document(&bytes[at..]).unwrap_or_default(),
+            b'<' if has_commands => at += here_document(&bytes[at..]).unwrap_or_default(),
             b'$' if bytes.get(at + 1) == Some(&b'\'') => at += escaped_string(&bytes[at..]) - 1,
-            it if is_special(it) => {
+            byte if is_special(byte) => {
                 at += deep_step(&text[at..], depth);
                 continue;
             }

@@ -203,6 +203,7 @@ fn decoding(field: &str, reason: impl std::fmt::Display, release: Release) -> St
     }
 }
 
+/// Returns Docker's error for a `field` whose value, of the Go type `found`, cannot be decoded.
 fn undecodable(field: &str, found: &str, fault: &Undecodable, release: Release) -> String {
     let is_old = release == Release::V28;
     match fault {

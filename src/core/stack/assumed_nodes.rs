@@ -152,27 +152,28 @@ impl Node {
     fn meeting(&self, constraints: &[&Constraint]) -> Option<Self> {
         let mut node = self.clone();
 
-        // People number labels to keep services apart, unless a service names the node or wants both.
-        let has_sibling = |key: &Key| {
-            let mut others =
-                self.values.iter().map(|(own, _)| own).filter(|own| are_of_one_series(own, key));
-            others.any(|other| constraints.iter().all(|it| it.key != *other))
-                && !has_identity(self, constraints)
-        };
-
         for constraint in constraints.iter().filter(|it| it.key != Key::Role) {
             let pair = (constraint.key.clone(), constraint.value.text.clone());
             if constraint.operator == Operator::NotEqual {
                 node.excluded.push(pair);
-            } else if node.value(&constraint.key).is_none()
-                && !node.excluded.contains(&pair)
-                && !has_sibling(&constraint.key)
-            {
+                continue;
+            }
+
+            let is_free = node.value(&constraint.key).is_none() && !node.excluded.contains(&pair);
+            if is_free && !self.has_rival_label(&constraint.key, constraints) {
                 node.values.push(pair);
             }
         }
 
         node.meets(constraints).then_some(node)
+    }
+
+    /// Whether the node has another label of the series of `key`, such as `db-1` for `db-2`. People number labels
+    /// to keep services apart, unless the constraints name the node or mention both labels.
+    fn has_rival_label(&self, key: &Key, constraints: &[&Constraint]) -> bool {
+        let is_mentioned = |label: &Key| constraints.iter().any(|it| it.key == *label);
+        let is_rival = |label: &Key| are_of_one_series(label, key) && !is_mentioned(label);
+        self.values.iter().any(|(label, _)| is_rival(label)) && !has_identity(self, constraints)
     }
 
     /// Returns `labels` and `engine_labels` as an inventory has them, without those that are empty.
@@ -218,6 +219,7 @@ impl AssumedNodes {
         self.add_with(service, role.as_ref());
     }
 
+    /// Like [`Self::add`], with an `extra` constraint besides those of the service.
     fn add_with(&mut self, service: &Service, extra: Option<&Constraint>) {
         let constraints: Vec<_> = known_constraints(service).chain(extra).collect();
         let names_node = constraints.iter().copied().any(names_one_node);
@@ -237,6 +239,7 @@ impl AssumedNodes {
             return;
         }
 
+        // New nodes are workers, unless the constraints require managers.
         let new_node = |is_manager| Node { is_manager, ..Node::default() }.meeting(&constraints);
         if let Some(node) = new_node(false).or_else(|| new_node(true)) {
             self.nodes.extend(std::iter::repeat_n(node, missing as usize));

@@ -138,10 +138,6 @@ fn read_within(limit: u64, path: &Path, disk: &dyn Files) -> Option<Vec<u8>> {
 /// on the node.
 #[doc(hidden)]
 pub fn mounts_in_read_only(service: &Service) -> impl Iterator<Item = (&Mount, &Mount, PathBuf)> {
-    fn target(mount: &Mount) -> &Path {
-        Path::new(text(mount.target.as_ref()))
-    }
-
     let is_read_only = |it: &Mount| text(it.kind.as_ref()) == "bind" && is_true(&it.read_only);
     let is_relevant = service.volumes.len() <= MAX_MOUNTS
         && service.volumes.iter().any(is_read_only)
@@ -149,18 +145,27 @@ pub fn mounts_in_read_only(service: &Service) -> impl Iterator<Item = (&Mount, &
     let candidates = if is_relevant { service.volumes.as_slice() } else { &[] };
 
     candidates.iter().filter_map(move |inner| {
-        let holds =
-            |it: &&Mount| target(it) != target(inner) && target(inner).starts_with(target(it));
-        let outer =
-            service.volumes.iter().filter(holds).max_by_key(|it| target(it).as_os_str().len())?;
+        let outer = enclosing_mount(inner, &service.volumes)?;
         if !is_read_only(outer) {
             return None;
         }
 
         let source = known_items(&outer.source).next()?;
-        let rest = target(inner).strip_prefix(target(outer)).ok()?;
+        let rest = mount_target(inner).strip_prefix(mount_target(outer)).ok()?;
         Some((inner, outer, Path::new(&source.value).join(rest)))
     })
+}
+
+/// Returns the deepest of `mounts` whose target is a directory above that of `inner`.
+fn enclosing_mount<'a>(inner: &Mount, mounts: &'a [Mount]) -> Option<&'a Mount> {
+    let target = mount_target(inner);
+    let is_above = |path: &Path| path != target && target.starts_with(path);
+    let enclosing = mounts.iter().filter(|it| is_above(mount_target(it)));
+    enclosing.max_by_key(|it| mount_target(it).as_os_str().len())
+}
+
+fn mount_target(mount: &Mount) -> &Path {
+    Path::new(text(mount.target.as_ref()))
 }
 
 fn missing_mount_points(stack: &Stack, disk: &dyn Files) -> Vec<PathBuf> {

@@ -59,11 +59,13 @@ impl Interpolation<'_> {
         self.node(node, &mut Vec::new())
     }
 
+    /// Returns an interpolated copy of `node`. `path` holds the keys that lead to it, with `[]` for a list item.
     fn node<'n>(&mut self, node: &'n Node, path: &mut Vec<&'n str>) -> Node {
         let value = match &node.value {
             Value::Text(text) if text.contains('$') || self.has_mark(node.span()) => {
                 return self.text(text, node.place, path);
             }
+            // A script replaces this value before the deploy, as with the mark `replicas: 1`.
             Value::Int(_) | Value::Float(_) | Value::Bool(_)
                 if self.has_mark(node.span()) && Cast::for_path(&path.join(".")).is_some() =>
             {
@@ -94,6 +96,7 @@ impl Interpolation<'_> {
 
     /// Interpolates one string.
     fn text(&mut self, text: &str, place: Place, path: &[&str]) -> Node {
+        // A script replaces the marks before Docker runs, so a `$` in one is not a variable.
         let marks: Vec<_> = self.marks_in(place.span).collect();
         let mut plain = text.to_owned();
         for mark in marks.iter().map(|it| &self.source[it.range()]) {
@@ -142,6 +145,7 @@ impl Interpolation<'_> {
     ) {
         let mut search = Search::default();
         for used in &substitution.uses {
+            // A `$name` that is a part of a password is not a use.
             if !used.braced && self.stray.contains(&used.written) {
                 continue;
             }
@@ -204,35 +208,43 @@ impl Interpolation<'_> {
 
     /// Substitutes the variables, with `${NAME}` for each unknown one. Also returns the names of those.
     fn substitute(&self, text: &str) -> (Substitution, BTreeSet<String>) {
-        let environment = self.environment;
-        let is_open = environment.unknown().variables;
         let unknown = RefCell::new(BTreeSet::new());
-        let lookup = |name: &str, is_lacking: bool| match environment.get(name) {
-            Some(value) if !(is_open && is_computed(value)) => Some(value.clone()),
-            None if self.stray.contains(name) => None,
-            None if !is_lacking && !environment.given().names.contains(name) => None,
-            _ => {
-                unknown.borrow_mut().insert(name.to_owned());
-                Some(format!("${{{name}}}"))
+        let lookup = |name: &str, lacking: &BTreeSet<String>| {
+            if !self.is_unknown_variable(name, lacking) {
+                return self.environment.get(name).cloned();
             }
+            unknown.borrow_mut().insert(name.to_owned());
+            Some(format!("${{{name}}}"))
         };
 
         // The first pass finds the variables without a value. If the deploy can set them, a second
         // pass treats them as unknown.
-        let mut substitution = interpolation::substitute(text, &|name| lookup(name, false));
-        let can_set_others = is_open || environment.given().others;
+        let mut substitution =
+            interpolation::substitute(text, &|name| lookup(name, &BTreeSet::new()));
+        let can_set_others =
+            self.environment.unknown().variables || self.environment.given().others;
         if can_set_others && substitution.uses.iter().any(|it| !it.set) {
-            // A default is the likeliest value, unless it is empty.
-            let takes_default = |used: &interpolation::VariableUse| {
-                has_default(used) && !(is_open && used.argument.is_empty())
-            };
-            let lacking = substitution.uses.iter().filter(|it| !it.set && !takes_default(it));
-            let lacking: BTreeSet<_> = lacking.map(|it| it.name.clone()).collect();
-            substitution =
-                interpolation::substitute(text, &|name| lookup(name, lacking.contains(name)));
+            let lacking = substitution.uses.iter().filter(|it| !it.set && !self.takes_default(it));
+            let lacking = lacking.map(|it| it.name.clone()).collect();
+            substitution = interpolation::substitute(text, &|name| lookup(name, &lacking));
         }
 
         (substitution, unknown.into_inner())
+    }
+
+    /// Whether only the deploy knows the value of a variable. It is assumed to set those in `lacking`.
+    fn is_unknown_variable(&self, name: &str, lacking: &BTreeSet<String>) -> bool {
+        match self.environment.get(name) {
+            Some(value) => self.environment.unknown().variables && is_computed(value),
+            None if self.stray.contains(name) => false,
+            None => lacking.contains(name) || self.environment.given().names.contains(name),
+        }
+    }
+
+    /// Whether an unset variable is assumed to get its default. That is the likeliest value, unless it is empty.
+    fn takes_default(&self, used: &interpolation::VariableUse) -> bool {
+        let is_left_to_deploy = self.environment.unknown().variables && used.argument.is_empty();
+        has_default(used) && !is_left_to_deploy
     }
 
     /// Returns a refused string with `${NAME}` for each required variable, and the values of the others.

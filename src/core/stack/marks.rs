@@ -79,6 +79,8 @@ fn name_objects(objects: &mut Map, text: &str, marks: &[String]) {
     }
 }
 
+/// Parses `text` with each mark replaced by harmless text of the same length. Lines whose content is lost that
+/// way are listed as guessed.
 fn parse_masked(source: SourceId, text: &str, marks: &[String]) -> Document {
     let mut ranges = find(text, marks);
     // A mark such as `replicas: 1` is YAML as it stands.
@@ -103,6 +105,7 @@ fn parse_masked(source: SourceId, text: &str, marks: &[String]) -> Document {
             plain.replace_range(range.clone(), &masked(&text[range.clone()]));
         }
     }
+
     let document = yaml::parse(source, &plain);
     if document.errors.is_empty() {
         return Document { guessed, ..document };
@@ -117,6 +120,7 @@ fn parse_masked(source: SourceId, text: &str, marks: &[String]) -> Document {
         }
     }
     guessed.sort_unstable();
+
     let without_lines = yaml::parse(source, &plain);
     if without_lines.errors.is_empty() { Document { guessed, ..without_lines } } else { document }
 }

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use crate::hidden::is_unmistakable;
 use crate::secret;
+use crate::secret::unmistakable::is_unmistakable;
 use crate::source::Span;
 use crate::stack::environment::Environment;
 use crate::stack::model::Text;

@@ -23,6 +23,7 @@ pub(super) fn place(
     written(stack, service, spec, field).unwrap_or(service.name.place)
 }
 
+/// Returns the place of the value from which `field` of `spec` was converted, if the file has one.
 fn written(
     stack: &Stack,
     service: &Named<Service>,

@@ -19,24 +19,14 @@ pub fn refusals(stack: &Stack, specs: &Specs) -> Vec<Problem> {
 
     let secrets = file_object_locations(&stack.secrets);
     for spec in &specs.secrets {
-        found.extend(name_problems(
-            stack,
-            validate::secret(spec),
-            &spec.name,
-            &spec.labels,
-            &secrets,
-        ));
+        let refusals = validate::secret(spec);
+        found.extend(name_problems(stack, refusals, &spec.name, &spec.labels, &secrets));
     }
 
     let configs = file_object_locations(&stack.configs);
     for spec in &specs.configs {
-        found.extend(name_problems(
-            stack,
-            validate::config(spec),
-            &spec.name,
-            &spec.labels,
-            &configs,
-        ));
+        let refusals = validate::config(spec);
+        found.extend(name_problems(stack, refusals, &spec.name, &spec.labels, &configs));
     }
 
     found.extend(validate::stack(specs).into_iter().filter_map(|it| clash(stack, specs, it)));

@@ -85,6 +85,7 @@ impl Maker {
         }
     }
 
+    /// Reads a class such as `[a-z_]` after its `[`, and returns a character that it matches.
     fn class(&mut self) -> char {
         let negated = self.peek() == Some('^');
         let mut letters = Vec::new();

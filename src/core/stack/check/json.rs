@@ -18,6 +18,8 @@ pub fn unprintable(root: &Node) -> Vec<(Span, Fact)> {
 
 /// Collects the unconvertible nodes. If `is_sorted` is set, visits mapping entries in key order.
 fn search(root: &Node, is_sorted: bool) -> Vec<(Span, Fact)> {
+    const AFTER_SECONDS: usize = "2001-02-03T04:05:06.".len();
+
     let mut found = Vec::new();
     let mut waiting = vec![root];
 
@@ -26,7 +28,9 @@ fn search(root: &Node, is_sorted: bool) -> Vec<(Span, Fact)> {
             Value::Float(it) if !it.is_finite() => {
                 found.push((node.span(), Fact::NotFinite { number: go(*it) }));
             }
-            Value::Timestamp(it) if it.rfc3339.get(20..).is_some_and(has_hour_24) => {
+            Value::Timestamp(time)
+                if time.rfc3339.get(AFTER_SECONDS..).is_some_and(has_hour_24) =>
+            {
                 let found_is = "time.Time".to_owned();
                 let fault = Undecodable::TimeZone;
                 found.push((node.span(), Fact::Undecodable { found: found_is, fault }));
@@ -79,6 +83,7 @@ pub(super) fn canonical(node: &Node) -> String {
     }
 
     let mut text = String::new();
+    // A stack takes the place of recursion, so children are pushed in reverse order.
     let mut steps = vec![Step::Node(node)];
     while let Some(step) = steps.pop() {
         let node = match step {

@@ -66,12 +66,14 @@ impl<'a> Walk<'a> {
         own_points(node) + content_points
     }
 
+    /// Validates `node` against the alternative that takes its type, and returns its score.
     fn one_of(&mut self, node: &'a Node, alternatives: &'static [Shape]) -> i64 {
         let found = type_of(node);
         let fits = |shape: &Shape| shape.types().iter().any(|it| it.takes(found));
         let Some(meant) = alternatives.iter().position(fits) else {
-            let all = alternatives.iter().flat_map(Shape::types).copied().collect();
-            self.wrong_type(node, all, alternatives[0].types(), found);
+            let expected = alternatives.iter().flat_map(Shape::types).copied().collect();
+            self.wrong_type(node, expected, alternatives[0].types(), found);
+            // Both the alternative and the choice as a whole count as a mistake.
             return own_points(node) + 2 * MISTAKE;
         };
 
@@ -83,22 +85,28 @@ impl<'a> Walk<'a> {
 
         // Docker reports the first alternative with the highest score. Each of the other
         // alternatives scores exactly one type error.
-        let other = match (meant, alternatives.len()) {
-            (0, 2..) if score < MISTAKE => Some(1),
-            (1.., _) if score <= MISTAKE => Some(0),
-            _ => None,
-        };
-        if let Some(other) = other {
-            let docker = self.message(&must_be(alternatives[other].types()));
-            let depth = self.depth();
-            for violation in &mut self.found[before..] {
-                violation.docker.clone_from(&docker);
-                violation.depth = depth;
-                violation.is_type = true;
-            }
+        let is_first = meant == 0;
+        if is_first
+            && score < MISTAKE
+            && let Some(second) = alternatives.get(1)
+        {
+            self.reword_as_type_error(before, second);
+        } else if !is_first && score <= MISTAKE {
+            self.reword_as_type_error(before, &alternatives[0]);
         }
 
         own_points(node) + MISTAKE + score.max(MISTAKE)
+    }
+
+    /// Gives the violations from the index `first` on Docker's message for a value that lacks the type of `shape`.
+    fn reword_as_type_error(&mut self, first: usize, shape: &'static Shape) {
+        let docker = self.message(&must_be(shape.types()));
+        let depth = self.depth();
+        for violation in &mut self.found[first..] {
+            violation.docker.clone_from(&docker);
+            violation.depth = depth;
+            violation.is_type = true;
+        }
     }
 
     fn record(&mut self, node: &'a Node, map: &'a Map, record: &'static Record) -> i64 {
@@ -194,6 +202,7 @@ impl<'a> Walk<'a> {
         points
     }
 
+    /// Validates the format or range of a scalar of the right type. Returns its score, which is 0 if it is valid.
     fn scalar(&mut self, node: &'a Node, shape: &'static Shape) -> i64 {
         let text = match &node.value {
             Value::Text(text) => Some(text.as_str()),

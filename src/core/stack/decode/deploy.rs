@@ -115,6 +115,7 @@ impl Decoder<'_> {
         })
     }
 
+    /// Decodes `placement` from the fields of `deploy`.
     fn placement(&mut self, of: &Fields) -> Placement {
         let Some(node) = of.get("placement") else { return Placement::default() };
         let Some(of) = &Fields::of(node, of.path("Placement")) else { return Placement::default() };

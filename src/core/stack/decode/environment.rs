@@ -50,8 +50,8 @@ impl Decoder<'_> {
 
         let mut found = last_of_each_name(found);
         if scope == Scope::Service {
-            for it in &mut found {
-                self.take_from_shell(it);
+            for variable in &mut found {
+                self.take_from_shell(variable);
             }
         }
         found
@@ -85,6 +85,7 @@ impl Decoder<'_> {
         last_of_each_name(all)
     }
 
+    /// Reads the variables of one `env_file`. Reports a file that is unreadable or invalid, and returns none for it.
     fn env_file(&mut self, file: &Text) -> Vec<Variable> {
         let path = self.absolute(&file.value);
         let bytes = match self.disk.read(Path::new(&path)).and_then(env_file::within_limit) {

@@ -90,22 +90,29 @@ impl Decoder<'_> {
 
         let mut name = part(0, end);
         if item.place.is_unset() && !name.contains('$') {
-            let span = item.span();
-            let written = self.sources.get(span.source).text.get(span.range()).unwrap_or_default();
-            let start = usize::from(written.starts_with(['"', '\'']));
-            if written[start..].starts_with(&item.value[..=end]) {
-                name.place.span = span.part(start, start + end);
-                name.place.written = Written::verbatim(span.start() + start);
-            } else if item.value.contains("${")
-                && let Some(length) = written.find('=')
-            {
-                // The variables of the name have values, and the stand-in is in the rest.
-                name.place.span = span.part(start, length);
-                name.place.written = Written::Interpolated { unset: false };
-            }
+            self.locate_known_name(item, end, &mut name.place);
         }
 
         (name, Some(part(end + 1, item.value.len())))
+    }
+
+    /// Narrows `place` to the name of a `name=value` with an unset variable, if that variable is in the value.
+    fn locate_known_name(&self, item: &Text, name_length: usize, place: &mut Place) {
+        let span = item.span();
+        let written = self.sources.get(span.source).text.get(span.range()).unwrap_or_default();
+        let quote_width = usize::from(written.starts_with(['"', '\'']));
+        let name_with_sign = &item.value[..=name_length];
+
+        if written[quote_width..].starts_with(name_with_sign) {
+            place.span = span.part(quote_width, quote_width + name_length);
+            place.written = Written::verbatim(span.start() + quote_width);
+        } else if item.value.contains("${")
+            && let Some(sign) = written.find('=')
+        {
+            // The variables of the name have values, and the stand-in is in the rest.
+            place.span = span.part(quote_width, sign);
+            place.written = Written::Interpolated { unset: false };
+        }
     }
 
     pub(super) fn text(&mut self, of: &Fields, key: &str, field: &str) -> Option<Text> {

@@ -63,6 +63,7 @@ pub(super) struct Decoder<'a> {
 }
 
 impl Decoder<'_> {
+    /// Decodes the top-level sections. `self.step` and `self.service` tell each problem where it arose.
     pub(super) fn sections(&mut self, tree: &Node) -> Sections {
         let mut sections = Sections::default();
         let services = entries(tree, "services");

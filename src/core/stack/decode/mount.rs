@@ -26,6 +26,7 @@ impl Decoder<'_> {
         found
     }
 
+    /// Decodes `spec`, such as `data:/data:ro`, which is the item with the index `at` in `volumes`.
     fn short_mount(&mut self, item: &Node, spec: &str, at: usize) -> Option<Mount> {
         let short = match mount::read(spec) {
             Ok(short) => short,
@@ -43,30 +44,20 @@ impl Decoder<'_> {
         let part =
             |it: &Part| Spanned::new(it.text.clone(), self.piece(item.place, &it.text, &it.range));
         let source = short.source.as_ref().map(part);
+        let kind = self.short_kind(short.kind.as_str(), source.as_ref(), item.place);
 
-        // The source decides the type. The name of a volume has no slash, so `${DATA}/shop` is a path.
-        let source_text = text(source.as_ref());
-        let is_path =
-            item.place.is_unset() && source_text.starts_with('$') && source_text.contains('/');
-        let kind = if is_path { "bind" } else { short.kind.as_str() };
-        let kind_place = match &source {
-            Some(source) if self.is_unknown(item.place) => source.place,
-            _ => item.place,
-        };
-
-        // An unknown option may be `ro`.
+        // An unknown option may be `ro`. Otherwise the flag is known, even if the paths are not.
         let may_be_read_only =
             short.ignored_options.iter().any(|it| self.unknown.names.are_in(&it.text));
         let flag_place = if may_be_read_only {
             item.place
         } else {
-            self.piece(item.place, "", &(0..spec.len()))
+            Place { span: item.place.span, ..self.piece(item.place, "", &(0..spec.len())) }
         };
-        let flag_place = Place { span: item.place.span, ..flag_place };
 
         Some(Mount {
             place: item.place,
-            kind: Some(Spanned::new(kind.to_owned(), kind_place)),
+            kind: Some(kind),
             source,
             target: Some(part(&short.target)),
             read_only: (short.read_only || may_be_read_only)
@@ -78,6 +69,21 @@ impl Decoder<'_> {
         })
     }
 
+    /// Returns the type of the short mount at `place`. It is as certain as the source, which decides it.
+    fn short_kind(&self, parsed: &str, source: Option<&Text>, place: Place) -> Text {
+        // The name of a volume has no slash, so `${DATA}/shop` is a path.
+        let source_text = text(source);
+        let is_path = place.is_unset() && source_text.starts_with('$') && source_text.contains('/');
+        let kind = if is_path { "bind" } else { parsed };
+
+        let place = match source {
+            Some(source) if self.is_unknown(place) => source.place,
+            _ => place,
+        };
+        Spanned::new(kind.to_owned(), place)
+    }
+
+    /// Decodes the mapping with the index `at` in `volumes`.
     fn long_mount(&mut self, item: &Node, at: usize) -> Option<Mount> {
         let of = &Fields::of(item, format!("Volumes[{at}]"))?;
         let mut mount = Mount {

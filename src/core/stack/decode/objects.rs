@@ -10,6 +10,7 @@ use crate::stack::problem::Object;
 use crate::yaml::{Entry, Key, Map, Node, Value};
 
 impl Decoder<'_> {
+    /// Decodes an entry of the top-level `networks`.
     pub(super) fn network(&mut self, entry: &Entry) -> Network {
         let node = &entry.node;
         let mut network = Network { place: node.place, ..Network::default() };
@@ -53,6 +54,7 @@ impl Decoder<'_> {
         subnets.collect()
     }
 
+    /// Decodes an entry of the top-level `volumes`, and reports settings that an external volume cannot have.
     pub(super) fn volume(&mut self, entry: &Entry) -> Volume {
         let node = &entry.node;
         let mut volume = Volume { place: node.place, ..Volume::default() };
@@ -87,6 +89,7 @@ impl Decoder<'_> {
         self.file_object(entry, Object::Config)
     }
 
+    /// Decodes a secret or config. Makes its `file` absolute, unless it is external or has a driver.
     fn file_object(&mut self, entry: &Entry, object: Object) -> FileObject {
         let node = &entry.node;
         let mut decoded = FileObject { place: node.place, ..FileObject::default() };
@@ -134,27 +137,30 @@ impl Decoder<'_> {
             return (external, name);
         }
 
-        let inner = of.get("external").and_then(|it| it.get("name"));
-        let inner = inner.and_then(|it| self.node_text(it, || "External.Name".to_owned()));
-        let inner = inner.filter(|it| !it.value.is_empty());
+        // The old syntax is `external: {name: …}`.
+        let nested = of.get("external").and_then(|it| it.get("name"));
+        let nested = nested.and_then(|it| self.node_text(it, || "External.Name".to_owned()));
+        let nested = nested.filter(|it| !it.value.is_empty());
+
         // If the name depends on an unset variable, keep it marked as unknown even if it is empty.
         let unknown = name.as_ref().map(|it| it.place).filter(|it| it.is_unset());
-        let own = name.filter(|it| !it.value.is_empty());
+        let name = name.filter(|it| !it.value.is_empty());
 
-        let name = match (inner, own) {
-            (Some(inner), Some(_)) => {
+        let name = match (nested, name) {
+            (Some(nested), Some(_)) => {
                 let fact = Fact::ExternalConflict { object, key: "name" };
-                self.refuse(fact, inner.place, &entry.key.text);
-                inner
+                self.refuse(fact, nested.place, &entry.key.text);
+                nested
             }
-            (Some(inner), None) => {
+            (Some(nested), None) => {
+                // It is deprecated since format 3.4 for volumes, and since 3.5 for the others.
                 let since = if object == Object::Volume { 4 } else { 5 };
                 if self.minor >= since {
-                    self.note(Fact::ExternalNameDeprecated { object }, inner.place);
+                    self.note(Fact::ExternalNameDeprecated { object }, nested.place);
                 }
-                inner
+                nested
             }
-            (None, Some(own)) => own,
+            (None, Some(name)) => name,
             (None, None) => {
                 let key = key_text(entry);
                 Text { place: unknown.unwrap_or(key.place), ..key }
@@ -168,25 +174,27 @@ impl Decoder<'_> {
         let mut spec = spec.clone();
         let Value::Map(map) = &mut spec.value else { return spec };
         for entry in &mut map.entries {
-            if entry.key.text == "accessibility_requirements" {
-                segments(&mut entry.node);
-            }
-            let Value::Map(range) = &mut entry.node.value else { continue };
-            if entry.key.text != "capacity_range" {
-                continue;
-            }
-
-            let path = format!("[{volume}].x-cluster-spec.capacity_range");
-            let sizes = range.clone();
-            let of = Fields { map: &sizes, path, any_case: false };
-            for entry in &mut range.entries {
-                let key = entry.key.text.clone();
-                if let Some(bytes) = self.size(&of, &key, &key) {
-                    entry.node.value = Value::Text(bytes.value.to_string());
-                }
+            match entry.key.text.as_str() {
+                "accessibility_requirements" => segments(&mut entry.node),
+                "capacity_range" => self.capacity_range(&mut entry.node, volume),
+                _ => {}
             }
         }
         spec
+    }
+
+    /// Replaces each size in the `capacity_range` of a volume with its number of bytes.
+    fn capacity_range(&mut self, node: &mut Node, volume: &str) {
+        let Value::Map(range) = &mut node.value else { return };
+        let path = format!("[{volume}].x-cluster-spec.capacity_range");
+        let sizes = range.clone();
+        let of = Fields { map: &sizes, path, any_case: false };
+
+        for Entry { key, node } in &mut range.entries {
+            if let Some(bytes) = self.size(&of, &key.text, &key.text) {
+                node.value = Value::Text(bytes.value.to_string());
+            }
+        }
     }
 }
 

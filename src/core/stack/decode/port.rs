@@ -57,6 +57,7 @@ impl Decoder<'_> {
             _ => "0",
         };
 
+        // A part is marked as unknown by keeping `place`. The stand-ins are the number 1 and `tcp`.
         let known = Place { written: Written::Interpolated { unset: false }, ..place };
         let number = |part: &str| match part.parse() {
             Ok(number) => Spanned::new(number, known),
@@ -89,6 +90,7 @@ impl Decoder<'_> {
         }
     }
 
+    /// Decodes an item such as `8080:80/tcp`, and adds one port to `found` for each number of its range.
     fn short_port(&mut self, item: &Node, found: &mut Vec<Port>) {
         let Some(text) = scalar_text(item) else { return };
         if self.is_unknown(item.place) {

@@ -167,25 +167,19 @@ impl Decoder<'_> {
         found
     }
 
+    /// Decodes one number, or a mapping with `soft` and `hard`. Reports anything else but null.
     fn ulimit(&mut self, name: &str, node: &Node) -> Option<Ulimit> {
         let mut limit = Ulimit { place: node.place, ..Ulimit::default() };
         match &node.value {
             Value::Int(single) => limit.single = *single,
             Value::Map(map) => {
-                for (key, field) in [("soft", &mut limit.soft), ("hard", &mut limit.hard)] {
-                    if let Some(node) = map.get(key).filter(|it| self.is_unknown(it.place)) {
-                        limit.place = node.place;
-                    }
+                limit.soft = self.ulimit_bound(node, "soft")?;
+                limit.hard = self.ulimit_bound(node, "hard")?;
 
-                    match map.get(key).map(|node| &node.value) {
-                        Some(Value::Int(value)) => *field = *value,
-                        other => {
-                            let found = other.map_or("nil", type_name).to_owned();
-                            let fault = Undecodable::Crash(Crash::Limit);
-                            self.refuse(Fact::Undecodable { found, fault }, node.place, "");
-                            return None;
-                        }
-                    }
+                // One unknown bound makes the whole limit unknown.
+                let mut bounds = [map.get("hard"), map.get("soft")].into_iter().flatten();
+                if let Some(unknown) = bounds.find(|it| self.is_unknown(it.place)) {
+                    limit.place = unknown.place;
                 }
             }
             Value::Null => limit.is_null = true,
@@ -198,6 +192,19 @@ impl Decoder<'_> {
             }
         }
         Some(limit)
+    }
+
+    /// Returns the integer under `key` in `limit`. Docker crashes on anything else, which is reported.
+    fn ulimit_bound(&mut self, limit: &Node, key: &str) -> Option<i64> {
+        let value = limit.as_map()?.get(key).map(|it| &it.value);
+        if let Some(Value::Int(bound)) = value {
+            return Some(*bound);
+        }
+
+        let found = value.map_or("nil", type_name).to_owned();
+        let fault = Undecodable::Crash(Crash::Limit);
+        self.refuse(Fact::Undecodable { found, fault }, limit.place, "");
+        None
     }
 }
 

@@ -118,8 +118,9 @@ fn search_configs(
     disk: &dyn Files,
     found: &mut Vec<Exposure>,
 ) -> Vec<String> {
-    let own = stack.configs.iter().filter(|it| !is_true(&it.external));
-    let files: IndexSet<_> = own.filter_map(|it| it.file.as_ref()).map(|it| &it.value).collect();
+    let created = stack.configs.iter().filter(|it| !is_true(&it.external));
+    let files: IndexSet<_> =
+        created.filter_map(|it| it.file.as_ref()).map(|it| &it.value).collect();
 
     let mut scripts = Vec::new();
     for file in files {
@@ -135,8 +136,8 @@ fn search_configs(
         let mut leaks = in_file(SourceId::default(), &text, Section::Config);
         if !leaks.is_empty() {
             let source = sources.add(file, text);
-            for it in &mut leaks {
-                it.span.source = source;
+            for leak in &mut leaks {
+                leak.span.source = source;
             }
             found.append(&mut leaks);
         }

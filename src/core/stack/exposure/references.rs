@@ -45,43 +45,73 @@ pub(super) fn remove(
         return;
     }
 
-    let variables: FxHashSet<&str> = stack.variables.iter().map(|it| it.name.as_str()).collect();
-    let names = secret_names(stack);
-    let is_secret_name = |name: &str| {
-        names.contains(name)
-            || stack.neighborhood().services(UsedSecret(name.to_owned())).next().is_some()
+    let references = References {
+        stack,
+        disk,
+        variables: stack.variables.iter().map(|it| it.name.as_str()).collect(),
+        secrets: secret_names(stack),
     };
-    let is_declared_elsewhere = |value: &str| {
-        let candidates = stack.unknown.candidates.as_ref();
-        candidates.is_some_and(|it| it.declares("secrets", value, disk))
-    };
-
     found.retain_mut(|exposure| {
         let source = &sources.get(exposure.span.source).text;
-        let has_shape = has_shape(&exposure.leak);
-        let mut stray = exposure.stray_variables(source).into_iter();
-        if !has_shape && stray.any(|it| variables.contains(&source[it.start() + 1..it.end()])) {
-            return false;
+        !references.explain(exposure, source)
+    });
+}
+
+/// What a value in a stack can refer to.
+struct References<'a> {
+    stack: &'a Stack,
+    disk: &'a dyn Files,
+    variables: FxHashSet<&'a str>,
+    secrets: FxHashSet<&'a str>,
+}
+
+impl References<'_> {
+    /// Whether `exposure`, in the file with the text `source`, is only a reference. If it may be both the name of a
+    /// secret and a password, this lowers its confidence instead.
+    fn explain(&self, exposure: &mut Exposure, source: &str) -> bool {
+        let has_secret_format = has_shape(&exposure.leak);
+        if !has_secret_format && self.has_variable(exposure, source) {
+            return true;
         }
 
         let value = source.get(exposure.span.range()).unwrap_or_default();
-        if is_address(exposure, value, stack) {
-            return false;
+        if is_address(exposure, value, self.stack) {
+            return true;
         }
 
+        // A variable such as `DB_PASSWORD_FILE` is meant to name a secret or a file.
         let name = exposure.leak.name.as_ref();
-        if !has_shape && name.is_some_and(|name| secret::may_replace_path(name, value)) {
-            return !is_secret_name(value) && !may_be_file(exposure, value, stack);
+        if !has_secret_format && name.is_some_and(|name| secret::may_replace_path(name, value)) {
+            return self.is_secret_name(value) || may_be_file(exposure, value, self.stack);
         }
 
         let is_like_name = secret::looks_like_name(value);
-        let names_secret = is_secret_name(value) || is_like_name && is_declared_elsewhere(value);
+        let names_secret =
+            self.is_secret_name(value) || (is_like_name && self.is_declared_elsewhere(value));
         if !names_secret {
-            return true;
+            return false;
         }
+
         exposure.leak.confidence = Confidence::Low;
-        !is_like_name || is_used_as_password(exposure, stack)
-    });
+        is_like_name && !is_used_as_password(exposure, self.stack)
+    }
+
+    /// Whether a `$name` in the value is a variable of the deploy.
+    fn has_variable(&self, exposure: &Exposure, source: &str) -> bool {
+        let spans = exposure.stray_variables(source);
+        spans.iter().any(|it| self.variables.contains(&source[it.start() + "$".len()..it.end()]))
+    }
+
+    /// Whether this stack or a neighboring service has a secret called `name`.
+    fn is_secret_name(&self, name: &str) -> bool {
+        self.secrets.contains(name)
+            || self.stack.neighborhood().services(UsedSecret(name.to_owned())).next().is_some()
+    }
+
+    fn is_declared_elsewhere(&self, name: &str) -> bool {
+        let candidates = self.stack.unknown.candidates.as_ref();
+        candidates.is_some_and(|it| it.declares("secrets", name, self.disk))
+    }
 }
 
 /// Whether the value is a service with a port, or a service that a setting such as `PROXY_PASS` names.

@@ -25,6 +25,7 @@ pub fn json_schema(minor: u8) -> Value {
     Value::Object(schema)
 }
 
+/// Returns the schema of `source` in the format `3.minor`. `cast` says that Docker converts interpolated strings there.
 fn shape(source: &'static Shape, minor: u8, cast: bool) -> Map<String, Value> {
     let found = match source {
         Shape::Any => json!({}),

@@ -93,19 +93,11 @@ pub(super) fn variables(base: &mut Vec<Variable>, over: Vec<Variable>) {
 }
 
 /// Merges entries by `key`, keeps the last entry for each key, and sorts the result. If the base is
-/// empty, the override is used unchanged. If the override is empty, the base is sorted and
-/// deduplicated only if `always` is set.
-pub(super) fn keyed<T, K: Ord>(
-    base: &mut Vec<T>,
-    over: Vec<T>,
-    always: bool,
-    key: impl Fn(&T) -> K,
-) {
+/// empty, the override is used unchanged. If the override is empty, the base is still sorted and
+/// deduplicated.
+pub(super) fn keyed<T, K: Ord>(base: &mut Vec<T>, over: Vec<T>, key: impl Fn(&T) -> K) {
     if base.is_empty() {
         *base = over;
-        return;
-    }
-    if over.is_empty() && !always {
         return;
     }
 

@@ -1,12 +1,13 @@
 //! Merges a service of an override file into the base service of the same name.
 
-use crate::source::{Named, Spanned};
+use crate::source::{Named, Span};
 use crate::stack::merge::field;
 use crate::stack::model::{
-    Attachment, Build, CredentialSpec, Deploy, Healthcheck, Logging, Placement, Resource,
+    Attachment, Build, CredentialSpec, Deploy, Healthcheck, Logging, Placement, Port, Resource,
     RestartPolicy, Service, UpdateConfig, text,
 };
 
+/// Merges each field of the override `over` into `base`, by Docker's rule for that field.
 pub(super) fn merge(base: &mut Service, over: Service) {
     for key in over.keys {
         if base.key(&key.value).is_none() {
@@ -20,7 +21,7 @@ pub(super) fn merge(base: &mut Service, over: Service) {
     field::text(&mut base.cgroupns_mode, over.cgroupns_mode);
     field::text(&mut base.cgroup_parent, over.cgroup_parent);
     field::list(&mut base.command, over.command);
-    field::keyed(&mut base.configs, over.configs, true, |it| text(it.source.as_ref()).to_owned());
+    field::keyed(&mut base.configs, over.configs, |it| text(it.source.as_ref()).to_owned());
     field::text(&mut base.container_name, over.container_name);
     inside(&mut base.credential_spec, over.credential_spec, credential_spec);
     field::append(&mut base.depends_on, over.depends_on);
@@ -48,16 +49,11 @@ pub(super) fn merge(base: &mut Service, over: Service) {
     field::text(&mut base.network_mode, over.network_mode);
     networks(&mut base.networks, over.networks);
     field::text(&mut base.pid, over.pid);
-    field::keyed(&mut base.ports, over.ports, true, |port| {
-        // Unknown ports are assumed to differ from all others.
-        let unknown =
-            |it: &Spanned<u32>| (it.place.is_unset() && it.value == 1).then_some(it.span());
-        port.published.as_ref().map_or((0, None), |it| (it.value, unknown(it)))
-    });
+    field::keyed(&mut base.ports, over.ports, port_key);
     field::flag(&mut base.privileged, over.privileged);
     field::flag(&mut base.read_only, over.read_only);
     field::text(&mut base.restart, over.restart);
-    field::keyed(&mut base.secrets, over.secrets, true, |it| text(it.source.as_ref()).to_owned());
+    field::keyed(&mut base.secrets, over.secrets, |it| text(it.source.as_ref()).to_owned());
     field::append(&mut base.security_opt, over.security_opt);
     field::text(&mut base.shm_size, over.shm_size);
     field::flag(&mut base.stdin_open, over.stdin_open);
@@ -69,9 +65,17 @@ pub(super) fn merge(base: &mut Service, over: Service) {
     field::by_name(&mut base.ulimits, over.ulimits);
     field::text(&mut base.user, over.user);
     field::text(&mut base.userns_mode, over.userns_mode);
-    field::keyed(&mut base.volumes, over.volumes, true, |it| text(it.target.as_ref()).to_owned());
+    field::keyed(&mut base.volumes, over.volumes, |it| text(it.target.as_ref()).to_owned());
     field::text(&mut base.working_dir, over.working_dir);
     extras(&mut base.extras, over.extras);
+}
+
+/// Returns the published number, by which ports are merged. An unknown one, whose stand-in is 1, is assumed to
+/// differ from all others, so it also gets its span.
+fn port_key(port: &Port) -> (u32, Option<Span>) {
+    let Some(published) = &port.published else { return (0, None) };
+    let is_unknown = published.place.is_unset() && published.value == 1;
+    (published.value, is_unknown.then_some(published.span()))
 }
 
 /// Calls `merge` if both sides have a value, and otherwise keeps the one that does.
@@ -94,6 +98,7 @@ fn extras(base: &mut Vec<Named<crate::yaml::Node>>, over: Vec<Named<crate::yaml:
     }
 }
 
+/// Merges free-form YAML: mappings by key, and lists by appending. Any other value wins unless it is empty.
 fn node(base: &mut crate::yaml::Node, over: crate::yaml::Node) {
     use crate::yaml::Value;
     match (&mut base.value, over.value) {

@@ -163,6 +163,7 @@ fn reference(object: Object, fault: ReferenceFault, f: &mut fmt::Formatter<'_>) 
     }
 }
 
+/// Writes the manager's error for an invalid placeholder, which names the field that has it.
 fn template(of: &Templated, fault: &TemplateFault, f: &mut fmt::Formatter<'_>) -> fmt::Result {
     const MOUNTS: &str = "expanding mounts failed: expanding";
     match of {

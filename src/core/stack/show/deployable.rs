@@ -100,8 +100,10 @@ fn correct(key: &str, item: &mut Item, written: &Service) {
             });
             *item = Item::List(lines.collect());
         }
-        ("networks", Item::Map(all)) if all.iter().all(|(_, options)| *options == Item::Null) => {
-            *item = Item::List(all.iter().map(|(name, _)| Item::text(name)).collect());
+        ("networks", Item::Map(networks))
+            if networks.iter().all(|(_, options)| *options == Item::Null) =>
+        {
+            *item = Item::List(networks.iter().map(|(name, _)| Item::text(name)).collect());
         }
         ("ports", Item::List(items)) => shorten_repeated_ports(items, written),
         ("ulimits", Item::Map(limits)) => {

@@ -19,8 +19,8 @@ impl Converter<'_> {
     /// Converts the container fields for which conversion cannot fail.
     pub(super) fn container<'a>(&self, service: &'a Named<Service>) -> ContainerSpec {
         let labels = self.namespace_label(map(&service.labels));
-        let words = |it: &'a [crate::stack::model::Text]| -> Vec<&'a str> {
-            it.iter().map(|it| it.value.as_str()).collect()
+        let words = |texts: &'a [crate::stack::model::Text]| -> Vec<&'a str> {
+            texts.iter().map(|it| it.value.as_str()).collect()
         };
         let (add, drop) =
             capability::effective(&words(&service.cap_add), &words(&service.cap_drop));
@@ -130,7 +130,7 @@ impl Converter<'_> {
     fn references(
         &mut self,
         references: &[FileReference],
-        all: &[Named<FileObject>],
+        declarations: &[Named<FileObject>],
         object: Object,
     ) -> Vec<(String, FileTarget)> {
         let mut found: Vec<(String, FileTarget)> = Vec::new();
@@ -144,7 +144,7 @@ impl Converter<'_> {
             };
             let Some(&defined) = names.get(source) else {
                 let unset = reference.source.as_ref().map(|it| it.place).filter(|it| it.is_unset());
-                self.undefined(object, source, all, unset.unwrap_or(reference.place));
+                self.undefined(object, source, declarations, unset.unwrap_or(reference.place));
                 continue;
             };
 
@@ -173,7 +173,7 @@ impl Converter<'_> {
         }
 
         let existing = self.existing;
-        let (all, missing, own) = match object {
+        let (in_swarm, missing, in_stack) = match object {
             Object::Secret => {
                 (existing.secrets.as_ref(), &existing.missing_secrets, &self.stack.secrets)
             }
@@ -186,25 +186,27 @@ impl Converter<'_> {
             Field::of(declared.external.as_ref()).is_unknown() && has_name(declared)
         };
 
-        let is_listed =
-            all.is_none_or(|all| all.iter().any(|it| it == name) || own.iter().any(is_created));
+        // Without a list of what the swarm has, everything exists that is not known to be missing.
+        let is_in = |names: &Vec<String>| names.iter().any(|it| it == name);
+        let is_listed = in_swarm.is_none_or(is_in) || in_stack.iter().any(is_created);
         let may_exist = if is_listed {
             !missing.iter().any(|it| it == name)
         } else {
-            own.iter().any(may_be_created)
+            in_stack.iter().any(may_be_created)
         };
         if may_exist {
             return true;
         }
 
-        let known = all.cloned().unwrap_or_default();
-        let declared = own.iter().find(|it| has_name(it));
+        let known = in_swarm.cloned().unwrap_or_default();
+        let declared = in_stack.iter().find(|it| has_name(it));
         let place = declared.map_or(place, |it| it.name.place);
         let fact = Fact::ExternalMissing { object, name: name.to_owned(), known, scope: None };
         self.refuse(fact, place);
         false
     }
 
+    /// Converts `credential_spec`, which may have only one of `config`, `file` and `registry`.
     pub(super) fn privileges(
         &mut self,
         service: &Named<Service>,
@@ -219,6 +221,7 @@ impl Converter<'_> {
 
         let config_id = match given[..] {
             [] => return Privileges::default(),
+            // The source is a file or the registry.
             [_] if config.is_empty() => Ok(String::new()),
             [_] if self.stack.unknown_values.names.are_in(config) => return Privileges::default(),
             [_] => self.runtime_config(config, configs),

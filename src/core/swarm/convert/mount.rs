@@ -22,6 +22,7 @@ impl Converter<'_> {
         found
     }
 
+    /// Converts a mount with the options of its type. Fails if its source or options do not fit the type.
     fn mount(&self, mount: &Mount) -> Result<MountSpec, Box<Fact>> {
         let kind = text(mount.kind.as_ref());
         let source = text(mount.source.as_ref());

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use crate::source::{Named, Place};
 use crate::stack::field::Field;
-use crate::stack::model::{Network, Service, Text, is_true, text};
+use crate::stack::model::{Attachment, Network, Service, Text, is_true, text};
 use crate::stack::{Fact, Object, Problem, Stack, Step};
 use crate::swarm::convert::{Converter, map, owned};
 use crate::swarm::spec::{Ipam, IpamConfig, NetworkAttachment, NetworkSpec, Specs};
@@ -120,23 +120,35 @@ impl Converter<'_> {
             self.refuse(fact, name.place);
         }
 
-        let listed = defined.into_iter().map(|it| (it.name.value.as_str(), it.value.as_ref()));
-        let implied = service.networks.is_empty().then_some((DEFAULT, None));
-        let attachments = listed.chain(implied).map(|(key, settings)| {
-            let name = self.names.networks.get(key).and_then(|it| it.value.name.as_ref());
-            let target = self.full_name(key, name);
-            let own_alias = user_defined(&target).then_some(&service.name);
-            let aliases = settings.iter().flat_map(|it| &it.aliases).chain(own_alias);
-            NetworkAttachment {
-                target,
-                aliases: aliases.map(|it| it.value.clone()).collect(),
-                driver_opts: settings.map(|it| map(&it.driver_opts)).unwrap_or_default(),
-            }
-        });
+        let mut attachments = Vec::new();
+        for network in defined {
+            attachments.push(self.attachment(&service.name, &network.name, network.value.as_ref()));
+        }
+        if service.networks.is_empty() {
+            attachments.push(self.attachment(&service.name, DEFAULT, None));
+        }
 
-        let mut attachments: Vec<_> = attachments.collect();
         attachments.sort_by(|a, b| a.target.cmp(&b.target));
         attachments
+    }
+
+    /// Attaches a service to the network `key`. On a user-defined network, the service's name is an alias.
+    fn attachment(
+        &self,
+        service: &Text,
+        key: &str,
+        settings: Option<&Attachment>,
+    ) -> NetworkAttachment {
+        let name = self.names.networks.get(key).and_then(|it| it.value.name.as_ref());
+        let target = self.full_name(key, name);
+        let own_alias = user_defined(&target).then_some(service);
+        let aliases = settings.iter().flat_map(|it| &it.aliases).chain(own_alias);
+
+        NetworkAttachment {
+            target,
+            aliases: aliases.map(|it| it.value.clone()).collect(),
+            driver_opts: settings.map(|it| map(&it.driver_opts)).unwrap_or_default(),
+        }
     }
 }
 

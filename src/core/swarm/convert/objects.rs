@@ -7,6 +7,7 @@ use crate::swarm::convert::{Converter, map, owned, path};
 use crate::swarm::spec::{ConfigSpec, Data, Driver, SecretSpec};
 
 impl Converter<'_> {
+    /// Returns the secrets that the stack creates, sorted by name. Those with an unreadable file are left out.
     pub(super) fn secrets(&mut self) -> Vec<SecretSpec> {
         let stack = self.stack;
         let mut specs = Vec::new();

@@ -13,6 +13,7 @@ use crate::swarm::spec::{
 use crate::value::release::Release;
 
 impl Converter<'_> {
+    /// Converts a service. The parts that can fail come first, in the order of Docker's errors.
     pub(super) fn service(&mut self, service: &Named<Service>) -> ServiceSpec {
         let secrets = self.secret_references(service);
         let configs = self.config_references(service);
@@ -61,6 +62,7 @@ impl Converter<'_> {
         }
     }
 
+    /// Converts `mode` and `replicas`. Reports an unknown mode, and replicas of a global service.
     fn mode(&mut self, service: &Named<Service>) -> Mode {
         let Some(deploy) = &service.deploy else { return Mode::default() };
         let replicas = deploy.replicas.as_ref().map(|it| it.value);

@@ -46,6 +46,7 @@ impl Converter<'_> {
         self.refuse(fact, Place { span, ..text.place });
     }
 
+    /// Converts `deploy.restart_policy`, or else the short `restart`.
     pub(super) fn restart_policy(&mut self, service: &Named<Service>) -> Option<RestartPolicy> {
         let policy = service.deploy.as_ref().and_then(|it| it.restart_policy.as_ref());
         if let Some(policy) = policy {

@@ -58,25 +58,22 @@ pub(crate) fn fill(pattern: &mut Value, known: &Value, names: &Placeholders) {
     }
 }
 
-fn fill_list(own: &mut Vec<Value>, known: &[Value], names: &Placeholders) {
-    let is_known = |it: &Value| !has_unknown(it, names);
-    // One variable can supply several words of a command.
-    let words = |items: &[Value]| {
-        items.iter().map(|it| it.as_str().map(str::to_owned)).collect::<Option<Vec<_>>>()
-    };
-    if let Some((one, other)) = words(own).zip(words(known))
-        && one.iter().any(|it| names.is_whole(it))
-        && known.iter().all(is_known)
-        && names.may_equal(&one.join(" "), &other.join(" "))
-    {
-        return known.clone_into(own);
+/// Like [`fill`], for a list. Each item with an unknown value takes the first unmatched known item that it can equal.
+fn fill_list(pattern: &mut Vec<Value>, known: &[Value], names: &Placeholders) {
+    if may_be_same_command(pattern, known, names) {
+        known.clone_into(pattern);
+        return;
     }
 
+    let is_known = |it: &Value| !has_unknown(it, names);
     let mut unmatched: Vec<&Value> = known.iter().filter(|it| is_known(it)).collect();
-    unmatched.retain(|other| !own.iter().any(|item| is_within(item, other)));
-    for item in own.iter_mut().filter(|it| !is_known(it) && !known.contains(it)) {
-        let Some(at) = unmatched.iter().position(|it| may_equal(item, it, names)) else { continue };
-        let other = unmatched.remove(at);
+    unmatched.retain(|other| !pattern.iter().any(|item| is_within(item, other)));
+
+    for item in pattern.iter_mut().filter(|it| !is_known(it) && !known.contains(it)) {
+        let Some(index) = unmatched.iter().position(|it| may_equal(item, it, names)) else {
+            continue;
+        };
+        let other = unmatched.remove(index);
         if item.is_object() && other.is_object() {
             fill(item, other, names);
         } else {
@@ -85,7 +82,20 @@ fn fill_list(own: &mut Vec<Value>, known: &[Value], names: &Placeholders) {
     }
 
     // Docker sorts many lists, so an unknown value can also change the position of its item.
-    sort_like(own, known);
+    sort_like(pattern, known);
+}
+
+/// Whether two lists of words can be equal if one variable supplies several, as in `run ${ARGS}` and `run -v -x`.
+fn may_be_same_command(pattern: &[Value], known: &[Value], names: &Placeholders) -> bool {
+    fn words(items: &[Value]) -> Option<Vec<&str>> {
+        items.iter().map(Value::as_str).collect()
+    }
+
+    let Some(pattern_words) = words(pattern) else { return false };
+    let Some(known_words) = words(known) else { return false };
+    pattern_words.iter().any(|it| names.is_whole(it))
+        && !known.iter().any(|it| has_unknown(it, names))
+        && names.may_equal(&pattern_words.join(" "), &known_words.join(" "))
 }
 
 /// Gives `own` the order of `known`, if both have the same items.

@@ -71,7 +71,7 @@ impl<'a> Withdrawal<'a> {
         self.parts.push(Part { pointer, value, is_item: true });
     }
 
-    /// Withdraws the numbers, flags and keywords.
+    /// Moves the unknown numbers, flags and keywords from `spec` to the parts, by way of their JSON pointers.
     fn fields(&mut self, service: &Service, spec: &mut ServiceSpec) {
         let places = places(service).into_iter();
         let unknown = places.filter_map(|(pointer, place)| Some((pointer, self.unknown(place)?)));
@@ -85,6 +85,7 @@ impl<'a> Withdrawal<'a> {
         unknown.retain(|(pointer, _)| {
             !pointer.starts_with("/Mode/") || json.pointer(pointer).is_some()
         });
+        // An unknown mode includes its replicas.
         if unknown.iter().any(|(pointer, _)| *pointer == MODE) {
             unknown.retain(|(pointer, _)| !pointer.starts_with("/Mode/"));
         }
@@ -130,10 +131,10 @@ impl<'a> Withdrawal<'a> {
         self.container_lists(service, &mut task.container_spec);
     }
 
-    /// Withdraws the items of the container's lists.
+    /// Moves the mounts, secrets, configs and ulimits with an unknown field from `container` to the parts.
     fn container_lists(&mut self, service: &Service, container: &mut ContainerSpec) {
         for name in container.capability_add.iter_mut().chain(&mut container.capability_drop) {
-            // Docker gives no prefix to `ALL`.
+            // A capability that is all unknown may be `ALL`, to which Docker gives no prefix.
             if let Some(rest) = name.strip_prefix("CAP_").filter(|it| self.names.is_whole(it)) {
                 *name = rest.to_owned();
             }
@@ -147,12 +148,16 @@ impl<'a> Withdrawal<'a> {
 
         for secret in &service.secrets {
             if let Some(target) = self.reference("/TaskTemplate/ContainerSpec/Secrets", secret) {
-                container.secrets.retain(|it| it.file.as_ref().is_none_or(|it| it.name != target));
+                container
+                    .secrets
+                    .retain(|sent| sent.file.as_ref().is_none_or(|file| file.name != target));
             }
         }
         for config in &service.configs {
             if let Some(target) = self.reference("/TaskTemplate/ContainerSpec/Configs", config) {
-                container.configs.retain(|it| it.file.as_ref().is_none_or(|it| it.name != target));
+                container
+                    .configs
+                    .retain(|sent| sent.file.as_ref().is_none_or(|file| file.name != target));
             }
         }
 
@@ -207,17 +212,18 @@ impl<'a> Withdrawal<'a> {
     fn mount(&mut self, mount: &Mount) -> bool {
         let source = text(mount.source.as_ref());
         let is_volume = matches!(text(mount.kind.as_ref()), "" | "volume");
-        let is_path = mount.short && !is_volume;
+        let is_short_bind = mount.short && !is_volume;
         let target = text(mount.target.as_ref());
         let driver = self.drivers.get(source).copied();
 
-        let is_unknown = self.unknown(at(mount.read_only.as_ref())).is_some()
-            || self.unknown(at(mount.kind.as_ref())).is_some() && !is_path
-            || is_volume && (self.names.are_in(source) || driver.is_some());
-        if !is_unknown {
+        let has_unknown_flag = self.unknown(at(mount.read_only.as_ref())).is_some();
+        let has_unknown_type = self.unknown(at(mount.kind.as_ref())).is_some() && !is_short_bind;
+        let has_unknown_volume = is_volume && (self.names.are_in(source) || driver.is_some());
+        if !(has_unknown_flag || has_unknown_type || has_unknown_volume) {
             return false;
         }
 
+        // The part names the source only if it is unknown. A volume's name gets the stack's prefix.
         let source = if !self.names.are_in(source) {
             String::new()
         } else if is_volume && !source.starts_with('$') {

@@ -36,33 +36,43 @@ fn env(entries: &[String]) -> Vec<Refusal> {
     entries.iter().enumerate().filter_map(one).collect()
 }
 
+/// Returns the refusals for invalid placeholders in a mount's source, target, labels and driver options.
 fn placeholders(index: usize, mount: &Mount) -> Vec<Refusal> {
     const LABELS: &str = "TaskTemplate.ContainerSpec.Mounts[].VolumeOptions.Labels";
     const OPTIONS: &str = "TaskTemplate.ContainerSpec.Mounts[].VolumeOptions.DriverConfig.Options";
 
-    let refused = |path: &'static str, of: Templated, fault: TemplateFault| {
-        Refusal::new(Field::item(path, index), Refused::Template { of, fault })
-    };
-    let text = |path, of: fn(String) -> Templated, text: &str| {
-        Some(refused(path, of(text.to_owned()), expand(text).err()?))
-    };
-    let map = |path, of: fn(String, String) -> Templated, map: &Map| {
-        let (key, value, fault) =
-            map.iter().find_map(|(key, value)| Some((key, value, expand(value).err()?)))?;
-        Some(refused(path, of(key.clone(), value.clone()), fault))
+    let mut refusals = Vec::new();
+    let mut refuse = |path, of, fault| {
+        refusals.push(Refusal::new(Field::item(path, index), Refused::Template { of, fault }));
     };
 
-    let options = mount.volume_options.as_ref();
-    let driver = options.and_then(|it| it.driver_config.as_ref());
-    [
-        text("TaskTemplate.ContainerSpec.Mounts[].Source", Templated::MountSource, &mount.source),
-        text("TaskTemplate.ContainerSpec.Mounts[].Target", Templated::MountTarget, &mount.target),
-        options.and_then(|it| map(LABELS, Templated::VolumeLabel, &it.labels)),
-        driver.and_then(|it| map(OPTIONS, Templated::DriverOption, &it.options)),
-    ]
-    .into_iter()
-    .flatten()
-    .collect()
+    if let Err(fault) = expand(&mount.source) {
+        let of = Templated::MountSource(mount.source.clone());
+        refuse("TaskTemplate.ContainerSpec.Mounts[].Source", of, fault);
+    }
+    if let Err(fault) = expand(&mount.target) {
+        let of = Templated::MountTarget(mount.target.clone());
+        refuse("TaskTemplate.ContainerSpec.Mounts[].Target", of, fault);
+    }
+
+    let Some(options) = &mount.volume_options else { return refusals };
+    if let Some((key, value, fault)) = first_invalid_entry(&options.labels) {
+        refuse(LABELS, Templated::VolumeLabel(key, value), fault);
+    }
+    if let Some(driver) = &options.driver_config
+        && let Some((key, value, fault)) = first_invalid_entry(&driver.options)
+    {
+        refuse(OPTIONS, Templated::DriverOption(key, value), fault);
+    }
+    refusals
+}
+
+/// Returns the key, the value and the fault of the first entry that cannot be expanded.
+fn first_invalid_entry(map: &Map) -> Option<(String, String, TemplateFault)> {
+    map.iter().find_map(|(key, value)| {
+        let fault = expand(value).err()?;
+        Some((key.clone(), value.clone(), fault))
+    })
 }
 
 fn hostname(hostname: &str) -> Option<Refusal> {
@@ -100,6 +110,7 @@ fn mount_points(targets: &[Option<String>]) -> Vec<Refusal> {
     refusals
 }
 
+/// Returns the refusals for times that are set but too short, and for negative retries.
 fn health(check: &HealthConfig) -> Vec<Refusal> {
     let times = [
         ("TaskTemplate.ContainerSpec.Healthcheck.Interval", HealthTime::Interval, check.interval),

@@ -1,5 +1,7 @@
 //! Validates networks and their address ranges.
 
+use std::net::IpAddr;
+
 use crate::stack::Object;
 use crate::swarm::spec::{IpamConfig, NetworkSpec};
 use crate::swarm::validate::name;
@@ -68,28 +70,39 @@ impl<'a> IpamRange<'a> {
 
     /// Checks that the IP range and the gateway are valid and inside the subnet.
     fn contents(&self) -> Vec<Refusal> {
-        let IpamConfig { subnet, ip_range, gateway, .. } = self.config;
-        let range = (!ip_range.is_empty()).then(|| CidrBlock::parse(ip_range).map(|it| it.address));
-        let gateway_ip = (!gateway.is_empty()).then(|| gateway.parse().ok());
+        let IpamConfig { ip_range, gateway, .. } = self.config;
+        let range_start = CidrBlock::parse(ip_range).map(|it| it.address);
+        let range = self.check_address("IPAM.Config[].IPRange", "range", ip_range, range_start);
+        let gateway =
+            self.check_address("IPAM.Config[].Gateway", "gateway", gateway, gateway.parse().ok());
+        range.into_iter().chain(gateway).collect()
+    }
 
-        [
-            ("IPAM.Config[].IPRange", "range", ip_range, range),
-            ("IPAM.Config[].Gateway", "gateway", gateway, gateway_ip),
-        ]
-        .into_iter()
-        .filter_map(|(path, what, text, address)| {
-            let is_outside = match address? {
-                None => false,
-                Some(it) if self.block?.contains(it) => return None,
-                Some(_) => true,
-            };
+    /// Refuses the optional address `text` if it could not be `parsed`, or is outside a valid subnet.
+    fn check_address(
+        &self,
+        path: &'static str,
+        what: &'static str,
+        text: &str,
+        parsed: Option<IpAddr>,
+    ) -> Option<Refusal> {
+        if text.is_empty() {
+            return None;
+        }
+        if let Some(address) = parsed
+            && self.block?.contains(address)
+        {
+            return None;
+        }
 
-            let subnet = subnet.clone();
-            let address = text.clone();
-            let reason = Refused::Address { subnet, what, address, is_outside };
-            Some(Refusal::new(Field::item(path, self.index), reason))
-        })
-        .collect()
+        let subnet = self.config.subnet.clone();
+        let reason = Refused::Address {
+            subnet,
+            what,
+            address: text.to_owned(),
+            is_outside: parsed.is_some(),
+        };
+        Some(Refusal::new(Field::item(path, self.index), reason))
     }
 }
 

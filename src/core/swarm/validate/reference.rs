@@ -54,7 +54,9 @@ pub(crate) fn all(container: &ContainerSpec) -> Vec<Refusal> {
     refusals
 }
 
+/// Refuses each reference that is incomplete, or whose target an earlier one has taken.
 fn each<'a>(kind: &ReferenceKind, references: impl Iterator<Item = Reference<'a>>) -> Vec<Refusal> {
+    // The index and the name of the first reference to each target.
     let mut taken = FxHashMap::default();
     let object = kind.object;
     let incomplete = |field, fault| Refusal::new(field, Refused::Reference(object, fault));

@@ -103,7 +103,7 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// Adds the action that consists of `words`.
+    /// Adds the action that consists of `words`, which include its closing `}}`.
     fn add(&mut self, words: &[Word<'a>]) -> Result<(), Stop> {
         let keyword = match words {
             [] => return Ok(()),
@@ -129,6 +129,7 @@ impl<'a> Reader<'a> {
             "define" => self.open_define(&words[1..]),
             _ => {
                 let value = self.pipeline(words, "command")?;
+                // An assignment such as `{{$a := 1}}` prints nothing.
                 if words[1].class != Class::Assignment {
                     self.write(value.print());
                 }
@@ -164,12 +165,13 @@ impl<'a> Reader<'a> {
         let outer_values = self.scope.values.size();
         let value = self.pipeline(&words[1..], keyword)?;
 
-        // The value of `.` in each of the two branches.
+        // The value of `.` in the first branch and in the `else`. It is `None` unless the branch is certain to run.
         let (first, second) = match (keyword, value.truth()) {
             (_, Some(false)) => (None, outer.dot.clone()),
             ("if", Some(true)) => (outer.dot.clone(), None),
             ("with", Some(true)) => (Some(value), None),
             _ => {
+                // The output of a loop or of an unknown condition is not modeled.
                 self.settle(Ok(None));
                 (None, None)
             }

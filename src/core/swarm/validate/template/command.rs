@@ -76,7 +76,7 @@ pub(super) fn call<'w>(
         return Outcome { value: Err(problem), place };
     }
 
-    // `and` and `or` go on only while the result is open.
+    // `and` stops at the first argument that may be false, and `or` at the first that may be true.
     let may_decide = |argument: &Term| {
         let truth = argument.outcome.value.as_ref().ok().and_then(Value::truth);
         !function::is_eager(name) && truth != Some(name == "and")

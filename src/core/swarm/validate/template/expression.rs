@@ -36,6 +36,7 @@ pub(super) fn read<'w, 'a>(
         // An action ends with `}}` or an invalid word, and both leave the loop.
         let word = &term[0];
         let fields = &term[1..];
+        // Two terms need a space between them.
         let is_apart = draft.last_word().is_none_or(|it| it.end() < word.at);
 
         match word.class {
@@ -52,9 +53,9 @@ pub(super) fn read<'w, 'a>(
             Class::Close => {
                 let (around, open) = outer.pop().ok_or_else(|| draft.unexpected(word))?;
                 let inner = std::mem::replace(&mut draft, around).finish(rest, scope)?;
-                draft
-                    .terms
-                    .push(Term { words: before(open, words), outcome: inner.select(fields) });
+                // The inner pipeline becomes one term of the outer one, as in `(.Node).ID`.
+                let term = Term { words: before(open, words), outcome: inner.select(fields) };
+                draft.terms.push(term);
             }
             _ => {
                 let term = if is_apart { simple_term(term, scope)? } else { None };
@@ -101,24 +102,11 @@ impl<'w, 'a> Draft<'w, 'a> {
         is_used: bool,
         scope: &mut Scope<'a>,
     ) -> Result<Self, Stop> {
-        use Class::{Assignment, Comma, End, Variable};
-
         let words = *rest;
-        let too_many = |comma| Stop::syntax(comma, format!("too many declarations in {context}"));
-        let class = |index: usize| words.get(index).map_or(End, |it| it.class);
-        let length = match [0, 1, 2, 3].map(class) {
-            [Variable, Comma, ..] if context != "range" => return Err(too_many(&words[1])),
-            [Variable, Comma, Variable, Comma] => return Err(too_many(&words[3])),
-            [Variable, Comma, Variable, Assignment] => 4,
-            [Variable, Assignment, ..] | [Variable, Comma, Variable | End, _] => 2,
-            [Variable, Comma, ..] => {
-                return Err(Stop::syntax(&words[1], "range can only initialize variables"));
-            }
-            _ => 0,
-        };
+        let (declaration, pipeline) = words.split_at(declaration_length(words, context)?);
+        *rest = pipeline;
 
-        let declaration = &words[..length];
-        *rest = &words[length..];
+        // Variables alternate with `,` or the assignment sign.
         for variable in declaration.iter().step_by(2) {
             scope.names.declare(variable.text, ());
         }
@@ -144,10 +132,12 @@ impl<'w, 'a> Draft<'w, 'a> {
             return Err(Stop::syntax(&rest[0], format!("missing value for {}", self.context)));
         };
         if let Some(index) = later.iter().position(|it| it[0].is_literal()) {
+            // Stages count from 1, and `later` starts with the second.
             let message = format!("non executable command in pipeline stage {}", index + 2);
             return Err(Stop::syntax(&rest[0], message));
         }
 
+        // Each command gets the result of the one before it, until one fails.
         let whole = Place { at: self.words[0].at, words: before(self.words, rest) };
         let mut outcome = command::outcome(&first[0], &first[1..], None, whole, whole, scope);
         for terms in later {
@@ -155,7 +145,12 @@ impl<'w, 'a> Draft<'w, 'a> {
             outcome =
                 command::outcome(&terms[0], &terms[1..], Some(piped), outcome.place, whole, scope);
         }
+        self.store_variables(&outcome, scope);
+        Ok(outcome)
+    }
 
+    /// Gives the variables of the declaration the pipeline's value, if it is certain to be evaluated.
+    fn store_variables(&self, outcome: &Outcome, scope: &mut Scope<'a>) {
         let assigns = self.declaration.last().is_some_and(|it| it.text == "=");
         for variable in self.declaration.iter().step_by(2) {
             let value = match &outcome.value {
@@ -164,11 +159,28 @@ impl<'w, 'a> Draft<'w, 'a> {
             };
             scope.store(variable.text, value, assigns);
         }
-        Ok(outcome)
     }
 
     fn unexpected(&self, word: &Word) -> Stop {
         Stop::unexpected(word, if self.terms.is_empty() { self.context } else { "operand" })
+    }
+}
+
+/// Returns the number of words in a leading `$a :=` or `$a, $b :=`. Only `range` may declare two variables.
+fn declaration_length(words: &[Word], context: &str) -> Result<usize, Stop> {
+    use Class::{Assignment, Comma, End, Variable};
+
+    let too_many = |comma| Stop::syntax(comma, format!("too many declarations in {context}"));
+    let class = |index: usize| words.get(index).map_or(End, |it| it.class);
+    match [0, 1, 2, 3].map(class) {
+        [Variable, Comma, ..] if context != "range" => Err(too_many(&words[1])),
+        [Variable, Comma, Variable, Comma] => Err(too_many(&words[3])),
+        [Variable, Comma, Variable, Assignment] => Ok(4),
+        [Variable, Assignment, ..] | [Variable, Comma, Variable | End, _] => Ok(2),
+        [Variable, Comma, ..] => {
+            Err(Stop::syntax(&words[1], "range can only initialize variables"))
+        }
+        _ => Ok(0),
     }
 }
 

@@ -19,6 +19,7 @@ pub(super) fn unquote(written: &str) -> Option<String> {
     Some(out)
 }
 
+/// Reads what follows a backslash in a literal with the quotation mark `mark`. Returns `None` if it is invalid.
 fn escape(rest: &mut std::str::Chars, mark: char) -> Option<char> {
     let letter = rest.next()?;
     let (radix, length) = match letter {
