@@ -240,6 +240,7 @@ fn generic(them: &[Generic]) -> String {
     them.iter().map(one).collect::<Vec<_>>().join(", ")
 }
 
+/// Reports each node label and engine label that differs between an inventory's entry and the live node.
 fn labels(entry: &Named<Node>, live: &Node, report: &mut impl FnMut(Drift, Span)) {
     let file = &entry.value;
     for (engine, ours, theirs) in

@@ -78,7 +78,7 @@ pub enum Transport {
 }
 
 impl Ports {
-    /// Reads one item. A number alone is a TCP port.
+    /// Reads one item, such as `80`, `8000-8010/udp`, `esp` or `all`. A number alone is a TCP port.
     pub fn read(text: &str) -> Option<Self> {
         match text {
             "all" => return Some(Self::All),

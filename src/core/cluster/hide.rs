@@ -111,6 +111,8 @@ fn secrets_of(value: &Value) -> Vec<String> {
     found
 }
 
+/// Adds the secrets in the value of `key`, which is a field of `parent`, to `found`. Descends at most
+/// `depth` levels.
 fn collect(value: &Value, key: &str, parent: &str, depth: usize, found: &mut Vec<String>) {
     let Some(depth) = depth.checked_sub(1) else { return };
     let mut add = |text: &str, ranges: Vec<Range<usize>>| {
@@ -140,10 +142,15 @@ fn collect(value: &Value, key: &str, parent: &str, depth: usize, found: &mut Vec
 /// Hides the secrets in the value of `key`, which is a field of `parent`. `known` are the secret
 /// variables of the enclosing spec.
 fn walk(value: &mut Value, key: &str, parent: &str, depth: usize, known: &[String]) {
-    let Some(depth) = depth.checked_sub(1) else { return *value = Value::Null };
+    let Some(depth) = depth.checked_sub(1) else {
+        // What is nested too deeply to search is dropped.
+        *value = Value::Null;
+        return;
+    };
+
     let is_spec = ["Spec", "PreviousSpec"].contains(&key);
-    let own = is_spec.then(|| secret_variables(value));
-    let known = own.as_deref().unwrap_or(known);
+    let of_this_spec = is_spec.then(|| secret_variables(value));
+    let known = of_this_spec.as_deref().unwrap_or(known);
 
     match value {
         Value::Null | Value::Bool(_) | Value::Number(_) => {}
@@ -248,6 +255,7 @@ fn replace(text: &mut String, ranges: Vec<Range<usize>>) {
     replace_with(text, ranges, hashed);
 }
 
+/// Replaces the parts of `text` in these byte ranges, except those that are already hashes.
 fn replace_with(
     text: &mut String,
     mut ranges: Vec<Range<usize>>,

@@ -15,18 +15,11 @@ pub(super) fn unusable_output(source: SourceId, text: &str) -> Option<Problem> {
     let mut lines = body.lines().take(3);
     let first = lines.clone().next()?.trim_end();
 
-    let is_table = |line: &str| {
-        let columns = ["HOSTNAME", "STATUS", "AVAILABILITY"];
-        line.split_whitespace().filter(|it| columns.contains(it)).count() > 1
-            && !line.contains(['#', ':'])
-    };
-    let is_row = first.trim_start_matches('[').starts_with("{\"Availability\":");
+    let is_json_row = first.trim_start_matches('[').starts_with("{\"Availability\":");
     // A copied table can begin with the prompt and the command.
-    let command = if is_row || lines.any(is_table) {
+    let command = if is_json_row || lines.any(is_table_header) {
         "docker node ls"
-    } else if first.starts_with("ID:\t")
-        || (first.starts_with("ID: ") && body.contains("\nJoined at:"))
-    {
+    } else if is_pretty_output(first, body) {
         "docker node inspect --pretty"
     } else {
         return None;
@@ -108,6 +101,21 @@ fn number(node: Option<&yaml::Node>) -> i64 {
     }
 }
 
+/// Whether a line is the header of the table that `docker node ls` prints.
+fn is_table_header(line: &str) -> bool {
+    let columns = ["HOSTNAME", "STATUS", "AVAILABILITY"];
+    let found = line.split_whitespace().filter(|word| columns.contains(word)).count();
+    found > 1 && !line.contains(['#', ':'])
+}
+
+/// Whether a text comes from `docker node inspect --pretty`, even if its tabs have become spaces.
+fn is_pretty_output(first_line: &str, text: &str) -> bool {
+    if first_line.starts_with("ID:\t") {
+        return true;
+    }
+    first_line.starts_with("ID: ") && text.contains("\nJoined at:")
+}
+
 /// Reads one node. As in Swarm, a node without a description has no resources.
 fn node(item: &yaml::Node) -> Node {
     let amount = |path| {
@@ -164,28 +172,31 @@ fn label_places(item: &yaml::Node) -> Vec<Named<Spanned<String>>> {
 /// the kind is counted or named.
 fn generic(item: &yaml::Node) -> Vec<Generic> {
     let mut found: Vec<Generic> = Vec::new();
-    for it in items(item, "Description.Resources.GenericResources") {
-        let (kind, amount) = if let Some(it) = it.get("DiscreteResourceSpec") {
-            (text(it, "Kind").value, Amount::Count(number(it.get("Value"))))
-        } else if let Some(it) = it.get("NamedResourceSpec") {
-            (text(it, "Kind").value, Amount::Named(vec![text(it, "Value").value]))
-        } else {
+    for resource in
+        items(item, "Description.Resources.GenericResources").filter_map(generic_resource)
+    {
+        let Some(known) = found.iter_mut().find(|it| it.kind == resource.kind) else {
+            found.push(resource);
             continue;
         };
 
-        match found.iter_mut().find(|it| it.kind == kind).map(|it| &mut it.amount) {
-            None => found.push(Generic { kind, amount }),
-            Some(Amount::Count(sum)) => {
-                if let Amount::Count(more) = amount {
-                    *sum = sum.saturating_add(more);
-                }
-            }
-            Some(Amount::Named(names)) => {
-                if let Amount::Named(more) = amount {
-                    names.extend(more);
-                }
-            }
+        match (&mut known.amount, resource.amount) {
+            (Amount::Count(sum), Amount::Count(more)) => *sum = sum.saturating_add(more),
+            (Amount::Named(names), Amount::Named(more)) => names.extend(more),
+            _ => {}
         }
     }
     found
+}
+
+/// Reads one entry of `GenericResources`, which has either a count or one name.
+fn generic_resource(entry: &yaml::Node) -> Option<Generic> {
+    if let Some(spec) = entry.get("DiscreteResourceSpec") {
+        let amount = Amount::Count(number(spec.get("Value")));
+        return Some(Generic { kind: text(spec, "Kind").value, amount });
+    }
+
+    let spec = entry.get("NamedResourceSpec")?;
+    let amount = Amount::Named(vec![text(spec, "Value").value]);
+    Some(Generic { kind: text(spec, "Kind").value, amount })
 }

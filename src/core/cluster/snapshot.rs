@@ -85,17 +85,19 @@ impl Snapshot {
             .filter_map(|it| Some((text(it, "/ID"), it.pointer("/Spec/TaskTemplate")?)))
             .collect();
 
-        for it in self.tasks.iter_mut().flatten() {
-            let ended = ["complete", "shutdown", "failed", "rejected", "remove", "orphaned"];
+        let end_states = ["complete", "shutdown", "failed", "rejected", "remove", "orphaned"];
+        for task in self.tasks.iter_mut().flatten() {
+            let service = text(task, "/ServiceID");
+            let has_ended = end_states.contains(&text(task, "/Status/State").as_str());
+            let is_mere_history = has_ended && !troubled.contains(&service);
 
-            let is_over = ended.contains(&text(it, "/Status/State").as_str())
-                && !troubled.contains(&text(it, "/ServiceID"));
-            let current = templates.get(&text(it, "/ServiceID")).copied();
-            let Value::Object(task) = it else { continue };
-            let is_current =
-                task.get("Spec").zip(current).is_some_and(|(own, current)| is_same(own, current));
-            if is_over || is_current {
-                task.shift_remove("Spec");
+            let Value::Object(fields) = task else { continue };
+            let is_current = fields
+                .get("Spec")
+                .zip(templates.get(&service))
+                .is_some_and(|(spec, template)| is_same(spec, template));
+            if is_mere_history || is_current {
+                fields.shift_remove("Spec");
             }
         }
 

@@ -80,29 +80,33 @@ impl AddressUsage {
         Self::of_services(&services.collect::<Vec<_>>())
     }
 
+    /// Counts the tasks, virtual IPs and nodes that `services` put on each network.
     fn of_services(services: &[Service]) -> Self {
-        let mut all: FxHashMap<&str, (Addresses, FxHashSet<u32>)> = FxHashMap::default();
+        let mut by_network: FxHashMap<&str, (Addresses, FxHashSet<u32>)> = FxHashMap::default();
         let mut deployed = FxHashMap::default();
 
         for (index, service) in services.iter().enumerate() {
             let tasks = (service.running() + service.waiting()) as u64;
-            deployed.extend(service.key.map(|_| (service.spec.name.clone(), tasks)));
-            let has_address =
-                service.spec.endpoint_spec.as_ref().is_none_or(|it| it.mode != "dnsrr");
+            if service.key.is_some() {
+                deployed.insert(service.spec.name.clone(), tasks);
+            }
 
+            let has_virtual_ip =
+                service.spec.endpoint_spec.as_ref().is_none_or(|it| it.mode != "dnsrr");
             for name in networks(service.spec) {
-                let (usage, nodes) = all.entry(name).or_default();
+                let (usage, nodes) = by_network.entry(name).or_default();
                 usage.services.push(index);
                 usage.tasks += tasks;
-                usage.services_with_address += u64::from(has_address);
-                nodes.extend(
-                    service.tasks.iter().filter(|it| is_running(it)).filter_map(|it| it.node),
-                );
+                usage.services_with_address += u64::from(has_virtual_ip);
+
+                let running = service.tasks.iter().filter(|task| is_running(task));
+                nodes.extend(running.filter_map(|task| task.node));
                 usage.nodes = nodes.len() as u64;
             }
         }
 
-        let networks = all.into_iter().map(|(name, (usage, _))| (name.to_owned(), usage)).collect();
+        let networks =
+            by_network.into_iter().map(|(name, (usage, _))| (name.to_owned(), usage)).collect();
         Self { networks, deployed }
     }
 
@@ -157,20 +161,23 @@ fn networks(spec: &ServiceSpec) -> BTreeSet<&str> {
     attached.chain(is_published.then_some(INGRESS)).collect()
 }
 
+/// The prefix length of the subnet that Swarm gives a network by default.
+const DEFAULT_PREFIX: u32 = 24;
+
 /// Returns the first subnet of an overlay network and its number of addresses, or `None` for another driver.
 fn subnet_of(
     name: &str,
     specs: &Specs,
     cluster: &Cluster,
 ) -> Option<(Option<String>, Option<u64>)> {
-    let found: Option<&Named<Network>> =
+    let existing: Option<&Named<Network>> =
         cluster.networks.iter().flatten().find(|it| it.name.value == name);
-    let made = specs.networks.get(name);
+    let declared = specs.networks.get(name);
 
     // A deploy never changes an existing network, so the cluster's settings take precedence.
-    let driver = match (found, made) {
-        (Some(it), _) => it.driver.value.as_str(),
-        (None, Some(it)) => it.driver.as_str(),
+    let driver = match (existing, declared) {
+        (Some(network), _) => network.driver.value.as_str(),
+        (None, Some(spec)) => spec.driver.as_str(),
         (None, None) if ["host", "bridge", "none"].contains(&name) => name,
         (None, None) => "overlay",
     };
@@ -178,15 +185,17 @@ fn subnet_of(
         return None;
     }
 
-    let subnets = match (found, made) {
-        (Some(it), _) => it.subnet.iter().filter_map(|it| AddressPool::of(&it.value)).collect(),
-        (None, Some(it)) => subnet::of_network(it),
+    let subnets = match (existing, declared) {
+        (Some(network), _) => {
+            network.subnet.iter().filter_map(|it| AddressPool::of(&it.value)).collect()
+        }
+        (None, Some(spec)) => subnet::of_network(spec),
         (None, None) => Vec::new(),
     };
 
-    let default = u32::from(cluster.settings.subnet_size.as_ref().map_or(24, |it| it.value));
     let size = if subnets.is_empty() {
-        subnet::addresses(default)
+        let prefix = cluster.settings.subnet_size.as_ref();
+        subnet::addresses(prefix.map_or(DEFAULT_PREFIX, |it| u32::from(it.value)))
     } else {
         subnets.iter().map(|it| it.size).sum()
     };

@@ -46,7 +46,8 @@ pub fn assume(
         let old_unknown = earlier.of(&old.spec).unknown.clone().unwrap_or_default();
         if let Some((assumed, rest)) = assume_service(spec, &written, &old.spec, &old_unknown) {
             facts.unknown = Some(rest);
-            facts.written = Some(Box::new((std::mem::replace(spec, assumed), written)));
+            let written_spec = std::mem::replace(spec, assumed);
+            facts.written = Some(Box::new((written_spec, written)));
         }
     }
 }
@@ -71,28 +72,34 @@ fn name_versions(
 
     for (name, data) in objects.into_iter().filter(|(name, _)| names.are_in(name)) {
         let is_version = |(other, object): &(&String, &RunningObject)| {
+            if *other == name {
+                return true;
+            }
             let is_free = !taken.contains(other) && !running.contains_key(name.as_str());
-            *other == name
-                || is_free && is_of(&object.labels, namespace) && names.may_equal(name, other)
+            is_free && is_of(&object.labels, namespace) && names.may_equal(name, other)
         };
         let versions: Vec<_> = running.iter().filter(is_version).collect();
 
         let content = Content::of(data);
-        let may_be_same = |object: &RunningObject| match (&object.content, &content) {
-            (Content::Hash(old, _), Content::Hash(new, _)) => old == new,
-            _ => true,
-        };
-        match versions.iter().rev().find(|(_, object)| may_be_same(object)) {
-            Some((same, _)) => name.clone_from(same),
-            None if versions.is_empty() => {}
-            None => {
-                let new = names.renewed(name);
-                renewed.insert(std::mem::replace(name, new.clone()), new);
-            }
+        let same_version = versions.iter().rfind(|(_, old)| may_be_same(&old.content, &content));
+        if let Some((running_name, _)) = same_version {
+            name.clone_from(running_name);
+        } else if !versions.is_empty() {
+            let new_name = names.renewed(name);
+            let written_name = std::mem::replace(name, new_name.clone());
+            renewed.insert(written_name, new_name);
         }
     }
 
     renewed
+}
+
+/// Whether two contents are equal, or cannot be compared.
+fn may_be_same(old: &Content, new: &Content) -> bool {
+    match (old, new) {
+        (Content::Hash(old, _), Content::Hash(new, _)) => old == new,
+        _ => true,
+    }
 }
 
 fn assume_networks(specs: &mut Specs, names: &Placeholders, running: &Running, namespace: &str) {
@@ -127,16 +134,17 @@ fn assume_service(
     let mut json = before.clone();
     fill(&mut json, &old, &names);
 
-    let mut rest = Vec::new();
+    // A part stays unknown if the old spec has no known value for it.
+    let mut still_unknown = Vec::new();
     for part in &written.parts {
-        let was_unknown =
-            old_unknown.parts.contains(part) || !part.is_item && old_unknown.has(part.pointer);
+        let was_field_unknown = !part.is_item && old_unknown.has(part.pointer);
+        let was_unknown = was_field_unknown || old_unknown.parts.contains(part);
         if was_unknown || !assume_part(part, &old, &names, &mut json) {
-            rest.push(part.clone());
+            still_unknown.push(part.clone());
         }
     }
 
-    if json == before && rest == written.parts {
+    if json == before && still_unknown == written.parts {
         return None;
     }
 
@@ -145,7 +153,7 @@ fn assume_service(
     let container = &mut spec.task_template.container_spec;
     container.secrets.iter_mut().for_each(|it| it.id = id_of(&it.name));
     container.configs.iter_mut().for_each(|it| it.id = id_of(&it.name));
-    Some((spec, Unknowns { parts: rest, ..written.clone() }))
+    Some((spec, Unknowns { parts: still_unknown, ..written.clone() }))
 }
 
 /// Gives an unknown part of `json` the value that it has in `old`. Returns `false` if it cannot have that value.

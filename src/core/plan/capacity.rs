@@ -74,38 +74,43 @@ fn capacity(
 
 /// Sums the room for more tasks on the eligible nodes, and counts the limit that each reaches first.
 fn capacity_of_nodes(index: usize, scheduled: &Scheduled, schedule: &Schedule) -> Capacity {
+    // `None` as soon as one node has no limit.
     let mut more: Option<u64> = Some(0);
     let mut limits: Vec<(Limit, usize)> = Vec::new();
-    let mut count = |limit: Limit| match limits.iter_mut().find(|(known, _)| *known == limit) {
-        Some((_, nodes)) => *nodes += 1,
-        None => limits.push((limit, 1)),
-    };
 
-    for Room { node, own_tasks, is_free } in schedule.candidates(scheduled) {
-        let state = &schedule.state.nodes[node as usize];
-        match tightest_limit(&scheduled.demand, state, own_tasks.into()) {
-            Some((room, limit)) => {
-                let room = if is_free { room } else { 0 };
-                more = more.map(|it| it.saturating_add(room));
-                count(limit);
-            }
-            None if !is_free => count(Limit::Volume),
-            None if !scheduled.demand.volumes.is_empty() => {
-                count(Limit::Volume);
-                more = more.map(|it| it.saturating_add(1));
-            }
-            None => more = None,
+    for candidate in schedule.candidates(scheduled) {
+        let node = &schedule.state.nodes[candidate.node as usize];
+        let Some((room, limit)) = room_on_node(&scheduled.demand, node, candidate) else {
+            more = None;
+            continue;
+        };
+
+        more = more.map(|sum| sum.saturating_add(room));
+        match limits.iter_mut().find(|(known, _)| *known == limit) {
+            Some((_, nodes)) => *nodes += 1,
+            None => limits.push((limit, 1)),
         }
     }
 
-    if more == Some(0) && limits.is_empty() {
-        limits.push((Limit::NoNode, schedule.state.nodes.len()));
-    }
     if more.is_none() {
         limits.clear();
+    } else if limits.is_empty() {
+        limits.push((Limit::NoNode, schedule.state.nodes.len()));
     }
 
     Capacity { service: index, more, limits }
+}
+
+/// Like [`tightest_limit`], but also considers cluster volumes, for which the scheduler only tells
+/// whether one more task fits.
+fn room_on_node(demand: &Demand, node: &NodeState, candidate: Room) -> Option<(u64, Limit)> {
+    match tightest_limit(demand, node, candidate.own_tasks.into()) {
+        Some((room, limit)) if candidate.is_free => Some((room, limit)),
+        Some((_, limit)) => Some((0, limit)),
+        None if !candidate.is_free => Some((0, Limit::Volume)),
+        None if !demand.volumes.is_empty() => Some((1, Limit::Volume)),
+        None => None,
+    }
 }
 
 /// Returns how many more tasks fit on a node that runs `own` of them, and the limit that they reach
@@ -130,12 +135,12 @@ fn tightest_limit(demand: &Demand, node: &NodeState, own: u64) -> Option<(u64, L
     {
         take(room(demand.memory_bytes, free), Limit::Memory);
     }
-    for it in &demand.generic {
-        let pool = node.generic.iter().find(|pool| pool.kind == it.kind);
-        let free = pool.map_or(0, |it| it.left.count());
-        let wanted = it.count.unwrap_or(i64::MAX);
+    for resource in &demand.generic {
+        let pool = node.generic.iter().find(|pool| pool.kind == resource.kind);
+        let free = pool.map_or(0, |pool| pool.left.count());
+        let wanted = resource.count.unwrap_or(i64::MAX);
         if wanted > 0 {
-            take(room(wanted, free), Limit::Generic(it.kind.to_owned()));
+            take(room(wanted, free), Limit::Generic(resource.kind.to_owned()));
         }
     }
 
@@ -143,6 +148,7 @@ fn tightest_limit(demand: &Demand, node: &NodeState, own: u64) -> Option<(u64, L
         take(demand.max_replicas.saturating_sub(own), Limit::MaxReplicas);
     }
     for port in &demand.host_ports {
+        // A free host port serves exactly one task.
         take(u64::from(!node.ports.contains(port)), Limit::HostPort(port.port));
     }
 

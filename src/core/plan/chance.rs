@@ -46,17 +46,26 @@ impl Plan<'_> {
         for (choice, rounds) in orders {
             let mut standing = Standing::in_order(&specs, &settled, &options, choice);
             for _ in 0..rounds {
-                let successors = standing.lose(&lost);
-                for &service in &competing {
-                    let own = successors.range((service, 0)..=(service, u64::MAX));
-                    let moved = own.filter(|(_, next)| matches!(next, Next::On(_))).count();
-                    let (min, max) = ranges.entry(service).or_insert((moved, moved));
-                    *min = moved.min(*min);
-                    *max = moved.max(*max);
-                }
+                widen_ranges(&mut ranges, &competing, &standing.lose(&lost));
             }
         }
 
         ranges.into_iter().filter(|(_, (min, max))| min < max).map(|(service, _)| service).collect()
+    }
+}
+
+/// Widens the range of each of `services` to include how many of its `successors` have a node.
+fn widen_ranges(
+    ranges: &mut BTreeMap<usize, (usize, usize)>,
+    services: &BTreeSet<usize>,
+    successors: &BTreeMap<(usize, u64), Next>,
+) {
+    for &service in services {
+        let slots = successors.range((service, 0)..=(service, u64::MAX));
+        let moved = slots.filter(|(_, next)| matches!(next, Next::On(_))).count();
+
+        let (min, max) = ranges.entry(service).or_insert((moved, moved));
+        *min = moved.min(*min);
+        *max = moved.max(*max);
     }
 }

@@ -115,15 +115,11 @@ impl DeployInput<'_> {
             Effect::Replace => tasks.next().is_some(),
             // Only the placement changed, so a task is replaced only if its node no longer matches.
             Effect::KeepWhereAllowed => {
-                let placements = spec.task_template.placement.iter();
-                let expressions = placements.flat_map(|placement| &placement.constraints);
-                let constraints: Result<Vec<_>, _> =
-                    expressions.map(|text| constraint::read(text)).collect();
-                let constraints = constraints.unwrap_or_default();
-                tasks.filter_map(|task| self.cluster.nodes.get(task.node_index?)).any(|node| {
-                    let facts = node.facts();
-                    !constraints.iter().all(|constraint| constraint.matches(&facts))
-                })
+                let constraints = constraints_of(spec);
+                tasks
+                    .filter_map(|task| self.cluster.nodes.get(task.node_index?))
+                    .map(|node| node.facts())
+                    .any(|facts| !constraints.iter().all(|constraint| constraint.matches(&facts)))
             }
         }
     }
@@ -171,6 +167,29 @@ impl DeployInput<'_> {
             .filter(|spec| self.existing.get(&spec.name).is_none_or(|it| needs_update(it, spec)))
             .collect();
 
+        let scenario = Scenario::of_deploy(
+            self.cluster,
+            self.initial_specs(&targets, &created_or_updated),
+            &created_or_updated,
+            &self.options.networks,
+            containers.clone(),
+        );
+
+        // The tasks that an earlier, unfinished update has left on an old spec.
+        let outdated: Vec<_> = (self.existing.values())
+            .filter(|service| service.may_replace_tasks())
+            .flat_map(|service| &service.outdated)
+            .flat_map(|tasks| tasks.in_scenario(&scenario, self.cluster))
+            .collect();
+        rollout::play_on(&scenario, &outdated, choice)
+    }
+
+    /// Returns the specs of the services that run when the simulated deploy of `targets` starts.
+    fn initial_specs<'s>(
+        &'s self,
+        targets: &BTreeMap<&str, &'s ServiceSpec>,
+        created_or_updated: &[&'s ServiceSpec],
+    ) -> Vec<&'s ServiceSpec> {
         let services = || self.cluster.services.iter().flatten();
         let initial_specs = services().map(|running| {
             let name = running.name.value.as_str();
@@ -181,6 +200,7 @@ impl DeployInput<'_> {
                 None => &running.value.spec,
             }
         });
+
         // An inventory can list tasks without their service. Assume that they are up to date.
         let described: FxHashSet<&str> = services().map(|it| it.name.value.as_str()).collect();
         let with_tasks: FxHashSet<&str> =
@@ -189,19 +209,7 @@ impl DeployInput<'_> {
             !described.contains(spec.name.as_str()) && with_tasks.contains(spec.name.as_str())
         });
 
-        let scenario = Scenario::of_deploy(
-            self.cluster,
-            initial_specs.chain(assumed_specs).collect(),
-            &created_or_updated,
-            &self.options.networks,
-            containers.clone(),
-        );
-        let outdated: Vec<_> = (self.existing.values())
-            .filter(|service| service.may_replace_tasks())
-            .flat_map(|service| &service.outdated)
-            .flat_map(|tasks| tasks.in_scenario(&scenario, self.cluster))
-            .collect();
-        rollout::play_on(&scenario, &outdated, choice)
+        initial_specs.chain(assumed_specs).collect()
     }
 
     /// Returns the assumed timing of each service's containers.
@@ -269,6 +277,13 @@ fn is_unassigned(task: &Left) -> bool {
     task.state < TaskState::Assigned
 }
 
+/// Returns the placement constraints of a service, or none if one of them is invalid.
+fn constraints_of(spec: &ServiceSpec) -> Vec<constraint::Constraint> {
+    let expressions = spec.task_template.placement.iter().flat_map(|it| &it.constraints);
+    let constraints: Result<Vec<_>, _> = expressions.map(|text| constraint::read(text)).collect();
+    constraints.unwrap_or_default()
+}
+
 /// Returns the tasks of one service with their fates, sorted by slot and then by node.
 ///
 /// Only the two ends of the timeline matter: a task that was both created and stopped during the
@@ -287,6 +302,7 @@ fn final_tasks(
         Task { slot, node, fate, ties: 0, resources: Box::default() }
     };
 
+    // First the tasks that exist after the deploy.
     let mut tasks = Vec::new();
     let mut occupied = FxHashSet::default();
     let mut kept = FxHashSet::default();
@@ -305,6 +321,7 @@ fn final_tasks(
         tasks.push(new_task(task.place, task.node, fate));
     }
 
+    // Then those that existed before it, and no longer do.
     for task in initial.iter().filter(|task| !kept.contains(&task.index)) {
         let place = timeline.tasks[task.index as usize].place;
         let fate = if task.state > TaskState::Running {

@@ -27,6 +27,7 @@ pub(super) struct ExistingService {
 }
 
 impl ExistingService {
+    /// Compares a running service with the `new` spec that a deploy sends for it.
     pub(super) fn new(running: &Running, new: &ServiceSpec, facts: &ServiceFacts) -> Self {
         let old = if running.is_short {
             complete_partial_spec(&running.spec, new)
@@ -41,21 +42,15 @@ impl ExistingService {
         let effect = effect(&before, &after);
         let fields = changed_keys(&before, &after);
 
+        // The spec that a simulation starts from. Changes that replace no task are already in it.
         let spec = match effect {
             Effect::Replace => old,
-            // Use the new spec, except for the old mode and, if it changes, the old placement.
-            Effect::KeepWhereAllowed | Effect::Keep => ServiceSpec {
-                mode: old.mode,
-                task_template: TaskSpec {
-                    placement: if effect == Effect::Keep {
-                        new.task_template.placement.clone()
-                    } else {
-                        old.task_template.placement
-                    },
-                    ..new.task_template.clone()
-                },
-                ..new.clone()
-            },
+            Effect::KeepWhereAllowed => {
+                let mut spec = ServiceSpec { mode: old.mode, ..new.clone() };
+                spec.task_template.placement = old.task_template.placement;
+                spec
+            }
+            Effect::Keep => ServiceSpec { mode: old.mode, ..new.clone() },
         };
 
         Self { spec, effect, outdated: Vec::new(), fields, is_short: running.is_short, refused }

@@ -228,7 +228,23 @@ fn outcome(mode: &Mode, has_quorum: bool, is_down: bool, next: Option<&Next>) ->
     }
 }
 
+/// Returns the running tasks of each node, as pairs of service index and task index.
+fn running_tasks_by_node(services: &[Service], nodes: usize) -> Vec<Vec<(usize, usize)>> {
+    let mut by_node = vec![Vec::new(); nodes];
+    for (service_index, service) in services.iter().enumerate() {
+        for (task_index, task) in service.tasks.iter().enumerate() {
+            if is_running(task)
+                && let Some(node) = task.node
+            {
+                by_node[node as usize].push((service_index, task_index));
+            }
+        }
+    }
+    by_node
+}
+
 impl<'t, 'a> FailureSimulator<'t, 'a> {
+    /// Prepares to simulate losses in `settled`, the cluster as it is after the deploy.
     pub(super) fn new(
         settled: &'t Cluster,
         services: &'t [Service<'a>],
@@ -237,15 +253,7 @@ impl<'t, 'a> FailureSimulator<'t, 'a> {
         conditions: Conditions<'t>,
     ) -> Self {
         let specs: Vec<&ServiceSpec> = services.iter().map(|it| it.spec).collect();
-        let mut tasks = vec![Vec::new(); settled.nodes.len()];
-        for (index, service) in services.iter().enumerate() {
-            for (at, task) in service.tasks.iter().enumerate().filter(|(_, task)| is_running(task))
-            {
-                if let Some(node) = task.node {
-                    tasks[node as usize].push((index, at));
-                }
-            }
-        }
+        let tasks = running_tasks_by_node(services, settled.nodes.len());
 
         let facts = |it: &Service| LossFacts {
             running: it.running(),
@@ -262,7 +270,7 @@ impl<'t, 'a> FailureSimulator<'t, 'a> {
         }
     }
 
-    /// Simulates one loss.
+    /// Simulates that some nodes go down or are drained, and returns what becomes of their tasks.
     pub(super) fn lose(&mut self, lost: Lost) -> Failure {
         let (down, drain) = self.nodes(&lost);
         let nodes: Vec<u32> = down.iter().chain(&drain).copied().collect();
@@ -272,17 +280,19 @@ impl<'t, 'a> FailureSimulator<'t, 'a> {
         let mut failure =
             Failure { lost, nodes, managers, has_quorum, moves: Vec::new(), hits: Vec::new() };
 
-        let hit = gone.iter().flat_map(|it| &self.tasks[*it as usize]).copied();
-        let mut hit: Vec<(usize, usize)> = hit.collect();
-        if hit.is_empty() {
+        let mut lost_tasks: Vec<(usize, usize)> =
+            gone.iter().flat_map(|node| &self.tasks[*node as usize]).copied().collect();
+        if lost_tasks.is_empty() {
             return failure;
         }
-        hit.sort_unstable();
-        let gone: Vec<u32> = gone.into_iter().collect();
+        lost_tasks.sort_unstable();
 
+        // Without a quorum, Swarm schedules nothing.
+        let gone: Vec<u32> = gone.into_iter().collect();
         let successors = if has_quorum { self.standing.lose(&gone) } else { BTreeMap::new() };
+
         let down: BTreeSet<u32> = down.into_iter().collect();
-        for tasks in hit.chunk_by(|(service, _), (next, _)| service == next) {
+        for tasks in lost_tasks.chunk_by(|(service, _), (next, _)| service == next) {
             self.record_moves(tasks, &down, &successors, &mut failure);
         }
         failure
@@ -331,6 +341,7 @@ impl<'t, 'a> FailureSimulator<'t, 'a> {
             });
         }
 
+        // Sum up how many tasks run right after the loss, and how many once the others have moved.
         if hit > 0 {
             let at_once = before - hit;
             let back_after = (moved > 0).then(|| self.back_after(service.spec, !down.is_empty()));

@@ -62,6 +62,12 @@ pub(super) struct PendingFixes<'a> {
     conditions: Conditions<'a>,
 }
 
+/// The granularity of a suggested CPU reservation: 0.01 CPUs, in nano-CPUs.
+pub(super) const CPU_STEP: i64 = 10_000_000;
+
+/// The granularity of a suggested memory reservation: 16 MiB, in bytes.
+pub(super) const MEMORY_STEP: i64 = 16 << 20;
+
 impl<'a> PendingFixes<'a> {
     pub(super) fn new(
         wanted: &'a [&'a ServiceSpec],
@@ -199,14 +205,14 @@ impl<'a> PendingFixes<'a> {
         if lacks().any(|it| matches!(it, Lack::Cpus { .. })) {
             let set = |it: &mut Reservations, most| it.nano_cpus = most;
             let now = reserved.nano_cpus;
-            if let Some(most) = self.largest_reservation(service, now, 10_000_000, set) {
+            if let Some(most) = self.largest_reservation(service, now, CPU_STEP, set) {
                 remedies.push(Remedy { fix: Fix::Cpus { now, most }, leaves: 0 });
             }
         }
         if lacks().any(|it| matches!(it, Lack::Memory { .. })) {
             let set = |it: &mut Reservations, most| it.memory_bytes = most;
             let now = reserved.memory_bytes;
-            if let Some(most) = self.largest_reservation(service, now, 16 << 20, set) {
+            if let Some(most) = self.largest_reservation(service, now, MEMORY_STEP, set) {
                 remedies.push(Remedy { fix: Fix::Memory { now, most }, leaves: 0 });
             }
         }

@@ -31,30 +31,36 @@ pub(super) fn jobs(services: &[Service], settled: &Settled, conditions: Conditio
     own.filter_map(|(index, it)| job(index, it, settled, conditions)).collect()
 }
 
+/// Simulates a job to find how many of its tasks complete, and when. Returns `None` if it is too large.
 fn job(index: usize, service: &Service, settled: &Settled, conditions: Conditions) -> Option<Job> {
-    let (at_once, total) = if let Mode::ReplicatedJob(it) = &service.spec.mode {
-        let at_once = it.max_concurrent.unwrap_or(1);
-        (at_once, it.total_completions.unwrap_or(at_once))
+    let (at_once, total) = if let Mode::ReplicatedJob(mode) = &service.spec.mode {
+        let at_once = mode.max_concurrent.unwrap_or(1);
+        (at_once, mode.total_completions.unwrap_or(at_once))
     } else {
-        let all = (service.running() + service.waiting()) as u64;
-        (all, all)
+        // A global job starts all of its tasks at once.
+        let tasks = (service.running() + service.waiting()) as u64;
+        (tasks, tasks)
     };
 
     if total > MAX_TASKS {
         return None;
     }
 
+    // Each container exits successfully after the assumed working time.
     let work = Fault { kind: FaultKind::Complete, after: conditions.assumptions.work, first: None };
     let times = Behaviour { fault: Some(work), ..conditions.usual(service.spec) };
     let containers =
         Containers { services: [(service.name.to_owned(), times)].into(), ..Containers::default() };
     let timeline = settled.create(service.spec, containers);
 
-    let at = timeline.services.iter().position(|it| it.service == service.name)? as u32;
-    let ends = timeline.events.iter().filter(|it| {
-        it.service == Some(at) && matches!(it.what, What::State(_, TaskState::Complete, ..))
-    });
-    let ends: Vec<u64> = ends.map(|it| it.at).collect();
+    let position = timeline.services.iter().position(|it| it.service == service.name)? as u32;
+    let ends: Vec<u64> = timeline
+        .events
+        .iter()
+        .filter(|event| event.service == Some(position))
+        .filter(|event| matches!(event.what, What::State(_, TaskState::Complete, ..)))
+        .map(|event| event.at)
+        .collect();
     let completed = ends.len() as u64;
     let done_at = (completed >= total).then(|| ends.last().copied().unwrap_or_default());
     Some(Job { service: index, at_once, total, completed, done_at })

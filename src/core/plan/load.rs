@@ -36,6 +36,7 @@ impl Share {
     }
 }
 
+/// Returns for each node what its running tasks reserve, and the sum of their limits.
 pub(super) fn loads(cluster: &Cluster, services: &[Service], options: &Options) -> Vec<Load> {
     let mut loads: Vec<Load> = cluster.nodes.iter().map(|it| empty(it)).collect();
     for service in services {
@@ -50,15 +51,20 @@ pub(super) fn loads(cluster: &Cluster, services: &[Service], options: &Options) 
             load.unlimited += u32::from(memory == 0);
             load.cpus.add(demand.nano_cpus, cpus);
             load.memory.add(demand.memory_bytes, memory);
-            for it in &demand.generic {
-                let share = load.generic.iter_mut().find(|(kind, _)| kind == it.kind);
-                if let (Some((_, share)), Some(count)) = (share, it.count) {
-                    share.add(count, 0);
-                }
-            }
+            reserve_generic(load, &demand);
         }
     }
     loads
+}
+
+/// Adds the generic resources that one task reserves, such as GPUs, to the load of its node.
+fn reserve_generic(load: &mut Load, demand: &Demand) {
+    for resource in &demand.generic {
+        let share = load.generic.iter_mut().find(|(kind, _)| kind == resource.kind);
+        if let (Some((_, share)), Some(count)) = (share, resource.count) {
+            share.add(count, 0);
+        }
+    }
 }
 
 fn empty(node: &Node) -> Load {

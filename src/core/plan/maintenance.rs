@@ -81,8 +81,9 @@ impl Plan<'_> {
             steps.push(swarm.apply_step(node, drain));
         }
 
-        let [before, after]: [Vec<Placement>; 2] =
-            [&self.services, &swarm.services].map(|all| all.iter().map(placement).collect());
+        // Swarm does not move tasks back, so a service can end up crowded on fewer nodes.
+        let before: Vec<Placement> = self.services.iter().map(placement).collect();
+        let after: Vec<Placement> = swarm.services.iter().map(placement).collect();
         let is_uneven = |index: &usize| {
             let spec = self.services[*index].spec;
             matches!(spec.mode, Mode::Replicated(_))
@@ -192,10 +193,12 @@ impl Swarm<'_> {
 
             let restarts = self.restarts.entry((task.service, task.slot)).or_default();
             *restarts += 1;
-            if *restarts <= most || policy.and_then(|it| it.window).is_some_and(|it| it > 0) {
+            let has_window = policy.and_then(|it| it.window).is_some_and(|window| window > 0);
+            if *restarts <= most || has_window {
                 continue;
             }
 
+            // The task no longer counts among those of its service that come back.
             if matches!(task.outcome, Outcome::To(_))
                 && let Some(hit) = drain.hits.iter_mut().find(|it| it.service == task.service)
             {
@@ -213,32 +216,37 @@ impl Swarm<'_> {
     /// Applies the moves of a drain, and then schedules the tasks that waited for the node.
     fn drain_and_restore(&mut self, moves: &[Move]) {
         for moves in moves.chunk_by(|a, b| a.service == b.service) {
-            let outcomes: BTreeMap<_, _> =
-                moves.iter().map(|it| ((it.slot, Some(it.from)), &it.outcome)).collect();
-            for task in self.services[moves[0].service].tasks.iter_mut().filter(|it| is_running(it))
-            {
-                match outcomes.get(&(task.slot, task.node)) {
-                    Some(Outcome::To(node)) => task.node = Some(*node),
-                    Some(Outcome::Pending(..)) => {
-                        task.node = None;
-                        task.fate = Fate::Pending(None);
-                    }
-                    Some(Outcome::Gone | Outcome::NotRestarted) => task.fate = Fate::Leaving,
-                    Some(Outcome::NoQuorum | Outcome::NotMoved) | None => {}
-                }
-            }
+            apply_moves(&mut self.services[moves[0].service], moves);
         }
 
         let drained = place::settled_cluster(&self.services, &self.settled, &BTreeMap::new());
         let specs: Vec<&ServiceSpec> = self.services.iter().map(|it| it.spec).collect();
         let schedule = scheduler::schedule(&specs, &drained, &self.options);
 
-        for (at, (service, scheduled)) in
+        for (index, (service, scheduled)) in
             self.services.iter_mut().zip(schedule.services).enumerate()
         {
             service.tasks = scheduled.tasks;
-            service.tasks.retain(|it| !self.given_up.contains(&(at, it.slot)));
+            service.tasks.retain(|task| !self.given_up.contains(&(index, task.slot)));
         }
         self.settled = place::settled_cluster(&self.services, &drained, &BTreeMap::new());
+    }
+}
+
+/// Gives the running tasks of a service the nodes and fates that `moves` has for them.
+fn apply_moves(service: &mut Service, moves: &[Move]) {
+    let outcomes: BTreeMap<_, _> =
+        moves.iter().map(|it| ((it.slot, Some(it.from)), &it.outcome)).collect();
+
+    for task in service.tasks.iter_mut().filter(|it| is_running(it)) {
+        match outcomes.get(&(task.slot, task.node)) {
+            Some(Outcome::To(node)) => task.node = Some(*node),
+            Some(Outcome::Pending(..)) => {
+                task.node = None;
+                task.fate = Fate::Pending(None);
+            }
+            Some(Outcome::Gone | Outcome::NotRestarted) => task.fate = Fate::Leaving,
+            Some(Outcome::NoQuorum | Outcome::NotMoved) | None => {}
+        }
     }
 }

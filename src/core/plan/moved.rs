@@ -31,10 +31,12 @@ pub fn moved_tasks(
     let Some(volume) = kept_volume(service) else { return Vec::new() };
 
     // A task of a global service has no slot, and cannot change its node.
-    let own =
-        tasks.iter().filter(|it| it.service == service.id && it.slot > 0 && !it.node.is_empty());
+    let is_placed_replica = |task: &Task| task.slot > 0 && !task.node.is_empty();
+    let replicas = tasks.iter().filter(|it| it.service == service.id && is_placed_replica(it));
     let (mut old, new): (Vec<&Task>, Vec<&Task>) =
-        own.partition(|it| it.created.as_str() < started);
+        replicas.partition(|it| it.created.as_str() < started);
+
+    // The data of a slot is on the last node that accepted its task before the update.
     old.retain(|it| it.state != TaskState::Rejected);
     old.sort_by_key(|it| &it.created);
     let homes: BTreeMap<u64, &String> = old.iter().map(|it| (it.slot, &it.node)).collect();

@@ -1,7 +1,7 @@
 //! Explains why the order of deploying services matters, and finds changes that make it irrelevant.
 
 use crate::cluster::Cluster;
-use crate::plan::fix::{Fix, Remedy, largest_fitting};
+use crate::plan::fix::{CPU_STEP, Fix, MEMORY_STEP, Remedy, largest_fitting};
 use crate::plan::local_data::left_behind;
 use crate::plan::pending::{Reason, grouped};
 use crate::scheduler::{self, Options, OrderMatters};
@@ -81,10 +81,12 @@ pub(super) fn remedies(
     let schedule = scheduler::schedule(wanted, cluster, options);
     let size =
         cluster.nodes.len() + schedule.services.iter().map(|it| it.tasks.len()).sum::<usize>();
-    let affected = match matters.waiting.as_slice() {
-        [(one, _)] if matters.better_pending == 0 && size <= MAX_SIZE => *one,
-        _ => return Vec::new(),
-    };
+
+    // Only the simple case is searched: one service waits, and a better order places every task.
+    let &[(affected, _)] = matters.waiting.as_slice() else { return Vec::new() };
+    if matters.better_pending != 0 || size > MAX_SIZE {
+        return Vec::new();
+    }
 
     let mut remedies = Vec::new();
     let mut offer = |fix: Option<Fix>| {
@@ -93,9 +95,9 @@ pub(super) fn remedies(
     offer(fixes.keep_off(affected, &schedule));
 
     let cpus =
-        Reservable { step: 10_000_000, get: |it| it.nano_cpus, set: |it, to| it.nano_cpus = to };
+        Reservable { step: CPU_STEP, get: |it| it.nano_cpus, set: |it, to| it.nano_cpus = to };
     let memory = Reservable {
-        step: 16 << 20,
+        step: MEMORY_STEP,
         get: |it| it.memory_bytes,
         set: |it, to| it.memory_bytes = to,
     };

@@ -147,15 +147,7 @@ fn final_tasks<'a>(
         first.services.iter().filter_map(|it| Some(Service::of(it, specs.get(it.name)?))).collect();
 
     for service in &mut services {
-        service.change = existing.get(service.name).map(|before| Change {
-            fields: before.fields.clone(),
-            image: before.spec.task_template.container_spec.image.clone(),
-            // A lower bound. The rollout simulation below sets the exact number.
-            replaced: before.outdated.iter().map(OutdatedTasks::replaced).sum(),
-            is_partly_known: before.is_short
-                || before.effect == Effect::Keep && !knows_versions(cluster, service.name),
-            refused: before.refused,
-        });
+        service.change = expected_change(service.name, existing, cluster);
     }
 
     let timeline = deploy.should_simulate().then(|| {
@@ -169,18 +161,35 @@ fn final_tasks<'a>(
     }
 
     // Without a rollout, a second pass gives pending tasks the room that removed tasks release.
-    let is_freed =
-        |it: &Service| it.tasks.iter().any(|it| matches!(it.fate, Fate::Removed | Fate::Leaving));
-    if timeline.is_none()
-        && services.iter().any(is_freed)
-        && services.iter().any(|it| it.waiting() > 0)
-    {
-        let all: Vec<&ServiceSpec> = services.iter().map(|it| it.spec).collect();
+    if timeline.is_none() && may_free_room_for_pending(&services) {
+        let specs: Vec<&ServiceSpec> = services.iter().map(|it| it.spec).collect();
         let settled = settled_cluster(&services, cluster, &BTreeMap::new());
-        let second = scheduler::schedule(&all, &settled, options);
+        let second = scheduler::schedule(&specs, &settled, options);
         apply_second_schedule(&mut services, &second);
     }
     (services, timeline)
+}
+
+/// Returns what the deploy changes in the service `name`, or `None` if it does not update it.
+fn expected_change(name: &str, existing: &ExistingServices, cluster: &Cluster) -> Option<Change> {
+    let before = existing.get(name)?;
+    let may_resume = || before.effect == Effect::Keep && !knows_versions(cluster, name);
+
+    Some(Change {
+        fields: before.fields.clone(),
+        image: before.spec.task_template.container_spec.image.clone(),
+        // A lower bound. The rollout simulation sets the exact number.
+        replaced: before.outdated.iter().map(OutdatedTasks::replaced).sum(),
+        is_partly_known: before.is_short || may_resume(),
+        refused: before.refused,
+    })
+}
+
+/// Whether some task leaves its node while another is pending.
+fn may_free_room_for_pending(services: &[Service]) -> bool {
+    let mut tasks = services.iter().flat_map(|service| &service.tasks);
+    tasks.any(|task| matches!(task.fate, Fate::Removed | Fate::Leaving))
+        && services.iter().any(|service| service.waiting() > 0)
 }
 
 /// Whether the version of each task of the service is known.
@@ -289,12 +298,13 @@ pub(super) fn settled_cluster(
 fn settled_tasks(services: &[Service], cluster: &Cluster) -> Vec<Task> {
     let names: FxHashSet<&str> = services.iter().map(|it| it.name).collect();
     let mut tasks: Vec<Task> = Vec::new();
-    for it in cluster.tasks.iter().flatten() {
+    for task in cluster.tasks.iter().flatten() {
         // Ended tasks determine whether a slot is restarted, and tasks of unknown services still
         // add to the load of their node.
-        let is_known = names.contains(it.service.value.as_str());
-        if !is_known || it.state > TaskState::Running {
-            tasks.push(it.clone());
+        let is_known = names.contains(task.service.value.as_str());
+        let has_ended = task.state > TaskState::Running;
+        if !is_known || has_ended {
+            tasks.push(task.clone());
         }
     }
 

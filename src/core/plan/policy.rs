@@ -117,7 +117,7 @@ impl Survive {
     }
 }
 
-/// Returns all violations of the policy.
+/// Returns all violations of the policy: after the deploy, during updates, and when nodes fail.
 pub(super) fn breaches(
     policy: &Policy,
     cluster: &Cluster,
@@ -156,6 +156,7 @@ pub(super) fn breaches(
             let least = hit.at_once as u64;
             if let Some(wanted) = missed_minimum(service, least) {
                 let failure = Some(number);
+                // The breach only ends if enough tasks come back on other nodes.
                 let lasts = if hit.after as u64 >= wanted { hit.back_after } else { None };
                 found.push(Breach::Available { service, wanted, least, failure, lasts });
             }

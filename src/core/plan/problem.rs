@@ -59,34 +59,32 @@ impl Plan<'_> {
     /// Returns all problems, starting with the most severe.
     pub fn problems(&self) -> Vec<Problem> {
         let mut found = Vec::new();
-        let mut add = |cause: Cause, at: usize| found.push(Problem { cause, at });
+        // The index is that of the service, update or network, and 0 for the plan as a whole.
+        let mut add = |cause: Cause, index: usize| found.push(Problem { cause, at: index });
 
         if !self.quorum.is_kept() {
             add(Cause::NoQuorum, 0);
         }
 
-        for (at, it) in self.services.iter().enumerate() {
-            if it.is_refused() {
-                add(Cause::Refused, at);
-            } else if it.is_rejected() {
-                add(Cause::Rejected, at);
-            } else if self.missing(at) > 0 {
-                add(if it.key.is_some() { Cause::Pending } else { Cause::OthersPending }, at);
-            } else if it.down.is_some() {
-                add(Cause::NotRunning, at);
+        for (index, service) in self.services.iter().enumerate() {
+            if let Some(cause) = self.problem_of_service(index, service) {
+                add(cause, index);
             }
         }
 
-        for (at, it) in self.updates.iter().enumerate().filter(|(_, update)| self.is_stuck(update))
-        {
-            add(if it.is_deploy { Cause::UpdateStuck } else { Cause::NextUpdateStuck }, at);
+        for (index, update) in self.updates.iter().enumerate() {
+            if self.is_stuck(update) {
+                let cause =
+                    if update.is_deploy { Cause::UpdateStuck } else { Cause::NextUpdateStuck };
+                add(cause, index);
+            }
         }
 
-        for (at, it) in self.addresses.iter().enumerate() {
-            if it.is_exhausted() {
-                add(Cause::NoAddresses, at);
-            } else if it.is_short_in_update() {
-                add(Cause::AddressesInUpdate, at);
+        for (index, network) in self.addresses.iter().enumerate() {
+            if network.is_exhausted() {
+                add(Cause::NoAddresses, index);
+            } else if network.is_short_in_update() {
+                add(Cause::AddressesInUpdate, index);
             }
         }
 
@@ -102,6 +100,22 @@ impl Plan<'_> {
 
         found.sort();
         found
+    }
+
+    /// Returns the first reason why the service at `index` does not run as wanted.
+    fn problem_of_service(&self, index: usize, service: &Service) -> Option<Cause> {
+        if service.is_refused() {
+            Some(Cause::Refused)
+        } else if service.is_rejected() {
+            Some(Cause::Rejected)
+        } else if self.missing(index) > 0 {
+            let is_deployed = service.key.is_some();
+            Some(if is_deployed { Cause::Pending } else { Cause::OthersPending })
+        } else if service.down.is_some() {
+            Some(Cause::NotRunning)
+        } else {
+            None
+        }
     }
 
     /// Whether the plan has no fatal problem.

@@ -94,12 +94,7 @@ impl Plan<'_> {
             Breach::Available { service, .. } | Breach::Update { service, .. } => !hidden[*service],
         });
 
-        let own = self.services.iter().filter(|it| it.key.is_some());
-        let networks: FxHashSet<&str> = own
-            .flat_map(|it| &it.spec.task_template.networks)
-            .map(|it| it.target.as_str())
-            .collect();
-        self.addresses.retain(|it| it.name == INGRESS || networks.contains(it.name.as_str()));
+        self.drop_unused_networks();
 
         if let Some(order) = &self.order
             && order.waiting.iter().all(|(service, _)| hidden[*service])
@@ -108,6 +103,16 @@ impl Plan<'_> {
             self.order_waits = None;
             self.order_remedies.clear();
         }
+    }
+
+    /// Drops the address counts of the networks that no deployed service uses, except for ingress.
+    fn drop_unused_networks(&mut self) {
+        let deployed = self.services.iter().filter(|service| service.key.is_some());
+        let used: FxHashSet<&str> = deployed
+            .flat_map(|service| &service.spec.task_template.networks)
+            .map(|network| network.target.as_str())
+            .collect();
+        self.addresses.retain(|it| it.name == INGRESS || used.contains(it.name.as_str()));
     }
 }
 

@@ -30,6 +30,7 @@ pub(super) fn as_stored(spec: &ServiceSpec, new: &ServiceSpec) -> ServiceSpec {
         image.clone_from(next);
     }
 
+    // Normalize each section, so that two spellings of one setting compare equal.
     container(&mut task.container_spec);
     if let Some(policy) = &mut task.restart_policy {
         default_if_empty(&mut policy.condition, "any");
@@ -42,9 +43,9 @@ pub(super) fn as_stored(spec: &ServiceSpec, new: &ServiceSpec) -> ServiceSpec {
     mode(&mut spec.mode);
     spec.update_config.iter_mut().for_each(update);
     spec.rollback_config.iter_mut().for_each(update);
-    let own = spec.endpoint_spec.get_or_insert_default();
-    endpoint(own);
-    tied_ports(&mut own.ports, new.endpoint_spec.as_ref());
+    let endpoint_spec = spec.endpoint_spec.get_or_insert_default();
+    endpoint(endpoint_spec);
+    tied_ports(&mut endpoint_spec.ports, new.endpoint_spec.as_ref());
     spec
 }
 

@@ -50,12 +50,12 @@ impl<'t> TimelineIndex<'t> {
     /// Returns the events of a service that reports show. `running` is its initial number of
     /// running tasks.
     pub(super) fn steps(&self, service: &str, running: u64) -> Vec<Step> {
-        let Some(own) = self.services.get(service) else { return Vec::new() };
+        let Some(history) = self.services.get(service) else { return Vec::new() };
         let mut steps = Vec::new();
-        let mut up: FxHashSet<u32> = own.initially_running.iter().copied().collect();
+        let mut up: FxHashSet<u32> = history.initially_running.iter().copied().collect();
         let mut running = running;
 
-        for event in &own.events {
+        for event in &history.events {
             let Some(id) = event.task else { continue };
             let Some(task) = self.timeline.tasks.get(id as usize) else { continue };
             let what = match &event.what {
@@ -84,36 +84,33 @@ impl<'t> TimelineIndex<'t> {
 
     /// Returns the intervals in which each slot or node of a service had a running task.
     pub(super) fn tracks(&self, service: &str) -> Vec<Track> {
-        let Some(own) = self.services.get(service) else { return Vec::new() };
+        let Some(history) = self.services.get(service) else { return Vec::new() };
         let timeline = self.timeline;
-        let end = timeline.events.last().map_or(0, |it| it.at);
-        let mut since: BTreeMap<u32, u64> =
-            own.initially_running.iter().map(|it| (*it, 0)).collect();
+        let mut running_since: BTreeMap<u32, u64> =
+            history.initially_running.iter().map(|task| (*task, 0)).collect();
 
         let mut runs: BTreeMap<Place, Vec<(u64, u64, bool)>> = BTreeMap::new();
-        let mut ended = |task: u32, from: u64, until: u64| {
-            let it = &timeline.tasks[task as usize];
+        let mut add_run = |task: u32, from: u64, until: u64| {
+            let place = timeline.tasks[task as usize].place;
+            // The timeline lists the initial tasks first.
             let is_new = task as usize >= timeline.starts.len();
-            runs.entry(it.place).or_default().push((from, until, is_new));
+            runs.entry(place).or_default().push((from, until, is_new));
         };
 
-        for event in &own.events {
+        for event in &history.events {
             let Some(task) = event.task else { continue };
-            let is_over = match event.what {
-                What::State(_, TaskState::Running, ..) => {
-                    since.insert(task, event.at);
-                    false
-                }
-                What::State(TaskState::Running, ..) | What::Deleted => true,
-                _ => false,
-            };
-            if is_over && let Some(from) = since.remove(&task) {
-                ended(task, from, event.at);
+            let starts = matches!(event.what, What::State(_, TaskState::Running, ..));
+            let stops = matches!(event.what, What::State(TaskState::Running, ..) | What::Deleted);
+            if starts {
+                running_since.insert(task, event.at);
+            } else if stops && let Some(from) = running_since.remove(&task) {
+                add_run(task, from, event.at);
             }
         }
 
-        for (task, from) in since {
-            ended(task, from, end);
+        let end = timeline.events.last().map_or(0, |event| event.at);
+        for (task, from) in running_since {
+            add_run(task, from, end);
         }
         runs.into_iter().map(|(place, runs)| Track { place, runs }).collect()
     }

@@ -52,8 +52,8 @@ impl Update {
         course.update.as_ref()?;
 
         let config = spec.update_config.as_ref();
-        let all = course.initial_running;
-        let at_once = config.map_or(1, |it| it.parallelism);
+        let tasks = course.initial_running;
+        let parallelism = config.map_or(1, |it| it.parallelism);
         let dead_ends = rollout::dead_ends(spec, &course);
         let overlaps = dead_ends.iter().any(|it| it.kind == DeadEndKind::Overlap);
 
@@ -61,8 +61,9 @@ impl Update {
             service,
             start_first: config.is_some_and(|it| it.order == "start-first"),
             is_deploy: false,
-            at_once: if at_once == 0 { all } else { at_once.min(all) },
-            steps: timeline.steps(&spec.name, all),
+            // A parallelism of 0 updates all tasks at once.
+            at_once: if parallelism == 0 { tasks } else { parallelism.min(tasks) },
+            steps: timeline.steps(&spec.name, tasks),
             tracks: timeline.tracks(&spec.name),
             shared: if overlaps { left_behind(spec, &SharedPaths::NONE) } else { Vec::new() },
             course,

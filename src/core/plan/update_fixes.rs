@@ -162,12 +162,13 @@ impl UpdateFixes<'_, '_> {
     /// running tasks, or `None` if the update still does not finish.
     fn min_running_if_finished(
         &self,
-        others: &[&ServiceSpec],
+        changed_specs: &[&ServiceSpec],
         cluster: Option<&Cluster>,
     ) -> Option<u64> {
         let name = self.service.name;
         let empty = cluster.map_or_else(|| self.empty.clone(), |it| self.empty.with_nodes_of(it));
-        let changed = |it: &ServiceSpec| others.iter().copied().find(|other| other.name == it.name);
+        let changed =
+            |spec: &ServiceSpec| changed_specs.iter().copied().find(|it| it.name == spec.name);
         let wanted: Vec<&ServiceSpec> =
             self.deploy.wanted.iter().map(|it| changed(it).unwrap_or(it)).collect();
         let DeployInput { options, conditions, .. } = *self.deploy;
@@ -178,8 +179,8 @@ impl UpdateFixes<'_, '_> {
         }
 
         let course = placed.timeline.as_ref().and_then(|it| it.course(name));
-        if let Some(it) = course.filter(|it| it.update.is_some()) {
-            return it.done_at.map(|_| it.min_running);
+        if let Some(course) = course.filter(|it| it.update.is_some()) {
+            return course.done_at.map(|_| course.min_running);
         }
 
         // The deploy does not update the service, so its next update decides.

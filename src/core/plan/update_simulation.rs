@@ -43,16 +43,14 @@ pub(super) fn updates(
         placed.timeline.iter().chain(&placed.random_timelines).map(TimelineIndex::new).collect();
     let size = placed.size();
     let simulator = UpdateSimulator { placed, deploy, size, settled, timelines };
-    let mut fix_budget = 0..max_fixed_services(deploy.cluster, &placed.services);
+    let mut searches_left = max_fixed_services(deploy.cluster, &placed.services);
     let mut updates = Vec::new();
 
     for (index, service) in placed.services.iter().enumerate() {
         watch(Progress { stage: Stage::Updates, done: index, of: placed.services.len() });
-        if service.key.is_none()
-            || service.spec.mode.is_job()
-            || service.is_refused()
-            || !is_shown(service.name)
-        {
+        let is_deployed = service.key.is_some() && !service.is_refused();
+        let can_be_updated = is_deployed && !service.spec.mode.is_job();
+        if !can_be_updated || !is_shown(service.name) {
             continue;
         }
 
@@ -60,9 +58,12 @@ pub(super) fn updates(
             .deployed_update(index, service)
             .or_else(|| simulator.future_update(index, service));
         let Some(mut update) = update else { continue };
+
         if update.never_ends() {
             update.reasons = pending::of_next(schedule, service);
-            if size <= MAX_TASKS && fix_budget.next().is_some() {
+            // The search for remedies simulates the update many times, so it has a budget.
+            if size <= MAX_TASKS && searches_left > 0 {
+                searches_left -= 1;
                 let UpdateRemedies { remedies, less_is_no_help } =
                     update_fixes::remedies(service, &update, deploy);
                 update.remedies = remedies;

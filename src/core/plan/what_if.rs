@@ -25,21 +25,9 @@ impl WhatIf {
         }
 
         let Some((key, value)) = word.split_once('=') else { return Vec::new() };
-        let label = key.strip_prefix("node.labels.").unwrap_or(key);
-        let matches = |node: &Node| {
-            let own = match key {
-                "zone" => node.zone.as_deref(),
-                "host" => node.host.as_deref(),
-                _ => None,
-            };
-            let mut values =
-                own.into_iter().chain(node.labels.get(label)).chain(node.engine_labels.get(key));
-            values.any(|it| it == value)
-        };
-
         (0..)
             .zip(&cluster.nodes)
-            .filter(|(_, node)| matches(node))
+            .filter(|(_, node)| has_value(node, key, value))
             .map(|(index, _)| index)
             .collect()
     }
@@ -75,7 +63,21 @@ pub fn add_nodes(cluster: &mut Cluster, text: &str) -> Result<(), String> {
     Ok(())
 }
 
-/// Parses a description into the number of nodes and a node without a name, or returns why it is invalid.
+/// Whether the zone, host, node label or engine label that `key` names has this value on `node`.
+fn has_value(node: &Node, key: &str, value: &str) -> bool {
+    let field = match key {
+        "zone" => node.zone.as_deref(),
+        "host" => node.host.as_deref(),
+        _ => None,
+    };
+    let label = node.labels.get(key.strip_prefix("node.labels.").unwrap_or(key));
+    let engine_label = node.engine_labels.get(key);
+
+    field.into_iter().chain(label).chain(engine_label).any(|it| it == value)
+}
+
+/// Parses a description such as `2x4cpu8GiB,storage=ssd` into the number of nodes and a node without
+/// a name, or returns why it is invalid.
 fn parse_nodes(text: &str, cluster: &Cluster) -> Result<(usize, Node), String> {
     let mut parts = text.split(',').map(str::trim);
     let first = parts.next().unwrap_or_default();

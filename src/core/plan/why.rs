@@ -1,6 +1,7 @@
 //! Explains the placement of a service: which nodes are excluded and why, which labels its tasks
 //! are spread over, and which eligible nodes are full.
 
+use crate::cluster::Node;
 use crate::plan::pending::{self, Reason};
 use crate::plan::service::{Service, is_running};
 use crate::scheduler::Fate;
@@ -51,6 +52,7 @@ pub(super) fn of(place: usize, service: &Service, schedule: &Schedule) -> Option
     Some(why(service, schedule, scheduled))
 }
 
+/// Explains the placement of a service: which nodes are excluded or full, and how its tasks spread.
 fn why(service: &Service, schedule: &Schedule, scheduled: &Scheduled) -> Why {
     let mut why = exclusions(schedule, scheduled);
 
@@ -67,7 +69,8 @@ fn why(service: &Service, schedule: &Schedule, scheduled: &Scheduled) -> Why {
 
     if matches!(service.spec.mode, Mode::Replicated(_) | Mode::ReplicatedJob(_)) {
         // A full node explains something only if it has less than an even share of the tasks.
-        full.retain(|it| most > 0 && (it.own_tasks == 0 || it.own_tasks + 1 < most));
+        let has_less = |room: &Room| room.own_tasks == 0 || room.own_tasks + 1 < most;
+        full.retain(|room| most > 0 && has_less(room));
         why.full = pending::grouped(full.iter().map(|it| schedule.verdict(scheduled, it.node)));
     }
 
@@ -84,16 +87,15 @@ fn exclusions(schedule: &Schedule, scheduled: &Scheduled) -> Why {
         let verdict = schedule.verdict(scheduled, node);
         let lasting = verdict.refusals.iter().filter(|it| !FILTERS[it.filter].changes);
         // If a drained node also fails another filter, report that filter instead.
-        why.closed += count * usize::from(lasting.clone().all(|it| it.name() == "ready"));
+        if lasting.clone().all(|it| it.name() == "ready") {
+            why.closed += count;
+        }
 
         for lack in lasting.flat_map(|it| &it.lacks) {
             match lack {
                 Lack::Ready { .. } | Lack::Active { .. } => {}
                 Lack::Constraint { text } => *constraints.entry(text.clone()).or_default() += count,
-                other => match why.lacks.iter_mut().find(|(known, _)| known == other) {
-                    Some((_, nodes)) => *nodes += count,
-                    None => why.lacks.push((other.clone(), count)),
-                },
+                other => count_lack(&mut why.lacks, other, count),
             }
         }
     }
@@ -105,6 +107,15 @@ fn exclusions(schedule: &Schedule, scheduled: &Scheduled) -> Why {
     why
 }
 
+/// Adds `count` to the number of nodes that have this lack.
+fn count_lack(lacks: &mut Vec<(Lack, usize)>, lack: &Lack, count: usize) {
+    match lacks.iter_mut().find(|(known, _)| known == lack) {
+        Some((_, nodes)) => *nodes += count,
+        None => lacks.push((lack.clone(), count)),
+    }
+}
+
+/// Returns how the tasks of a service spread over each of its placement preferences.
 fn spread(
     service: &Service,
     schedule: &Schedule,
@@ -117,22 +128,24 @@ fn spread(
     }
 
     let kinds = schedule.state.tasks_by_kind(&scheduled.live, candidates);
-    let one = |preference: &Preference| {
-        let mut values: BTreeMap<String, usize> = BTreeMap::new();
-        let mut idle = BTreeSet::new();
-        for &(node, tasks) in &kinds {
-            let value = preference.value_of(node);
-            match (tasks, values.get_mut(value)) {
-                (Some(tasks), Some(sum)) => *sum += tasks,
-                (Some(tasks), None) => _ = values.insert(value.to_owned(), tasks),
-                (None, _) => _ = idle.insert(value),
-            }
+    scheduled.demand.preferences.iter().map(|it| spread_over(it, &kinds)).collect()
+}
+
+/// Sums the tasks by the value of the preference's label. `kinds` has one node of each kind, with
+/// the tasks on all nodes of that kind, or `None` if none of them is eligible.
+fn spread_over(preference: &Preference, kinds: &[(&Node, Option<usize>)]) -> Spread {
+    let mut values: BTreeMap<String, usize> = BTreeMap::new();
+    let mut idle = BTreeSet::new();
+    for &(node, tasks) in kinds {
+        let value = preference.value_of(node);
+        match (tasks, values.get_mut(value)) {
+            (Some(tasks), Some(sum)) => *sum += tasks,
+            (Some(tasks), None) => _ = values.insert(value.to_owned(), tasks),
+            (None, _) => _ = idle.insert(value),
         }
+    }
 
-        let idle = idle.into_iter().filter(|it| !values.contains_key(*it));
-        let idle = idle.map(str::to_owned).collect();
-        Spread { label: preference.to_string(), values, idle }
-    };
-
-    scheduled.demand.preferences.iter().map(one).collect()
+    let idle = idle.into_iter().filter(|it| !values.contains_key(*it));
+    let idle = idle.map(str::to_owned).collect();
+    Spread { label: preference.to_string(), values, idle }
 }

@@ -216,6 +216,9 @@ pub fn between_nodes<'a>(specs: &'a Specs, cluster: &'a Cluster) -> Vec<Row<'a>>
     rows
 }
 
+/// The port for the VXLAN traffic of overlay networks, unless the swarm sets another.
+const DEFAULT_DATA_PATH_PORT: u16 = 4789;
+
 /// Returns the ports that nodes need to reach each other.
 fn node_ports<'a>(specs: &'a Specs, cluster: &'a Cluster) -> Vec<Row<'a>> {
     let all: &[u32] = &(0..cluster.nodes.len() as u32).collect::<Vec<_>>();
@@ -227,7 +230,8 @@ fn node_ports<'a>(specs: &'a Specs, cluster: &'a Cluster) -> Vec<Row<'a>> {
         cluster.nodes.get(**index as usize).is_some_and(|it| it.role.value == Role::Manager)
     };
     let managers: Vec<u32> = all.iter().filter(is_manager).copied().collect();
-    let data_path = cluster.settings.data_path_port.as_ref().map_or(4789, |it| it.value);
+    let data_path =
+        cluster.settings.data_path_port.as_ref().map_or(DEFAULT_DATA_PATH_PORT, |it| it.value);
 
     let mut rows = vec![
         row(port(Transport::Tcp, 2377), Purpose::Control, &managers),

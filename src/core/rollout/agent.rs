@@ -6,6 +6,7 @@ use crate::cluster::{NodeStatus, TaskState};
 use crate::rollout::clock::Timer;
 use crate::rollout::container::{Behaviour, FaultKind};
 use crate::rollout::run::Run;
+use crate::rollout::task::Task;
 
 /// The interval at which the agent of a node that is down retries a task, in milliseconds.
 const POLL_INTERVAL: u64 = 100;
@@ -22,21 +23,28 @@ pub(super) struct Agent {
     blocked: Option<(u64, bool)>,
 }
 
+/// Whether a task still exists and holds its place on a node.
+fn is_with_agent(task: &Task) -> bool {
+    !task.is_deleted && task.occupies()
+}
+
 impl Run<'_> {
     /// Starts the next step for a task, after the task or its node has changed.
     pub(super) fn drive_task(&mut self, task: u32) {
         let record = &self.world.tasks[task as usize];
-        if record.is_deleted || !record.occupies() || record.agent.is_stopping {
+        if !is_with_agent(record) || record.agent.is_stopping {
             return;
         }
 
         let should_stop = record.desired > TaskState::Complete;
         let should_start = record.state == TaskState::Ready && record.desired >= TaskState::Running;
-        if !should_stop && !should_start && record.state != TaskState::Assigned {
+        let should_prepare = record.state == TaskState::Assigned;
+        if !(should_stop || should_start || should_prepare) {
             return;
         }
         if !self.is_reachable(task) {
-            self.block(task, false);
+            let is_due = false;
+            self.block(task, is_due);
             return;
         }
 
@@ -77,11 +85,13 @@ impl Run<'_> {
     /// Completes the agent's current step for a task when its timer fires.
     pub(super) fn finish_agent_step(&mut self, task: u32, turn: u64) {
         let record = &self.world.tasks[task as usize];
-        if record.is_deleted || !record.occupies() || record.agent.turn != turn {
+        let is_timer_stale = record.agent.turn != turn;
+        if !is_with_agent(record) || is_timer_stale {
             return;
         }
         if !self.is_reachable(task) {
-            self.block(task, true);
+            let is_due = true;
+            self.block(task, is_due);
             return;
         }
 
@@ -95,6 +105,7 @@ impl Run<'_> {
             (TaskState::Preparing, _) => (TaskState::Ready, ""),
             (TaskState::Starting, Some((FaultKind::Start, _))) => (TaskState::Failed, failed),
             (TaskState::Starting, fault) => {
+                // A container that will exit needs one more timer.
                 if let Some((FaultKind::Crash | FaultKind::Complete, after)) = fault {
                     self.wait(task, after);
                 }

@@ -8,6 +8,11 @@ use crate::scheduler::{Demand, Live, Vacated};
 /// CPU in billionths, and memory in bytes.
 type Amounts = [i64; 2];
 
+/// The index of the CPU in [`Amounts`].
+const CPU: usize = 0;
+/// The index of the memory in [`Amounts`].
+const MEMORY: usize = 1;
+
 /// The pending services selected so far, with the share of the freed capacity that each one takes
 /// before a later service gets any.
 pub(super) struct Claims<'c> {
@@ -55,7 +60,7 @@ impl<'c> Claims<'c> {
         let own =
             self.vacated.nodes.iter().map(|(node, _)| live.on(*node)).max().unwrap_or_default();
         let part = |tasks: u64, of: Amounts| {
-            [0, 1].map(|at| tasks as f64 * amounts(demand)[at] as f64 / of[at].max(1) as f64)
+            [CPU, MEMORY].map(|at| tasks as f64 * amounts(demand)[at] as f64 / of[at].max(1) as f64)
         };
         let on_one = demand.max_replicas.saturating_sub(own.into());
         let is_limited = demand.max_replicas > 0 && on_one < waiting as u64;
@@ -72,30 +77,42 @@ impl<'c> Claims<'c> {
     /// Whether a service that is scheduled at `turn` or later is certain to get no task placed.
     pub(super) fn exclude(&self, turn: usize, demand: &Demand) -> bool {
         let wanted = amounts(demand);
-        let mut ahead = self.all.iter().filter(|claim| {
-            claim.turn < turn
-                && is_within(amounts(claim.demand), wanted)
-                && (claim.is_everywhere || claim.demand.allows_the_same_nodes(demand))
-        });
+        if !is_within(wanted, self.most) {
+            return true;
+        }
 
-        // If a node accepts this task, it would also have accepted the smaller tasks ahead of it.
-        // So each of those services has either placed all its tasks or reached its limit on that
-        // node. The former fit in the total capacity, and the latter in the capacity of that node.
-        // Each group's fractions therefore add up to at most 1.
-        let mut unlimited = [0.0; 2];
-        let mut limited = [0.0; 2];
-        let exceeds_capacity = |claim: &Claim| {
-            (0..2).any(|at| {
-                match claim.of_node {
-                    Some(of_node) => limited[at] += of_node[at].min(claim.of_total[at]),
-                    None => unlimited[at] += claim.of_total[at],
-                }
-                unlimited[at] > 1.0 || unlimited[at] + limited[at] > 2.0
-            })
-        };
-
-        !is_within(wanted, self.most) || ahead.any(exceeds_capacity)
+        let smaller_ahead = self
+            .all
+            .iter()
+            .filter(|claim| claim.turn < turn && is_within(amounts(claim.demand), wanted))
+            .filter(|claim| claim.is_everywhere || claim.demand.allows_the_same_nodes(demand));
+        use_all_capacity(smaller_ahead)
     }
+}
+
+/// Whether these claims leave no room for a later task that is at least as large as theirs.
+///
+/// If a node accepts that task, it would also have accepted the smaller tasks ahead of it. So each
+/// of those services has either placed all its tasks or reached its limit on that node. The former
+/// fit in the total capacity, and the latter in the capacity of that node. Each group's fractions
+/// therefore add up to at most 1.
+fn use_all_capacity<'c>(claims: impl Iterator<Item = &'c Claim<'c>>) -> bool {
+    let mut unlimited = [0.0; 2];
+    let mut limited = [0.0; 2];
+
+    for claim in claims {
+        for resource in [CPU, MEMORY] {
+            let of_total = claim.of_total[resource];
+            match claim.of_node {
+                Some(of_node) => limited[resource] += of_node[resource].min(of_total),
+                None => unlimited[resource] += of_total,
+            }
+            if unlimited[resource] > 1.0 || unlimited[resource] + limited[resource] > 2.0 {
+                return true;
+            }
+        }
+    }
+    false
 }
 
 fn amounts(demand: &Demand) -> Amounts {
@@ -103,5 +120,5 @@ fn amounts(demand: &Demand) -> Amounts {
 }
 
 fn is_within(one: Amounts, other: Amounts) -> bool {
-    one[0] <= other[0] && one[1] <= other[1]
+    one[CPU] <= other[CPU] && one[MEMORY] <= other[MEMORY]
 }

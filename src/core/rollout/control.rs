@@ -11,6 +11,7 @@ use crate::swarm::spec::{Mode, ServiceSpec, Specs};
 use crate::swarm::validate;
 
 impl<'a> Run<'a> {
+    /// Applies the scenario's step with this index, and records it and any refusal in the timeline.
     pub(super) fn apply_step(&mut self, step: usize) {
         let scenario = self.scenario;
         let action = &scenario.steps[step].action;
@@ -53,6 +54,7 @@ impl<'a> Run<'a> {
         None
     }
 
+    /// Gives a service a new spec, like `docker service update`. Returns the manager's error, if any.
     fn change(&mut self, name: &str, spec: &'a ServiceSpec) -> Option<String> {
         let Some(service) = self.world.service(name) else { return Some(not_found(name)) };
         if let Some(refused) = self.refusal(spec, Some(service)) {
@@ -75,6 +77,7 @@ impl<'a> Run<'a> {
         record.previous = Some(record.version);
         record.version = version;
         record.spec = spec;
+        // A new spec clears the status of the last update.
         self.world.report(service, None);
         None
     }

@@ -24,9 +24,8 @@ impl CrashLoop {
     pub(super) fn has_begun(&mut self, run: &Run) -> bool {
         let service = &run.world.services[self.service as usize];
         let state = service.status.as_ref().map(|it| it.state);
-        if !matches!(state, Some(UpdateState::Paused | UpdateState::Completed))
-            || run.updaters.contains_key(&self.service)
-        {
+        let has_update_ended = matches!(state, Some(UpdateState::Paused | UpdateState::Completed));
+        if !has_update_ended || run.updaters.contains_key(&self.service) {
             return false;
         }
 
@@ -36,6 +35,7 @@ impl CrashLoop {
             return false;
         }
 
+        // Count the old tasks. Each must be running and stay so, or the outcome can still change.
         let mut staying = 0;
         for task in service.places.values().flatten().map(|&it| &run.world.tasks[it as usize]) {
             if task.version == service.version || task.is_over() {

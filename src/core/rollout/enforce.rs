@@ -21,13 +21,15 @@ impl Run<'_> {
 
         let mut room = FreeResources::of(machine);
         let mut rejected = Vec::new();
-        for (task, record) in (0..).zip(&self.world.tasks) {
-            let desired = TaskState::Assigned..=TaskState::Complete;
+        let on_node = (0..).zip(&self.world.tasks).filter(|(_, record)| record.node == Some(node));
+        for (task, record) in on_node {
             let is_live = !record.is_deleted && !record.is_over();
-            if record.node != Some(node) || !is_live || !desired.contains(&record.desired) {
+            let is_wanted = (TaskState::Assigned..=TaskState::Complete).contains(&record.desired);
+            if !is_live || !is_wanted {
                 continue;
             }
 
+            // The constraints are those of the service's current spec, the reservations the task's own.
             let version = self.world.services[record.service as usize].version;
             let demand = &self.world.versions[record.version as usize].demand;
             if !self.allows(Some(node), version) || !room.take(demand) {

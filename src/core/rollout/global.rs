@@ -26,6 +26,7 @@ impl Run<'_> {
         let describe =
             |node: u32| (node, self.standing(service, node), self.occupants(service, node));
         let mut nodes: Vec<_> = (0..self.world.nodes.len() as u32).map(describe).collect();
+        // Lost nodes come last.
         nodes.sort_by_key(|(_, standing, _)| *standing == Standing::Lost);
 
         let mut slots = Vec::new();

@@ -21,11 +21,13 @@ impl Run<'_> {
 
         let has_failed = |id: &u32| task(id).is_wanted() && task(id).state > TaskState::Complete;
         let failed: Vec<u32> = current.iter().copied().filter(has_failed).collect();
-        earlier.retain(|it| {
-            matches!(spec.mode, Mode::ReplicatedJob(_))
-                && task(it).state <= TaskState::Running
-                && task(it).desired != TaskState::Remove
-        });
+
+        // Only a replicated job removes the unfinished tasks of its earlier runs.
+        let is_replicated = matches!(spec.mode, Mode::ReplicatedJob(_));
+        let is_unfinished = |id: &u32| {
+            task(id).state <= TaskState::Running && task(id).desired != TaskState::Remove
+        };
+        earlier.retain(|id| is_replicated && is_unfinished(id));
 
         let places = match &spec.mode {
             Mode::ReplicatedJob(mode) => self.slots_to_run(mode, &current),

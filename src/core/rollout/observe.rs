@@ -19,27 +19,34 @@ impl Run<'_> {
                 self.reap_task(task);
                 self.observe_task(task);
             }
-            Notification::Deleted(task) => {
-                self.queue(task);
-                self.forget(task);
-                let record = &self.world.tasks[task as usize];
-                let place = record.place;
-                if record.desired <= TaskState::Running && matches!(place, Place::Slot(_)) {
-                    self.changed.insert(record.service);
-                }
-            }
+            Notification::Deleted(task) => self.observe_deleted_task(task),
             Notification::Started(task) => self.notify_updater(task),
             Notification::Service(service) => _ = self.changed.insert(service),
             Notification::Removed(service) => _ = self.changed.remove(&service),
             Notification::Node(node) => self.observe_node(node),
-            Notification::NodeGone(node) => {
-                self.lost_node(node);
-                self.end_tasks(node);
-                for task in 0..self.world.tasks.len() as u32 {
-                    if self.world.tasks[task as usize].place == Place::Node(node) {
-                        self.world.delete(task);
-                    }
-                }
+            Notification::NodeGone(node) => self.observe_removed_node(node),
+        }
+    }
+
+    /// Forgets a deleted task. If it was a replica that should run, its service is reconciled.
+    fn observe_deleted_task(&mut self, task: u32) {
+        self.queue(task);
+        self.forget(task);
+
+        let record = &self.world.tasks[task as usize];
+        if record.desired <= TaskState::Running && matches!(record.place, Place::Slot(_)) {
+            self.changed.insert(record.service);
+        }
+    }
+
+    /// Ends the tasks of a removed node, and deletes those that are bound to it.
+    fn observe_removed_node(&mut self, node: u32) {
+        self.lost_node(node);
+        self.end_tasks(node);
+
+        for task in 0..self.world.tasks.len() as u32 {
+            if self.world.tasks[task as usize].place == Place::Node(node) {
+                self.world.delete(task);
             }
         }
     }
@@ -117,20 +124,33 @@ impl Run<'_> {
         for service in std::mem::take(&mut self.changed) {
             let skipped_draws =
                 std::mem::take(&mut self.world.services[service as usize].skipped_draws);
-            self.choice.pass(skipped_draws + 1);
-
-            let record = &self.world.services[service as usize];
-            match (record.is_removed, &record.spec.mode) {
-                (true, _) => {}
-                (false, Mode::Global(_)) => self.reconcile_global(service),
-                (false, Mode::Replicated(_)) => self.reconcile_replicated(service),
-                (false, Mode::ReplicatedJob(_) | Mode::GlobalJob(_)) => self.reconcile_job(service),
-            }
+            self.skip_draws(skipped_draws);
+            self.reconcile_service(service);
         }
 
         let skipped_draws = std::mem::take(&mut self.world.skipped_draws);
-        self.choice.pass(skipped_draws + 1);
+        self.skip_draws(skipped_draws);
         true
+    }
+
+    /// Skips the random numbers that services outside this simulation would have drawn.
+    fn skip_draws(&mut self, draws: usize) {
+        // A shuffle draws one number less than it has items.
+        self.choice.pass(draws + 1);
+    }
+
+    /// Runs the orchestrator for the mode of a service, unless the service was removed.
+    fn reconcile_service(&mut self, service: u32) {
+        let record = &self.world.services[service as usize];
+        if record.is_removed {
+            return;
+        }
+
+        match record.spec.mode {
+            Mode::Global(_) => self.reconcile_global(service),
+            Mode::Replicated(_) => self.reconcile_replicated(service),
+            Mode::ReplicatedJob(_) | Mode::GlobalJob(_) => self.reconcile_job(service),
+        }
     }
 
     /// Replaces a task that has ended or lost its node. A task of a global service is replaced only

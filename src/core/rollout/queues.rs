@@ -78,15 +78,13 @@ impl<'a> Queues<'a> {
         let gone = services[own].tasks.iter().map(|(_, held)| held).collect();
         let vacated = Vacated::of(state, &services[own].demand, gone);
         let mut claims = Claims::new(&vacated);
-        // Maps an index in a list of `all` items to its position in the scheduling order.
-        let turn =
-            |at: usize, all: usize| if let Choice::Reverse = choice { all - 1 - at } else { at };
+        let turn_of = |service: usize| turn(choice, service, services.len());
 
         let mut heads = Vec::new();
-        for at in 0..self.all.len() {
-            let Queue { demand, services: queue, tasks } = &self.all[turn(at, self.all.len())];
-            let first = queue[turn(0, queue.len())].service;
-            if claims.exclude(turn(first, services.len()), demand) {
+        for Queue { demand, services: queue, tasks } in in_turn(choice, &self.all) {
+            // Skip a queue if earlier services take all the room, or none of its tasks fits.
+            let first = queue[turn(choice, 0, queue.len())].service;
+            if claims.exclude(turn_of(first), demand) {
                 continue;
             }
             let room = vacated.room(demand, &services[queue[0].service].live, *tasks);
@@ -94,8 +92,7 @@ impl<'a> Queues<'a> {
                 continue;
             }
 
-            let others = (0..queue.len()).map(|at| queue[turn(at, queue.len())]);
-            let others = others.filter(|it| it.service != own);
+            let others = in_turn(choice, queue).copied().filter(|it| it.service != own);
             if let Choice::Random(_) = choice {
                 let both_ends = head(others.clone(), room).chain(head(others.rev(), room));
                 heads.extend(both_ends.map(|it| it.service));
@@ -104,7 +101,7 @@ impl<'a> Queues<'a> {
 
             for Queued { service, waiting } in head(others, room) {
                 let pending = &services[service];
-                let turn = turn(service, services.len());
+                let turn = turn_of(service);
                 if claims.exclude(turn, demand) {
                     break;
                 }
@@ -114,9 +111,22 @@ impl<'a> Queues<'a> {
         }
 
         // A later queue can hold services that are scheduled earlier, so check the claims again.
-        heads.retain(|&it| !claims.exclude(turn(it, services.len()), &services[it].demand));
+        heads.retain(|&service| !claims.exclude(turn_of(service), &services[service].demand));
         heads
     }
+}
+
+/// Maps an index in a list of `length` items to its position in the scheduling order, and back.
+fn turn(choice: &Choice, index: usize, length: usize) -> usize {
+    if let Choice::Reverse = choice { length - 1 - index } else { index }
+}
+
+/// Returns `items` in the order in which `choice` schedules them.
+fn in_turn<'i, T>(
+    choice: &Choice,
+    items: &'i [T],
+) -> impl DoubleEndedIterator<Item = &'i T> + Clone {
+    (0..items.len()).map(move |index| &items[turn(choice, index, items.len())])
 }
 
 /// Returns the shortest prefix of `queue` that has more than `room` pending tasks, or the whole

@@ -49,6 +49,7 @@ impl Run<'_> {
         }
     }
 
+    /// Decides which slots a service keeps, gives up and adds to reach its number of replicas.
     fn scaling(&self, service: u32) -> Scaling {
         let places = &self.world.services[service as usize].places;
         let occupy = |(&place, tasks): (&Place, &Vec<u32>)| {
@@ -57,6 +58,7 @@ impl Run<'_> {
         let mut kept: Vec<Slot> = places.iter().filter_map(occupy).collect();
         let is_free = |place: &Place| kept.binary_search_by_key(place, |it| it.place).is_err();
 
+        // Scaling up takes the lowest free slots.
         let wanted = usize::try_from(self.world.replicas(service)).unwrap_or(usize::MAX);
         let room = MOST_TASKS.saturating_sub(self.world.tasks.len());
         let missing = wanted.saturating_sub(kept.len()).min(room);
@@ -67,6 +69,7 @@ impl Run<'_> {
             .filter(|(place, _)| is_free(place) && added.binary_search(place).is_err());
         let leftovers = unused.flat_map(|(_, tasks)| tasks).copied().collect();
 
+        // Scaling down gives up the slots with the lowest priority.
         if wanted < kept.len() {
             kept = by_priority(kept, |it| self.replica(it));
         }

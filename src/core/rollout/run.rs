@@ -147,6 +147,7 @@ impl<'a> Run<'a> {
 
     /// Runs until the scenario ends or `is_enough` returns `true`.
     pub(super) fn play_until(&mut self, is_enough: &mut dyn FnMut(&Self) -> bool) {
+        // Set a timer for each step, and announce the initial tasks to the components.
         for (rank, &step) in self.order.iter().enumerate() {
             let at = self.scenario.steps[step].at;
             self.world.clock.after(at, Timer::Step { step: rank });

@@ -6,7 +6,7 @@ use crate::rollout::clock::millis;
 use crate::rollout::container::Containers;
 use crate::rollout::dead_end::PATIENCE;
 use crate::rollout::run::MOST_TASKS;
-use crate::scheduler::{Fate, NetworkDrivers, Schedule};
+use crate::scheduler::{Fate, NetworkDrivers, Schedule, take_free_slot};
 use crate::source::Named;
 use crate::swarm::spec::{Mode, ServiceSpec};
 use rustc_hash::{FxHashMap, FxHashSet};
@@ -207,25 +207,24 @@ pub fn listed(cluster: &Cluster) -> Vec<Start<'_>> {
 
 /// Like [`listed`], but numbers the slots of jobs from 0.
 fn listed_as(cluster: &Cluster, is_job: impl Fn(&str) -> bool) -> Vec<Start<'_>> {
-    let all = || cluster.tasks.iter().flatten();
+    let entries = || cluster.tasks.iter().flatten();
     let mut taken: FxHashMap<&str, FxHashSet<u64>> = FxHashMap::default();
-    for entry in all() {
+    for entry in entries() {
         taken.entry(&entry.service.value).or_default().extend(entry.slot);
     }
 
     let mut next: BTreeMap<&str, u64> = BTreeMap::new();
     let mut tasks = Vec::new();
-    for entry in all() {
+    for entry in entries() {
         let Some(node) = entry.node_index else { continue };
         let service = entry.service.value.as_str();
-        for _ in 0..entry.count.min((MOST_TASKS - tasks.len()) as u64) {
+        let is_taken = |slot| taken.get(service).is_some_and(|slots| slots.contains(&slot));
+        let room = (MOST_TASKS - tasks.len()) as u64;
+
+        for _ in 0..entry.count.min(room) {
             let slot = entry.slot.unwrap_or_else(|| {
-                let next = next.entry(service).or_insert(u64::from(!is_job(service)));
-                while taken.get(service).is_some_and(|it| it.contains(next)) {
-                    *next += 1;
-                }
-                *next += 1;
-                *next - 1
+                let first_slot = u64::from(!is_job(service));
+                take_free_slot(next.entry(service).or_insert(first_slot), is_taken)
             });
 
             let node = node as u32;

@@ -139,31 +139,40 @@ impl Run<'_> {
         let count = tasks.len() as u64;
         let state = &mut world.state;
         let choice = &mut self.choice;
+        let counts_ties = false;
         let GroupResult { placed, refused, .. } =
-            place(state, demand, &mut owner.live, &failures, count, choice, false);
+            place(state, demand, &mut owner.live, &failures, count, choice, counts_ties);
         let is_old = owner.version > version;
         let is_bystander = world.settled.is_some() && owner.status.is_none();
 
-        for (held, task) in placed.into_iter().zip(std::iter::from_fn(|| tasks.pop_first())) {
+        for held in placed {
+            let Some(task) = tasks.pop_first() else { break };
             assign(world, task, held);
         }
 
         if is_old {
             // The service has a newer spec, so Swarm does not retry these tasks.
-            for task in std::mem::take(tasks) {
-                if !world.tasks[task as usize].is_wanted() {
-                    world.set(task, TaskState::Shutdown, "");
-                }
-            }
-        } else if !tasks.is_empty() && reported.replace(refused) != Some(refused) {
+            shut_down_unwanted(world, std::mem::take(tasks));
+        } else if !tasks.is_empty() && *reported != Some(refused) {
+            *reported = Some(refused);
             let words = || String::from(no_suitable_node(&refused)).into();
             let message = self.waiting.messages.entry(refused).or_insert_with(words);
+
             // The messages of other services are never read, and one change is enough to wake the
             // scheduler.
             let first = if is_bystander { tasks.last().copied().unwrap_or_default() } else { 0 };
             for &task in tasks.range(first..) {
                 world.explain(task, message);
             }
+        }
+    }
+}
+
+/// Shuts down those of the pending `tasks` that should no longer run.
+fn shut_down_unwanted(world: &mut World, tasks: BTreeSet<u32>) {
+    for task in tasks {
+        if !world.tasks[task as usize].is_wanted() {
+            world.set(task, TaskState::Shutdown, "");
         }
     }
 }

@@ -88,6 +88,7 @@ impl<'a> Settled<'a> {
             settled.state.cache_rejections(&settled.services[index].demand);
         }
 
+        // If many services are unsettled, those that fit nowhere move to the queues.
         if settled.unsettled.len() > MAX_UNSETTLED {
             let mut unsettled = std::mem::take(&mut settled.unsettled);
             unsettled.retain(|&it| !settled.queue(it, schedule.services[it].pending()));
@@ -117,10 +118,12 @@ impl<'a> Settled<'a> {
         // replaced leaves nothing to do. Such services change only if they have pending tasks.
         let may_end =
             scheduled.spec.mode.is_job() || scheduled.tasks.iter().any(|it| it.fate == Fate::Ended);
-        if slots.is_none() && (!may_end || scheduled.pending() > 0) {
+        let is_at_rest = may_end && scheduled.pending() == 0;
+        if slots.is_none() && !is_at_rest {
             self.unsettled.insert(index);
         }
 
+        // Shuffling the slots would draw one random number less than there are slots.
         let draws = slots.unwrap_or_default().saturating_sub(1);
         self.skipped_draws.push(self.skipped_draws[index] + draws);
         self.places.entry(scheduled.name).or_insert(index);

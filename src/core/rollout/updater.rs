@@ -114,28 +114,33 @@ impl Run<'_> {
         }
 
         self.updaters.remove(&service);
+        // A slot needs no work if it has a single task that is up to date.
         slots.retain(|slot| match slot.tasks[..] {
             [only] => self.is_dirty(only.id, version),
             _ => true,
         });
 
-        match (self.update_state(service), slots.is_empty()) {
-            (UpdateState::Updating | UpdateState::RollbackStarted, true) => {
+        let state = self.update_state(service);
+        if slots.is_empty() {
+            if matches!(state, UpdateState::Updating | UpdateState::RollbackStarted) {
                 self.conclude(service, Outcome::Completed, None);
             }
-            (UpdateState::Paused | UpdateState::RollbackPaused, _) | (_, true) => {}
-            (state, false) => {
-                if state == UpdateState::None {
-                    let status = Status::new(UpdateState::Updating, "update in progress", None);
-                    self.world.report(service, Some(status));
-                }
-                let is_rollback = state == UpdateState::RollbackStarted;
-                let turn = self.world.clock.turn();
-                let updater = Updater::new(service, version, spec, is_rollback, slots, turn);
-                self.updaters.insert(service, Box::new(updater));
-                self.due.insert(service);
-            }
+            return;
         }
+        if matches!(state, UpdateState::Paused | UpdateState::RollbackPaused) {
+            return;
+        }
+
+        if state == UpdateState::None {
+            let status = Status::new(UpdateState::Updating, "update in progress", None);
+            self.world.report(service, Some(status));
+        }
+
+        let is_rollback = state == UpdateState::RollbackStarted;
+        let turn = self.world.clock.turn();
+        let updater = Updater::new(service, version, spec, is_rollback, slots, turn);
+        self.updaters.insert(service, Box::new(updater));
+        self.due.insert(service);
     }
 
     /// Returns the state of a service's update, which is `None` if it has no status.
@@ -263,6 +268,7 @@ impl Run<'_> {
 }
 
 impl<'a> Updater<'a> {
+    /// Creates an updater for `slots`, with the service's `update_config` or `rollback_config`.
     fn new(
         service: u32,
         version: u32,
@@ -278,8 +284,9 @@ impl<'a> Updater<'a> {
         let delay = millis(config.delay);
         let monitor = if config.monitor == 0 { DEFAULT_MONITOR } else { millis(config.monitor) };
         let workers = match usize::try_from(config.parallelism) {
+            // A parallelism of 0 updates all slots at once.
             Ok(0) | Err(_) => slots.len(),
-            Ok(it) => it.min(slots.len()),
+            Ok(parallelism) => parallelism.min(slots.len()),
         };
 
         Self {
@@ -384,13 +391,15 @@ impl Run<'_> {
             slot.tasks.iter().copied().filter(|it| stops_first && is_old(it)).collect();
 
         let is_removed = self.world.services[updater.service as usize].is_removed;
-        if (kept.is_none() && is_removed) || self.are_stopped_by_others(&blockers) {
+        let cannot_get_task = kept.is_none() && is_removed;
+        if cannot_get_task || self.are_stopped_by_others(&blockers) {
             return self.pause_worker(updater, worker);
         }
 
+        // The task whose start the worker must wait for.
         let awaited = match kept {
-            Some(it) if it.desired == TaskState::Running => None,
-            Some(it) => Some((it.id, WorkerState::Adopt { task: it.id })),
+            Some(task) if task.desired == TaskState::Running => None,
+            Some(task) => Some((task.id, WorkerState::Adopt { task: task.id })),
             None => {
                 let task = self.world.create(updater.service, slot.place, TaskState::Ready);
                 updater.created_tasks.insert(task, None);
@@ -417,10 +426,12 @@ impl Run<'_> {
     pub(super) fn work(&mut self, updater: &mut Updater, worker: usize) {
         let is_delayed = |task: &u32| self.restarts.delays.contains_key(task);
         match updater.worker_states[worker].take() {
+            // The new task was told to start. Now wait until it runs.
             Some(WorkerState::Start { task, slot }) if !is_delayed(&task) => {
                 updater.worker_states[worker] = Some(WorkerState::Running { task, slot });
                 self.work(updater, worker);
             }
+            // A task that already existed is not followed any further.
             Some(WorkerState::Adopt { task }) if !is_delayed(&task) => {
                 updater.awaited.remove(&task);
                 self.pause_worker(updater, worker);
@@ -432,6 +443,7 @@ impl Run<'_> {
                     return;
                 }
 
+                // The task runs or has ended. With start-first, the old ones stop only if it runs.
                 updater.created_tasks.insert(task, Some(self.world.clock.now));
                 updater.awaited.remove(&task);
                 if updater.is_start_first && state == TaskState::Running {

@@ -389,6 +389,7 @@ impl World<'_> {
         task
     }
 
+    /// Stores a pending task of the service's current version, and returns its index.
     pub(super) fn add_task(
         &mut self,
         service: u32,
@@ -441,6 +442,7 @@ impl World<'_> {
         self.changes.push_back(Notification::Task(task));
     }
 
+    /// Moves a task to `state`, updates the counts of its service, and announces the change.
     pub(super) fn set(&mut self, task: u32, state: TaskState, error: &'static str) {
         let record = &mut self.tasks[task as usize];
         let before = record.state;
@@ -450,8 +452,10 @@ impl World<'_> {
         record.state = state;
         let holds_place = record.occupies();
 
-        if (before == TaskState::Running) != (state == TaskState::Running) {
-            self.services[service].count_running(self.clock.now, state == TaskState::Running);
+        let was_running = before == TaskState::Running;
+        let is_running = state == TaskState::Running;
+        if was_running != is_running {
+            self.services[service].count_running(self.clock.now, is_running);
         }
         if held_place != holds_place {
             self.services[service].count_alive(holds_place);
@@ -460,14 +464,8 @@ impl World<'_> {
             self.vacate(task);
         }
 
-        let is_placed_by_scheduler = matches!(self.tasks[task as usize].place, Place::Slot(_));
-        if matches!(state, TaskState::Failed | TaskState::Rejected)
-            && is_placed_by_scheduler
-            && let Some(node) = node
-        {
-            let version = self.tasks[task as usize].version;
-            let failures = self.failures.entry(version).or_default();
-            failures.entry(node).or_default().push_back(self.clock.now);
+        if matches!(state, TaskState::Failed | TaskState::Rejected) {
+            self.note_failure_on_node(task);
         }
 
         let what = What::State(before, state, node, error);
@@ -487,6 +485,16 @@ impl World<'_> {
         self.changes.push_back(Notification::Task(task));
     }
 
+    /// Records when a task failed on the node that the scheduler chose, so that it can avoid that node.
+    fn note_failure_on_node(&mut self, task: u32) {
+        let record = &self.tasks[task as usize];
+        if let (Place::Slot(_), Some(node)) = (record.place, record.node) {
+            let failures = self.failures.entry(record.version).or_default();
+            failures.entry(node).or_default().push_back(self.clock.now);
+        }
+    }
+
+    /// Deletes a task, releases what it holds on its node, and announces the change.
     pub(super) fn delete(&mut self, task: u32) {
         let record = &self.tasks[task as usize];
         if record.is_deleted {

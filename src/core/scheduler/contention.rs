@@ -23,44 +23,26 @@ pub(super) fn is_contention_free(
 ) -> bool {
     let demands: Vec<Demand> =
         services.iter().map(|it| Demand::of(it, &options.networks)).collect();
-    let mut total = TotalReservations::default();
-    for (&service, demand) in services.iter().zip(&demands) {
-        if !demand.host_ports.is_empty() || !demand.generic.is_empty() || !demand.volumes.is_empty()
-        {
-            return false;
-        }
-
-        let count = match &service.mode {
-            Mode::Replicated(mode) => mode.replicas.unwrap_or(1),
-            Mode::Global(_) => cluster.nodes.len() as u64,
-            // The number of running tasks of a job depends on how many have completed.
-            _ if demand.reserves() => return false,
-            _ => 0,
-        };
-        total.add(demand, i64::try_from(count).unwrap_or(i64::MAX));
-    }
+    let Some(total) = TotalReservations::of(services, &demands, cluster) else { return false };
     if total.cpus == 0 && total.memory == 0 {
         return true;
     }
 
-    let each_node_fits_all = |state: &State| {
-        state.nodes.iter().all(|node| {
-            node.nano_cpus.is_none_or(|free| free >= total.cpus)
-                && node.memory_bytes.is_none_or(|free| free >= total.memory)
-        })
-    };
-    if !cluster.tasks.as_ref().is_none_or(Vec::is_empty) {
+    let has_tasks = cluster.tasks.as_ref().is_some_and(|tasks| !tasks.is_empty());
+    if has_tasks {
         // The tasks that exist or wait come first in every order.
         let before = Run::new(&[], EmptyCluster::new(cluster), options, Choice::ByName);
-        return each_node_fits_all(&before.deploy(options).state);
+        return total.fit_on_each_node(&before.deploy(options).state);
     }
 
     let mut state = State::new(cluster);
-    each_node_fits_all(&state)
-        || services
-            .iter()
-            .zip(&demands)
-            .all(|(it, demand)| total.always_leave_room(it, demand, &mut state))
+    if total.fit_on_each_node(&state) {
+        return true;
+    }
+    services
+        .iter()
+        .zip(&demands)
+        .all(|(service, demand)| total.always_leave_room(service, demand, &mut state))
 }
 
 /// The sum of the reservations of all tasks.
@@ -73,6 +55,37 @@ struct TotalReservations {
 }
 
 impl TotalReservations {
+    /// Sums the reservations of all tasks. Returns `None` if a service cannot be analyzed.
+    fn of(services: &[&ServiceSpec], demands: &[Demand], cluster: &Cluster) -> Option<Self> {
+        let mut total = Self::default();
+        for (&service, demand) in services.iter().zip(demands) {
+            let needs_only_cpus_and_memory = demand.host_ports.is_empty()
+                && demand.generic.is_empty()
+                && demand.volumes.is_empty();
+            if !needs_only_cpus_and_memory {
+                return None;
+            }
+
+            let count = match &service.mode {
+                Mode::Replicated(mode) => mode.replicas.unwrap_or(1),
+                Mode::Global(_) => cluster.nodes.len() as u64,
+                // The number of running tasks of a job depends on how many have completed.
+                _ if demand.reserves() => return None,
+                _ => 0,
+            };
+            total.add(demand, i64::try_from(count).unwrap_or(i64::MAX));
+        }
+        Some(total)
+    }
+
+    /// Whether every single node has room for all tasks together.
+    fn fit_on_each_node(self, state: &State) -> bool {
+        state.nodes.iter().all(|node| {
+            node.nano_cpus.is_none_or(|free| free >= self.cpus)
+                && node.memory_bytes.is_none_or(|free| free >= self.memory)
+        })
+    }
+
     fn add(&mut self, demand: &Demand, count: i64) {
         self.cpus = self.cpus.saturating_add(demand.nano_cpus.saturating_mul(count));
         self.memory = self.memory.saturating_add(demand.memory_bytes.saturating_mul(count));

@@ -44,37 +44,32 @@ pub(super) fn tasks<'a>(
     cluster: &Cluster,
     is_job: impl Fn(&str) -> bool,
 ) -> BTreeMap<String, Vec<ExistingTask<'a>>> {
-    let all = || cluster.tasks.iter().flatten();
+    let entries = || cluster.tasks.iter().flatten();
     let mut taken: BTreeMap<&str, BTreeSet<u64>> = BTreeMap::new();
-    for entry in all() {
+    for entry in entries() {
         let slots = taken.entry(&entry.service.value).or_default();
         slots.extend(entry.slot);
     }
 
     let mut tasks: BTreeMap<String, Vec<ExistingTask>> = BTreeMap::new();
-    let mut next: BTreeMap<&str, u64> = BTreeMap::new();
+    let mut next_slots: BTreeMap<&str, u64> = BTreeMap::new();
     let mut room = MAX_TASKS;
-    for entry in all() {
+    for entry in entries() {
         let Some(node) = entry.node_index else { continue };
         let count = entry.count.min(room);
         room -= count;
 
         let name = entry.service.value.as_str();
-        let next = next.entry(name).or_insert_with(|| u64::from(!is_job(name)));
+        // The slots of a job start at 0, and those of other services at 1.
+        let next_slot = next_slots.entry(name).or_insert_with(|| u64::from(!is_job(name)));
         let taken = taken.get(name);
-        let mut free_slot = || {
-            while taken.is_some_and(|it| it.contains(next)) {
-                *next += 1;
-            }
-            *next += 1;
-            *next - 1
-        };
+        let is_taken = |slot| taken.is_some_and(|slots| slots.contains(&slot));
 
         let old = tasks.entry(name.to_owned()).or_default();
         for _ in 0..count {
             old.push(ExistingTask {
                 node: node as u32,
-                slot: entry.slot.unwrap_or_else(&mut free_slot),
+                slot: entry.slot.unwrap_or_else(|| take_free_slot(next_slot, is_taken)),
                 state: entry.state,
                 desired: entry.desired,
                 live: false,
@@ -113,13 +108,23 @@ pub(super) fn may_stay(cluster: &Cluster, spec: &ServiceSpec, demand: &Demand, n
     !is_global || demand.constraints.iter().all(|it| it.matches(&facts))
 }
 
+/// Returns the lowest slot from `next` on that is not taken, and advances `next` past it.
+pub(crate) fn take_free_slot(next: &mut u64, is_taken: impl Fn(u64) -> bool) -> u64 {
+    let mut slot = *next;
+    while is_taken(slot) {
+        slot += 1;
+    }
+    *next = slot + 1;
+    slot
+}
+
 /// Rejects tasks whose active node no longer meets their constraints or reservations, like Swarm's
 /// constraint enforcer. Swarm visits the tasks of a node in random order.
 pub(super) fn enforce(cluster: &Cluster, services: &mut [(&Demand, &mut Vec<ExistingTask>)]) {
     let mut by_node: Vec<Vec<(usize, usize)>> = vec![Vec::new(); cluster.nodes.len()];
     for (service, (_, tasks)) in services.iter().enumerate() {
-        for (task, existing) in tasks.iter().enumerate().filter(|(_, it)| it.occupies()) {
-            if existing.is_wanted() {
+        for (task, existing) in tasks.iter().enumerate() {
+            if existing.occupies() && existing.is_wanted() {
                 by_node[existing.node as usize].push((service, task));
             }
         }
@@ -131,11 +136,11 @@ pub(super) fn enforce(cluster: &Cluster, services: &mut [(&Demand, &mut Vec<Exis
         }
         let mut free = NodeState::new(node);
         for (service, task) in tasks {
-            let (demand, all) = &mut services[service];
+            let (demand, service_tasks) = &mut services[service];
             if fits(demand, &free) {
                 free.take(demand);
             } else {
-                all[task].state = TaskState::Rejected;
+                service_tasks[task].state = TaskState::Rejected;
             }
         }
     }

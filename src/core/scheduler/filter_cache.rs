@@ -92,6 +92,7 @@ impl<'a> State<'a> {
         cached_demand.allows_the_same_nodes(demand).then(|| results.clone())
     }
 
+    /// Finds the first static filter that each node fails. Static filters do not depend on placed tasks.
     fn run_static_filters(&self, demand: &Demand) -> Arc<FilterResults> {
         let filters = filters::ALL.iter().enumerate();
         let filters: Vec<_> =

@@ -66,10 +66,10 @@ pub(super) fn has(pools: &[Pool], want: &GenericDemand) -> bool {
 pub(super) fn take<'a>(pools: &mut Vec<Pool<'a>>, wants: &[GenericDemand]) -> Vec<Named<'a>> {
     let mut taken = Vec::new();
     for want in wants {
-        let Some(at) = pools.iter().position(|it| it.kind == want.kind) else { continue };
+        let Some(index) = pools.iter().position(|it| it.kind == want.kind) else { continue };
         let count = want.count.unwrap_or_default();
-        let kind = pools[at].kind;
-        let is_gone = match &mut pools[at].left {
+        let kind = pools[index].kind;
+        let is_used_up = match &mut pools[index].left {
             Left::Count(left) => {
                 *left = left.saturating_sub(count);
                 *left <= 0 && count > 0
@@ -84,8 +84,8 @@ pub(super) fn take<'a>(pools: &mut Vec<Pool<'a>>, wants: &[GenericDemand]) -> Ve
             }
         };
 
-        if is_gone {
-            pools.remove(at);
+        if is_used_up {
+            pools.remove(index);
         }
     }
     taken

@@ -163,6 +163,7 @@ impl<'g, 'a> Group<'g, 'a> {
         count: u64,
         choice: &'g mut Choice,
     ) -> Self {
+        // Spread the service's tasks and failures into lists that are indexed by node.
         let mut own = vec![0; state.nodes.len()];
         for (node, count) in live.all() {
             own[node as usize] = count;

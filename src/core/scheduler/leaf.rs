@@ -55,6 +55,27 @@ impl PlacementTotals {
     }
 }
 
+/// Returns the part of a rank that comes from the node's key.
+fn key_of(rank: Rank) -> Rank {
+    rank >> u32::BITS
+}
+
+/// Returns the part of a rank that is the node's position in its list.
+fn position_of(rank: Rank) -> usize {
+    rank as u32 as usize
+}
+
+/// Moves the `count` best ranks to the front, in order. The others may stay unsorted.
+fn sort_best(ranks: &mut [Rank], count: usize) {
+    if ranks.is_sorted() {
+        return;
+    }
+    if (1..ranks.len()).contains(&count) {
+        ranks.select_nth_unstable(count - 1);
+    }
+    ranks[..count].sort_unstable();
+}
+
 impl Leaf {
     /// Places up to `wanted` tasks and returns how many were placed.
     pub(super) fn place(&mut self, wanted: u64, group: &mut Group) -> u64 {
@@ -69,19 +90,15 @@ impl Leaf {
 
         // Swarm keeps as many nodes as there are tasks.
         let kept = usize::try_from(group.size).unwrap_or(usize::MAX).min(ranks.len());
-        if !ranks.is_sorted() {
-            if (1..ranks.len()).contains(&kept) {
-                ranks.select_nth_unstable(kept - 1);
-            }
-            ranks[..kept].sort_unstable();
-        }
+        sort_best(&mut ranks, kept);
+        let (best, dropped) = ranks.split_at(kept);
+        self.nodes = best.iter().map(|&rank| self.nodes[position_of(rank)]).collect();
 
-        let (ranks, outside) = ranks.split_at(kept);
-        // Drop the list position to compare only the keys.
-        let worst = ranks.last().map(|it| it >> 32);
-        self.nodes = ranks.iter().map(|&it| self.nodes[it as u32 as usize]).collect();
+        // Remember the first ranking, and how many dropped nodes tie with the worst kept one.
         if !self.visited {
-            self.outside = outside.iter().filter(|&it| Some(it >> 32) == worst).count() as u32;
+            let worst = best.last().copied().map(key_of);
+            self.outside =
+                dropped.iter().filter(|&&rank| Some(key_of(rank)) == worst).count() as u32;
             self.ranked =
                 self.nodes.iter().map(|&node| RankedNode { key: group.key(node), node }).collect();
         }

@@ -60,6 +60,7 @@ mod volumes;
 pub use choice::Choice;
 pub use demand::{Demand, GenericDemand, HostPort, NetworkDrivers};
 pub(crate) use empty_cluster::EmptyCluster;
+pub(crate) use existing::take_free_slot;
 pub(crate) use explain::no_suitable_node;
 pub use explain::{Refusal, Room, Verdict};
 pub use filter::{Candidate, Filter, Lack};

@@ -48,6 +48,7 @@ impl<'a> State<'a> {
     /// Groups the nodes that fail a static filter, so that all nodes of a group fail for the same
     /// reasons. Returns the first node and the size of each group.
     pub(crate) fn excluded(&self, demand: &Demand) -> Vec<(u32, usize)> {
+        // Nodes of one kind differ only for constraints that select individual nodes.
         let facts = |node: u32| self.nodes[node as usize].node.facts();
         let by_name: Vec<_> =
             demand.constraints.iter().filter(|it| is_identity_constraint(it)).collect();
@@ -55,7 +56,7 @@ impl<'a> State<'a> {
             |a, b| by_name.iter().all(|it| it.matches(&facts(a)) == it.matches(&facts(b)));
 
         let mut groups: Vec<(u32, usize)> = Vec::new();
-        // The index of the most recent group of each kind.
+        // The index of the most recent group of each kind. It is out of range until there is one.
         let mut newest = vec![usize::MAX; self.kinds.first.len()];
         for (node, &failure) in (0..).zip(&*self.peek_filter_results(demand).first_failure) {
             if failure == ADMITTED {

@@ -85,17 +85,17 @@ impl<'a> Standing<'a> {
     /// Tasks that are not replaced are omitted.
     pub fn lose(&mut self, lost: &[u32]) -> BTreeMap<(usize, u64), Next> {
         let lost_tasks = self.mark_lost(lost);
-        for &service in lost_tasks.keys().chain(&self.unsettled).collect::<BTreeSet<_>>() {
+        let affected: BTreeSet<_> = lost_tasks.keys().chain(&self.unsettled).collect();
+
+        // Create the pending tasks. A settled service needs only the slots that it has lost.
+        for &service in affected {
             if self.unsettled.contains(&service) {
                 self.run.reconcile(service);
                 let nodes = &mut self.run.services[service].nodes;
                 nodes.retain(|it| !self.run.state.lost[*it as usize]);
             } else {
-                self.run.set_pending(
-                    service,
-                    self.slots(service, &lost_tasks[&service]),
-                    Vec::new(),
-                );
+                let slots = self.slots(service, &lost_tasks[&service]);
+                self.run.set_pending(service, slots, Vec::new());
             }
         }
 

@@ -61,6 +61,8 @@ struct Slot {
     waits: bool,
 }
 
+/// Returns the tasks to remove and the slots to fill so that a service has `replicas` tasks.
+/// New replicas that exceed `room`, the limit of the simulation, are only counted.
 fn replicated(spec: &ServiceSpec, old: &[ExistingTask], replicas: u64, room: u64) -> TaskChanges {
     let mut slots = occupied_slots(spec, old);
     let mut work = TaskChanges::default();

@@ -134,13 +134,18 @@ impl Rejections<'_> {
             } else {
                 self.filter_results.first_failure[node as usize]
             };
+            // Filters are numbered in the order in which they run, so the lower one fails first.
             let now =
                 static_failure.min(filters.first_rejection(demand, &state.candidate(node, 0)));
 
-            match std::mem::replace(&mut self.first_failure[node as usize], now) {
-                before if before == now => continue,
+            // Move the node from the tally of its previous result to that of the new one.
+            let before = std::mem::replace(&mut self.first_failure[node as usize], now);
+            if before == now {
+                continue;
+            }
+            match before {
                 ADMITTED => _ = self.admitted.remove(&node),
-                before => self.refused[before as usize] -= 1,
+                _ => self.refused[before as usize] -= 1,
             }
             match now {
                 ADMITTED => _ = self.admitted.insert(node),

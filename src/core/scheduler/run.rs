@@ -53,6 +53,7 @@ pub(crate) struct Run<'a> {
 }
 
 impl<'a> Run<'a> {
+    /// Prepares to deploy `services`: the cluster's existing tasks are on their nodes, but no new ones.
     pub(super) fn new(
         services: &[&'a ServiceSpec],
         empty: EmptyCluster<'a>,
@@ -240,6 +241,7 @@ impl<'a> Run<'a> {
         moved
     }
 
+    /// Places the pending slots of the service at `index`. Returns whether any task found a node.
     fn place_group(&mut self, index: usize) -> bool {
         let service = &mut self.services[index];
         let count = if service.one_by_one { 1 } else { service.slots.len() as u64 };
@@ -401,11 +403,14 @@ impl<'a> Service<'a> {
         let has_slots = matches!(self.spec.mode, Mode::Replicated(_) | Mode::ReplicatedJob(_));
         let mut tasks = Vec::with_capacity(self.old.len() + self.placed.len() + self.pending());
         for (index, old) in self.old.iter().enumerate() {
-            let fate = match old {
-                _ if self.surplus.contains(&index) => Fate::Removed,
-                it if it.live => Fate::Kept,
-                it if it.occupies() && it.state <= TaskState::Running => Fate::Leaving,
-                _ => Fate::Ended,
+            let fate = if self.surplus.contains(&index) {
+                Fate::Removed
+            } else if old.live {
+                Fate::Kept
+            } else if old.occupies() && old.state <= TaskState::Running {
+                Fate::Leaving
+            } else {
+                Fate::Ended
             };
             let slot = has_slots.then_some(old.slot);
             tasks.push(Task::of(slot, old.held.as_ref(), Some(old.node), fate));
@@ -416,6 +421,7 @@ impl<'a> Service<'a> {
             tasks.push(Task { ties: *ties, ..task });
         }
 
+        // A pending task that is bound to a node has its own message. Pending slots share one.
         for &node in &self.nodes {
             let filter = state.first_refusal(&self.demand, &self.live, node).unwrap_or_default();
             let fate = Fate::Pending(Some(String::from(refused_by(filter)).into()));

@@ -183,6 +183,9 @@ const MAX_RANDOM_TRIALS: usize = 240;
 /// The number of seeds with which an order must succeed to be considered safe.
 const CONFIRMATIONS: u64 = 16;
 
+/// The number of tasks and nodes up to which all random trials run. Larger swarms get fewer.
+const FULL_TRIAL_SIZE: usize = 100;
+
 /// Searches for an order that leaves more tasks pending with unlucky tie-breaking, and for another
 /// order that does well with every tried seed.
 fn compare_random_trials(
@@ -190,7 +193,7 @@ fn compare_random_trials(
     empty: &EmptyCluster,
     options: &Options,
 ) -> Option<OrderMatters> {
-    let by_lot = |order: &[usize], seed: u64| {
+    let run_trial = |order: &[usize], seed: u64| {
         Trial::of(order.to_vec(), services, empty, options, Choice::random(seed))
     };
 
@@ -200,15 +203,17 @@ fn compare_random_trials(
         let seed = RANDOM_ORDERS + tried.len() as u64;
         let mut order: Vec<usize> = (0..services.len()).collect();
         Choice::random(seed).arrange(&mut order);
-        let trial = by_lot(&order, seed);
+        let trial = run_trial(&order, seed);
 
         let size = trial.tasks + empty.cluster.nodes.len();
-        trial_count = trial_count.min(MAX_RANDOM_TRIALS * 100 / size.max(100));
+        let affordable = MAX_RANDOM_TRIALS * FULL_TRIAL_SIZE / size.max(FULL_TRIAL_SIZE);
+        trial_count = trial_count.min(affordable);
         tried.push(trial);
     }
 
     let mut found = matters(&tried)?;
-    let worst = |order: &[usize]| (0..CONFIRMATIONS).map(|seed| by_lot(order, seed).pending).max();
+    let worst =
+        |order: &[usize]| (0..CONFIRMATIONS).map(|seed| run_trial(order, seed).pending).max();
     // The best trial may owe its result to the seed and not to the order, so confirm it.
     let better = tried.iter().filter(|it| it.pending == found.better_pending).map(|it| &it.order);
     let safe =

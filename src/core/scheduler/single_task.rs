@@ -36,14 +36,17 @@ impl<'a> State<'a> {
 
         let filter_results = &*self.filter_results(demand);
         let shape = (!demand.preferences.is_empty()).then(|| self.shape(&demand.preferences));
+        // If the cache knows that only a few nodes have room, no others need a visit.
         let admitted_nodes = if shape.is_none() {
             self.admitted_nodes(demand, self.nodes.len() / DENSE)
         } else {
             None
         };
 
-        let all = self.nodes.len();
-        let is_sparse = (all - live.without(all as u32)) * SPARSE <= all;
+        // If few nodes run the service, the best one is likely among the least loaded.
+        let node_count = self.nodes.len();
+        let nodes_with_task = node_count - live.without(node_count as u32);
+        let is_sparse = nodes_with_task * SPARSE <= node_count;
         if is_sparse {
             self.sort_by_tasks();
         }

@@ -139,26 +139,11 @@ impl TreeShape {
         by_name: &[u32],
     ) -> Self {
         let levels = effective_preferences(preferences, nodes);
-
-        // Each branch is identified by its edge: its parent, and the label value that leads to it.
-        let mut found: FxHashMap<(usize, &str), usize> = FxHashMap::default();
-        let mut edges = vec![(0, "")];
-        let mut leaf_of = Vec::with_capacity(nodes.len());
-        for node in nodes {
-            let mut at = 0;
-            for level in &levels {
-                let step = (at, level.value_of(node));
-                at = *found.entry(step).or_insert_with(|| {
-                    edges.push(step);
-                    edges.len() - 1
-                });
-            }
-            leaf_of.push(at as u32);
-        }
-
+        let (edges, leaf_of_kind) = edges_and_leaves(&levels, nodes);
         let mut branches = linked_branches(&edges);
 
-        let leaf_of = kinds.expand(&leaf_of);
+        // Each leaf holds its nodes twice: by index, and by the rank of their names.
+        let leaf_of = kinds.expand(&leaf_of_kind);
         for (&branch, node) in leaf_of.iter().zip(0..) {
             branches[branch as usize].nodes.push(node);
         }
@@ -222,6 +207,31 @@ pub(super) trait Fill {
     fn choice(&mut self) -> &mut Choice;
 }
 
+/// Follows the label values of each node from the root down to a leaf. Returns the edge that leads
+/// to each branch, as its parent and a label value, and the leaf of each node.
+fn edges_and_leaves<'n>(
+    levels: &[Preference],
+    nodes: &[&'n Node],
+) -> (Vec<(usize, &'n str)>, Vec<u32>) {
+    const ROOT: usize = 0;
+    let mut branch_of_edge: FxHashMap<(usize, &str), usize> = FxHashMap::default();
+    let mut edges = vec![(ROOT, "")];
+    let mut leaves = Vec::with_capacity(nodes.len());
+
+    for &node in nodes {
+        let mut branch = ROOT;
+        for level in levels {
+            let edge = (branch, level.value_of(node));
+            branch = *branch_of_edge.entry(edge).or_insert_with(|| {
+                edges.push(edge);
+                edges.len() - 1
+            });
+        }
+        leaves.push(branch as u32);
+    }
+    (edges, leaves)
+}
+
 /// Places up to `wanted` tasks so that sibling branches end up with equal numbers of tasks. `tasks`
 /// holds the number that each branch already has.
 pub(super) fn spread(shape: &TreeShape, tasks: &[i64], wanted: u64, fill: &mut impl Fill) {
@@ -230,15 +240,18 @@ pub(super) fn spread(shape: &TreeShape, tasks: &[i64], wanted: u64, fill: &mut i
     let mut next = Some(Offer { branch: 0, count: wanted as i64 });
     loop {
         let answer = match next {
+            // A leaf answers at once with the number of tasks that it takes.
             Some(offer) if shape.branches[offer.branch].children.is_empty() => {
                 Some((offer, fill.fill(offer.branch, offer.count as u64) as i64))
             }
+            // An inner branch first divides the offer among its children.
             Some(offer) => {
                 let open = shape.branches[offer.branch].children.clone();
                 path.push(Division { offer, taken: 0, open, round: Round::default() });
                 None
             }
-            None => path.pop().map(|it| (it.offer, it.taken)),
+            // The innermost branch has no more offers to make, so it answers its parent.
+            None => path.pop().map(|division| (division.offer, division.taken)),
         };
 
         let Some(division) = path.last_mut() else { return };

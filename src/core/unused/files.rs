@@ -24,16 +24,17 @@ const GAP: char = '\0';
 impl Declared {
     /// Adds the objects that the stack `name` declares.
     pub fn add(&mut self, name: &str, stack: &Stack, sources: &Sources, environment: &Environment) {
-        let mut add = |object: Object, key: &str, external: &Flag, own: Option<&Text>| {
+        let mut add = |object: Object, key: &str, external: &Flag, given_name: Option<&Text>| {
             let is_external = is_true(external);
-            match own.filter(|it| !it.value.is_empty() || it.place.is_unset()) {
+            match given_name.filter(|it| !it.value.is_empty() || it.place.is_unset()) {
                 None if is_external => _ = self.names.insert((object.word(), key.to_owned())),
                 None => _ = self.names.insert((object.word(), format!("{name}_{key}"))),
-                Some(it) if !it.place.is_unset() => {
-                    self.names.insert((object.word(), it.value.clone()));
+                Some(given) if !given.place.is_unset() => {
+                    self.names.insert((object.word(), given.value.clone()));
                 }
-                Some(it) if is_external => {
-                    let parts = parts(it, sources, environment);
+                // The name has an unset variable, so only its other parts are known.
+                Some(given) if is_external => {
+                    let parts = parts(given, sources, environment);
                     self.patterns.entry(object.word()).or_default().push(parts);
                 }
                 // The deploy creates this object under whichever name it gets, so no existing one

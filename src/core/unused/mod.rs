@@ -97,22 +97,28 @@ pub fn removable(swarm: &Swarm) -> Vec<Unused> {
         (Object::Network, &swarm.networks),
     ];
 
-    let mut found = Vec::new();
-    for (object, list) in lists {
-        let all: Vec<(&Value, Unused)> =
-            list.iter().flatten().map(|it| (it, described(object, it))).collect();
-        let mut names = BTreeSet::new();
-        let repeated: BTreeSet<_> =
-            all.iter().map(|(_, it)| &it.name).filter(|it| !names.insert(*it)).collect();
+    lists
+        .into_iter()
+        .flat_map(|(object, list)| removable_of_kind(object, list.as_deref().unwrap_or_default()))
+        .collect()
+}
 
-        let mut free: Vec<Unused> = (all.iter())
-            .filter(|(value, _)| object != Object::Network || is_removable_network(value))
-            .map(|(_, it)| Unused { is_ambiguous: repeated.contains(&it.name), ..it.clone() })
-            .collect();
-        free.sort_by(|a, b| natural(&a.name).cmp(&natural(&b.name)));
-        found.extend(free);
+/// Returns the removable objects of one list, sorted by name. Those that share a name are ambiguous.
+fn removable_of_kind(object: Object, list: &[Value]) -> Vec<Unused> {
+    let objects: Vec<Unused> = list.iter().map(|value| described(object, value)).collect();
+    let mut seen = BTreeSet::new();
+    let repeated: BTreeSet<_> =
+        objects.iter().map(|it| &it.name).filter(|name| !seen.insert(*name)).collect();
+
+    let mut removable = Vec::new();
+    for (value, unused) in list.iter().zip(&objects) {
+        if object != Object::Network || is_removable_network(value) {
+            let is_ambiguous = repeated.contains(&unused.name);
+            removable.push(Unused { is_ambiguous, ..unused.clone() });
+        }
     }
-    found
+    removable.sort_by(|a, b| natural(&a.name).cmp(&natural(&b.name)));
+    removable
 }
 
 /// Collects every string in the service specs and active tasks. IDs are random, so a string that

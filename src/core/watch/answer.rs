@@ -97,7 +97,8 @@ impl Service {
 
         let max_attempts =
             number("/Spec/TaskTemplate/RestartPolicy/MaxAttempts").unwrap_or_default();
-        let monitor = number("/Spec/UpdateConfig/Monitor").map(|it| it / 1_000_000);
+        let monitor =
+            number("/Spec/UpdateConfig/Monitor").map(|nanoseconds| nanoseconds / 1_000_000);
         let message = text(value, "/UpdateStatus/Message");
 
         Some(Self {
@@ -110,6 +111,7 @@ impl Service {
             version: number("/Version/Index").unwrap_or_default(),
             kind: Kind::of_spec(spec),
             update: text(value, "/UpdateStatus/State"),
+            // The message of a failed update ends with the ID of the task that failed.
             culprit: message
                 .rsplit_once("termination of task ")
                 .map_or("", |(_, id)| id)

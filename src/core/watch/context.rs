@@ -205,6 +205,7 @@ fn image(template: &Value) -> String {
 }
 
 impl Delays {
+    /// Reads the delays of an item of `GET /services`, in milliseconds, and sums them.
     fn read(service: &Value) -> Self {
         let number = |path: &str| service.pointer(path)?.as_u64().filter(|it| *it > 0);
         let millis = |path: &str| number(path).map(|nanoseconds| nanoseconds / 1_000_000);

@@ -95,18 +95,19 @@ impl History {
 
         let is_current = |task: &Task| answers.is_up_to_date(service, task);
         let failed = tasks.iter().copied().filter(|it| is_failure(service, it));
-        let (earlier, own): (Vec<&Task>, Vec<&Task>) =
+        let (earlier, of_deploy): (Vec<&Task>, Vec<&Task>) =
             failed.partition(|it| self.earlier_failures.contains(&it.id));
 
-        for task in own.iter().filter(|it| is_current(it)) {
+        for task in of_deploy.iter().filter(|it| is_current(it)) {
             self.failed.entry(task.id.clone()).or_insert_with(|| (slot(service, task), now));
         }
 
+        // The cause is the task that Swarm blames, or else the newest one that failed.
         if !service.culprit.is_empty() {
             self.culprit.clone_from(&service.culprit);
         }
         let culprit = tasks.iter().copied().find(|it| it.id == self.culprit);
-        if let Some(task) = culprit.or_else(|| own.into_iter().max_by_key(|it| &it.created)) {
+        if let Some(task) = culprit.or_else(|| of_deploy.into_iter().max_by_key(|it| &it.created)) {
             self.failed_task = Some(task.clone());
             self.cause = Some(self.cause_of(service, task));
         }

@@ -48,6 +48,8 @@ const CRASH_LOOP: u64 = 3;
 /// The number of failures in one slot that make a crash loop while other services are still starting.
 const CERTAIN_CRASH_LOOP: u64 = 8;
 
+/// Adds the swarm's latest answers to the history of each watched service, and returns their
+/// reports, sorted by name.
 pub(super) fn observe(
     watch: &mut Watch,
     now: u64,
@@ -76,7 +78,8 @@ pub(super) fn observe(
 
     let mut reports = Vec::new();
     for (id, history) in &mut watch.services {
-        track(&mut history.alone, busy.iter().all(|it| it == id), now);
+        let are_others_done = busy.iter().all(|busy_id| busy_id == id);
+        track(&mut history.alone, are_others_done, now);
         reports.push(match views.get(id.as_str()) {
             Some(view) => view.report(history, now),
             None => report_of_removed(history),
@@ -156,6 +159,19 @@ struct ServiceView<'a> {
     filled: BTreeSet<Slot>,
     /// The slots with a task that Swarm has not replaced or given up on.
     claimed: BTreeSet<Slot>,
+}
+
+/// Whether the last failure is an overlapping subnet, which the node may yet release.
+fn may_still_get_subnet(history: &History, now: u64) -> bool {
+    let first_failure = history.failed.values().map(|(_, seen_at)| *seen_at).min();
+    history.failed_task.as_ref().is_some_and(awaits_subnet)
+        && !has_lasted(first_failure, MAX_BLOCKED, now)
+}
+
+/// Whether a slot has failed too often to blame other services that were still starting.
+fn is_crash_loop(failures: FailureCount) -> bool {
+    let fails_alone = failures.total >= CRASH_LOOP && failures.alone >= CRASH_LOOP - 1;
+    fails_alone || failures.total >= CERTAIN_CRASH_LOOP
 }
 
 impl<'a> ServiceView<'a> {
@@ -384,6 +400,8 @@ impl<'a> ServiceView<'a> {
         images
     }
 
+    /// Returns the state of the service. Swarm's own verdict on an update comes first, then failures,
+    /// then tasks that have waited too long, and then the progress so far.
     fn state(&self, history: &History, now: u64) -> State {
         let is_pending = has_lasted(history.pending, MAX_PENDING, now);
         match self.service.update.as_str() {
@@ -446,18 +464,10 @@ impl<'a> ServiceView<'a> {
             }
         }
 
-        let first_failure = history.failed.values().map(|(_, seen_at)| *seen_at).min();
-        if history.failed_task.as_ref().is_some_and(awaits_subnet)
-            && !has_lasted(first_failure, MAX_BLOCKED, now)
-        {
+        if may_still_get_subnet(history, now) {
             return None;
         }
-
-        let is_loop = |count: &FailureCount| {
-            count.total >= CERTAIN_CRASH_LOOP
-                || (count.total >= CRASH_LOOP && count.alone >= CRASH_LOOP - 1)
-        };
-        failing.iter().any(|(_, count)| is_loop(count)).then_some(State::Crashing)
+        failing.iter().any(|(_, count)| is_crash_loop(*count)).then_some(State::Crashing)
     }
 
     /// Returns how long all tasks have to run: at least as long as any task that failed soon after its start.

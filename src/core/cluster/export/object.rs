@@ -66,6 +66,7 @@ pub(super) fn services(cluster: &Cluster, out: &mut String) {
     block("services", "{}", &lines, out);
 }
 
+/// Formats a service in the inventory's short form, such as `image: nginx, replicas: 2`.
 fn service(service: &Service) -> String {
     let task = &service.spec.task_template;
     let mut fields = Vec::new();

@@ -7,9 +7,10 @@ use crate::yaml::emit::reads_as_other;
 
 /// Formats a string, with quotes if it needs them.
 pub(super) fn scalar(text: &str) -> String {
-    let fits = |c: char| c.is_ascii_alphanumeric() || "_./-".contains(c);
-    let starts = |c: char| c.is_ascii_alphanumeric() || c == '_' || c == '/';
-    if text.starts_with(starts) && text.chars().all(fits) && !reads_as_other(text) {
+    let is_plain = |c: char| c.is_ascii_alphanumeric() || "_./-".contains(c);
+    let is_plain_start = |c: char| c.is_ascii_alphanumeric() || "_/".contains(c);
+    let looks_plain = text.starts_with(is_plain_start) && text.chars().all(is_plain);
+    if looks_plain && !reads_as_other(text) {
         return text.to_owned();
     }
 

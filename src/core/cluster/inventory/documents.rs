@@ -37,6 +37,7 @@ pub(super) struct Documents {
 }
 
 impl Documents {
+    /// Parses and merges the YAML documents or JSON values that follow one another in `text`.
     pub(super) fn read(source: SourceId, text: &str) -> Self {
         let mut all = Self::default();
         let mut start = 0;
@@ -46,6 +47,7 @@ impl Documents {
             let document = yaml::parse_json(source, &rest[..json_length.unwrap_or(rest.len())]);
             let second = document.second_document.map(Span::start);
 
+            // The parser's spans count from the start of this document, not of the file.
             for error in &document.errors {
                 let problem = Problem::new(Kind::Syntax, shifted(error.span, start));
                 all.errors.push(problem.with_message(error.message()));
@@ -95,8 +97,12 @@ impl Documents {
         }
     }
 
+    /// Adds the entries of `more` to `map`, and records duplicate keys. `parent` is the top-level key
+    /// that holds both, or `None` if they are the roots of documents.
     fn merge_maps(&mut self, parent: Option<&str>, map: &mut Map, more: Map) {
         let id = |key: &Key| (parent.unwrap_or_default().to_owned(), key.text.clone());
+
+        // Index the keys of `map` the first time that something is merged into it.
         if map.entries.first().is_some_and(|it| !self.keys.contains_key(&id(&it.key))) {
             self.keys.extend(map.entries.iter().map(|it| (id(&it.key), it.key.span)));
         }
@@ -105,7 +111,8 @@ impl Documents {
             let name = entry.key.text.as_str();
             let span = entry.key.span;
             let first = *self.keys.entry(id(&entry.key)).or_insert(span);
-            if first == span {
+            let is_new_key = first == span;
+            if is_new_key {
                 map.entries.push(entry);
                 continue;
             }
@@ -113,6 +120,7 @@ impl Documents {
             let Some(known) = map.entries.iter_mut().find(|it| it.key.span == first) else {
                 continue;
             };
+            // At the top level, a collection can be continued, and any other key repeated unchanged.
             if parent.is_none() && COLLECTIONS.contains(&name) {
                 self.merge(Some(name), &mut known.node, entry.node);
             } else if parent.is_some() || known.node != entry.node {

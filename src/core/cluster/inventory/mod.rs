@@ -141,6 +141,7 @@ fn existing<T>(
     reader.whole(|reader| read(reader, Some(node)))
 }
 
+/// Reads all sections of an inventory, and adds its `shared-paths` to `shared`.
 fn root(reader: &mut Reader, node: &yaml::Node, shared: &mut SharedPaths) -> Cluster {
     let root = reader.record("the inventory", node, &keys::ROOT);
     let mut cluster = Cluster { settings: settings(reader, root), ..Cluster::default() };
@@ -149,15 +150,7 @@ fn root(reader: &mut Reader, node: &yaml::Node, shared: &mut SharedPaths) -> Clu
         cluster.nodes.extend(node::all(reader, key, root.get(key), &cluster.defaults));
     }
 
-    for path in reader.texts("shared-paths", root.get("shared-paths")) {
-        if path.value.starts_with('/') {
-            shared.add(&path.value);
-        } else {
-            let message = format!("`shared-paths` needs absolute paths, not `{}`", path.value);
-            let kind = Kind::BadValue { key: "shared-paths".to_owned(), text: path.value };
-            reader.problems.push(Problem::new(kind, path.place.span).with_message(message));
-        }
-    }
+    read_shared_paths(reader, root, shared);
 
     cluster.secrets = existing(reader, root, "secrets", |reader, it| reader.texts("secrets", it));
     cluster.configs = existing(reader, root, "configs", |reader, it| reader.texts("configs", it));
@@ -217,6 +210,19 @@ fn arch(reader: &mut Reader, record: Record) -> Option<Spanned<String>> {
 
 fn mtu(reader: &mut Reader, record: Record) -> Option<Spanned<u32>> {
     reader.number(record, "mtu", 68..=65535).map(|it| it.map(|it| it as u32))
+}
+
+/// Adds the absolute paths of `shared-paths` to `shared`, and reports the others.
+fn read_shared_paths(reader: &mut Reader, root: Record, shared: &mut SharedPaths) {
+    for path in reader.texts("shared-paths", root.get("shared-paths")) {
+        if path.value.starts_with('/') {
+            shared.add(&path.value);
+        } else {
+            let message = format!("`shared-paths` needs absolute paths, not `{}`", path.value);
+            let kind = Kind::BadValue { key: "shared-paths".to_owned(), text: path.value };
+            reader.problems.push(Problem::new(kind, path.place.span).with_message(message));
+        }
+    }
 }
 
 /// Reports nodes that share an ID or an address.

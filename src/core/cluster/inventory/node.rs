@@ -30,15 +30,22 @@ pub(super) fn all(
         entries.flat_map(|it| of_entry(reader, it, defaults)).collect()
     };
 
+    infer_roles(reader, key, &mut found);
+    found
+}
+
+/// Sets the roles that depend on context: a node without one gets that of its section `key`, and
+/// `follower` can mean either role.
+fn infer_roles(reader: &Reader, key: &str, nodes: &mut [Named<Node>]) {
     let role_of = |node: &Node| {
         let written = reader.text.get(node.role.span().range()).unwrap_or_default();
         written.trim_matches(['"', '\'']).to_ascii_lowercase()
     };
     let of_group = GROUPS.iter().find(|(group, _)| *group == key);
     // Next to workers, `follower` is Raft's word for a manager that does not lead.
-    let has_workers = found.iter().any(|it| role_of(it) == "worker");
+    let has_workers = nodes.iter().any(|node| role_of(node) == "worker");
 
-    for node in &mut found {
+    for node in nodes {
         match (role_of(node).as_str(), of_group) {
             ("" | "follower", Some((_, role))) => {
                 node.value.role = Spanned::new(*role, node.name.place);
@@ -47,7 +54,6 @@ pub(super) fn all(
             _ => {}
         }
     }
-    found
 }
 
 /// Reads a node under its name, or the list of a group such as `managers`.
@@ -105,6 +111,7 @@ pub(super) fn named<T>(entry: &Entry, value: T) -> Named<T> {
     Named { name, value }
 }
 
+/// Reads one node. Its ID and hostname default to its name.
 fn one(
     reader: &mut Reader,
     name: Spanned<String>,

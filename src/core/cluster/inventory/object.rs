@@ -57,6 +57,7 @@ pub(super) fn volumes(reader: &mut Reader, node: Option<&Node>) -> Vec<Named<Vol
     entries.iter().map(|it| named(it, volume(reader, &it.key.text, &it.node))).collect()
 }
 
+/// Reads the settings of a cluster volume.
 fn volume(reader: &mut Reader, name: &str, node: &Node) -> Volume {
     let record = reader.record(name, node, &VOLUME);
     let text = |it: Option<Spanned<String>>| it.map(|it| it.value).unwrap_or_default();

@@ -82,20 +82,19 @@ impl Reader<'_> {
         let mut known: BTreeMap<&str, (&str, Span)> = BTreeMap::new();
         for entry in entries {
             let key = &entry.key.text;
-            match names().find(|it| spelling::is_key(key, it)) {
-                Some(name) => {
-                    let (first, span) = *known.entry(name).or_insert((key, entry.key.span));
-                    // Exact duplicates are found by the YAML parser. This finds other spellings.
-                    if first != key {
-                        let kind = Kind::DuplicateKey { key: key.clone(), first: span };
-                        self.report(kind, entry.key.span);
-                    }
-                }
-                None if key.starts_with("x-") => {}
-                None => {
+            let Some(name) = names().find(|name| spelling::is_key(key, name)) else {
+                let is_extension = key.starts_with("x-");
+                if !is_extension {
                     let kind = Kind::UnknownKey { key: key.clone(), known: names().collect() };
                     self.report(kind, entry.key.span);
                 }
+                continue;
+            };
+
+            // Exact duplicates are found by the YAML parser. This finds other spellings.
+            let (first_spelling, first) = *known.entry(name).or_insert((key, entry.key.span));
+            if first_spelling != key {
+                self.report(Kind::DuplicateKey { key: key.clone(), first }, entry.key.span);
             }
         }
 

@@ -45,6 +45,7 @@ fn record(keys: &'static [Key]) -> Value {
     })
 }
 
+/// Returns the JSON Schema for a value of this shape.
 fn shape(shape: &'static Shape) -> Value {
     let texts = json!({ "type": ["array", "null"], "items": { "type": "string" } });
     let map = |value: Value| json!({ "type": ["object", "null"], "additionalProperties": value });

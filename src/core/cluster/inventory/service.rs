@@ -74,6 +74,7 @@ fn json(node: &Node) -> serde_json::Value {
     }
 }
 
+/// Reads a service in the short form, such as `{image: nginx, replicas: 2}`, as a partial spec.
 fn short(reader: &mut Reader, name: &str, node: &Node) -> Service {
     let record = reader.record(name, node, &SERVICE);
     let mut task_template = TaskSpec {

@@ -11,7 +11,8 @@ use std::collections::BTreeSet;
 /// The maximum `count` of one entry.
 pub(super) const MAX_COUNT: u64 = 1_000_000;
 
-pub(super) fn all(reader: &mut Reader, node: Option<&Node>, cluster: &Cluster) -> Vec<Task> {
+/// Maps the name, ID and hostname of each node to its index.
+fn node_indexes(cluster: &Cluster) -> FxHashMap<&str, usize> {
     // The name of a node takes precedence over the ID or the hostname of another.
     let mut nodes: FxHashMap<&str, usize> = FxHashMap::default();
     for (index, node) in cluster.nodes.iter().enumerate() {
@@ -21,7 +22,12 @@ pub(super) fn all(reader: &mut Reader, node: Option<&Node>, cluster: &Cluster) -
         nodes.entry(&node.id.value).or_insert(index);
         nodes.entry(&node.hostname.value).or_insert(index);
     }
+    nodes
+}
 
+/// Reads the tasks, and reports those whose node or service is not in `cluster`.
+pub(super) fn all(reader: &mut Reader, node: Option<&Node>, cluster: &Cluster) -> Vec<Task> {
+    let nodes = node_indexes(cluster);
     let services: Option<BTreeSet<&str>> = cluster
         .services
         .as_ref()

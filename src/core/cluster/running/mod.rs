@@ -209,10 +209,12 @@ impl Running {
     /// Reads the state from a snapshot, skipping invalid objects.
     pub fn of_snapshot(snapshot: &Snapshot) -> Self {
         let networks: Vec<_> = snapshot.networks.iter().flatten().filter_map(network).collect();
-        let objects = |them: &Option<Vec<Value>>, is_secret: bool| -> BTreeMap<_, _> {
-            them.iter().flatten().filter_map(|it| object(it, is_secret)).collect()
-        };
-        let configs = objects(&snapshot.configs, false);
+        let configs: BTreeMap<_, _> =
+            snapshot.configs.iter().flatten().filter_map(|it| object(it, config_content)).collect();
+        let secrets =
+            snapshot.secrets.iter().flatten().filter_map(|it| object(it, secret_content)).collect();
+
+        // Services refer to networks and configs by ID.
         let names = Names {
             networks: networks.iter().map(|it| (it.id.as_str(), it.spec.name.as_str())).collect(),
             configs: configs.iter().map(|(name, it)| (it.id.as_str(), name.as_str())).collect(),
@@ -231,7 +233,7 @@ impl Running {
             is_whole: true,
             api: api(&snapshot.info),
             services,
-            secrets: objects(&snapshot.secrets, true),
+            secrets,
             configs,
             networks: networks.into_iter().map(|it| (it.spec.name.clone(), it)).collect(),
             unseen,
@@ -371,10 +373,8 @@ fn tasks(snapshot: &Snapshot, names: &Names) -> Option<BTreeMap<String, Vec<Runn
 
         let is_older = |at: &&str| times::predates(&text(value, "CreatedAt"), at);
         // The scheduler keeps trying a task that is bound to its node.
-        if task.lacks_node()
-            && task.node.is_empty()
-            && redeployed_at.get(&service).is_some_and(is_older)
-        {
+        let waits_for_any_node = task.lacks_node() && task.node.is_empty();
+        if waits_for_any_node && redeployed_at.get(&service).is_some_and(is_older) {
             activity::FORGOTTEN.clone_into(&mut task.error);
         }
 
@@ -404,31 +404,41 @@ fn network(value: &Value) -> Option<RunningNetwork> {
     (!spec.name.is_empty()).then(|| RunningNetwork { spec, id: id.to_owned() })
 }
 
-fn object(value: &Value, is_secret: bool) -> Option<(String, RunningObject)> {
+/// Reads a secret or config with its name. `content` reads the content from its spec.
+fn object(value: &Value, content: fn(&Value) -> Content) -> Option<(String, RunningObject)> {
     let spec = value.get("Spec")?;
-    let driver = |key: &str| serde_json::from_value::<Driver>(without_nulls(spec.get(key)?)).ok();
-    let named = |it: &Driver| !it.name.is_empty();
-
-    let content = match spec.get("Data") {
-        _ if is_secret && driver("Driver").as_ref().is_some_and(named) => Content::None,
-        _ if is_secret => Content::Unknown,
-        Some(Value::String(it)) => serde_json::from_value(it.as_str().into())
-            .map_or(Content::Unknown, |it| Content::of(&it)),
-        Some(Value::Object(it)) => match it.get("sha256").and_then(Value::as_str) {
-            Some(hash) => Content::Hash(hash.to_owned(), None),
-            None => Content::Unknown,
-        },
-        _ => Content::Unknown,
-    };
-
     let labels = spec.get("Labels").map(without_nulls).unwrap_or_default();
     let object = RunningObject {
         id: text(value, "ID"),
         version: version(value),
         labels: serde_json::from_value(labels).unwrap_or_default(),
-        content,
-        driver: driver("Driver").filter(named),
-        templating: driver("Templating").filter(named),
+        content: content(spec),
+        driver: named_driver(spec, "Driver"),
+        templating: named_driver(spec, "Templating"),
     };
     Some((text(spec, "Name"), object))
+}
+
+/// Reads the driver in the field `key` of a spec. One without a name counts as absent.
+fn named_driver(spec: &Value, key: &str) -> Option<Driver> {
+    let driver: Driver = serde_json::from_value(without_nulls(spec.get(key)?)).ok()?;
+    (!driver.name.is_empty()).then_some(driver)
+}
+
+/// Swarm never reveals the content of a secret, and a secret from a driver has none.
+fn secret_content(spec: &Value) -> Content {
+    if named_driver(spec, "Driver").is_some() { Content::None } else { Content::Unknown }
+}
+
+/// Reads the content of a config, which is Base64 or has been replaced by its hash.
+fn config_content(spec: &Value) -> Content {
+    match spec.get("Data") {
+        Some(Value::String(encoded)) => serde_json::from_value(encoded.as_str().into())
+            .map_or(Content::Unknown, |data| Content::of(&data)),
+        Some(Value::Object(hidden)) => match hidden.get("sha256").and_then(Value::as_str) {
+            Some(hash) => Content::Hash(hash.to_owned(), None),
+            None => Content::Unknown,
+        },
+        _ => Content::Unknown,
+    }
 }

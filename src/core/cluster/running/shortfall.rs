@@ -49,16 +49,13 @@ impl RunningService {
 
         let desired = match &self.spec.mode {
             // Swarm has not created the first task yet.
-            Mode::Replicated(_) if positions.is_empty() => return None,
+            Mode::Replicated(_) | Mode::GlobalJob(_) if positions.is_empty() => return None,
             Mode::Replicated(mode) => mode.replicas.unwrap_or(1),
             Mode::ReplicatedJob(mode) => {
                 mode.total_completions.or(mode.max_concurrent).unwrap_or(1)
             }
             Mode::Global(_) | Mode::GlobalJob(_) => {
-                if positions.is_empty() && self.spec.mode.is_job() {
-                    return None;
-                }
-
+                // One task is desired on each node where it has completed or still belongs.
                 positions.retain(|(_, node), tasks| {
                     versions.state_of_tasks(tasks) == VersionState::Completed
                         || self.belongs_on(node, tasks, cluster)
@@ -71,19 +68,34 @@ impl RunningService {
             }
         };
 
-        let has_state = |tasks: &[&RunningTask], state| versions.state_of_tasks(tasks) == state;
-        let others = swarm.iter().flat_map(|it| it.services.values()).map(|it| &it.spec);
-        let has_ended = positions.values().any(|it| has_state(it, VersionState::Completed))
-            && Lifetime::of_spec(&self.spec, others) == Lifetime::Server;
+        self.shortfall_of_slots(positions.into_values().collect(), desired, swarm)
+    }
 
-        let is_filled = |tasks: &Vec<&RunningTask>| {
-            has_state(tasks, VersionState::Serves)
-                || has_state(tasks, VersionState::Completed) && !has_ended
+    /// Returns why fewer than `desired` of the `slots` are filled, if so. Each lists its tasks.
+    fn shortfall_of_slots(
+        &self,
+        slots: Vec<Vec<&RunningTask>>,
+        desired: u64,
+        swarm: Option<&Running>,
+    ) -> Option<Shortfall> {
+        let versions = self.versions();
+        let has_state = |tasks: &[&RunningTask], state| versions.state_of_tasks(tasks) == state;
+
+        // A completed task fills its slot, unless the service is a server, which should keep running.
+        let others = swarm.iter().flat_map(|it| it.services.values()).map(|it| &it.spec);
+        let has_ended = slots.iter().any(|tasks| has_state(tasks, VersionState::Completed))
+            && Lifetime::of_spec(&self.spec, others) == Lifetime::Server;
+        let is_filled = |tasks: &Vec<&RunningTask>| match versions.state_of_tasks(tasks) {
+            VersionState::Serves => true,
+            VersionState::Completed => !has_ended,
+            _ => false,
         };
-        let (filled, missing): (Vec<_>, Vec<_>) = positions.into_values().partition(is_filled);
+
+        let (filled, missing): (Vec<_>, Vec<_>) = slots.into_iter().partition(is_filled);
         let running = filled.len() as u64;
-        let error = most_common_error(missing.iter().flat_map(|it| explaining(it)));
-        if running >= desired || (self.spec.mode.is_job() && error.is_none()) {
+        let error = most_common_error(missing.iter().flat_map(|tasks| explaining(tasks)));
+        let is_healthy_job = self.spec.mode.is_job() && error.is_none();
+        if running >= desired || is_healthy_job {
             return None;
         }
 

@@ -84,6 +84,7 @@ struct Comparison<'a> {
 }
 
 impl Comparison<'_> {
+    /// Records the differences between two values at a path. Descends into objects and keyed lists.
     fn values(&mut self, at: &FieldPath, old: Option<&Value>, new: Option<&Value>) {
         let keyed = (self.keyed)(&at.field);
         let is_map = matches!(keyed, Some(Keyed::Map));
@@ -94,21 +95,23 @@ impl Comparison<'_> {
         }
 
         let nothing = Value::Null;
-        let a = old.unwrap_or(&nothing);
-        let b = new.unwrap_or(&nothing);
+        let before = old.unwrap_or(&nothing);
+        let after = new.unwrap_or(&nothing);
+
+        // An empty section differs from an absent one.
+        let loses_empty_section = is_empty(before) && after.is_null();
+        let gains_empty_section = before.is_null() && is_empty(after);
+        if loses_empty_section || gains_empty_section {
+            return self.record(at, old, new);
+        }
+
+        let are_objects = is_object(before) && is_object(after);
+        let are_lists = is_list(before) && is_list(after);
         match keyed {
-            // An empty section differs from an absent one.
-            _ if is_empty(a) && b.is_null() || a.is_null() && is_empty(b) => {
-                self.record(at, old, new, false);
-            }
-            Some(Keyed::Map) if is_object(a) && is_object(b) => {
-                self.objects(a, b, |name| at.item(name));
-            }
-            Some(keyed) if !matches!(keyed, Keyed::Map) && is_list(a) && is_list(b) => {
-                self.lists(at, keyed, a, b);
-            }
-            _ if is_object(a) && is_object(b) => self.objects(a, b, |name| at.field(name)),
-            _ => self.record(at, old, new, false),
+            Some(Keyed::Map) if are_objects => self.objects(before, after, |name| at.item(name)),
+            Some(keyed) if !is_map && are_lists => self.lists(at, keyed, before, after),
+            _ if are_objects => self.objects(before, after, |name| at.field(name)),
+            _ => self.record(at, old, new),
         }
     }
 
@@ -129,7 +132,7 @@ impl Comparison<'_> {
             // Without unique keys, the lists can only be compared as a whole.
             let old = non_empty(Some(old), false);
             let new = non_empty(Some(new), false);
-            return self.record(at, old, new, false);
+            return self.record(at, old, new);
         };
         let in_old = by_key(&old_items);
         let in_new = by_key(&new_items);
@@ -144,7 +147,8 @@ impl Comparison<'_> {
         let before = shared_keys(&old_items, &in_new);
         let after = shared_keys(&new_items, &in_old);
         if before != after {
-            self.record(at, Some(&before.into()), Some(&after.into()), true);
+            let difference = difference(at, Some(&before.into()), Some(&after.into()));
+            self.found.push(Difference { is_order: true, ..difference });
         }
     }
 
@@ -152,16 +156,20 @@ impl Comparison<'_> {
     fn items(&mut self, at: &FieldPath, old: Option<&Value>, new: Option<&Value>) {
         match (old, new) {
             (Some(_), Some(_)) => self.values(at, old, new),
-            _ => self.record(at, old, new, false),
+            _ => self.record(at, old, new),
         }
     }
 
-    fn record(&mut self, at: &FieldPath, old: Option<&Value>, new: Option<&Value>, is_order: bool) {
-        let FieldPath { path, field, keys } = at.clone();
-        let old = old.cloned();
-        let new = new.cloned();
-        self.found.push(Difference { path, field, keys, old, new, is_order });
+    fn record(&mut self, at: &FieldPath, old: Option<&Value>, new: Option<&Value>) {
+        self.found.push(difference(at, old, new));
     }
+}
+
+fn difference(at: &FieldPath, old: Option<&Value>, new: Option<&Value>) -> Difference {
+    let FieldPath { path, field, keys } = at.clone();
+    let old = old.cloned();
+    let new = new.cloned();
+    Difference { path, field, keys, old, new, is_order: false }
 }
 
 fn by_key(items: &[(String, Value)]) -> FxHashMap<&str, &Value> {

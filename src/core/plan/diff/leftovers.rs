@@ -62,19 +62,20 @@ fn existing_objects(running: &Running, object: Object) -> Vec<(&String, &Map)> {
 /// Returns the named volumes that become unused when the deploy removes or changes their services.
 pub(super) fn volumes(context: &DiffContext) -> Vec<KeptVolume> {
     let Request { name, running, specs, prune, .. } = context.request;
-    let own = running.services_of(name).map(|(_, service)| &service.spec);
-    let (before, stays): (Vec<_>, Vec<_>) =
-        own.partition(|it| prune || context.keys.contains_key(it.name.as_str()));
+    let of_stack = running.services_of(name).map(|(_, service)| &service.spec);
+    let (removed_or_updated, untouched): (Vec<_>, Vec<_>) =
+        of_stack.partition(|it| prune || context.keys.contains_key(it.name.as_str()));
 
     let others = running.services.values().map(|it| &it.spec);
     let others = others.filter(|it| !is_of(&it.labels, name));
-    let after = specs.services.values().chain(stays).chain(others);
-    let used: FxHashSet<&str> = after.flat_map(named).collect();
+    let after_deploy = specs.services.values().chain(untouched).chain(others);
+    let still_used: FxHashSet<&str> = after_deploy.flat_map(named).collect();
 
+    // Each unused volume, with the first service that mounted it.
     let mut kept: BTreeMap<&str, &str> = BTreeMap::new();
-    for it in before {
-        for volume in named(it).filter(|it| !used.contains(it)) {
-            kept.entry(volume).or_insert(&it.name);
+    for service in removed_or_updated {
+        for volume in named(service).filter(|volume| !still_used.contains(volume)) {
+            kept.entry(volume).or_insert(&service.name);
         }
     }
 

@@ -34,16 +34,18 @@ struct SentObject<'a> {
     content: Content,
     driver: Option<&'a Driver>,
     templating: Option<&'a Driver>,
-    refusals: Vec<Refusal>,
+    refusal: Option<Refusal>,
 }
 
+/// Returns what the deploy does with each network of the stack: it keeps or creates it, or fails.
 pub(super) fn networks(request: &Request) -> Vec<Change> {
-    let mut changes = Vec::new();
+    // Reversed, so that the first of several networks with the same name wins.
     let written = request.stack.networks.iter().rev();
     let spans: FxHashMap<String, Span> = written
         .map(|it| (real_name(request, it, it.value.name.as_ref()), it.name.place.span))
         .collect();
 
+    let mut changes = Vec::new();
     for (name, spec) in &request.specs.networks {
         let span = spans.get(name).copied();
         let change = |outcome| Change { span, ..Change::of(Object::Network, name, outcome) };
@@ -55,8 +57,8 @@ pub(super) fn networks(request: &Request) -> Vec<Change> {
 
         let refusal = request.first_certain(validate::network(spec), &spec.name, &spec.labels);
         changes.push(match (request.running.networks.get(name), refusal) {
-            (Some(it), _) if is_of(&it.spec.labels, request.name) => {
-                let fields = network_fields(it, spec, span);
+            (Some(existing), _) if is_of(&existing.spec.labels, request.name) => {
+                let fields = network_fields(existing, spec, span);
                 Change { fields, ..change(Outcome::None) }.with_worst_outcome()
             }
             (Some(_), _) => failed(format!("network with name {name} already exists")),
@@ -99,16 +101,18 @@ pub(super) fn changes(request: &Request, kind: DataKind) -> Vec<Change> {
         written.iter().rev().map(|it| (name(it), it)).collect();
 
     let sent = sent(request, kind);
-    let own = sent.iter().map(|it| change(request, kind, it, by_name.get(it.name).copied()));
-    let mut changes: Vec<Change> = own.collect();
+    let mut changes: Vec<Change> = sent
+        .iter()
+        .map(|object| change(request, kind, object, by_name.get(object.name).copied()))
+        .collect();
 
+    // Each object whose file cannot be read fails.
     for problem in problems(request.stack, stage) {
         let stack::Fact::FileUnreadable { path, .. } = &problem.fact else { continue };
-        let own = written.iter().filter(|it| text(it.file.as_ref()) == path);
-        for it in own {
-            let refused = Change::of(kind.object(), &name(it), Outcome::Fails);
+        for object in written.iter().filter(|it| text(it.file.as_ref()) == path) {
+            let refused = Change::of(kind.object(), &name(object), Outcome::Fails);
             let refused = refused.with_message(problem.answer());
-            let key = Some(it.name.value.clone());
+            let key = Some(object.name.value.clone());
             let span = Some(problem.span);
             changes.push(Change { key, span, ..refused });
         }
@@ -119,6 +123,7 @@ pub(super) fn changes(request: &Request, kind: DataKind) -> Vec<Change> {
     changes
 }
 
+/// Returns what the deploy does with one secret or config. `written` is its entry in the stack file.
 fn change(
     request: &Request,
     kind: DataKind,
@@ -128,7 +133,8 @@ fn change(
     let object = kind.object();
     let base = Change {
         key: written.map(|it| it.name.value.clone()),
-        span: written.map(|it| it.file.as_ref().map_or(it.name.place, |it| it.place).span),
+        span: written
+            .map(|entry| entry.file.as_ref().map_or(entry.name.place, |file| file.place).span),
         ..Change::of(object, sent.name, Outcome::Create)
     };
     let refused = |verb: &str, reason: &str| {
@@ -142,7 +148,7 @@ fn change(
         if kind.is_unseen(request) {
             return Change { outcome: Outcome::Unknown, remarks: vec![Remark::Unseen], ..base };
         }
-        let Some(refusal) = sent.refusals.first() else {
+        let Some(refusal) = &sent.refusal else {
             let twin = same_content_remark(request, kind, sent, written);
             return Change { remarks: twin.into_iter().collect(), ..base };
         };
@@ -150,6 +156,7 @@ fn change(
         return Change { outcome: Outcome::Fails, ..base }.with_message(message);
     };
 
+    // The object exists, and Swarm refuses to update its content.
     let mut change =
         Change { fields: object_fields(old, sent, base.span), ..base }.with_worst_outcome();
     if change.outcome >= Outcome::Unknown {
@@ -193,46 +200,51 @@ fn same_content_remark(
     Some(Remark::SameContent { name: name.clone() })
 }
 
+/// Returns the changed fields of a secret or config, starting with its content.
 fn object_fields(old: &RunningObject, new: &SentObject, span: Option<Span>) -> Vec<Field> {
     let driver = |it: Option<&Driver>| it.map(services::json);
-    let a = json!({ "Labels": old.labels, "Driver": driver(old.driver.as_ref()),
+    let before = json!({ "Labels": old.labels, "Driver": driver(old.driver.as_ref()),
         "Templating": driver(old.templating.as_ref()) });
-    let b = json!({ "Labels": new.labels, "Driver": driver(new.driver),
+    let after = json!({ "Labels": new.labels, "Driver": driver(new.driver),
         "Templating": driver(new.templating) });
 
-    let all = compare(&a, &b, &effect::keyed).into_iter();
-    let mut fields: Vec<Field> = all.map(|it| field(effect::OBJECT, it, span)).collect();
-    for it in fields.iter_mut().filter(|it| it.outcome == Outcome::Ignored) {
-        it.note = Some(FieldNote::ObjectKept);
+    let mut fields = Vec::from_iter(content_field(&old.content, &new.content, span));
+    for difference in compare(&before, &after, &effect::keyed) {
+        let mut field = field(effect::OBJECT, difference, span);
+        if field.outcome == Outcome::Ignored {
+            field.note = Some(FieldNote::ObjectKept);
+        }
+        fields.push(field);
     }
+    fields
+}
 
-    let (outcome, note) = match (&old.content, &new.content) {
+/// Returns the field for the content of a secret or config, if it changes or may change.
+fn content_field(old: &Content, new: &Content, span: Option<Span>) -> Option<Field> {
+    let (outcome, note) = match (old, new) {
         // A secret from a driver has no content to compare.
-        (_, Content::None) => return fields,
-        (Content::Hash(a, _), Content::Hash(b, _)) if a == b => return fields,
+        (_, Content::None) => return None,
+        (Content::Hash(old, _), Content::Hash(new, _)) if old == new => return None,
         (Content::Unknown, _) | (_, Content::Unknown) => {
             (Outcome::Unknown, Some(FieldNote::ContentUnknown))
         }
         _ => (Outcome::Fails, None),
     };
 
-    fields.insert(
-        0,
-        Field {
-            path: "Data".to_owned(),
-            name: "content".to_owned(),
-            old: shown(&old.content),
-            new: shown(&new.content),
-            unit: Unit::Content,
-            is_order: false,
-            outcome,
-            note,
-            span,
-        },
-    );
-    fields
+    Some(Field {
+        path: "Data".to_owned(),
+        name: "content".to_owned(),
+        old: shown(old),
+        new: shown(new),
+        unit: Unit::Content,
+        is_order: false,
+        outcome,
+        note,
+        span,
+    })
 }
 
+/// Returns the secrets or configs that the deploy sends, in a form that is common to both.
 /// Returns the hash and size of the content, for display.
 fn shown(content: &Content) -> Option<Value> {
     match content {
@@ -285,10 +297,7 @@ fn sent<'a>(request: &Request<'a>, kind: DataKind) -> Vec<SentObject<'a>> {
                 },
                 driver: it.driver.as_ref(),
                 templating: it.templating.as_ref(),
-                refusals: request
-                    .first_certain(validate::secret(it), &it.name, &it.labels)
-                    .into_iter()
-                    .collect(),
+                refusal: request.first_certain(validate::secret(it), &it.name, &it.labels),
             })
             .collect(),
         DataKind::Config => (request.specs.configs.iter())
@@ -298,10 +307,7 @@ fn sent<'a>(request: &Request<'a>, kind: DataKind) -> Vec<SentObject<'a>> {
                 content: Content::of(&it.data),
                 driver: None,
                 templating: it.templating.as_ref(),
-                refusals: request
-                    .first_certain(validate::config(it), &it.name, &it.labels)
-                    .into_iter()
-                    .collect(),
+                refusal: request.first_certain(validate::config(it), &it.name, &it.labels),
             })
             .collect(),
     }

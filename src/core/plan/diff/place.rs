@@ -9,8 +9,10 @@ pub(super) fn of(service: &Named<Service>, it: &Difference, name: &str) -> Optio
     locate(service, it, name).map(|it| it.span)
 }
 
-fn locate(service: &Named<Service>, it: &Difference, name: &str) -> Option<Place> {
-    let key = it.keys.first().map(String::as_str);
+/// Returns where a changed field is written, or else its section. `name` is the field's name in a
+/// stack file, such as `environment LOG_LEVEL`.
+fn locate(service: &Named<Service>, difference: &Difference, name: &str) -> Option<Place> {
+    let key = difference.keys.first().map(String::as_str);
     let top = name.split([' ', '.']).next().unwrap_or_default();
     let exact = match (top, key) {
         ("image", _) => service.image.as_ref().map(|it| it.place),
@@ -32,6 +34,7 @@ fn locate(service: &Named<Service>, it: &Difference, name: &str) -> Option<Place
         _ => None,
     };
 
+    // A restart policy can also come from the short `restart` key.
     let short = name.starts_with("deploy.restart_policy").then_some("restart");
     exact.or_else(|| service.key(top)).or_else(|| service.key(short?))
 }
@@ -50,6 +53,7 @@ fn port(service: &Service, key: &str) -> Option<Place> {
     service.ports.iter().find(own).map(|it| it.place)
 }
 
+/// Returns where a field such as `deploy.replicas` is written, or else the `deploy` section.
 fn deploy(service: &Service, name: &str, key: Option<&str>) -> Option<Place> {
     let deploy = service.deploy.as_ref()?;
     let mut words = name.split([' ', '.']).skip(1);
@@ -65,9 +69,8 @@ fn deploy(service: &Service, name: &str, key: Option<&str>) -> Option<Place> {
         "rollback_config" => deploy.rollback_config.as_ref().map(|it| it.place),
         "restart_policy" => deploy.restart_policy.as_ref().map(|it| it.place),
         "placement" => {
-            let constraints = deploy.placement.constraints.iter();
-            let own = constraints.clone().find(|it| Some(it.value.as_str()) == key);
-            own.map(|it| it.place)
+            let mut constraints = deploy.placement.constraints.iter();
+            constraints.find(|it| Some(it.value.as_str()) == key).map(|it| it.place)
         }
         "resources" => match words.next()? {
             "limits" => deploy.resources.limits.as_ref().map(|it| it.place),

@@ -86,23 +86,29 @@ pub(super) fn taken(
                 continue;
             }
 
-            let later = context.keys.get(name).and_then(|key| request.specs.services.get(*key));
-            let words = in_use(port, held, name, &request.running.services[name].id);
-            let is_released = later.is_some_and(|it| conflicting_port(it, port).is_none());
+            let after_deploy =
+                context.keys.get(name).and_then(|key| request.specs.services.get(*key));
+            let error = in_use(port, held, name, &request.running.services[name].id);
+            let is_released = after_deploy.is_some_and(|it| conflicting_port(it, port).is_none());
             if is_released {
-                let port = format!("{}/{}", port.published_port, port.transport());
-                change.remarks.push(Remark::PortFreed { port, by: name.to_owned() });
-                change.outcome = change.outcome.max(Outcome::Unknown);
                 let prefix = "Error response from daemon";
-                let text = format!("failed to {verb} service {}: {prefix}: {words}", new.name);
-                *change = change.clone().with_message(Some(text.into()));
+                let message = format!("failed to {verb} service {}: {prefix}: {error}", new.name);
+                note_released_port(change, port, name, message);
             } else {
-                taken.get_or_insert(words);
+                taken.get_or_insert(error);
             }
         }
     }
 
     taken
+}
+
+/// Notes that `change` fails with `message`, unless Docker updates the port's `holder` first.
+fn note_released_port(change: &mut Change, port: &PortConfig, holder: &str, message: String) {
+    let port = format!("{}/{}", port.published_port, port.transport());
+    change.remarks.push(Remark::PortFreed { port, by: holder.to_owned() });
+    change.outcome = change.outcome.max(Outcome::Unknown);
+    *change = change.clone().with_message(Some(message.into()));
 }
 
 fn in_use(port: &PortConfig, held: &PortConfig, name: &str, id: &str) -> String {

@@ -108,26 +108,31 @@ impl Pair<'_> {
     pub(super) fn fields(&self) -> (Vec<Field>, BTreeSet<String>) {
         let before = self.before();
         let after = normal::service(self.new, self.new);
-        let mut whole = rollout::effect(&before, &after);
         let Differences { mut certain, open, names } = unknown::differences(self, &before, &after);
 
+        // A changed mode is one difference, the first, instead of one for each of its fields.
         if self.changes_mode() {
             certain.retain(|it| !it.path.starts_with("Mode"));
-            let [a, b] = [&before, &after].map(|it| serde_json::json!({ "Mode": word(&it.mode) }));
-            certain.splice(0..0, compare(&a, &b, &effect::keyed));
+            let mode = |spec: &ServiceSpec| serde_json::json!({ "Mode": word(&spec.mode) });
+            certain.splice(0..0, compare(&mode(&before), &mode(&after), &effect::keyed));
         }
 
-        if !open.is_empty() && !certain.iter().any(|it| effect_of(it) == Effect::Restart) {
-            whole = rollout::Effect::Keep;
+        // Differences in unknown values alone do not prove that the tasks are replaced.
+        let is_restart_open =
+            !open.is_empty() && !certain.iter().any(|it| effect_of(it) == Effect::Restart);
+        let overall =
+            if is_restart_open { rollout::Effect::Keep } else { rollout::effect(&before, &after) };
+
+        let mut fields: Vec<Field> =
+            certain.into_iter().map(|it| self.field(it, overall)).collect();
+        for difference in open {
+            let field = self.field(difference, overall);
+            fields.push(Field { outcome: Outcome::Unknown, note: None, ..field });
         }
 
-        let open = open.into_iter().map(|it| Field {
-            outcome: Outcome::Unknown,
-            note: None,
-            ..self.field(it, whole)
-        });
-        let all = certain.into_iter().map(|it| self.field(it, whole)).chain(open);
-        (all.filter(|it| it.path != format!("Labels[{IMAGE_LABEL}]")).collect(), names)
+        // Docker's own label only repeats the image.
+        fields.retain(|it| it.path != format!("Labels[{IMAGE_LABEL}]"));
+        (fields, names)
     }
 
     fn field(&self, it: Difference, whole: rollout::Effect) -> Field {
@@ -234,43 +239,51 @@ pub(super) fn json(value: &impl serde::Serialize) -> Value {
 }
 
 /// Names a field by its keys in a stack file: `environment LOG_LEVEL`, `volumes /data read_only`.
-pub(super) fn name(row: &Row, it: &Difference) -> String {
+pub(super) fn name(row: &Row, difference: &Difference) -> String {
+    let path = difference.field.as_str();
     let mut words = vec![row.name.to_owned()];
-    let mut keys = it.keys.iter();
-    let known = row.field.matches("[]").count();
-    words.extend(keys.by_ref().take(known).cloned());
+    let mut keys = difference.keys.iter();
+    let keys_in_row = row.field.matches("[]").count();
+    words.extend(keys.by_ref().take(keys_in_row).cloned());
 
     // The row names only the start of the path. Each further level adds a word.
-    let mut at = row.field.len();
-    let mut above = "";
-    while let Some(rest) = it.field.get(at..).filter(|it| !it.is_empty()) {
-        if rest.starts_with("[]") {
-            // An item of a plain list is its own key. It is shown as the value, so the name omits
-            // it.
-            let is_word = matches!(effect::keyed(&it.field[..at]), Some(Keyed::Words));
+    let mut rest = path.get(row.field.len()..).unwrap_or_default();
+    let mut parent = "";
+    while !rest.is_empty() {
+        if let Some(after_brackets) = rest.strip_prefix("[]") {
+            let list = &path[..path.len() - rest.len()];
             let key = keys.next();
-            if !is_word {
+            // An item of a plain list is its own key, and is shown as the value instead.
+            if !matches!(effect::keyed(list), Some(Keyed::Words)) {
                 words.extend(key.cloned());
             }
-            at += 2;
-            continue;
+            rest = after_brackets;
+        } else {
+            let (level, deeper) = split_first_level(rest);
+            words.push(key_of_level(parent, level));
+            parent = level;
+            rest = deeper;
         }
-
-        let rest = rest.trim_start_matches('.');
-        let end = rest.find(['.', '[']).unwrap_or(rest.len());
-        let level = &rest[..end];
-        words.push(match (above, level) {
-            ("DriverConfig", "Name") => "driver".to_owned(),
-            ("DriverConfig", "Options") => "driver_opts".to_owned(),
-            _ => snake(level),
-        });
-        above = level;
-        at = it.field.len() - rest.len() + end;
     }
 
-    words.retain(|it| !it.is_empty());
-    let dotted = row.field.matches("[]").count() == 0 && it.keys.is_empty();
-    words.join(if dotted { "." } else { " " })
+    words.retain(|word| !word.is_empty());
+    let has_keys = keys_in_row > 0 || !difference.keys.is_empty();
+    words.join(if has_keys { " " } else { "." })
+}
+
+/// Splits `.DriverConfig.Options[]` into `DriverConfig` and `.Options[]`.
+fn split_first_level(path: &str) -> (&str, &str) {
+    let path = path.trim_start_matches('.');
+    path.split_at(path.find(['.', '[']).unwrap_or(path.len()))
+}
+
+/// Returns the stack file's key for the field `level` of the Engine API's `parent`.
+fn key_of_level(parent: &str, level: &str) -> String {
+    match (parent, level) {
+        ("DriverConfig", "Name") => "driver".to_owned(),
+        ("DriverConfig", "Options") => "driver_opts".to_owned(),
+        _ => snake(level),
+    }
 }
 
 /// Converts a field name of the Engine API to its key in a stack file. Returns an empty string for

@@ -42,14 +42,15 @@ pub(super) struct DiffContext<'a> {
 }
 
 impl<'a> DiffContext<'a> {
+    /// Builds the indexes that all steps of a diff share.
     pub(super) fn new(request: &Request<'a>, circumstances: super::Circumstances<'a>) -> Self {
         let super::Circumstances { facts, earlier, .. } = circumstances;
         let request = *request;
         let services = request.specs.services.iter();
         let keys: FxHashMap<&str, &str> =
             services.map(|(key, it)| (it.name.as_str(), key.as_str())).collect();
-        let own = request.running.services_of(request.name).map(|(name, _)| name);
-        let removed_services: Vec<&str> = own.filter(|name| !keys.contains_key(name)).collect();
+        let running = request.running.services_of(request.name).map(|(name, _)| name);
+        let removed_services: Vec<&str> = running.filter(|name| !keys.contains_key(name)).collect();
 
         // Reversed, so that the first of several services with the same name wins.
         let written = request.stack.services.iter().rev();

@@ -122,23 +122,16 @@ pub(super) fn started_and_stopped(pair: &Pair) -> Option<(u64, u64)> {
 /// Returns how many tasks the update replaces, or `None` if that is unknown.
 pub(super) fn replaced(pair: &Pair) -> Option<u64> {
     let after = normal::service(pair.new, pair.new);
-    let own = effect(pair, None, &after);
-    let Some(tasks) = current_tasks(pair) else {
-        let all = wanted(&pair.old.spec)?;
-        return match own {
-            Effect::Keep => Some(0),
-            Effect::KeepWhereAllowed if !leaves_all_nodes(pair) => None,
-            _ => Some(all.min(wanted(pair.new).unwrap_or(all))),
-        };
-    };
+    let on_service = effect(pair, None, &after);
+    let Some(tasks) = current_tasks(pair) else { return replaced_by_replicas(pair, on_service) };
 
     let constraints = pair.constraints();
-    if own == Effect::KeepWhereAllowed && depends_on_guessed_nodes(pair, &constraints) {
+    if on_service == Effect::KeepWhereAllowed && depends_on_guessed_nodes(pair, &constraints) {
         return None;
     }
 
-    // Comparing specs is slow, and many tasks share a template.
-    let mut effects: Vec<(Option<&TaskSpec>, Effect)> = vec![(None, own)];
+    // Cache the effects: comparing specs is slow, and many tasks share a template.
+    let mut effects: Vec<(Option<&TaskSpec>, Effect)> = vec![(None, on_service)];
     let mut effect_on = |template| {
         if let Some((_, known)) = effects.iter().find(|(other, _)| *other == template) {
             return *known;
@@ -187,29 +180,40 @@ fn effect(pair: &Pair, template: Option<&TaskSpec>, after: &ServiceSpec) -> Effe
     }
 }
 
+/// Like [`replaced`], for a service whose tasks are not listed.
+fn replaced_by_replicas(pair: &Pair, effect: Effect) -> Option<u64> {
+    let replicas = wanted(&pair.old.spec)?;
+    match effect {
+        Effect::Keep => Some(0),
+        Effect::KeepWhereAllowed if !leaves_all_nodes(pair) => None,
+        _ => Some(replicas.min(wanted(pair.new).unwrap_or(replicas))),
+    }
+}
+
 /// Returns the tasks that remain after scaling to `replicas`. Swarm first removes extra tasks on
 /// the same node, then tasks that are not running, then the highest slots.
 fn after_scaling(mut tasks: Vec<CurrentTask>, replicas: Option<u64>) -> Vec<CurrentTask> {
     let Some(mut left) = replicas else { return tasks };
     tasks.sort_by_key(|it| (!it.is_up, it.slot));
 
-    let mut copies: BTreeMap<*const Node, u64> = BTreeMap::new();
-    let mut order: Vec<(u64, CurrentTask)> = Vec::new();
-    for it in tasks {
-        let copy = it.node.map_or(u64::MAX, |node| {
-            let copies = copies.entry(std::ptr::from_ref(node)).or_default();
-            *copies += 1;
-            *copies
+    // Put the first task of every node first, then the second ones, and tasks without a node last.
+    let mut seen_on_node: BTreeMap<*const Node, u64> = BTreeMap::new();
+    let mut ranked: Vec<(u64, CurrentTask)> = Vec::new();
+    for task in tasks {
+        let rank = task.node.map_or(u64::MAX, |node| {
+            let seen = seen_on_node.entry(std::ptr::from_ref(node)).or_default();
+            *seen += 1;
+            *seen
         });
-        order.push((copy, it));
+        ranked.push((rank, task));
     }
-    order.sort_by_key(|(copy, _)| *copy);
+    ranked.sort_by_key(|(rank, _)| *rank);
 
     let mut staying = Vec::new();
-    for (_, it) in order {
-        let count = it.count.min(left);
+    for (_, task) in ranked {
+        let count = task.count.min(left);
         left -= count;
-        staying.push(CurrentTask { count, ..it });
+        staying.push(CurrentTask { count, ..task });
     }
     staying
 }

@@ -23,22 +23,26 @@ pub(super) struct Differences {
     pub(super) names: BTreeSet<String>,
 }
 
-/// Compares the normalized specs of a pair.
+/// Compares the normalized specs of a pair. A difference is open if it depends on an unknown value,
+/// such as that of a variable, and otherwise certain.
 pub(super) fn differences(pair: &Pair, before: &ServiceSpec, after: &ServiceSpec) -> Differences {
     let is_known = [pair.earlier, pair.facts].iter().all(|it| it.unknown.is_none());
     if is_known && pair.facts.written.is_none() && before == after {
         return Differences::default();
     }
 
-    let [old, new] = [pair.earlier, pair.facts].map(|it| it.unknown.clone().unwrap_or_default());
-    let names = old.names.and(&new.names);
-    let as_written = old.complete(before);
-    let after = new.complete(after);
+    let old_unknown = pair.earlier.unknown.clone().unwrap_or_default();
+    let new_unknown = pair.facts.unknown.clone().unwrap_or_default();
+    let names = old_unknown.names.and(&new_unknown.names);
+    let as_written = old_unknown.complete(before);
+    let after = new_unknown.complete(after);
 
     // Unknown values of the old version may have been what the new one says.
     let mut before = as_written.clone();
     fill(&mut before, &after, &names);
     let mut assumed = compare(&as_written, &before, &effect::keyed);
+
+    // Unknown values of the new version were already assumed to be those that run.
     if let Some((spec, unknown)) = pair.facts.written.as_deref() {
         let written = unknown.complete(&normal::service(spec, spec));
         assumed.extend(compare(&after, &written, &effect::keyed));

@@ -32,6 +32,8 @@ pub(super) fn changes(context: &DiffContext) -> Vec<Change> {
     changes
 }
 
+/// Returns what the deploy does with the service `key` of the stack file: it creates or updates it,
+/// or fails. `clashes` has the conflicts between the stack's own services.
 fn change(
     context: &DiffContext,
     key: &str,
@@ -39,13 +41,14 @@ fn change(
     clashes: &BTreeMap<String, Refusal>,
 ) -> Change {
     let request = &context.request;
+    // An older Engine ignores the fields that its API does not have.
     let mut new = new.clone();
     let passed_over = newer::pass_over(&mut new, request.running.api);
     let new = &new;
 
     let written = context.written.get(key).copied();
-    let own = own_service(request, new);
-    let pair = own.as_deref().map(|old| Pair {
+    let running = own_service(request, new);
+    let pair = running.as_deref().map(|old| Pair {
         old,
         new,
         facts: context.facts.of(new),
@@ -165,7 +168,8 @@ fn updated(pair: &Pair, mut change: Change) -> Change {
     change.tasks = tasks::count(pair);
     (change.fields, change.depends_on) = pair.fields();
     add_unpinned_image(pair, &mut change);
-    if facts.drops_digest && pair.old.spec.task_template.container_spec.image.contains('@') {
+    let had_digest = pair.old.spec.task_template.container_spec.image.contains('@');
+    if facts.drops_digest && had_digest {
         change.service_notes.push(ServiceNote::WithoutDigest);
     }
 
@@ -177,6 +181,7 @@ fn updated(pair: &Pair, mut change: Change) -> Change {
     change = change.with_worst_outcome();
 
     if new.mode.is_job() && !pair.changes_mode() {
+        // Every deploy runs a job again, even if its spec is unchanged.
         change.outcome = change.outcome.max(Outcome::Restart);
         change.remarks.push(Remark::RunsAgain);
         if !change.fields.iter().any(|it| it.outcome == Outcome::Restart) {
@@ -224,22 +229,24 @@ fn drop_notes_of_replaced_volumes(fields: &mut [Field]) {
 /// restart none.
 fn apply_global_constraints(pair: &Pair, change: &mut Change) {
     let counts = tasks::started_and_stopped(pair);
-    let is_constraint = |field: &&mut Field| {
-        field.path.contains("Placement.Constraints")
-            && (field.outcome != Outcome::Unknown || field.note.is_some())
-    };
+    let may_scale = counts != Some((0, 0));
+    if !may_scale {
+        return;
+    }
 
     let mut has_changed = false;
-    for field in change.fields.iter_mut().filter(is_constraint) {
-        has_changed = true;
-        // Without a note, another field restarts the tasks.
-        if field.note.is_some() && counts != Some((0, 0)) {
+    for field in change.fields.iter_mut().filter(|it| it.path.contains("Placement.Constraints")) {
+        let has_unknown_value = field.outcome == Outcome::Unknown && field.note.is_none();
+        has_changed |= !has_unknown_value;
+
+        // Without a note, the value is unknown or another field restarts the tasks.
+        if field.note.is_some() {
             field.outcome = Outcome::Scale;
             field.note = None;
         }
     }
 
-    if has_changed && counts != Some((0, 0)) {
+    if has_changed {
         change.service_notes.push(match counts {
             Some((started, stopped)) => ServiceNote::GlobalTasks { started, stopped },
             None => ServiceNote::GlobalTasksUnknown,
@@ -267,19 +274,26 @@ fn note_lost_rollback(pair: &Pair, change: &mut Change) {
         let image = previous.task_template.container_spec.image.clone();
         change.remarks.push(Remark::RollbackLost { image });
     } else if before != now {
-        let previous = RunningService { spec: previous.clone(), ..RunningService::default() };
-        let facts = &ServiceFacts::default();
-        let last_update = Pair { old: &previous, new: &old.spec, facts, written: None, ..*pair };
-        let (fields, _) = last_update.fields();
-
-        let is_real = |field: &Field| {
-            field.path.starts_with("TaskTemplate") && field.note != Some(FieldNote::Default)
-        };
-        let keys: Vec<String> = fields.into_iter().filter(is_real).map(|it| it.name).collect();
+        let keys = keys_of_last_update(pair, previous);
         if !keys.is_empty() {
             change.service_notes.push(ServiceNote::RollbackLost { keys });
         }
     }
+}
+
+/// Returns the keys of the task template that changed from the `previous` spec to the running one.
+fn keys_of_last_update(pair: &Pair, previous: &ServiceSpec) -> Vec<String> {
+    let previous = RunningService { spec: previous.clone(), ..RunningService::default() };
+    let facts = &ServiceFacts::default();
+    let last_update = Pair { old: &previous, new: &pair.old.spec, facts, written: None, ..*pair };
+    let (fields, _) = last_update.fields();
+
+    fields
+        .into_iter()
+        .filter(|field| field.path.starts_with("TaskTemplate"))
+        .filter(|field| field.note != Some(FieldNote::Default))
+        .map(|field| field.name)
+        .collect()
 }
 
 /// Corrects the outcome by the existing tasks. After an unfinished update, even an unchanged file
@@ -306,29 +320,39 @@ fn with_tasks(pair: &Pair, mut change: Change) -> Change {
             change.outcome = Outcome::Restart;
             change.remarks.push(Remark::Resumes { tasks });
         }
+        // Such tasks may exist, but their versions are not known.
         _ if !is_known && change.outcome < Outcome::Unknown => {
             change.outcome = Outcome::Unknown;
             change.remarks.push(Remark::MayResume);
         }
-        replaced if is_paused && change.outcome >= Outcome::Unknown => {
+        _ if is_paused && change.outcome >= Outcome::Unknown => {
             change.remarks.push(Remark::WasPaused);
-            let left = change
-                .tasks
-                .zip(replaced)
-                .map_or(0, |(all, replaced)| all.saturating_sub(replaced));
-            let is_scaled = tasks::wanted(&old.spec) != tasks::wanted(pair.new);
-            if is_known && left > 0 && !is_scaled && change.outcome == Outcome::Restart {
-                change.remarks.push(Remark::Stays { tasks: left });
+            if is_known {
+                note_staying_tasks(pair, &mut change);
             }
         }
         _ => {}
     }
 
-    let is_new = change.fields.iter().any(|it| it.outcome == Outcome::Restart);
-    if !is_new {
+    let has_restarting_field = change.fields.iter().any(|it| it.outcome == Outcome::Restart);
+    if !has_restarting_field {
         change.remarks.extend(not_running(pair));
     }
     change
+}
+
+/// Notes how many tasks a restart leaves alone, unless the number of replicas changes too.
+fn note_staying_tasks(pair: &Pair, change: &mut Change) {
+    let is_scaled = tasks::wanted(&pair.old.spec) != tasks::wanted(pair.new);
+    if is_scaled || change.outcome != Outcome::Restart {
+        return;
+    }
+
+    if let Some((total, replaced)) = change.tasks.zip(change.replacing)
+        && total > replaced
+    {
+        change.remarks.push(Remark::Stays { tasks: total - replaced });
+    }
 }
 
 /// Reports tasks that are not running now. If the nodes are known, the plan reports pending tasks.
