@@ -116,6 +116,7 @@ fn keep_encrypted_names(specs: &mut Specs, running: &Running) {
             continue;
         }
 
+        // Look for a secret in use whose name differs only in the hash at its end.
         let Some(prefix) = secret.name.get(..secret.name.len().saturating_sub(HASH_DIGITS)) else {
             continue;
         };
@@ -127,13 +128,11 @@ fn keep_encrypted_names(specs: &mut Specs, running: &Running) {
             continue;
         };
 
-        for service in specs.services.values_mut() {
-            for reference in &mut service.task_template.container_spec.secrets {
-                if reference.name == secret.name {
-                    reference.name.clone_from(&old.name);
-                    reference.id.clone_from(&old.id);
-                }
-            }
+        let services = specs.services.values_mut();
+        let references = services.flat_map(|it| &mut it.task_template.container_spec.secrets);
+        for reference in references.filter(|it| it.name == secret.name) {
+            reference.name.clone_from(&old.name);
+            reference.id.clone_from(&old.id);
         }
         secret.name.clone_from(&old.name);
     }

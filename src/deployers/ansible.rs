@@ -1,6 +1,6 @@
 //! Stacks that are written inline in an Ansible playbook.
 
-use swarm_plan_core::source::Sources;
+use swarm_plan_core::source::{SourceId, Sources};
 use swarm_plan_core::stack::environment::Given;
 use swarm_plan_core::stack::{self, Input, Stack};
 use swarm_plan_core::yaml::{self, Document, Node, Value};
@@ -26,14 +26,21 @@ pub(crate) struct InlineMapping {
     pub(crate) path: Vec<usize>,
 }
 
+impl InlineMappings {
+    /// Returns the playbook among the `files` of the stack, where it takes the place of its first mapping.
+    fn find_playbook(&self, files: &[SourceId], sources: &Sources) -> Option<SourceId> {
+        let file = *files.get(self.mappings.first()?.position)?;
+        let file_name = sources.get(file).name.rsplit(['/', '\\']).next()?;
+        (file_name == self.playbook).then_some(file)
+    }
+}
+
+/// Loads a stack, and merges each mapping of the playbook as if it were a file.
 pub(super) fn load(loader: &ToolLoader, sources: &mut Sources, input: &Input) -> Stack {
-    let found = loader.method.inline.as_ref().and_then(|inline| {
-        let is_playbook = |name: &str| name.rsplit(['/', '\\']).next() == Some(&inline.playbook);
-        let first = inline.mappings.first()?.position;
-        let playbook = input.files.get(first).filter(|it| is_playbook(&sources.get(**it).name))?;
-        Some((inline, *playbook))
-    });
-    let Some((inline, playbook)) = found else { return load_unchanged(loader, sources, input) };
+    let Some(inline) = &loader.method.inline else { return load_unchanged(loader, sources, input) };
+    let Some(playbook) = inline.find_playbook(input.files, sources) else {
+        return load_unchanged(loader, sources, input);
+    };
 
     let files: Vec<_> = input.files.iter().copied().filter(|it| *it != playbook).collect();
     let mut documents = parse_files(sources, &files, input);

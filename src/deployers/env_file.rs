@@ -46,7 +46,8 @@ pub(crate) struct GivenUp {
 
 /// Parses a file, and continues after a line that it cannot read.
 pub(crate) fn parse(text: &str) -> EnvFile {
-    let newline = if text.trim_end().contains('\n') || !text.contains('\r') { '\n' } else { '\r' };
+    let has_only_cr = text.contains('\r') && !text.trim_end().contains('\n');
+    let newline = if has_only_cr { '\r' } else { '\n' };
     let parser = Parser { newline };
 
     let mut file = EnvFile::default();
@@ -145,6 +146,7 @@ fn expand(
             Some(value) => result.push_str(&value),
             None if is_absent && variable.uses_argument(None) => result.push_str(&argument),
             None if is_absent => {}
+            // A variable whose value is unknown or too long stays as it is written.
             None if variable.is_braced => {
                 result.extend(["${", variable.name, variable.operator, &argument, "}"]);
             }
@@ -188,7 +190,6 @@ impl Parser {
             range: start..start + name.len(),
             line,
             text: None,
-
             ends_with_cr: false,
         };
 

@@ -208,10 +208,13 @@ impl Method {
         }
         self.swarm = swarm;
         self.removal = removals.map(|(own, other)| if own.waits { other } else { own });
-        if rank(other.tool) < rank(self.tool) {
-            return;
+        if rank(other.tool) == rank(self.tool) {
+            self.merge_settings(other);
         }
+    }
 
+    /// Combines the flags and variables of two ways to deploy, of which neither takes precedence.
+    fn merge_settings(&mut self, mut other: Self) {
         let either = |a: Option<bool>, b: Option<bool>| match (a, b) {
             (Some(true), _) | (_, Some(true)) => Some(true),
             _ => a.and(b),
@@ -285,6 +288,7 @@ struct ToolLoader {
 }
 
 impl Loader for ToolLoader {
+    /// Loads the stack in the way of its tool, and records on it what else the tool does.
     fn load(&self, sources: &mut Sources, input: &Input) -> Stack {
         let behavior = self.method.tool().behavior();
         let working_dir = self.method.working_dir.as_ref().map(|it| self.root.join(it));

@@ -64,12 +64,16 @@ pub(crate) fn render(template: &str, values: &str) -> Rendered {
         let action = action.trim_matches('-').trim();
         let (keyword, argument) = action.split_once(' ').unwrap_or((action, ""));
         match keyword {
+            "if" if is_active(&blocks) => {
+                let is_taken = rendered.holds(argument, &values);
+                blocks.push(Block { is_active: is_taken, is_done: is_taken });
+            }
+            // Any other block is skipped. If it could have printed something, the result is incomplete.
             "if" | "range" | "with" | "define" | "block" => {
-                let is_reached = is_active(&blocks);
-                rendered.is_complete &= keyword == "if" || !is_reached;
-                let is_taken = is_reached && keyword == "if" && rendered.holds(argument, &values);
-                let is_done = is_taken || !is_reached || keyword != "if";
-                blocks.push(Block { is_active: is_taken, is_done });
+                if is_active(&blocks) {
+                    rendered.is_complete = false;
+                }
+                blocks.push(Block { is_active: false, is_done: true });
             }
             "else" => {
                 let Some(block) = blocks.last_mut() else { continue };
@@ -167,13 +171,12 @@ fn evaluate(expression: &str, values: &Node) -> Option<Node> {
     }
 
     let path = expression.trim_start_matches('$').strip_prefix(".Values.")?;
-    if values.as_map().is_none()
-        || path.contains(|it: char| !it.is_alphanumeric() && !"_.".contains(it))
-    {
+    let is_plain_path = path.chars().all(|it| it.is_alphanumeric() || "_.".contains(it));
+    if values.as_map().is_none() || !is_plain_path {
         return None;
     }
 
-    let collection = |is_empty: bool| vec![Node::default(); usize::from(!is_empty)];
+    let collection = |is_empty: bool| if is_empty { Vec::new() } else { vec![Node::default()] };
     node(match path.split('.').try_fold(values, Node::get).map(|it| &it.value) {
         None => Value::Null,
         Some(Value::List(items)) => Value::List(collection(items.is_empty())),

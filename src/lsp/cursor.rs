@@ -183,9 +183,13 @@ fn key(text: &str) -> Option<(String, usize)> {
         return fits.then(|| (text[1..end].to_owned(), text.len() - after.len()));
     }
 
-    if text.starts_with(['#', '[', '{', '|', '>', '!', '&', '*', '%', '@', '`']) {
+    let starts_with_indicator =
+        text.starts_with(['#', '[', '{', '|', '>', '!', '&', '*', '%', '@', '`']);
+    if starts_with_indicator {
         return None;
     }
+
+    // A plain key ends at the first colon before a blank, unless a comment starts earlier.
     let bytes = text.as_bytes();
     for (at, byte) in bytes.iter().enumerate() {
         match byte {
@@ -211,48 +215,55 @@ pub(super) fn parents(
     let mut path = Vec::new();
     let mut column = column;
     // While searching for the parent of a list item, this counts the items before it.
-    let mut item = is_item.then_some(0_usize);
+    let mut earlier_items = is_item.then_some(0_usize);
 
+    // Walk upwards, which finds the path from its end.
     for line in text.get(..start)?.lines().rev() {
-        if column == 0 && item.is_none() {
+        let is_top_level = column == 0 && earlier_items.is_none();
+        if is_top_level {
             break;
         }
-        let content = line.trim_start_matches(' ');
-        let indent = line.len() - content.len();
-        if content.trim_end().is_empty() || content.starts_with('#') || indent > column {
+        if is_blank_or_deeper(line, column) {
             continue;
         }
 
-        let (segments, rest) = segments(line);
-        if let Some(before) = &mut item
+        let (segments, value_start) = segments(line);
+        if let Some(count) = &mut earlier_items
             && segments.first() == Some(&Segment::Dash(column))
         {
-            *before += 1;
+            *count += 1;
             continue;
         }
 
-        let parent = segments.iter().rposition(|it| it.encloses(column, item.is_some()));
+        let parent = segments.iter().rposition(|it| it.encloses(column, earlier_items.is_some()));
         let Some(parent) = parent else { continue };
-        if parent + 1 == segments.len() && !opens(line.get(rest..).unwrap_or_default()) {
+        let is_last_on_line = parent + 1 == segments.len();
+        if is_last_on_line && !opens(line.get(value_start..).unwrap_or_default()) {
             return None;
         }
 
-        if let Some(before) = item.take() {
-            path.push(before.to_string());
-        }
-        for at in (0..=parent).rev() {
-            match &segments[at] {
+        path.extend(earlier_items.take().map(|count| count.to_string()));
+        for (index, segment) in segments[..=parent].iter().enumerate().rev() {
+            match segment {
                 Segment::Key(_, name) => path.push(name.clone()),
-                Segment::Dash(_) if at > 0 => path.push("0".to_owned()),
-                Segment::Dash(_) => item = Some(0),
+                // A dash within a line starts its list. Only a leading one can have items above it.
+                Segment::Dash(_) if index > 0 => path.push("0".to_owned()),
+                Segment::Dash(_) => earlier_items = Some(0),
             }
         }
         column = segments[0].column();
     }
 
-    path.extend(item.map(|it| it.to_string()));
+    path.extend(earlier_items.map(|count| count.to_string()));
     path.reverse();
     Some(path)
+}
+
+/// Whether a line is empty, has only a comment, or is indented beyond `column`.
+fn is_blank_or_deeper(line: &str, column: usize) -> bool {
+    let content = line.trim_start_matches(' ');
+    let indent = line.len() - content.len();
+    content.trim_end().is_empty() || content.starts_with('#') || indent > column
 }
 
 /// Returns whether the text after a key or dash has no value yet, so that one can follow on the

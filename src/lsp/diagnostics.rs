@@ -111,27 +111,31 @@ struct Converter<'a> {
 }
 
 impl Converter<'_> {
-    fn diagnostic(&mut self, it: &Diagnostic) -> LspDiagnostic {
-        let related = it.related.iter().map(|label| DiagnosticRelatedInformation {
+    /// Converts a finding. Its advice and remarks become further lines of the message.
+    fn diagnostic(&mut self, finding: &Diagnostic) -> LspDiagnostic {
+        let related = finding.related.iter().map(|label| DiagnosticRelatedInformation {
             location: self.location(label.span),
             message: label.text().to_string(),
         });
         let related: Vec<_> = related.collect();
 
-        let mut message = it.message().to_string();
-        for it in it.advice().into_iter().chain(it.remarks()) {
+        let mut message = finding.message().to_string();
+        for line in finding.advice().into_iter().chain(finding.remarks()) {
             message.push('\n');
-            message.push_str(it);
+            message.push_str(line);
         }
 
         LspDiagnostic {
-            range: self.location(it.span).range,
-            severity: Some(severity(it.severity)),
-            code: Some(Code::String(it.rule.to_owned())),
-            code_description: self.client.page_of(it.rule).map(|href| CodeDescription { href }),
+            range: self.location(finding.span).range,
+            severity: Some(severity(finding.severity)),
+            code: Some(Code::String(finding.rule.to_owned())),
+            code_description: self
+                .client
+                .page_of(finding.rule)
+                .map(|href| CodeDescription { href }),
             source: Some(SOURCE.to_owned()),
             message: Message::String(message),
-            tags: tags(it.rule),
+            tags: tags(finding.rule),
             related_information: (self.client.related && !related.is_empty()).then_some(related),
             data: None,
         }

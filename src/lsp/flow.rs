@@ -14,6 +14,7 @@ enum Level {
 
 /// Returns the cursor's context, or `None` if the cursor is not in a flow collection.
 pub(super) fn place(text: &str, offset: usize) -> Option<Place> {
+    // Search upwards for the line that opens the collection.
     let mut end = offset;
     for count in 0..MAX_LINES {
         let start = text.get(..end)?.rfind('\n').map_or(0, |it| it + 1);
@@ -49,6 +50,8 @@ fn value_start(line: &str, from: usize) -> usize {
     at
 }
 
+/// Returns the context at `offset` in the collection whose bracket is at `open`, or `None` if it has ended by then.
+/// `line` is the offset of the bracket's line, and `segments` are the keys and dashes before the bracket.
 fn inside(
     text: &str,
     line: usize,
@@ -72,9 +75,9 @@ fn inside(
         Level::Map(None) => Slot::Key,
         Level::Map(Some(_)) => Slot::Value,
     };
-    for it in levels {
-        match it {
-            Level::List(at) => path.push(at.to_string()),
+    for level in levels {
+        match level {
+            Level::List(index) => path.push(index.to_string()),
             Level::Map(key) => path.extend(key),
         }
     }

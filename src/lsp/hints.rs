@@ -4,7 +4,7 @@ use std::ops::Range;
 use std::path::Path;
 use std::sync::Arc;
 
-use gen_lsp_types::Range as LspRange;
+use gen_lsp_types::{Position, Range as LspRange};
 use serde_json::{Value, json};
 
 use crate::lsp::convert::{Encoding, Lines};
@@ -35,12 +35,9 @@ pub(super) fn answer(
         // Give a service that is still being typed a lens too, so that the text below it moves only
         // once.
         let title = preview.summaries.get(&name).map_or(unseen, Option::as_deref)?;
-        let command = if server.client.has_command(PLAN) {
-            json!({ "title": title, "command": PLAN, "arguments": [server.client.uri(path)] })
-        } else {
-            json!({ "title": title, "command": "" })
-        };
-        Some(json!({ "range": lines.range(text, span), "command": command }))
+        Some(
+            json!({ "range": lines.range(text, span), "command": lens_command(server, path, title) }),
+        )
     };
 
     let hint = |(name, span): (String, Range<usize>)| {
@@ -48,14 +45,7 @@ pub(super) fn answer(
         let position = lines.position(text, lines.line(text, lines.line_of(span.start)).end);
         let is_in_range =
             range.is_none_or(|it| (it.start.line..=it.end.line).contains(&position.line));
-        is_in_range.then(|| {
-            json!({
-                "position": position,
-                "label": placement.short(),
-                "paddingLeft": true,
-                "tooltip": placement.long(),
-            })
-        })
+        is_in_range.then(|| inlay_hint(position, placement))
     };
 
     match kind {
@@ -63,6 +53,24 @@ pub(super) fn answer(
         PreviewKind::Lenses => services.into_iter().filter_map(lens).collect(),
         PreviewKind::Hints => services.into_iter().filter_map(hint).collect(),
     }
+}
+
+/// Returns the command of a lens, which shows the plan if the client can, and else does nothing.
+fn lens_command(server: &Server, path: &Path, title: &str) -> Value {
+    if server.client.has_command(PLAN) {
+        json!({ "title": title, "command": PLAN, "arguments": [server.client.uri(path)] })
+    } else {
+        json!({ "title": title, "command": "" })
+    }
+}
+
+fn inlay_hint(position: Position, placement: &Placement) -> Value {
+    json!({
+        "position": position,
+        "label": placement.short(),
+        "paddingLeft": true,
+        "tooltip": placement.long(),
+    })
 }
 
 /// The name of a service and the byte range of that name.

@@ -125,6 +125,7 @@ fn is_neighbor(deploy: &StackDeploy, other: &StackDeploy) -> bool {
     !deploy.site().is_apart_from(other.site()) && deploy.neighbors.stacks(name).next().is_some()
 }
 
+/// Returns each host that a stack calls, with its place in a file and the services that it leads to.
 fn hosts(deploy: &StackDeploy, workspace: &Workspace) -> Vec<Host> {
     // An editor's workspace skips what it cannot read, so this does not fail.
     let inputs = deploy.clone().read_from(workspace).unwrap_or_default();

@@ -146,24 +146,26 @@ pub(super) fn references(server: &mut Server, params: &ReferenceParams) -> Vec<L
         return Vec::new();
     };
 
-    let (all, callers) = match &cursor.symbol {
+    let (occurrences, callers) = match &cursor.symbol {
         Some(symbol) if symbol.kind != Kind::Service => {
             (symbols::all(&cursor.trees, symbol), Vec::new())
         }
+        // The cursor is on the name of a service, or perhaps on a host that leads to one.
         symbol => {
             let stacks = Stacks::of(server, &cursor.path);
-            let own = stacks.own_hosts();
+            let hosts = stacks.own_hosts();
             let services: Vec<ServiceId> = match symbol {
                 Some(symbol) => stacks.services_named(&symbol.name),
-                None => cursor.hosts(&own).flat_map(|it| it.services.clone()).collect(),
+                None => cursor.hosts(&hosts).flat_map(|it| it.services.clone()).collect(),
             };
-            let all = symbols_of(server, &stacks, &services.iter().collect());
-            (all, stacks.callers(&services, own))
+            let occurrences = symbols_of(server, &stacks, &services.iter().collect());
+            (occurrences, stacks.callers(&services, hosts))
         }
     };
 
     let mut locator = Locator::new(server);
-    let wanted = all.iter().filter(|it| params.context.include_declaration || !it.is_declaration);
+    let wanted =
+        occurrences.iter().filter(|it| params.context.include_declaration || !it.is_declaration);
     let places = wanted.map(|it| (&it.path, &it.range));
     let places = places.chain(callers.iter().map(|it| (&it.path, &it.range)));
     places.filter_map(|(path, range)| locator.locate(path, range)).collect()

@@ -29,45 +29,53 @@ pub(super) struct Related {
 pub(super) type Cache = Mutex<BTreeMap<(PathBuf, Option<Key>), Arc<Related>>>;
 
 impl Related {
-    /// Returns the errors of a stack about conflicts that `check` lists on another side, and also as a task that cannot
-    /// run. Marking them would make a third error of one cause.
+    /// Returns the errors of a stack that `check` lists under another stack with the same conflict. If the conflict
+    /// also stops a task, it already has two errors, and marking these would make a third.
     pub(super) fn listed_elsewhere(
         &self,
         stack: &StackReport,
         workspace: &Workspace,
     ) -> Vec<Finding> {
-        let check = |deploy: &StackDeploy| {
-            let inputs = deploy.clone().read_from(workspace).unwrap_or_default();
-            inputs.findings(&mut inputs.sources.clone()).report.findings
-        };
-
-        // The findings of the other stacks, each checked at most once.
         let mut checked = BTreeMap::new();
-        let mut copies = Vec::new();
-        for own in stack.findings.iter().filter(|it| it.severity == Severity::Error) {
-            let Some(Subject::Shared { stacks, .. }) = own.conflict() else { continue };
-            let own_rank = Rank::of(own, stack.index);
+        let errors = stack.findings.iter().filter(|it| it.severity == Severity::Error);
+        errors
+            .filter(|error| self.is_listed_elsewhere(error, stack, workspace, &mut checked))
+            .cloned()
+            .collect()
+    }
 
-            for (index, key) in self.keys.iter().enumerate() {
-                let deploy = &self.deploys[key];
-                let can_come_first = Rank { is_other_side: false, index } < own_rank;
-                if !can_come_first || !stacks.contains(&deploy.stack_name()) {
-                    continue;
-                }
+    /// Whether a stack that ranks earlier reports the same conflict as `error`, and the conflict stops tasks.
+    /// `checked` keeps the findings of each stack by its index, so that none is checked twice.
+    fn is_listed_elsewhere(
+        &self,
+        error: &Finding,
+        stack: &StackReport,
+        workspace: &Workspace,
+        checked: &mut BTreeMap<usize, Vec<Finding>>,
+    ) -> bool {
+        let Some(Subject::Shared { stacks, .. }) = error.conflict() else { return false };
+        let rank = Rank::of(error, stack.index);
 
-                let others = &*checked.entry(index).or_insert_with(|| check(deploy));
-                let is_listed_instead = |other: &Finding| {
-                    is_same_conflict(other, own)
-                        && (stops_tasks(own, &stack.findings) || stops_tasks(other, others))
-                        && Rank::of(other, index) < own_rank
-                };
-                if index != stack.index && others.iter().any(is_listed_instead) {
-                    copies.push(own.clone());
-                    break;
-                }
+        for (index, key) in self.keys.iter().enumerate() {
+            let deploy = &self.deploys[key];
+            let can_come_first = Rank { is_other_side: false, index } < rank;
+            if !can_come_first || !stacks.contains(&deploy.stack_name()) {
+                continue;
+            }
+
+            let others = &*checked.entry(index).or_insert_with(|| {
+                let inputs = deploy.clone().read_from(workspace).unwrap_or_default();
+                inputs.findings(&mut inputs.sources.clone()).report.findings
+            });
+            let mut counterparts = others
+                .iter()
+                .filter(|other| is_same_conflict(other, error))
+                .filter(|other| stops_tasks(error, &stack.findings) || stops_tasks(other, others));
+            if index != stack.index && counterparts.any(|other| Rank::of(other, index) < rank) {
+                return true;
             }
         }
-        copies
+        false
     }
 
     /// Returns the stacks of the project of `job`, which is always among them.

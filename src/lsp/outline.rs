@@ -46,29 +46,28 @@ fn open(server: &mut Server, path: &Path) -> Option<(Document, Tree)> {
     Some((server.documents.get(path)?.clone(), server.tree(path)?))
 }
 
+/// Returns the nested symbols for the keys of the mapping at `path`, except those that come from an alias.
 fn entries(document: &Document, node: &Node, path: &mut Vec<String>) -> Vec<Value> {
     if path.len() >= MAX_SYMBOL_DEPTH || node.place.via.is_some() {
         return Vec::new();
     }
 
     let map = node.as_map();
-    let own = map.into_iter().flat_map(|it| &it.entries).filter(|it| it.key.via.is_none());
+    let written_here = map.into_iter().flat_map(|it| &it.entries).filter(|it| it.key.via.is_none());
     let mut found = Vec::new();
-    for it in own {
-        path.push(it.key.text.clone());
+    for entry in written_here {
+        path.push(entry.key.text.clone());
         let text = &document.text;
-        let end = written(&it.node).end().max(it.key.span.end());
-        let range = document.lines.range(text, it.key.span.start()..end);
-        let name = if it.key.text.trim().is_empty() { "(empty)" } else { &it.key.text };
+        let name = if entry.key.text.trim().is_empty() { "(empty)" } else { &entry.key.text };
 
         let mut symbol = json!({
             "name": name,
             "kind": kind(path),
-            "range": range,
-            "selectionRange": document.lines.range(text, it.key.span.range()),
-            "children": entries(document, &it.node, path),
+            "range": document.lines.range(text, extent(entry).range()),
+            "selectionRange": document.lines.range(text, entry.key.span.range()),
+            "children": entries(document, &entry.node, path),
         });
-        if let Some(detail) = detail(path, it) {
+        if let Some(detail) = detail(path, entry) {
             symbol["detail"] = json!(detail);
         }
 
@@ -76,6 +75,12 @@ fn entries(document: &Document, node: &Node, path: &mut Vec<String>) -> Vec<Valu
         path.pop();
     }
     found
+}
+
+/// Returns the span of a key together with its value.
+fn extent(entry: &Entry) -> Span {
+    let end = written(&entry.node).end().max(entry.key.span.end());
+    Span::new(entry.key.span.source, entry.key.span.start(), end)
 }
 
 /// Returns the image to show next to a service or its `image` key.
@@ -130,13 +135,13 @@ pub(super) fn workspace(server: &mut Server, params: &WorkspaceSymbolParams) -> 
         let Some(tree) = server.tree(&path) else { continue };
         let lines = Lines::of(&tree.text, server.client.encoding);
         let declared = crate::lsp::symbols::of(&tree).into_iter().filter(|it| it.is_declaration);
-        for it in declared.filter(|it| is_subsequence(&query, &it.name.to_lowercase())) {
-            let Some(section) = it.kind.section() else { continue };
-            let range = lines.range(&tree.text, it.range.clone());
+        for symbol in declared.filter(|it| is_subsequence(&query, &it.name.to_lowercase())) {
+            let Some(section) = symbol.kind.section() else { continue };
+            let range = lines.range(&tree.text, symbol.range.clone());
             let location = json!({ "uri": server.client.uri(&path), "range": range });
-            let kind = kind(&[section.to_owned(), it.name.clone()]);
+            let kind = kind(&[section.to_owned(), symbol.name.clone()]);
             found.push(json!({
-                "name": it.name, "kind": kind, "location": location, "containerName": section,
+                "name": symbol.name, "kind": kind, "location": location, "containerName": section,
             }));
         }
         if found.len() >= MAX_WORKSPACE_SYMBOLS {
@@ -175,6 +180,7 @@ pub(super) fn folds(server: &mut Server, params: &FoldingRangeParams) -> Vec<Fol
         fold(start, trimmed_end, None);
     });
 
+    // Comments on consecutive lines fold together.
     let comments: Vec<_> = tree.document.comments.iter().filter(|it| it.own_line).collect();
     let line = |span: Span| document.lines.line_of(span.start());
     for block in comments.chunk_by(|above, below| line(above.span) + 1 == line(below.span)) {
@@ -257,12 +263,8 @@ fn inside(node: &Node, offset: usize) -> Option<(Vec<Span>, Option<&Node>)> {
 
     match &node.value {
         Yaml::Map(map) => {
-            let mut own = map.entries.iter().filter(|it| it.key.via.is_none());
-            let extent = |entry: &Entry| {
-                let end = written(&entry.node).end().max(entry.key.span.end());
-                Span::new(entry.key.span.source, entry.key.span.start(), end)
-            };
-            let entry = own.find(|it| holds(extent(it), offset))?;
+            let mut written_here = map.entries.iter().filter(|it| it.key.via.is_none());
+            let entry = written_here.find(|it| holds(extent(it), offset))?;
 
             let whole = extent(entry);
             if holds(entry.key.span, offset) {
@@ -274,8 +276,8 @@ fn inside(node: &Node, offset: usize) -> Option<(Vec<Span>, Option<&Node>)> {
             Some((vec![whole], None))
         }
         Yaml::List(items) => {
-            let it = items.iter().find(|it| holds(written(it), offset))?;
-            Some((vec![written(it)], Some(it)))
+            let item = items.iter().find(|it| holds(written(it), offset))?;
+            Some((vec![written(item)], Some(item)))
         }
         _ => None,
     }

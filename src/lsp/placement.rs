@@ -64,8 +64,8 @@ pub(super) fn of(snapshot: &Snapshot) -> Vec<Placement> {
         .as_ref()
         .map(|it| of_plan(it, &entrances))
         .unwrap_or_default();
-    for it in &mut placements {
-        it.is_assumed = assumed.is_some();
+    for placement in &mut placements {
+        placement.is_assumed = assumed.is_some();
     }
     placements
 }
@@ -74,26 +74,29 @@ pub(super) fn of(snapshot: &Snapshot) -> Vec<Placement> {
 pub(super) fn of_plan(plan: &Plan, entrances: &Entrances) -> Vec<Placement> {
     let cluster = plan.cluster;
     let mut found = Vec::new();
-    for (at, service) in plan.services.iter().enumerate() {
+    for (index, service) in plan.services.iter().enumerate() {
         let Some(key) = service.key else { continue };
 
-        let mut nodes = vec![0_usize; cluster.nodes.len()];
-        for task in &service.tasks {
-            let runs = matches!(task.fate, Fate::Kept | Fate::Placed);
-            if runs && let Some(count) = task.node.and_then(|it| nodes.get_mut(it as usize)) {
+        let mut tasks_per_node = vec![0_usize; cluster.nodes.len()];
+        let running =
+            service.tasks.iter().filter(|task| matches!(task.fate, Fate::Kept | Fate::Placed));
+        for node in running.filter_map(|task| task.node) {
+            if let Some(count) = tasks_per_node.get_mut(node as usize) {
                 *count += 1;
             }
         }
-        let named = nodes.iter().enumerate().filter(|(_, count)| **count > 0);
+        let used_nodes = tasks_per_node.iter().enumerate().filter(|(_, count)| **count > 0);
 
-        let update = plan.updates.iter().find(|it| it.service == at).map(|update| {
+        let update = plan.updates.iter().find(|it| it.service == index).map(|update| {
             describe_update(update, entrances.downtime(plan, update).map(|lost| lost.to_string()))
         });
         found.push(Placement {
             service: key.to_owned(),
             placed: service.running(),
             wanted: service.wanted(),
-            nodes: named.map(|(at, count)| (plan.node(at as u32).to_owned(), *count)).collect(),
+            nodes: used_nodes
+                .map(|(node, count)| (plan.node(node as u32).to_owned(), *count))
+                .collect(),
             message: service.sentence().map(Into::into),
             update,
             is_assumed: false,

@@ -192,18 +192,24 @@ impl Server {
         Ok(())
     }
 
+    /// Whether the cached preview was computed from these very snapshots, and from the current swarm if it is live.
+    fn has_current_preview(&self, snapshot: &SharedSnapshot, others: &[SharedSnapshot]) -> bool {
+        let Some(cached) = self.previews.cache.get(&snapshot.job.key) else { return false };
+        let has_same_snapshots = Arc::ptr_eq(&cached.latest, snapshot)
+            && cached.others.iter().map(Arc::as_ptr).eq(others.iter().map(Arc::as_ptr));
+        if !has_same_snapshots {
+            return false;
+        }
+        !self.client.settings.is_live || self.previews.swarm.is_current(cached.running.as_ref())
+    }
+
     /// Returns whether a request for `path` can be answered now, because the preview is current or
     /// the file has no stack. If not, starts a computation unless one is already running.
     fn poll_preview(&mut self, path: &Path) -> bool {
         let Some(snapshot) = self.snapshot(path) else { return true };
         let others = self.other_snapshots(path);
 
-        let is_live = self.client.settings.is_live;
-        let cached = self.previews.cache.get(&snapshot.job.key);
-        if let Some(cached) = cached.filter(|it| Arc::ptr_eq(&it.latest, &snapshot))
-            && cached.others.iter().map(Arc::as_ptr).eq(others.iter().map(Arc::as_ptr))
-            && (!is_live || self.previews.swarm.is_current(cached.running.as_ref()))
-        {
+        if self.has_current_preview(&snapshot, &others) {
             return true;
         }
 
@@ -218,7 +224,7 @@ impl Server {
                 projects,
                 environment,
                 swarm,
-                is_live,
+                is_live: self.client.settings.is_live,
             });
         }
         false

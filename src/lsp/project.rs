@@ -220,6 +220,7 @@ impl Projects {
         Arc::clone(&self.discovery(folder, files).project)
     }
 
+    /// Finds the stacks of the project around `folder`. The result is cached for each root.
     fn discovery(&self, folder: &Path, files: &Overlay) -> Arc<Discovery> {
         let (root, is_repository) = self.root(folder, files);
         let mut cache = lock(&self.cache);
@@ -306,11 +307,12 @@ impl Projects {
             return Role::Stack;
         }
 
-        let nodes = || self.settings(path, files).and_then(|it| it.nodes());
-        let used = || self.all(path, files).into_iter().filter_map(|it| it.key.nodes).collect();
+        let configured_nodes = || self.settings(path, files).and_then(|it| it.nodes());
+        let nodes_of_stacks =
+            || self.all(path, files).into_iter().filter_map(|it| it.key.nodes).collect();
         if is_named_inventory(path)
-            || self.named_nodes(path).or_else(nodes).as_ref() == Some(path)
-            || found.used_nodes.get_or_init(used).contains(path)
+            || self.named_nodes(path).or_else(configured_nodes).as_ref() == Some(path)
+            || found.used_nodes.get_or_init(nodes_of_stacks).contains(path)
         {
             return Role::Inventory;
         }
@@ -328,6 +330,7 @@ impl Projects {
         match self.role(document, files) {
             Role::Stack => self.stacks_of(path, files),
             Role::Inventory => {
+                // Check the inventory by itself, and with each stack that uses it.
                 let StackDeploy { levels, settings, baseline, .. } = self.alone(path, files).deploy;
                 let nodes = Some(path.clone());
                 let job = Job::of(StackDeploy {

@@ -156,6 +156,7 @@ impl Server {
         Ok(None)
     }
 
+    /// Answers a request, or refuses it before `initialize` and after `shutdown`.
     fn request(&mut self, request: Request) -> io::Result<()> {
         let Request { id, method, params } = request;
         if self.is_running() {

@@ -59,6 +59,7 @@ impl Server {
             self.worker.compare(&snapshot, &self.projects, &self.environment);
         }
 
+        // Remember the last check from which no half-typed line hid anything.
         let key = snapshot.job.key.clone();
         let is_obscured = self.is_being_typed(&snapshot)
             && self
@@ -190,19 +191,18 @@ impl Server {
 
     /// Restores earlier diagnostics on unchanged lines, which a half-typed line may hide from the analysis.
     fn add_hidden(&self, found: &mut Vec<Diagnostic>, path: &Path, stacks: &[&Snapshot]) {
-        fn text<'a>(stack: Option<&&'a Snapshot>, path: &Path) -> Option<&'a str> {
-            let stack = *stack?;
+        fn text<'a>(stack: &'a Snapshot, path: &Path) -> Option<&'a str> {
             Some(&stack.sources.get(stack.source(path)?).text)
         }
 
+        // Find the checks from before the typing, and the lines that have changed since.
         let intact = stacks.iter().filter_map(|now| {
             self.last_intact.get(&now.job.key).filter(|it| is_half_typed(it, now))
         });
-        let mut intact: Vec<_> = intact.map(|it| &**it).collect();
-        let Some((old, new)) = text(intact.first(), path).zip(text(stacks.first(), path)) else {
-            return;
-        };
-        intact.retain(|it| text(Some(it), path) == Some(old));
+        let mut intact: Vec<&Snapshot> = intact.map(Arc::as_ref).collect();
+        let Some(old) = intact.first().and_then(|stack| text(stack, path)) else { return };
+        let Some(new) = stacks.first().and_then(|stack| text(stack, path)) else { return };
+        intact.retain(|stack| text(stack, path) == Some(old));
         let changed = ChangedLines::between(old, new);
 
         // If the whole stack can still be read, only findings about its change can be hidden.
@@ -215,10 +215,10 @@ impl Server {
         let earlier = diagnostics::of(path, intact, &self.client).into_iter();
         let hidden = earlier.filter(|it| is_partial || of_change.contains(&it.code));
         for earlier in hidden.filter_map(|it| moved(it, &changed)) {
-            if !found
+            let is_shown = found
                 .iter()
-                .any(|it| it.code == earlier.code && it.range.start == earlier.range.start)
-            {
+                .any(|it| it.code == earlier.code && it.range.start == earlier.range.start);
+            if !is_shown {
                 found.push(earlier);
             }
         }

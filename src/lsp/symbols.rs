@@ -91,18 +91,19 @@ pub(super) fn of(tree: &Tree) -> Vec<Symbol> {
     let mut collector = SymbolCollector { tree, found: Vec::new() };
     let root = &tree.document.root;
     for kind in Kind::DECLARED {
-        for it in kind.section().into_iter().flat_map(|it| entries(root.get(it))) {
-            collector.key(kind, &it.key, true);
+        for entry in kind.section().into_iter().flat_map(|section| entries(root.get(section))) {
+            collector.key(kind, &entry.key, true);
         }
     }
     for service in entries(root.get("services")) {
         collector.service(&service.node);
     }
 
+    // The name starts after the `&` of an anchor, or the `*` of an alias.
     for anchor in &tree.document.anchors {
         collector.add(Kind::Anchor, &anchor.name, anchor.span.start() + 1..anchor.span.end(), true);
-        for it in &anchor.uses {
-            collector.add(Kind::Anchor, &anchor.name, it.start() + 1..it.end(), false);
+        for alias in &anchor.uses {
+            collector.add(Kind::Anchor, &anchor.name, alias.start() + 1..alias.end(), false);
         }
     }
 
@@ -131,39 +132,37 @@ struct SymbolCollector<'a> {
 }
 
 impl SymbolCollector<'_> {
+    /// Collects the names that a service refers to, also in the paths of its secrets.
     fn service(&mut self, service: &Node) {
         for (key, kind) in [("networks", Kind::Network), ("depends_on", Kind::Service)] {
-            for it in items(service.get(key)) {
-                self.value(kind, it);
+            for item in items(service.get(key)) {
+                self.value(kind, item);
             }
-            for it in entries(service.get(key)) {
-                self.key(kind, &it.key, false);
+            for entry in entries(service.get(key)) {
+                self.key(kind, &entry.key, false);
             }
         }
 
-        let mut secrets = Vec::new();
         for (key, kind) in [("secrets", Kind::Secret), ("configs", Kind::Config)] {
-            for it in items(service.get(key)) {
-                self.value(kind, it);
-                if let Some(source) = it.get("source") {
+            for item in items(service.get(key)) {
+                self.value(kind, item);
+                if let Some(source) = item.get("source") {
                     self.value(kind, source);
                 }
-                if kind == Kind::Secret {
-                    secrets.extend(it.as_text());
-                }
             }
         }
 
-        for it in items(service.get("volumes")) {
-            self.mount(it);
+        for mount in items(service.get("volumes")) {
+            self.mount(mount);
         }
-        if let Some(it) = service.get("credential_spec").and_then(|it| it.get("config")) {
-            self.value(Kind::Config, it);
+        if let Some(config) = service.get("credential_spec").and_then(|it| it.get("config")) {
+            self.value(Kind::Config, config);
         }
 
+        let secrets: Vec<_> = items(service.get("secrets")).filter_map(Node::as_text).collect();
         let environment = service.get("environment");
-        for it in items(environment).chain(entries(environment).map(|it| &it.node)) {
-            self.path(it, &secrets);
+        for value in items(environment).chain(entries(environment).map(|it| &it.node)) {
+            self.path(value, &secrets);
         }
     }
 

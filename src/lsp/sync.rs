@@ -85,10 +85,11 @@ impl Server {
         }
     }
 
+    /// Handles `textDocument/didOpen`.
     fn open(&mut self, params: DidOpenTextDocumentParams) {
-        let it = params.text_document;
-        let path = path_of(&it.uri);
-        self.client.remember_uri(&path, &it.uri);
+        let opened = params.text_document;
+        let path = path_of(&opened.uri);
+        self.client.remember_uri(&path, &opened.uri);
         self.openings += 1;
 
         let document = Document {
@@ -97,17 +98,18 @@ impl Server {
             is_saved: false,
             typed: None,
             path: path.clone(),
-            language: serde_json::to_value(&it.language_id)
+            language: serde_json::to_value(&opened.language_id)
                 .ok()
                 .and_then(|it| it.as_str().map(str::to_owned))
                 .unwrap_or_default(),
-            version: it.version,
-            lines: Lines::of(&it.text, self.client.encoding),
-            text: Arc::new(it.text),
+            version: opened.version,
+            lines: Lines::of(&opened.text, self.client.encoding),
+            text: Arc::new(opened.text),
         };
 
         let is_known = document.is_on_disk() && self.projects.has_listed(&path);
-        if self.documents.insert(path.clone(), document).is_some() || !is_known {
+        let was_open = self.documents.insert(path.clone(), document).is_some();
+        if was_open || !is_known {
             self.all_changed();
         }
         self.published.sent.remove(&path);

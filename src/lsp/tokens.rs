@@ -72,6 +72,7 @@ pub(super) fn delta(server: &mut Server, params: &SemanticTokensDeltaParams) -> 
         return Some(json!({ "resultId": id, "data": new }));
     }
 
+    // The edit replaces what lies between the common start and the common end.
     let same = |pairs: &mut dyn Iterator<Item = (&u32, &u32)>| {
         pairs.take_while(|(old, new)| old == new).count()
     };
@@ -146,6 +147,7 @@ struct TokenCollector<'a> {
 }
 
 impl<'a> TokenCollector<'a> {
+    /// Collects the tokens of all strings in the node at `path`, without following aliases.
     fn node(&mut self, node: &'a Node, path: &mut Vec<&'a str>) {
         if node.place.via.is_some() {
             return;
@@ -153,16 +155,16 @@ impl<'a> TokenCollector<'a> {
 
         match &node.value {
             Yaml::Map(map) => {
-                for it in map.entries.iter().filter(|it| it.key.via.is_none()) {
-                    path.push(&it.key.text);
-                    self.node(&it.node, path);
+                for entry in map.entries.iter().filter(|it| it.key.via.is_none()) {
+                    path.push(&entry.key.text);
+                    self.node(&entry.node, path);
                     path.pop();
                 }
             }
             Yaml::List(items) => {
                 path.push("0");
-                for it in items {
-                    self.node(it, path);
+                for item in items {
+                    self.node(item, path);
                 }
                 path.pop();
             }

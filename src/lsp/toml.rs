@@ -45,10 +45,12 @@ pub(super) fn place(text: &str, offset: usize) -> Option<Place> {
         section.clear();
     }
     section.extend(key.into_iter().flat_map(|it| steps(&it)));
-    for it in open {
-        slot = match it {
-            Level::List(at) => {
-                section.push(at.to_string());
+
+    // Each open bracket extends the path, and the innermost one decides the slot.
+    for level in open {
+        slot = match level {
+            Level::List(index) => {
+                section.push(index.to_string());
                 Slot::Item
             }
             Level::Table(None) => Slot::Key,

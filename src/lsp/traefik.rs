@@ -69,6 +69,7 @@ impl<'t> WrittenKey<'t> {
 }
 
 impl<'t> Setting<'t> {
+    /// Finds the nearest label or option of Traefik that starts at or before `offset` on its line.
     pub(super) fn at(text: &'t str, offset: usize) -> Option<Self> {
         let (before, after) = text.split_at_checked(offset)?;
         let line = before.rfind('\n').map_or(0, |it| it + 1);
@@ -84,18 +85,22 @@ impl<'t> Setting<'t> {
         }
 
         let is_of_name = |it: char| it.is_alphanumeric() || "-_@".contains(it);
+        let word_start = before.trim_end_matches(is_of_name).len();
+        let word_end = text.len() - after.trim_start_matches(is_of_name).len();
+
+        // In a flow list, the cursor can be in a later item, which shows by the dots of its key.
         let range = start..start + path.len();
-        // In a flow list, the cursor can be in a later item.
-        let is_own =
-            |it: &&str| !it.is_empty() && (key.meaning == Some(Meaning::Rule) || !it.contains('.'));
+        let may_have_dots = key.meaning == Some(Meaning::Rule);
+        let typed = text.get(range.end..offset).filter(|it| !it.is_empty());
+        let typed = typed.filter(|it| may_have_dots || !it.contains('.'));
+
         Some(Self {
             path,
             key,
             option_of: if is_option { place.get(1).cloned() } else { None },
-            typed: text.get(range.end..offset).filter(is_own),
+            typed,
             range,
-            word: before.trim_end_matches(is_of_name).len()
-                ..text.len() - after.trim_start_matches(is_of_name).len(),
+            word: word_start..word_end,
         })
     }
 
@@ -135,6 +140,7 @@ impl<'t> Setting<'t> {
             .filter(|it| !it.is_empty())
     }
 
+    /// Returns the names that a value of this `meaning` can have, such as the entry points of the proxy.
     fn names(&self, meaning: Meaning, view: &View) -> Vec<Choice> {
         let protocol = self.protocol();
         let proxy = view.proxy();
@@ -146,24 +152,25 @@ impl<'t> Setting<'t> {
                 names.iter().map(|it| choice(it, section.noun())).collect()
             }
             (Meaning::EntryPoint, _) => {
-                let all = proxy.into_iter().flat_map(traefik::Proxy::entry_points);
-                let usable = all.filter(|point| {
+                let entry_points = proxy.into_iter().flat_map(traefik::Proxy::entry_points);
+                let usable = entry_points.filter(|point| {
                     point.address.is_none_or(|it| it.is_udp == (protocol == Protocol::Udp))
                 });
                 usable.map(|it| choice(it.name, "entry point")).collect()
             }
             (Meaning::Resolver, _) => {
-                let all =
+                let resolvers =
                     proxy.into_iter().flat_map(|it| it.options.below("certificatesresolvers"));
-                all.map(|it| choice(&it.name, "certificate resolver")).collect()
+                resolvers.map(|it| choice(&it.name, "certificate resolver")).collect()
             }
             (Meaning::Rule, _) => {
-                let router = view
-                    .routers()
-                    .map(|it| it.object)
-                    .find(|it| Some(it.name()) == self.path.split('.').nth(2));
-                let all = matchers::names(protocol, matchers::syntax(router, proxy));
-                all.map(|(name, values)| Choice { values, ..choice(name, "matcher") }).collect()
+                let router_name = self.path.split('.').nth(2);
+                let router =
+                    view.routers().map(|it| it.object).find(|it| Some(it.name()) == router_name);
+                let matchers = matchers::names(protocol, matchers::syntax(router, proxy));
+                matchers
+                    .map(|(name, values)| Choice { values, ..choice(name, "matcher") })
+                    .collect()
             }
             (Meaning::OneOf(words), _) => words.split('|').map(|it| choice(it, "value")).collect(),
             _ => Vec::new(),

@@ -134,42 +134,47 @@ fn isolate_entry(text: &str, offset: usize) -> Option<String> {
     let indent = |line: &str| line.len() - line.trim_start_matches(' ').len();
     let has_content = |line: &str| !matches!(line.trim_start().bytes().next(), None | Some(b'#'));
 
-    let mut nearest = usize::MAX;
-    let own = text.get(start..)?.lines().next().unwrap_or_default();
-    if has_content(own) {
-        nearest = indent(own);
-    }
-    if nearest == 0 || offset == start {
+    let cursor_line = text.get(start..)?.lines().next().unwrap_or_default();
+    let mut entry_indent = if has_content(cursor_line) { indent(cursor_line) } else { usize::MAX };
+    if entry_indent == 0 || offset == start {
         return None;
     }
 
     // Scan upwards to the top-level key. The least indented line on the way starts the entry.
-    let mut at = start;
-    let mut entry = start;
-    let section = loop {
-        let end = at.checked_sub(1)?;
-        at = text.get(..end)?.rfind('\n').map_or(0, |it| it + 1);
-        let line = text.get(at..end)?;
+    let mut line_start = start;
+    let mut entry_start = start;
+    let top_level_key = loop {
+        let line_end = line_start.checked_sub(1)?;
+        line_start = text.get(..line_end)?.rfind('\n').map_or(0, |it| it + 1);
+        let line = text.get(line_start..line_end)?;
         if !has_content(line) {
             continue;
         }
+
         let indent = indent(line);
         if indent == 0 && !line.starts_with('-') {
-            break at..end;
+            break line_start..line_end;
         }
-        if indent < nearest {
-            entry = at;
-            nearest = indent;
+        if indent < entry_indent {
+            entry_start = line_start;
+            entry_indent = indent;
         }
     };
 
+    // The entry goes on as long as the lines are indented further than its first.
     let below = text.get(start..)?.split_inclusive('\n').skip(1);
-    let below = below.take_while(|it| !has_content(it) || indent(it) > nearest);
-    let end = start + own.len() + 1 + below.map(str::len).sum::<usize>();
+    let below = below.take_while(|line| !has_content(line) || indent(line) > entry_indent);
+    let entry_end = start + cursor_line.len() + "\n".len() + below.map(str::len).sum::<usize>();
 
-    let kept = |at: usize| section.contains(&at) || (entry..end).contains(&at);
-    let byte = |(at, it): (usize, u8)| if it == b'\n' || kept(at) { it } else { b' ' };
-    String::from_utf8(text.bytes().enumerate().map(byte).collect()).ok()
+    blank_except(text, |offset| {
+        top_level_key.contains(&offset) || (entry_start..entry_end).contains(&offset)
+    })
+}
+
+/// Replaces each byte with a space, except line breaks and those whose offset `is_kept`.
+fn blank_except(text: &str, is_kept: impl Fn(usize) -> bool) -> Option<String> {
+    let blank = |(offset, byte)| if byte == b'\n' || is_kept(offset) { byte } else { b' ' };
+    String::from_utf8(text.bytes().enumerate().map(blank).collect()).ok()
 }
 
 /// Returns the node at a path of keys and list indexes.

@@ -54,16 +54,20 @@ impl Typed {
         let word = before.get(place.typed).unwrap_or_default();
         let path: Vec<&str> = place.path.iter().map(String::as_str).collect();
 
-        let is_key = place.slot == Slot::Key || place.slot == Slot::Item && !place.flow;
+        let is_block_item = place.slot == Slot::Item && !place.flow;
+        let is_key = place.slot == Slot::Key || is_block_item;
+        let is_nothing_typed = word.is_empty() && !before.ends_with(CLOSERS);
+        let is_variable_or_alias = word.starts_with(['$', '*']);
+
         shapes(&path, NEWEST).into_iter().any(|shape| match shape {
-            _ if word.is_empty() && !before.ends_with(CLOSERS) => true,
+            _ if is_nothing_typed => true,
             Shape::Record(record) if is_key => {
                 let is_special = |it: &&str| word.starts_with(it) || it.starts_with(word);
                 record.known(NEWEST).any(|it| it.name.starts_with(word))
                     || ["x-", "<<"].iter().any(is_special)
             }
             Shape::Map(_) if place.slot == Slot::Key => true,
-            Shape::Enum(words) if !word.starts_with(['$', '*']) => {
+            Shape::Enum(words) if !is_variable_or_alias => {
                 words.iter().any(|it| it.starts_with(word) && (place.flow || *it != word))
             }
             _ => self.goes_on,
@@ -80,24 +84,31 @@ fn common_length(one: impl Iterator<Item = char>, other: impl Iterator<Item = ch
 pub(super) fn hold_back(found: &mut Vec<Diagnostic>, document: &Document) {
     let Some(typed) = document.typed.filter(|it| it.is_valid_start(&document.text)) else { return };
     let lines: Vec<&str> = document.text[..typed.offset].split('\n').collect();
-    let own = lines.len() - 1;
+    found.retain(|diagnostic| !is_caused_by_last_line(diagnostic, &lines));
+}
 
-    let indent = |line: &str| line.len() - line.trim_start_matches([' ', '-']).len();
-    let is_parent = |at: usize| {
-        let mut below = lines[at + 1..].iter().filter(|it| !it.trim().is_empty());
-        lines[at].trim_end().ends_with(':') && below.all(|it| indent(it) > indent(lines[at]))
-    };
+/// Whether a diagnostic is about the last of `lines`, which is unfinished, or follows from it.
+fn is_caused_by_last_line(diagnostic: &Diagnostic, lines: &[&str]) -> bool {
+    let Some(Code::String(rule)) = &diagnostic.code else { return false };
+    let line = diagnostic.range.start.line as usize;
+    let last = lines.len() - 1;
 
-    let is_blank = lines[own].trim().is_empty();
-    found.retain(|diagnostic| {
-        let Some(Code::String(rule)) = &diagnostic.code else { return true };
-        let line = diagnostic.range.start.line as usize;
-        match diagnostic.severity {
-            Some(DiagnosticSeverity::Error | DiagnosticSeverity::Warning) if line == own => false,
-            Some(DiagnosticSeverity::Error) if line < own => {
-                !(rules::is_refusal(rule, Severity::Error) && is_parent(line))
-            }
-            _ => is_blank || line != own + 1 || rule != rules::id::YAML_SYNTAX,
+    match diagnostic.severity {
+        Some(DiagnosticSeverity::Error | DiagnosticSeverity::Warning) if line == last => true,
+        Some(DiagnosticSeverity::Error) if line < last => {
+            rules::is_refusal(rule, Severity::Error)
+                && is_parent_of(lines[line], &lines[line + 1..])
         }
-    });
+        _ => {
+            let is_syntax_error_below = line == last + 1 && rule == rules::id::YAML_SYNTAX;
+            is_syntax_error_below && !lines[last].trim().is_empty()
+        }
+    }
+}
+
+/// Whether `line` is a key under which all the lines `below` are nested.
+fn is_parent_of(line: &str, below: &[&str]) -> bool {
+    let indent = |line: &str| line.len() - line.trim_start_matches([' ', '-']).len();
+    let mut below = below.iter().filter(|it| !it.trim().is_empty());
+    line.trim_end().ends_with(':') && below.all(|it| indent(it) > indent(line))
 }

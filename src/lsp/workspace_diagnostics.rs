@@ -126,6 +126,7 @@ impl Server {
         });
         self.progress(request.progress.as_ref(), &value)?;
 
+        // A file is done once no remaining stack uses it.
         if request.partial.is_some() {
             let waits = |path: &PathBuf| left.iter().any(|it| it.key.files.contains(path));
             let files: Vec<_> = key.files.into_iter().filter(|it| !waits(it)).collect();

@@ -9,6 +9,7 @@ pub(super) fn as_compose_splits(line: &str) -> (String, bool) {
     let mut rest = line;
 
     while let Some(character) = rest.chars().next() {
+        // A variable or an escape sequence is copied in one piece.
         let mut length = character.len_utf8();
         match (character, quote) {
             ('$', _) if rest.starts_with("$$") => length = 2,
@@ -16,8 +17,8 @@ pub(super) fn as_compose_splits(line: &str) -> (String, bool) {
                 length += closing_brace(&rest[1..]).map_or(0, |it| it + 1);
             }
             ('\\', None | Some('"')) => {
-                length +=
-                    rest[1..].chars().next().filter(|it| *it != '$').map_or(0, char::len_utf8);
+                let escaped = rest[1..].chars().next().filter(|it| *it != '$');
+                length += escaped.map_or(0, char::len_utf8);
             }
             ('"' | '\'', None) => quote = Some(character),
             (_, Some(open)) if character == open => quote = None,
@@ -25,6 +26,7 @@ pub(super) fn as_compose_splits(line: &str) -> (String, bool) {
             ('#', None) if kept.is_empty() || kept.ends_with(char::is_whitespace) => {
                 kept.push('\\');
             }
+            // Compose drops everything from the first operator of the shell.
             ('&' | '|' | ';' | '<' | '>', None) => {
                 // In `2>`, the number belongs to the redirection.
                 let word = kept.rsplit(char::is_whitespace).next().unwrap_or_default();

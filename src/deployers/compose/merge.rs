@@ -21,23 +21,27 @@ pub(super) struct Merger<'a> {
     pub(super) sources: &'a Sources,
 }
 
+/// Gives two values of `key` the same form, as when one is a list and the other a mapping.
+fn unify_forms(key: &str, base: &mut Node, later: &mut Node) {
+    for node in [&mut *base, &mut *later] {
+        if LISTS.contains(&key) && node.as_text().is_some() {
+            node.value = Value::List(vec![node.clone()]);
+        }
+    }
+    if MAPPINGS.contains(&key) && base.as_map().is_some() != later.as_map().is_some() {
+        list_to_mapping(base);
+        list_to_mapping(later);
+    }
+    if key == "extra_hosts" {
+        hosts_to_list(base);
+        hosts_to_list(later);
+    }
+}
+
 impl Merger<'_> {
     /// Merges the value of `key` in a later file into the earlier value.
     pub(super) fn merge(&self, key: &str, base: &mut Node, mut later: Node) {
-        // The two values can have different forms, so they first get the same one.
-        for node in [&mut *base, &mut later] {
-            if LISTS.contains(&key) && node.as_text().is_some() {
-                node.value = Value::List(vec![node.clone()]);
-            }
-        }
-        if MAPPINGS.contains(&key) && base.as_map().is_some() != later.as_map().is_some() {
-            list_to_mapping(base);
-            list_to_mapping(&mut later);
-        }
-        if key == "extra_hosts" {
-            hosts_to_list(base);
-            hosts_to_list(&mut later);
-        }
+        unify_forms(key, base, &mut later);
 
         // The options of one logging driver mean nothing to another.
         let drivers = base.get("driver").zip(later.get("driver"));

@@ -46,6 +46,7 @@ pub(crate) const OVERRIDE_FILES: [&str; 4] = [
     "docker-compose.override.yaml",
 ];
 
+/// Loads a stack as Docker gets it from `docker compose config`.
 pub(super) fn load(loader: &ToolLoader, sources: &mut Sources, input: &Input) -> Stack {
     let pipeline = loader.method.pipeline.clone().unwrap_or_else(Pipeline::unknown);
     let mut project = read_project(&pipeline, &loader.root, sources, input);
@@ -86,12 +87,7 @@ pub(super) fn load(loader: &ToolLoader, sources: &mut Sources, input: &Input) ->
     report_given_up(&project.given_up, &mut stack);
     printer.report(&mut stack);
 
-    // Compose prints the short form of a bind mount with a mapping of options.
-    for mount in stack.services.iter_mut().flat_map(|it| &mut it.value.volumes) {
-        if mount.short && text(mount.kind.as_ref()) == "bind" {
-            mount.bind.get_or_insert_default();
-        }
-    }
+    add_bind_options(&mut stack);
     if pipeline.names_objects() {
         // A name that only the deploy knows is most likely that of the stack.
         name_objects(&mut stack, if is_name_unknown { &loader.stack_name } else { &project.name });
@@ -154,8 +150,17 @@ fn report_given_up(given_up: &[GivenUp], stack: &mut Stack) {
     }
 }
 
-/// Names objects after the Compose project and spells out the targets of secrets, as Compose does.
-fn name_objects(stack: &mut Stack, project: &str) {
+/// Gives each bind mount in the short syntax a mapping of options, because Compose prints it with one.
+fn add_bind_options(stack: &mut Stack) {
+    for mount in stack.services.iter_mut().flat_map(|it| &mut it.value.volumes) {
+        if mount.short && text(mount.kind.as_ref()) == "bind" {
+            mount.bind.get_or_insert_default();
+        }
+    }
+}
+
+/// Declares the network `default` if a service is on it and the files do not.
+fn declare_default_network(stack: &mut Stack) {
     let on_default = stack.services.iter().find(|service| {
         service.networks.is_empty() || service.networks.iter().any(|it| it.name.value == "default")
     });
@@ -166,6 +171,11 @@ fn name_objects(stack: &mut Stack, project: &str) {
         let name = Spanned::new("default".to_owned(), place);
         stack.networks.push(Named { name, value: Network { place, ..Network::default() } });
     }
+}
+
+/// Names objects after the Compose project and spells out the targets of secrets, as Compose does.
+fn name_objects(stack: &mut Stack, project: &str) {
+    declare_default_network(stack);
 
     let set_name = |key: &Text, name: &mut Option<Text>, is_external: bool| {
         if !is_external && text(name.as_ref()).is_empty() {
@@ -184,8 +194,10 @@ fn name_objects(stack: &mut Stack, project: &str) {
 
     for secret in stack.services.iter_mut().flat_map(|it| &mut it.value.secrets) {
         if secret.target.is_none() {
-            secret.target =
-                secret.source.clone().map(|it| it.map(|it| format!("/run/secrets/{it}")));
+            secret.target = secret
+                .source
+                .clone()
+                .map(|source| source.map(|name| format!("/run/secrets/{name}")));
         }
     }
 }

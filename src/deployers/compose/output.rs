@@ -46,6 +46,7 @@ impl<'a> Printer<'a> {
             tree::remove(root, "version");
         }
 
+        // Compose prints `name` even if no file has it.
         let name = tree::remove(root, "name").map(|it| it.key.span);
         let services = root.as_map().and_then(|it| it.entry("services")).map(|it| it.key.span);
         let span = name.or(services).unwrap_or(root.span());
@@ -61,18 +62,7 @@ impl<'a> Printer<'a> {
             self.ports(&mut service.node, &path);
             self.mounts(&mut service.node, &path);
             self.env_files(&mut service.node);
-
-            for section in ["secrets", "configs"] {
-                for (index, item) in
-                    tree::items_mut(&mut service.node, section).iter_mut().enumerate()
-                {
-                    let source = item.get("source").unwrap_or(item).as_text().unwrap_or_default();
-                    used.insert((section, source.to_owned()));
-                    if let Some(mode) = tree::get_mut(item, &["mode"]) {
-                        self.file_mode(mode, format!("{path}.{section}.{index}.mode"));
-                    }
-                }
-            }
+            self.object_references(&mut service.node, &path, &mut used);
         }
 
         scalars::convert(root);
@@ -81,6 +71,24 @@ impl<'a> Printer<'a> {
         for section in ["secrets", "configs"] {
             if let Some(objects) = tree::get_mut(root, &[section]) {
                 tree::retain(objects, |it| used.contains(&(section, it.key.text.clone())));
+            }
+        }
+    }
+
+    /// Rewrites the modes of a service's secrets and configs, and adds their sections and names to `used`.
+    fn object_references(
+        &mut self,
+        service: &mut Node,
+        path: &str,
+        used: &mut BTreeSet<(&'static str, String)>,
+    ) {
+        for section in ["secrets", "configs"] {
+            for (index, item) in tree::items_mut(service, section).iter_mut().enumerate() {
+                let source = item.get("source").unwrap_or(item).as_text().unwrap_or_default();
+                used.insert((section, source.to_owned()));
+                if let Some(mode) = tree::get_mut(item, &["mode"]) {
+                    self.file_mode(mode, format!("{path}.{section}.{index}.mode"));
+                }
             }
         }
     }
@@ -115,6 +123,8 @@ impl<'a> Printer<'a> {
         }
     }
 
+    /// Records the keys of a service that Compose prints in a form that Docker refuses, and splits its commands as
+    /// Compose does.
     fn service(&mut self, service: &mut Node, path: &str) {
         let is_empty = |node: &Node| node.as_list().is_some_and(<[Node]>::is_empty);
         if let Some(profiles) = tree::remove(service, "profiles").filter(|it| !is_empty(&it.node)) {
@@ -124,6 +134,7 @@ impl<'a> Printer<'a> {
             self.refuse(ComposeForm::Devices, devices.key.span, format!("{path}.devices.0"));
         }
 
+        // When it normalizes, Compose derives `depends_on` from `links`.
         let depends_on = tree::remove(service, "depends_on").filter(|it| !is_empty(&it.node));
         let links = service.as_map().and_then(|it| it.entry("links"));
         let links = links.filter(|it| self.pipeline.normalizes && !is_empty(&it.node));

@@ -39,15 +39,22 @@ fn visit<'n>(node: &'n mut Node, path: &mut Vec<&'n str>) {
     }
 }
 
+/// Whether Compose turns this number or boolean into a string, under a key that takes both strings and numbers.
+fn becomes_string(node: &Node, path: &[&str]) -> bool {
+    // Compose allows a boolean for a variable or a label, but not in other mappings.
+    let allows_boolean = keys::lookup(path).is_none()
+        && !matches!(path, [.., "options" | "driver_opts" | "extra_hosts" | "segments", _]);
+    let is_allowed = allows_boolean || !matches!(node.value, Value::Bool(_));
+    let is_list_item = path.last() == Some(&"[]");
+    is_allowed && !is_list_item
+}
+
+/// Gives a scalar the type of the key at `path`: `replicas: "2"` becomes a number, and a label `2` a string.
 fn convert_scalar(node: &mut Node, path: &[&str]) {
     let shapes = keys::shapes(path, NEWEST);
     let takes = |wanted| shapes.iter().any(|it| it.types().contains(&wanted));
     let Some(text) = node.as_text() else {
-        // Compose allows a boolean for a variable or a label, but not in other mappings.
-        let is_pair = keys::lookup(path).is_none()
-            && !matches!(path, [.., "options" | "driver_opts" | "extra_hosts" | "segments", _]);
-        let is_allowed = takes(Type::Number) && (is_pair || !matches!(node.value, Value::Bool(_)));
-        if takes(Type::Text) && is_allowed && path.last() != Some(&"[]") {
+        if takes(Type::Text) && takes(Type::Number) && becomes_string(node, path) {
             to_string(node);
         }
         return;

@@ -41,6 +41,7 @@ pub(in crate::deployers) fn parse(text: &str) -> Option<Vec<Part<'_>>> {
     parse_nested(text, 0)
 }
 
+/// Splits text into literal parts and variables, inside `depth` others. Returns `None` for an invalid `${…}`.
 fn parse_nested(mut text: &str, depth: usize) -> Option<Vec<Part<'_>>> {
     let mut parts = Vec::new();
     while let Some((before, after)) = text.split_once('$') {
@@ -49,17 +50,10 @@ fn parse_nested(mut text: &str, depth: usize) -> Option<Vec<Part<'_>>> {
 
         if after.starts_with('{') {
             let end = closing_brace(after).or_else(|| after.rfind('}'))?;
-            let (name, rest) = split_name(&after[1..end]);
-            let operator = [":-", ":+", ":?", "-", "+", "?"].into_iter();
-            let operator = operator.into_iter().find(|it| rest.starts_with(it)).unwrap_or_default();
-            if name.is_empty() || operator.is_empty() != rest.is_empty() || depth > MAX_DEPTH {
-                return None;
-            }
-
-            let argument = parse_nested(&rest[operator.len()..], depth + 1)?;
-            parts.push(Part::Variable(Variable { name, is_braced: true, operator, argument }));
+            parts.push(Part::Variable(parse_braced(&after[1..end], depth)?));
             text = &after[end + 1..];
         } else if name.is_empty() {
+            // Both `$$` and a lone `$` stand for a dollar sign.
             parts.push(Part::Text("$"));
             text = after.strip_prefix('$').unwrap_or(after);
         } else {
@@ -70,6 +64,22 @@ fn parse_nested(mut text: &str, depth: usize) -> Option<Vec<Part<'_>>> {
     }
     parts.push(Part::Text(text));
     Some(parts)
+}
+
+/// Parses what is between the braces of a variable, such as `NAME:-default`.
+fn parse_braced(expression: &str, depth: usize) -> Option<Variable<'_>> {
+    let (name, rest) = split_name(expression);
+    if name.is_empty() || depth > MAX_DEPTH {
+        return None;
+    }
+
+    let operator = if rest.is_empty() {
+        ""
+    } else {
+        [":-", ":+", ":?", "-", "+", "?"].into_iter().find(|it| rest.starts_with(it))?
+    };
+    let argument = parse_nested(&rest[operator.len()..], depth + 1)?;
+    Some(Variable { name, is_braced: true, operator, argument })
 }
 
 /// Splits a text after the name of a variable at its start, which may be empty.

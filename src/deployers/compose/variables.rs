@@ -23,6 +23,7 @@ pub(super) fn simplify(root: &mut Node, environment: &Environment) -> bool {
     is_changed
 }
 
+/// Rewrites text so that Docker's interpolation gives the result of Compose's. `depth` counts the enclosing variables.
 fn simplify_text(text: &str, environment: &Environment, depth: usize) -> String {
     let mut simple = String::new();
     let mut rest = text;
@@ -44,6 +45,7 @@ fn simplify_text(text: &str, environment: &Environment, depth: usize) -> String 
         } else if rest.starts_with(|it: char| it.is_ascii_alphabetic() || it == '_') {
             simple.push('$');
         } else {
+            // Compose keeps a lone `$`, which Docker needs escaped.
             simple.push_str("$$");
         }
     }

@@ -70,10 +70,7 @@ impl MisreadFile {
         let text = &sources.get(source).text;
         let span = |range: Range<usize>| Span::new(source, range.start, range.end);
 
-        let names = text.split('$').skip(1).map(|it| it.trim_start_matches('{'));
-        let referenced: BTreeSet<&str> = names
-            .filter_map(|it| it.split(|it: char| !it.is_ascii_alphanumeric() && it != '_').next())
-            .collect();
+        let referenced = referenced_names(text);
 
         for (line, cause) in self.misread(text, environment) {
             let name = text[line.name.clone()].trim_end();
@@ -162,6 +159,13 @@ fn difference(written: &str, real: &str) -> Option<Misreading> {
     }
 }
 
+/// Returns the name after each `$` or `${` in a text.
+fn referenced_names(text: &str) -> BTreeSet<&str> {
+    let ends_name = |c: char| !c.is_ascii_alphanumeric() && c != '_';
+    let after_dollars = text.split('$').skip(1);
+    after_dollars.filter_map(|rest| rest.trim_start_matches('{').split(ends_name).next()).collect()
+}
+
 /// Returns the edits after which a shell reads a line as it is meant. They repeat nothing of the value.
 fn repair(line: &Line, text: &str) -> Vec<(Range<usize>, String)> {
     let value = text[line.value.clone()].trim_start();
@@ -169,6 +173,7 @@ fn repair(line: &Line, text: &str) -> Vec<(Range<usize>, String)> {
     let end = line.value.end;
     let equals = line.name.start + text[line.name.clone()].trim_end().len();
 
+    // If the value is fine by itself, removing the spaces around `=` is enough.
     if line.misreading == Some(Misreading::SpaceAtEquals)
         && lines(&format!("A={value}")).flatten().all(|it| it.misreading.is_none())
     {
@@ -181,6 +186,7 @@ fn repair(line: &Line, text: &str) -> Vec<(Range<usize>, String)> {
         return Vec::new();
     }
 
+    // Put the value in quotes, which replace any that it has.
     let Some(quote) = line.quote(text) else { return Vec::new() };
     let old_quote = usize::from(is_quoted);
     vec![

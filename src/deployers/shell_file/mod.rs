@@ -97,6 +97,7 @@ impl<'t> Lines<'t> {
         let word = &text[from..word_end];
         let after = without_comment(&text[word_end..self.line_end(word_end)]);
 
+        // A quote within a word, as in `A=it's`, makes the word run on into the next lines.
         let has_stray_quote = word_end > self.end
             && !word.starts_with(['"', '\'', '$', '(', '`'])
             && !line.trim_end().ends_with('\\');
@@ -221,6 +222,7 @@ pub(crate) fn as_meant(text: &str) -> EnvFile {
 }
 
 impl Line {
+    /// Returns the assignment that the author meant, even if a shell misreads it. Fails for an invalid name.
     fn assignment(self, text: &str) -> Result<Assignment, GivenUp> {
         let name = &text[self.name.clone()];
         let written = &text[self.value.clone()];
@@ -241,11 +243,12 @@ impl Line {
                 .and_then(|it| Formula::of_word(&format!("{it}{}{it}", unquoted(written)))),
         };
 
+        let Formula(value) = formula.unwrap_or_else(|| Formula::literal(unquoted(written)));
         Ok(Assignment {
             name: name.to_owned(),
             range: self.name,
             line: self.number,
-            text: Some(formula.unwrap_or_else(|| Formula::literal(unquoted(written))).0),
+            text: Some(value),
             ends_with_cr: text[self.value.end..].starts_with("\r\n"),
         })
     }

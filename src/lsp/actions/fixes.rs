@@ -23,25 +23,26 @@ pub(super) fn of(context: &ActionContext) -> Vec<Action> {
     let here = findings.filter(|(_, it)| context.touches(it.span));
 
     let mut found: Vec<Action> = Vec::new();
-    for (at, it) in here.take(MAX_FINDINGS) {
-        let Some(fix) = &it.fix else { continue };
+    for (index, finding) in here.take(MAX_FINDINGS) {
+        let Some(fix) = &finding.fix else { continue };
 
         // `findings` omits fixes that would reveal a secret, so do not offer those.
-        let is_shown = shown.get(at).is_some_and(|own| own.rule == it.rule && own.fix.is_some());
-        if !is_shown || found.iter().any(|own| own.edits == fix.edits) {
+        let is_shown =
+            shown.get(index).is_some_and(|it| it.rule == finding.rule && it.fix.is_some());
+        if !is_shown || found.iter().any(|action| action.edits == fix.edits) {
             continue;
         }
 
         let mut analyze = |edits: &[Edit]| context.after(edits);
-        if !fix::is_sound(&context.snapshot.analysis, at, &mut analyze) {
+        if !fix::is_sound(&context.snapshot.analysis, index, &mut analyze) {
             continue;
         }
 
         found.push(Action {
             title: title(fix.title()),
             kind: "quickfix",
-            resolves: Some((it.rule, it.span.range())),
-            is_preferred: is_preferred(it.rule, fix),
+            resolves: Some((finding.rule, finding.span.range())),
+            is_preferred: is_preferred(finding.rule, fix),
             edits: fix.edits.clone(),
             external: None,
         });
@@ -64,9 +65,9 @@ pub(super) fn all(context: &ActionContext) -> Option<Action> {
     let snapshot = context.snapshot;
     // Copy only the stack files and the inventory. Each analysis adds the env files again.
     let mut texts = Sources::default();
-    let known = snapshot.files.len() + usize::from(snapshot.cluster.is_some());
-    for (_, it) in snapshot.sources.all().take(known) {
-        texts.add(it.name.clone(), it.text.clone());
+    let file_count = snapshot.files.len() + usize::from(snapshot.cluster.is_some());
+    for (_, source) in snapshot.sources.all().take(file_count) {
+        texts.add(source.name.clone(), source.text.clone());
     }
 
     let mut analyze = |sources: &mut Sources| snapshot.analyze(sources);

@@ -48,14 +48,13 @@ fn item(root: &Node, offset: usize) -> Option<(Vec<String>, &Node)> {
 
         let (step, next) = match &node.value {
             Value::Map(map) => {
-                let own = map.entries.iter().filter(|it| it.key.via.is_none());
-                let mut own = own.filter(|it| holds(written(&it.node), offset));
-                let it = own.next()?;
-                (it.key.text.clone(), &it.node)
+                let mut written_here = map.entries.iter().filter(|it| it.key.via.is_none());
+                let entry = written_here.find(|it| holds(written(&it.node), offset))?;
+                (entry.key.text.clone(), &entry.node)
             }
             Value::List(items) => {
-                let at = items.iter().position(|it| holds(written(it), offset))?;
-                (at.to_string(), items.get(at)?)
+                let index = items.iter().position(|it| holds(written(it), offset))?;
+                (index.to_string(), items.get(index)?)
             }
             _ => return None,
         };
@@ -65,6 +64,7 @@ fn item(root: &Node, offset: usize) -> Option<(Vec<String>, &Node)> {
     (node.place.via.is_none()).then_some((path, node))
 }
 
+/// Returns an action that switches a port, mount, secret or config between its short and long syntax.
 fn other_form(context: &ActionContext, path: &[String], node: &Node) -> Option<Action> {
     let is = |key: &str| matches(path, &format!("services.*.{key}.*"));
     let (title, new) = if is("ports") {
@@ -144,15 +144,16 @@ fn has_only(node: &Node, keys: &[&str]) -> bool {
     map.is_some_and(|it| it.entries.iter().all(|it| keys.contains(&it.key.text.as_str())))
 }
 
+/// Returns the title of the action, and a port in its other syntax. Ranges and `mode: host` have only one.
 fn port_form(node: &Node) -> Option<(&'static str, Form)> {
     if let Some(text) = text_of(node) {
         let read = port::read(&text).ok()?;
-        let [it] = read.ports.as_slice() else { return None };
-        let mut entries = vec![("target", it.target.to_string())];
-        if it.published > 0 {
-            entries.push(("published", it.published.to_string()));
+        let [port] = read.ports.as_slice() else { return None };
+        let mut entries = vec![("target", port.target.to_string())];
+        if port.published > 0 {
+            entries.push(("published", port.published.to_string()));
         }
-        entries.push(("protocol", it.protocol.as_str().to_owned()));
+        entries.push(("protocol", port.protocol.as_str().to_owned()));
         entries.push(("mode", "ingress".to_owned()));
         return Some((LONG, Form::Long(entries)));
     }
@@ -171,6 +172,7 @@ fn port_form(node: &Node) -> Option<(&'static str, Form)> {
     Some((SHORT, Form::Short(text)))
 }
 
+/// Returns the title of the action, and a mount in its other syntax, if its only option is `read_only`.
 fn mount_form(node: &Node) -> Option<(&'static str, Form)> {
     if let Some(text) = node.as_text() {
         let read = mount::read(text).ok()?;
@@ -227,8 +229,10 @@ fn to_secret(
     })?;
 
     let image = service.node.get("image")?.as_text()?;
-    let file = image::file_variable(image, &entry.key.text)?.name?;
-    if fixes.iter().flat_map(|it| &it.edits).any(|it| it.replacement.contains(&*file)) {
+    let file_variable = image::file_variable(image, &entry.key.text)?.name?;
+    // A quick fix may already offer the same change.
+    let mut offered_edits = fixes.iter().flat_map(|it| &it.edits);
+    if offered_edits.any(|it| it.replacement.contains(&*file_variable)) {
         return None;
     }
 
@@ -236,9 +240,9 @@ fn to_secret(
     let top = Site::top(context.source, context.text(), root);
     let site = top.find(service.key.span)?;
     let variable = site.child("environment")?.child(&entry.key.text)?;
-    let place = image::secret_reference(image, &file, &name);
+    let reference = image::secret_reference(image, &file_variable, &name);
     let added = add_secret(&top, &site, &name)?;
-    let patch = variable.rename(&file)?.and(variable.replace(&place)?)?.and(added)?;
+    let patch = variable.rename(&file_variable)?.and(variable.replace(&reference)?)?.and(added)?;
 
     let after = context.after(&patch.edits);
     changes_only_service(&context.snapshot.analysis, &after, &service.key.text).then(|| Action {

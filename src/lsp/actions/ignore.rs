@@ -15,18 +15,18 @@ const MAX_FINDINGS: usize = 20;
 pub(super) fn of(context: &ActionContext) -> Vec<Action> {
     let here = context.snapshot.findings().iter().filter(|it| context.touches(it.span));
     let mut found: Vec<Action> = Vec::new();
-    for it in here.take(MAX_FINDINGS) {
-        let title = format!("Ignore `{}` here", it.rule);
-        if found.iter().any(|own| own.title == title) {
+    for finding in here.take(MAX_FINDINGS) {
+        let title = format!("Ignore `{}` here", finding.rule);
+        if found.iter().any(|action| action.title == title) {
             continue;
         }
 
-        let mut candidates = edits(context, it.rule, it.span).into_iter();
-        let edit = candidates.find(|edit| suppresses(context, edit, it.rule));
+        let mut candidates = edits(context, finding.rule, finding.span).into_iter();
+        let edit = candidates.find(|edit| suppresses(context, edit, finding.rule));
         found.extend(edit.map(|edit| Action {
             title,
             kind: "quickfix",
-            resolves: Some((it.rule, it.span.range())),
+            resolves: Some((finding.rule, finding.span.range())),
             is_preferred: false,
             edits: vec![edit],
             external: None,

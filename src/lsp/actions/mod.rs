@@ -228,12 +228,15 @@ impl ActionContext<'_> {
         let mut sources = Sources::default();
         for &file in &self.snapshot.files {
             let old = self.snapshot.sources.get(file);
-            let mut own: Vec<&Edit> = edits.iter().filter(|it| it.span.source == file).collect();
-            own.sort();
+            let mut file_edits: Vec<&Edit> =
+                edits.iter().filter(|it| it.span.source == file).collect();
+            file_edits.sort();
+
+            // Edit from the end, so that the earlier offsets stay valid.
             let mut text = old.text.clone();
-            for it in own.iter().rev() {
-                if text.get(it.span.range()).is_some() {
-                    text.replace_range(it.span.range(), &it.replacement);
+            for edit in file_edits.iter().rev() {
+                if text.get(edit.span.range()).is_some() {
+                    text.replace_range(edit.span.range(), &edit.replacement);
                 }
             }
             sources.add(old.name.clone(), text);
@@ -243,8 +246,8 @@ impl ActionContext<'_> {
         if let Some(nodes) = &self.snapshot.job.key.nodes
             && let Some(source) = self.snapshot.source(nodes)
         {
-            let it = self.snapshot.sources.get(source);
-            sources.add(it.name.clone(), it.text.clone());
+            let inventory = self.snapshot.sources.get(source);
+            sources.add(inventory.name.clone(), inventory.text.clone());
         }
 
         self.snapshot.analyze(&mut sources)

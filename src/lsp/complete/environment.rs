@@ -47,19 +47,21 @@ pub(super) fn of(context: &Context) -> Vec<Item> {
 fn secrets(context: &Context, variable: &str) -> Vec<Item> {
     let service = context.service();
     let listed = service.and_then(|it| it.get("secrets")).and_then(Node::as_list);
-    let mut own = FxHashSet::default();
+    let mut mounted = FxHashSet::default();
     let mut found = Vec::new();
     for secret in listed.unwrap_or_default() {
         let source = secret.as_text().or_else(|| secret.get("source")?.as_text());
         let Some(source) = source else { continue };
-        own.insert(source.to_owned());
+        mounted.insert(source.to_owned());
+
         let target = secret.get("target").and_then(Node::as_text).unwrap_or(source);
-        let path = if target.starts_with('/') { String::new() } else { "/run/secrets/".to_owned() };
-        found.push((source.to_owned(), Item::word(&(path + target)).detail("secret")));
+        let directory = if target.starts_with('/') { "" } else { "/run/secrets/" };
+        let item = Item::word(&format!("{directory}{target}")).detail("secret");
+        found.push((source.to_owned(), item));
     }
 
     let others = trees::declared(context.trees, "secrets").into_iter();
-    for name in others.filter(|it| !own.contains(it)) {
+    for name in others.filter(|it| !mounted.contains(it)) {
         let also = elsewhere(context, |top| {
             let service = top.child("services")?.child(context.place.path.get(1)?)?;
             list_secret(&service, &name)
@@ -117,22 +119,24 @@ fn scheme_of(protocol: &str) -> Option<&'static str> {
 /// Offers the services that share a network with this one, if the variable's name suggests an
 /// address.
 fn hosts(context: &Context, variable: &str, value: &str) -> Vec<Item> {
-    let asks = |words: &[&str]| variable.split(['_', '.']).any(|it| words.contains(&it));
-    let is_url = asks(&URLS) || value.contains("//");
-    let has_port = is_url || asks(&ADDRESSES);
-    if !has_port && !asks(&HOSTS) {
+    let name_has = |words: &[&str]| variable.split(['_', '.']).any(|it| words.contains(&it));
+    let is_url = name_has(&URLS) || value.contains("//");
+    let has_port = is_url || name_has(&ADDRESSES);
+    if !has_port && !name_has(&HOSTS) {
         return Vec::new();
     }
 
     // Keep everything before the host, such as the scheme and the credentials.
     let start = value.rfind(['@', '/', ',']).map_or(0, |it| it + 1);
-    let own = context.place.path.get(1);
-    let reached = context.service().map(networks).unwrap_or_default();
+    let caller = context.place.path.get(1);
+    let caller_networks = context.service().map(networks).unwrap_or_default();
     let services = context.trees.iter().filter_map(|it| it.document.root.get("services")?.as_map());
 
     let mut found: Vec<Item> = Vec::new();
     for service in services.flat_map(|it| &it.entries) {
-        if Some(&service.key.text) == own || networks(&service.node).is_disjoint(&reached) {
+        if Some(&service.key.text) == caller
+            || networks(&service.node).is_disjoint(&caller_networks)
+        {
             continue;
         }
 
@@ -148,7 +152,7 @@ fn hosts(context: &Context, variable: &str, value: &str) -> Vec<Item> {
         };
         let text = format!("{}{scheme}{}{port}", &value[..start], service.key.text);
 
-        if found.iter().all(|own| own.label != text) {
+        if found.iter().all(|item| item.label != text) {
             let item = Item::word(&text).of_kind(CompletionItemKind::Reference);
             found.push(item.detail(format!("service, {image}").trim_end_matches(", ")));
         }

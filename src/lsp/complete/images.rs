@@ -17,6 +17,7 @@ use crate::repository::disk::clock;
 /// The maximum number of stack files that are searched for images.
 const MAX_STACK_FILES: usize = 300;
 
+/// Offers values for `image`: first those of the repository, then well-known ones.
 pub(super) fn of(context: &Context) -> Vec<Item> {
     if !context.is_at("services.*.image") {
         return Vec::new();

@@ -85,20 +85,23 @@ pub(super) struct Writer<'a> {
 }
 
 impl Writer<'_> {
+    /// Converts an item to its LSP form. `rank` is its position in the list that the user sees.
     pub(super) fn write(&self, rank: usize, item: Item) -> CompletionItem {
         let text = &self.document.text;
         let is_key = item.kind == CompletionItemKind::Property;
         let rest = text.get(self.place.end..).unwrap_or_default();
         let renames = is_key && rest.trim_start_matches(' ').starts_with([':', '=']);
 
-        let snippet = item.is_snippet && self.client.snippets;
-        let new = match (renames, item.is_snippet, snippet) {
+        let keeps_snippet = item.is_snippet && self.client.snippets;
+        let new = if renames {
             // The key already has a colon, so replace only its name.
-            (true, _, _) => item.label.clone(),
-            (_, true, false) => plain(&item.insert),
-            _ => item.insert,
+            item.label.clone()
+        } else if item.is_snippet && !keeps_snippet {
+            plain(&item.insert)
+        } else {
+            item.insert
         };
-        let new = self.adapt(new, snippet);
+        let new = self.adapt(new, keeps_snippet);
 
         let end = if renames || self.place.slot != Slot::Value {
             self.place.end
@@ -106,7 +109,7 @@ impl Writer<'_> {
             text.len().min(self.place.typed.end)
         };
         let range = self.document.lines.range(text, self.place.typed.start..end);
-        let is_snippet = snippet && !renames && new.contains('$');
+        let is_snippet = keeps_snippet && !renames && new.contains('$');
         let is_multiline = new.contains('\n');
 
         // Filter variables by the inserted text. The typed prefix includes the `$`, and Neovim 0.11

@@ -18,9 +18,11 @@ pub(super) fn of(context: &Context) -> Vec<Item> {
     for shape in &shapes {
         match shape {
             Shape::Record(record) => {
-                for entry in record.known(NEWEST) {
-                    let is_there = present.iter().any(|own| own == entry.name);
-                    if !is_there && !found.iter().any(|own: &Item| own.label == entry.name) {
+                let missing = record
+                    .known(NEWEST)
+                    .filter(|entry| present.iter().all(|name| name != entry.name));
+                for entry in missing {
+                    if !found.iter().any(|item: &Item| item.label == entry.name) {
                         found.push(key(context, entry, record.required.contains(&entry.name)));
                     }
                 }
@@ -42,8 +44,9 @@ pub(super) fn of(context: &Context) -> Vec<Item> {
     found.retain(|it| !present.contains(&it.label));
 
     // Do not offer `version` in a file that was started without it, unless the user types it.
-    if !present.is_empty() && !context.typed().starts_with('v') {
-        found.retain(|it| it.label != "version" || !context.place.path.is_empty());
+    let is_top_level = context.place.path.is_empty();
+    if is_top_level && !present.is_empty() && !context.typed().starts_with('v') {
+        found.retain(|it| it.label != "version");
     }
     found
 }
@@ -61,6 +64,7 @@ fn present(context: &Context) -> Vec<String> {
 
 /// Offers the first item of a new list, including its dash.
 fn items(context: &Context) -> Vec<Item> {
+    // Complete as if the dash were already there.
     let mut path = context.place.path.clone();
     path.push("0".to_owned());
     let place = crate::lsp::cursor::Place { path, slot: Slot::Item, ..context.place.clone() };

@@ -112,6 +112,7 @@ pub(super) fn complete(server: &mut Server, params: &CompletionParams) -> Value 
     json!({ "isIncomplete": false, "items": items })
 }
 
+/// Returns the completions at a position in an open stack file, inventory or settings file.
 fn items(
     server: &mut Server,
     path: &Path,
@@ -157,7 +158,7 @@ fn in_stack(
         return Some((Place { typed: word.start..offset, end: word.end, ..place }, found));
     }
 
-    let (own, trees) = server.completion_trees(path, offset)?;
+    let (parsed, trees) = server.completion_trees(path, offset)?;
     // The last snapshot is recent enough, because nodes rarely change.
     let snapshot = server.last_snapshot(path);
     let settings_variables = server.settings_variables(path, files);
@@ -168,7 +169,7 @@ fn in_stack(
     let found = candidates(&Context {
         document,
         place: &place,
-        root: &own.root,
+        root: &parsed.root,
         trees: &trees,
         cluster: snapshot.as_ref().and_then(|it| it.cluster.as_deref()),
         environment: &server.environment,
@@ -180,15 +181,17 @@ fn in_stack(
     Some((place, found))
 }
 
+/// Offers the ids of all rules, first those with a finding on this line.
+fn rule_ids(context: &Context) -> Vec<Item> {
+    let mut rules: Vec<_> = rules::ALL.iter().map(|it| it.rule).collect();
+    rules.sort_by_key(|it| !context.found_here.contains(&it.id));
+    rules.into_iter().map(|it| Item::word(it.id).detail(it.summary).rule(it.id)).collect()
+}
+
+/// Returns what can be written at the cursor in a stack file.
 fn candidates(context: &Context) -> Vec<Item> {
     if context.place.slot == Slot::Rule {
-        let mut all: Vec<_> = rules::ALL.iter().map(|it| it.rule).collect();
-        // Offer the rules with a finding on this line first.
-        all.sort_by_key(|it| !context.found_here.contains(&it.id));
-        return all
-            .into_iter()
-            .map(|it| Item::word(it.id).detail(it.summary).rule(it.id))
-            .collect();
+        return rule_ids(context);
     }
 
     if let Some(found) = variables::open(context) {

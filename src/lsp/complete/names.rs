@@ -62,11 +62,15 @@ fn undeclared(context: &Context, section: &str) -> Vec<(String, &'static str, Ne
 
     let existing: Vec<&String> = match (section, context.cluster) {
         ("networks", Some(cluster)) => {
-            let own = cluster.networks.iter().flatten().map(|it| &it.name.value);
-            own.filter(|it| *it != "ingress").collect()
+            let names = cluster.networks.iter().flatten().map(|it| &it.name.value);
+            names.filter(|it| *it != "ingress").collect()
         }
-        ("secrets", Some(it)) => it.secrets.iter().flatten().map(|it| &it.value).collect(),
-        ("configs", Some(it)) => it.configs.iter().flatten().map(|it| &it.value).collect(),
+        ("secrets", Some(cluster)) => {
+            cluster.secrets.iter().flatten().map(|it| &it.value).collect()
+        }
+        ("configs", Some(cluster)) => {
+            cluster.configs.iter().flatten().map(|it| &it.value).collect()
+        }
         _ => Vec::new(),
     };
 
@@ -83,6 +87,7 @@ fn undeclared(context: &Context, section: &str) -> Vec<(String, &'static str, Ne
         "networks" => found.push(("backend".to_owned(), "also declares it", plain())),
         "volumes" => found.push(("data".to_owned(), "also declares it", plain())),
         "secrets" => {
+            // Name them after the first two passwords that the image can read from a file.
             let read = context.image().map(image::file_variables).unwrap_or_default().into_iter();
             let words =
                 read.map(|(name, _)| name.to_lowercase()).filter(|it| it.contains("password"));

@@ -30,6 +30,7 @@ pub(super) fn of(context: &Context) -> Vec<Item> {
     }
 }
 
+/// Offers constraints such as `node.role == manager`, with `sign` as their operator.
 fn constraints(cluster: Option<&Cluster>, sign: &str) -> Vec<Item> {
     let condition = |key: &str, value: &str| condition(cluster, key, sign, value);
     let mut found = vec![condition("node.role", "manager"), condition("node.role", "worker")];
@@ -44,12 +45,12 @@ fn constraints(cluster: Option<&Cluster>, sign: &str) -> Vec<Item> {
         }
     }
 
-    let platforms = |of: fn(&Node) -> &str| -> BTreeSet<String> {
-        let nodes = cluster.iter().flat_map(|it| &it.nodes);
-        nodes.map(|it| of(&it.value).to_owned()).filter(|it| !it.is_empty()).collect()
-    };
-    let os = platforms(|it| it.platform.as_ref().map_or("", |it| it.os.as_str()));
-    let arch = platforms(|it| it.platform.as_ref().map_or("", |it| it.arch.as_str()));
+    let nodes = cluster.iter().flat_map(|it| &it.nodes);
+    let platforms = nodes.filter_map(|node| node.value.platform.as_ref());
+    let os: BTreeSet<&str> =
+        platforms.clone().map(|it| it.os.as_str()).filter(|it| !it.is_empty()).collect();
+    let arch: BTreeSet<&str> =
+        platforms.map(|it| it.arch.as_str()).filter(|it| !it.is_empty()).collect();
     found.extend(os.iter().map(|it| condition("node.platform.os", it)));
     found.extend(arch.iter().map(|it| condition("node.platform.arch", it)));
 
@@ -58,6 +59,7 @@ fn constraints(cluster: Option<&Cluster>, sign: &str) -> Vec<Item> {
         found.extend(values.iter().map(|it| condition(&key, it)));
     }
 
+    // Without known nodes, offer forms to fill in.
     if cluster.is_none_or(|it| it.nodes.is_empty()) {
         let label = Item::word(&format!("node.labels.NAME {sign} VALUE"));
         found.push(label.snippet(format!("node.labels.${{1:zone}} {sign} ${{2:a}}")));

@@ -20,6 +20,7 @@ const FILES: &[&str] =
 
 /// Offers completions in an inventory.
 pub(super) fn inventory(root: &Node, place: &Place) -> Vec<Item> {
+    // The key at the cursor does not count as present.
     let map = trees::at(root, &place.path).and_then(Node::as_map);
     let others = map.into_iter().flat_map(|it| &it.entries);
     let others = others.filter(|entry| {
@@ -34,13 +35,12 @@ pub(super) fn inventory(root: &Node, place: &Place) -> Vec<Item> {
     }
 
     for subschema in schema::at(schema::nodes(), &place.path) {
+        found.extend(schema::enum_values(subschema).into_iter().map(word));
         if place.slot == Slot::Value {
-            found.extend(schema::enum_values(subschema).into_iter().map(word));
             if schema::accepts(subschema, "boolean") {
                 found.extend(["true", "false"].map(word));
             }
         } else {
-            found.extend(schema::enum_values(subschema).into_iter().map(word));
             found.extend(keys(schema::nodes(), subschema, &present, |name, value| {
                 let value = yaml(value, place.flow);
                 format!("{name}:{value}")
@@ -83,21 +83,22 @@ pub(super) fn settings(document: &Document, place: &Place, folder: &Path) -> Vec
     }
 
     let root = schema::settings();
-    let found = schema::at(root, &place.path).into_iter();
+    let subschemas = schema::at(root, &place.path).into_iter();
     if place.slot != Slot::Key {
-        if found.clone().any(|it| schema::accepts(it, "boolean")) {
+        if subschemas.clone().any(|it| schema::accepts(it, "boolean")) {
             return ["true", "false"].map(word).into();
         }
-        return found.flat_map(schema::enum_values).map(word).map(quoted).collect();
+        return subschemas.flat_map(schema::enum_values).map(word).map(quoted).collect();
     }
 
-    if place.column == 0 {
+    let is_in_header = place.column == 0;
+    if is_in_header {
         return headers(root, text, place);
     }
 
     let present = if place.flow { Vec::new() } else { toml::present(text, place.typed.start) };
     let is_top = place.path.is_empty() && !place.flow;
-    found
+    subschemas
         .flat_map(|it| keys(root, it, &present, |name, value| setting(name, value, is_top)))
         .collect()
 }

@@ -71,28 +71,34 @@ fn labels(context: &Context, sign: &str) -> Vec<Item> {
         return Vec::new();
     }
 
-    let service = context.place.path.get(1).map_or("NAME", String::as_str);
-    let label = |pattern: &str, value: &str| {
-        let name = named(&format!("traefik.{pattern}"), typed, service);
-        // Docker refuses a boolean in a mapping of labels.
-        let value = if value == "true" && sign == ": " { "\"true\"" } else { value };
-        let item = Item::word(&name).snippet(format!("{name}{sign}{value}"));
-        let kind =
-            if sign == "=" { CompletionItemKind::Value } else { CompletionItemKind::Property };
-        let is_read = context.place.path.get(2).is_some_and(|it| it == "deploy");
-        let what =
-            if is_read { "label of Traefik" } else { "in a swarm, Traefik reads `deploy.labels`" };
-        item.of_kind(kind).detail(what)
-    };
+    let label = |pattern: &str, value: &str| label_item(context, pattern, sign, value);
+    let is_usual =
+        |item: &Item| USUAL.iter().any(|(pattern, _)| label(pattern, "").label == item.label);
 
     let mut found: Vec<Item> = USUAL.iter().map(|(pattern, value)| label(pattern, value)).collect();
     if !typed.is_empty() {
-        let others = image::traefik_labels().map(|it| label(&it, "$0"));
-        let others = others
-            .filter(|it| USUAL.iter().all(|(pattern, _)| label(pattern, "").label != it.label));
-        found.extend(others.collect::<Vec<_>>());
+        let others = image::traefik_labels().map(|pattern| label(&pattern, "$0"));
+        found.extend(others.filter(|it| !is_usual(it)));
     }
     found
+}
+
+/// Offers the label `traefik.PATTERN` with a value. `sign` is `=` in a list, and `: ` in a mapping.
+fn label_item(context: &Context, pattern: &str, sign: &str, value: &str) -> Item {
+    let service = context.place.path.get(1).map_or("NAME", String::as_str);
+    let name = named(&format!("traefik.{pattern}"), context.typed(), service);
+    // Docker refuses a boolean in a mapping of labels.
+    let value = if value == "true" && sign == ": " { "\"true\"" } else { value };
+    let item = Item::word(&name).snippet(format!("{name}{sign}{value}"));
+
+    let kind = if sign == "=" { CompletionItemKind::Value } else { CompletionItemKind::Property };
+    let is_under_deploy = context.place.path.get(2).is_some_and(|it| it == "deploy");
+    let detail = if is_under_deploy {
+        "label of Traefik"
+    } else {
+        "in a swarm, Traefik reads `deploy.labels`"
+    };
+    item.of_kind(kind).detail(detail)
 }
 
 fn options(context: &Context) -> Vec<Item> {

@@ -34,31 +34,30 @@ pub(super) fn open(context: &Context) -> Option<Vec<Item>> {
         return None;
     }
 
-    let before = &typed[..dollar];
-    let text = &context.document.text;
-    let closed = text.get(context.place.end..).is_some_and(|it| it.starts_with('}'));
     let mut names: BTreeSet<String> = context.settings_variables.iter().cloned().collect();
     for tree in context.trees {
         used(&tree.document.root, &mut names);
     }
 
-    let item = |name: &String| {
-        let end = if closed { "" } else { "}" };
-        let source = if context.settings_variables.contains(name) {
-            "from an env file"
-        } else if context.environment.contains_key(name) {
-            "set in the environment of the editor"
-        } else {
-            "used in this stack"
-        };
-        let text = format!("{before}${{{name}{end}");
-        let item = Item::word(name).of_kind(CompletionItemKind::Variable).detail(source);
-        item.inserting(text)
-    };
-
     // The partial name at the cursor was collected as a use, so remove it.
     names.retain(|it| it != name);
-    Some(names.iter().map(item).collect())
+    Some(names.iter().map(|name| variable_item(context, &typed[..dollar], name)).collect())
+}
+
+/// Offers `${name}`, and keeps the text that was typed `before` its `$`.
+fn variable_item(context: &Context, before: &str, name: &str) -> Item {
+    let source = if context.settings_variables.iter().any(|it| it == name) {
+        "from an env file"
+    } else if context.environment.contains_key(name) {
+        "set in the environment of the editor"
+    } else {
+        "used in this stack"
+    };
+
+    let rest = context.document.text.get(context.place.end..).unwrap_or_default();
+    let end = if rest.starts_with('}') { "" } else { "}" };
+    let item = Item::word(name).of_kind(CompletionItemKind::Variable).detail(source);
+    item.inserting(format!("{before}${{{name}{end}"))
 }
 
 /// Collects the names of the variables that a tree uses.

@@ -77,6 +77,7 @@ const MOUNTED: &[&str] = &["services.*.volumes.*", "services.*.volumes.*.source"
 /// The maximum number of files to offer.
 const MAX_FILES: usize = 200;
 
+/// Offers paths, common values, or what the schema allows for the key at the cursor.
 pub(super) fn of(context: &Context) -> Vec<Item> {
     if FILES.iter().any(|it| context.is_at(it)) {
         return files(&context.folder, context.typed(), "./");

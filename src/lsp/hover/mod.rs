@@ -48,6 +48,7 @@ pub(super) fn hover(server: &mut Server, params: &HoverParams) -> Option<Hover> 
     })
 }
 
+/// Returns the hover text at an offset of a stack file, and the span that it is about.
 fn text_at(server: &mut Server, path: &Path, text: &str, offset: usize) -> Option<(String, Span)> {
     if let Some(found) = rule(text, offset) {
         return Some(found);
@@ -83,14 +84,18 @@ fn text_at(server: &mut Server, path: &Path, text: &str, offset: usize) -> Optio
     }
 
     if parts.is_empty() || target.on_key {
-        // List items use the documentation of their list.
-        let mut keys = target.path.clone();
-        while keys.last().is_some_and(|it| it.bytes().all(|it| it.is_ascii_digit())) {
-            keys.pop();
-        }
-        parts.extend(keys::lookup(&keys).map(key_text));
+        parts.extend(documentation_at(target.path.clone()));
     }
     (!parts.is_empty()).then(|| (parts.join("\n\n"), span))
+}
+
+/// Returns the documentation of the key at `path`. List items use that of their list.
+fn documentation_at(mut path: Vec<String>) -> Option<String> {
+    let is_index = |step: &String| step.bytes().all(|it| it.is_ascii_digit());
+    while path.last().is_some_and(is_index) {
+        path.pop();
+    }
+    keys::lookup(&path).map(key_text)
 }
 
 /// Hides the secrets of the stack in a text about its values.

@@ -91,6 +91,7 @@ fn constraint_text(text: &str, cluster: Option<&Cluster>) -> Option<String> {
     }
 }
 
+/// Explains a port in the short syntax, such as `8080:80`.
 fn ports(text: &str) -> Option<String> {
     let found = port::read(text).ok()?;
     let first = found.ports.first()?;
@@ -118,6 +119,7 @@ fn ports(text: &str) -> Option<String> {
     Some(description)
 }
 
+/// Describes a well-known image: its data, ports, end of support, and variables that name files.
 fn image_text(text: &str) -> Option<String> {
     let mut description = Vec::new();
     if let Some(known) = image::known(text) {

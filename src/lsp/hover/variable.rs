@@ -61,6 +61,7 @@ fn use_at(target: &Target, offset: usize) -> Option<(VariableUse, Span)> {
     Some((own, span))
 }
 
+/// Says which value a variable has, and from where. A value that may be a secret stays hidden.
 fn describe(server: &mut Server, path: &Path, used: &VariableUse) -> String {
     let files = server.files();
     let jobs = server.projects.stacks_of(path, &files);

@@ -71,8 +71,8 @@ impl Rename<'_> {
 
         let files = server.files();
         let mut texts = self.texts(server);
-        let all = server.projects.all(&self.symbol.path, &files);
-        texts.extend(all.iter().flat_map(|it| &it.key.files).filter_map(|it| files.text(it)));
+        let stacks = server.projects.all(&self.symbol.path, &files);
+        texts.extend(stacks.iter().flat_map(|it| &it.key.files).filter_map(|it| files.text(it)));
 
         for tree in self.trees.clone() {
             let Some(entry) =
@@ -81,7 +81,8 @@ impl Rename<'_> {
                 continue;
             };
             let external = entry.node.get("external").filter(|it| it.as_bool() != Some(false));
-            if entry.node.get("name").or_else(|| external?.get("name")).is_some() {
+            let has_name = entry.node.get("name").or_else(|| external?.get("name")).is_some();
+            if has_name {
                 continue;
             }
 
@@ -133,6 +134,7 @@ impl Rename<'_> {
         let uses = Use::all(&trees, section, &self.symbol.name);
         let are_all_told = kind == Kind::Secret && uses.iter().all(|it| it.is_told(&path));
 
+        // The path may change only if the edits cover every mention of it.
         let mut without_paths = self.edits.clone();
         without_paths.retain(|(file, start, _), _| {
             !trees.iter().any(|it| it.path == *file && it.text[..*start].ends_with(SECRETS))
@@ -143,6 +145,7 @@ impl Rename<'_> {
             return Ok(());
         }
 
+        // Otherwise, leave the mentions alone and keep the file where it is.
         self.edits = without_paths;
         uses.iter().try_for_each(|it| self.add_target(it.tree, it.item))
     }

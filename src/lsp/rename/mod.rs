@@ -37,23 +37,22 @@ impl<'a> Rename<'a> {
     /// Finds the stacks of the symbol's file, and those that share with them a file that has the name.
     fn new(server: &mut Server, symbol: Symbol, new: &'a str) -> Self {
         let files = server.files();
-        let mut open = vec![symbol.path.clone()];
+        let mut pending = vec![symbol.path.clone()];
         let mut jobs = BTreeMap::new();
         let mut trees = Vec::<Tree>::new();
 
-        while let Some(path) = open.pop() {
-            for job in server.projects.stacks_of(&path, &files) {
-                for file in &job.key.files {
-                    if trees.iter().all(|it| it.path != *file)
-                        && let Some(tree) = server.tree(file)
-                    {
-                        let occurrence = symbols::all(std::slice::from_ref(&tree), &symbol).pop();
-                        open.extend(occurrence.map(|it| it.path));
-                        trees.push(tree);
-                    }
+        while let Some(path) = pending.pop() {
+            let stacks = server.projects.stacks_of(&path, &files);
+            for file in stacks.iter().flat_map(|job| &job.key.files) {
+                let is_new = trees.iter().all(|it| it.path != *file);
+                if is_new && let Some(tree) = server.tree(file) {
+                    // A file that has the name is edited, which affects its other stacks too.
+                    let occurrence = symbols::all(std::slice::from_ref(&tree), &symbol).pop();
+                    pending.extend(occurrence.map(|it| it.path));
+                    trees.push(tree);
                 }
-                jobs.insert(job.key.clone(), job);
             }
+            jobs.extend(stacks.into_iter().map(|job| (job.key.clone(), job)));
         }
 
         if trees.iter().all(|it| it.path != symbol.path) {

@@ -27,21 +27,7 @@ impl Rename<'_> {
                 inputs.analyze(&mut inputs.sources.clone())
             });
 
-            let label = job.deploy.label();
-            let count = |of: &Analysis, rule: &str| errors(of).filter(|it| *it == rule).count();
-            if let Some(rule) = errors(&after).find(|it| count(&after, it) > count(&before, it)) {
-                return Err(format!(
-                    "the stack {label} would get the error `{rule}`, so nothing is renamed"
-                ));
-            }
-            let is_accepted = |it: &Analysis| verdict(&it.stack.problems).is_none();
-            if is_accepted(&before)
-                && (!is_accepted(&after) || self.values(&before) != self.values(&after))
-            {
-                return Err(format!(
-                    "more than the name would change in the stack {label}, so nothing is renamed"
-                ));
-            }
+            self.require_same_deploy(&before, &after, &job.deploy.label())?;
 
             if self.symbol.kind == Kind::Service {
                 let [old, new] = &workspaces;
@@ -53,6 +39,30 @@ impl Rename<'_> {
         warnings.sort();
         warnings.dedup();
         Ok(warnings)
+    }
+
+    /// Fails with the reason if the stack `label` gets a new error, or changes in more than the name.
+    fn require_same_deploy(
+        &self,
+        before: &Analysis,
+        after: &Analysis,
+        label: &str,
+    ) -> Result<(), String> {
+        let count = |of: &Analysis, rule: &str| errors(of).filter(|it| *it == rule).count();
+        if let Some(rule) = errors(after).find(|it| count(after, it) > count(before, it)) {
+            return Err(format!(
+                "the stack {label} would get the error `{rule}`, so nothing is renamed"
+            ));
+        }
+
+        let is_accepted = |it: &Analysis| verdict(&it.stack.problems).is_none();
+        let deploys_the_same = || is_accepted(after) && self.values(before) == self.values(after);
+        if is_accepted(before) && !deploys_the_same() {
+            return Err(format!(
+                "more than the name would change in the stack {label}, so nothing is renamed"
+            ));
+        }
+        Ok(())
     }
 
     fn applied(&self, mut files: Overlay) -> Overlay {

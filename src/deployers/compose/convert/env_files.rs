@@ -50,6 +50,7 @@ impl Converter<'_, '_> {
         Ok(lines.collect())
     }
 
+    /// Translates `env_file`. A file that Docker would read differently is replaced by a copy in Docker's syntax.
     pub(super) fn env_files(&mut self, service: &mut Node) -> Result<(), Invalid> {
         let mut kept = Vec::new();
         // The values so far, for which later lines can ask, and those that no env file can hold.
@@ -59,9 +60,9 @@ impl Converter<'_, '_> {
         for item in tree::items(service.get("env_file")) {
             let mut written = item.get("path").unwrap_or(item).clone();
             let path = self.resolve(&self.value(Some(&written)));
-            if item.get("required").is_some_and(|it| self.value(Some(it)) == "false")
-                && !self.exists(&path)
-            {
+            let is_optional =
+                item.get("required").is_some_and(|it| self.value(Some(it)) == "false");
+            if is_optional && !self.exists(&path) {
                 self.decide("env_file", item.span(), written.as_text().unwrap_or_default(), ABSENT);
                 continue;
             }
@@ -80,8 +81,8 @@ impl Converter<'_, '_> {
                 let lines = self.read_lines(source, &mut known)?;
                 moved.retain(|it| lines.iter().all(|line| line.name != it.name));
                 if self.reads_the_same(source, &lines) {
-                    self.used
-                        .extend(lines.into_iter().filter(|it| it.text.is_none()).map(|it| it.name));
+                    let without_value = lines.into_iter().filter(|it| it.text.is_none());
+                    self.used.extend(without_value.map(|it| it.name));
                 } else {
                     let copy = self.copy(&path, item, lines, &mut moved);
                     tree::set_text(&mut written, copy);
@@ -167,11 +168,13 @@ impl Converter<'_, '_> {
                 }
             };
 
-            // Docker's env files can hold neither variables nor line breaks.
+            // Docker's env files can hold neither variables nor line breaks. Such a line moves to the stack
+            // file, unless Git ignores the file that it comes from.
             let has_variables = !template::names_in(text).is_empty();
+            let must_move = has_variables || text.contains(['\n', '\r']);
             if is_ignored && self.expand(text).contains(['\n', '\r']) {
                 self.decide("env_file", line.span, &line.name, NOT_MOVED);
-            } else if !is_ignored && (has_variables || text.contains(['\n', '\r'])) {
+            } else if !is_ignored && must_move {
                 moved.push(line);
             } else {
                 if has_variables {
@@ -190,6 +193,7 @@ impl Converter<'_, '_> {
         copy
     }
 
+    /// Copies `label_file` into `labels`, and keeps variables working in the names of labels and of `environment`.
     pub(super) fn labels(&mut self, service: &mut Node) -> Result<(), Invalid> {
         let files = tree::remove(service, "label_file").map(|it| it.node);
         let mut known = Variables::new();
@@ -206,7 +210,8 @@ impl Converter<'_, '_> {
         }
 
         for (index, line) in lines.iter().enumerate() {
-            if lines[index + 1..].iter().all(|it| it.name != line.name) {
+            let is_overridden = lines[index + 1..].iter().any(|it| it.name == line.name);
+            if !is_overridden {
                 let text = line.text.as_deref().unwrap_or_default();
                 nodes::add_pair(service, "labels", &line.name, text, line.span);
             }

@@ -156,19 +156,22 @@ impl Converter<'_, '_> {
             files = listed.map(|it| clean(&here.join(it))).collect();
         }
 
-        if files.is_empty() {
-            let candidates =
-                here.ancestors().flat_map(|it| DEFAULT_FILES.map(|name| it.join(name)));
-            let main =
-                candidates.into_iter().find(|it| self.exists(it)).ok_or_else(|| Invalid {
-                    span: None,
-                    message: "there is no compose.yaml or docker-compose.yml here; name the file"
-                        .into(),
-                })?;
-            let overrides = OVERRIDE_FILES.map(|it| main.with_file_name(it));
-            files.push(main);
-            files.extend(overrides.into_iter().find(|it| self.exists(it)));
-        }
+        if files.is_empty() { self.default_files(&here) } else { Ok(files) }
+    }
+
+    /// Returns the nearest Compose file with a default name in or above `directory`, and its override file, if any.
+    fn default_files(&self, directory: &Path) -> Result<Vec<PathBuf>, Invalid> {
+        let mut candidates =
+            directory.ancestors().flat_map(|parent| DEFAULT_FILES.map(|name| parent.join(name)));
+        let Some(main) = candidates.find(|it| self.exists(it)) else {
+            let message =
+                "there is no compose.yaml or docker-compose.yml here; name the file".into();
+            return Err(Invalid { span: None, message });
+        };
+
+        let overrides = OVERRIDE_FILES.map(|it| main.with_file_name(it));
+        let mut files = vec![main];
+        files.extend(overrides.into_iter().find(|it| self.exists(it)));
         Ok(files)
     }
 
@@ -206,10 +209,12 @@ fn check_document(source: SourceId, document: &Document) -> Result<(), Invalid> 
         return Err(Invalid::at(start, "a Compose file must be a mapping with `services`"));
     }
 
-    let sections = SECTIONS.iter().filter_map(|it| document.root.get(it));
-    for node in sections.flat_map(|it| tree::entries(it).iter().map(|it| &it.node).chain([it])) {
-        let is_reset = || node.as_text() == Some("null");
-        if !node.is_null() && node.as_map().is_none() && !is_reset() {
+    let sections = SECTIONS.iter().filter_map(|name| document.root.get(name));
+    let objects_and_sections = sections
+        .flat_map(|section| tree::entries(section).iter().map(|it| &it.node).chain([section]));
+    for node in objects_and_sections {
+        let is_empty = node.is_null() || node.as_text() == Some("null");
+        if !is_empty && node.as_map().is_none() {
             return Err(Invalid::at(node.span(), "this must be a mapping"));
         }
     }

@@ -90,6 +90,7 @@ impl Converter<'_, '_> {
         path.get(2).copied().unwrap_or_default()
     }
 
+    /// Translates the node at `path` and all below it. Drops repeated items where Docker wants them unique.
     fn visit(&mut self, node: &mut Node, path: &[&str]) -> Result<(), Invalid> {
         let shapes = keys::shapes(path, NEWEST);
         match &mut node.value {
@@ -136,33 +137,11 @@ impl Converter<'_, '_> {
                 && !record.is_open(NEWEST)
                 && !record.is_extension(&name, NEWEST)
         });
-        let own = keys::shapes(&path, NEWEST);
-        let is_void = entry.node.is_null() && !own.is_empty() && !takes(&own, Type::Null);
-
-        match lost(parent, &name) {
-            Some(choices) if choices != NO_CHOICE && !nodes::is_blank(&entry.node) => {
-                let message = format!("Swarm has no `{name}`, so it is left out");
-                self.note(Kind::Decision, key, span, "", (&message, choices));
-                return Ok(false);
-            }
-            None if is_unknown && !name.starts_with("x-") => {
-                return Err(Invalid::at(
-                    entry.key.span,
-                    format!("neither Compose nor Docker has the key `{name}` here"),
-                ));
-            }
-            None if !is_unknown && !is_void => {}
-            _ => {
-                self.translated(
-                    key,
-                    span,
-                    &format!("`{name}` is removed, because it has no effect"),
-                );
-                return Ok(false);
-            }
+        if !self.is_key_kept(entry, parent, &path, key, is_unknown)? {
+            return Ok(false);
         }
 
-        if parent.len() == 2 && name == "oom_score_adj" {
+        if matches!(path[..], [_, _, "oom_score_adj"]) {
             self.decide(key, span, "", OOM_SCORE);
         }
 
@@ -170,7 +149,43 @@ impl Converter<'_, '_> {
         let was_filled = !tree::entries(&entry.node).is_empty();
         self.visit(&mut entry.node, &path)?;
         let is_emptied = was_filled && nodes::is_blank(&entry.node);
-        Ok(!(is_emptied && record.is_some() && parent.len() > 1))
+        let is_setting = record.is_some() && parent.len() > 1;
+        Ok(!(is_setting && is_emptied))
+    }
+
+    /// Whether the entry at `path` has an effect in Swarm. If not, reports its removal under `key`.
+    /// Fails if it `is_unknown` to Docker, and Compose does not have it either.
+    fn is_key_kept(
+        &mut self,
+        entry: &Entry,
+        parent: &[&str],
+        path: &[&str],
+        key: &str,
+        is_unknown: bool,
+    ) -> Result<bool, Invalid> {
+        let name = &entry.key.text;
+        let span = nodes::extent(entry);
+        let shapes = keys::shapes(path, NEWEST);
+        let needs_value = !shapes.is_empty() && !takes(&shapes, Type::Null);
+        let lacks_value = needs_value && entry.node.is_null();
+
+        match lost(parent, name) {
+            Some(choices) if choices != NO_CHOICE && !nodes::is_blank(&entry.node) => {
+                let message = format!("Swarm has no `{name}`, so it is left out");
+                self.note(Kind::Decision, key, span, "", (&message, choices));
+                Ok(false)
+            }
+            None if is_unknown && !name.starts_with("x-") => {
+                let message = format!("neither Compose nor Docker has the key `{name}` here");
+                Err(Invalid::at(entry.key.span, message))
+            }
+            None if !is_unknown && !lacks_value => Ok(true),
+            _ => {
+                let message = format!("`{name}` is removed, because it has no effect");
+                self.translated(key, span, &message);
+                Ok(false)
+            }
+        }
     }
 
     /// Converts a scalar whose type only Compose accepts.

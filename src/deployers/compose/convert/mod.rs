@@ -162,6 +162,7 @@ pub(crate) fn read_variables(request: &mut Request, sources: &mut Sources) -> Re
 }
 
 impl Converter<'_, '_> {
+    /// Turns the merged Compose files into a stack: first each service, then the top-level objects.
     fn translate(&mut self, root: &mut Node) -> Result<(), Invalid> {
         let mut services =
             tree::get_mut(root, &["services"]).map(std::mem::take).unwrap_or_default();

@@ -82,6 +82,7 @@ impl Mount {
 }
 
 impl Converter<'_, '_> {
+    /// Translates the mounts of a service. A bind mount of a small file can become a config or secret in `root`.
     pub(super) fn mounts(&mut self, service: &mut Node, root: &mut Node) -> Result<(), Invalid> {
         let mut kept = Vec::new();
         let list = service.get("volumes").and_then(Node::as_list).map(<[_]>::to_vec);
@@ -158,6 +159,7 @@ impl Converter<'_, '_> {
         target.rsplit(':').find(|it| it.starts_with('/')).unwrap_or(&target).to_owned()
     }
 
+    /// Reads an item of `volumes` in the long or the short syntax.
     fn read_mount(&self, item: &Node) -> Mount {
         let Some(text) = item.as_text() else {
             let written = |key| item.get(key).and_then(tree::scalar_text).unwrap_or_default();
@@ -187,8 +189,8 @@ impl Converter<'_, '_> {
         };
 
         let value = self.expand(source);
-        let is_path =
-            value.starts_with(['.', '/', '~', '\\']) || value.contains(':') || value.len() == 1;
+        let is_windows_path = value.contains(':') || value.len() == 1;
+        let is_path = value.starts_with(['.', '/', '~', '\\']) || is_windows_path;
         Mount {
             kind: if is_path { "bind" } else { "volume" }.to_owned(),
             source: source.to_owned(),
@@ -207,8 +209,8 @@ impl Converter<'_, '_> {
     ) -> bool {
         let source = self.expand(&mount.source);
         let file = self.resolve(&source);
-        let is_of_project = file.starts_with(&self.project_directory)
-            || !path::is_absolute(&source) && !source.starts_with('~');
+        let is_relative = !path::is_absolute(&source) && !source.starts_with('~');
+        let is_of_project = is_relative || file.starts_with(&self.project_directory);
         let is_small = self.request.disk.size(&file).is_ok_and(|it| (1..MAX_CONFIG).contains(&it));
         if !(mount.is_read_only && is_of_project && is_small) {
             return false;
@@ -228,6 +230,7 @@ impl Converter<'_, '_> {
         let (section, word) =
             if has_secret { ("secrets", "secret") } else { ("configs", "config") };
 
+        // Declare the object. Mounts of the same file can share it.
         let wanted = mount.object_name().unwrap_or_else(|| word.to_owned());
         let object = nodes::mapping([("file", nodes::text(&mount.source, span))], span);
         let name = nodes::free_name(&wanted, |name| {
@@ -235,6 +238,7 @@ impl Converter<'_, '_> {
         });
         nodes::set(root, &[section, &name], object);
 
+        // Give it to the service at the path of the mount.
         let names =
             [("source", nodes::text(name, span)), ("target", nodes::text(&mount.target, span))];
         let mut reference = nodes::mapping(names, span);
@@ -251,36 +255,8 @@ impl Converter<'_, '_> {
     /// Removes the options that Docker ignores, and writes the size of a tmpfs in bytes.
     fn mount_options(&mut self, item: &mut Node) -> Result<(), Invalid> {
         let span = item.span();
-        if let Some(text) = item.as_text()
-            && let [source, target, options] = fields(text)[..]
-            && options.split(',').any(|it| it.eq_ignore_ascii_case("z"))
-        {
-            let kept: Vec<_> =
-                options.split(',').filter(|it| !it.eq_ignore_ascii_case("z")).collect();
-            let text = format!("{source}:{target}:{}", kept.join(","));
-            tree::set_text(item, text.trim_end_matches(':').to_owned());
-            self.remark("volumes", span, SELINUX);
-        }
-
-        for (group, supported) in
-            [("bind", "propagation"), ("volume", "nocopy"), ("tmpfs", "size"), ("image", "")]
-        {
-            let Some(options) = tree::get_mut(item, &[group]) else { continue };
-            tree::retain(options, |option| {
-                let is_kept = option.key.text == supported
-                    || (group, &*option.key.text) == ("volume", "subpath");
-                if option.key.text == "selinux" {
-                    self.remark("volumes", span, SELINUX);
-                } else if !is_kept && !nodes::is_blank(&option.node) {
-                    let name = format!("{group}.{}", option.key.text);
-                    self.decide("volumes", nodes::extent(option), &name, MOUNT_OPTION);
-                }
-                is_kept
-            });
-            if nodes::is_blank(options) {
-                tree::remove(item, group);
-            }
-        }
+        self.remove_selinux_label(item);
+        self.remove_long_options(item, span);
 
         if let Some(size) =
             tree::get_mut(item, &["tmpfs", "size"]).filter(|it| it.as_text().is_some())
@@ -289,6 +265,50 @@ impl Converter<'_, '_> {
             self.translated("volumes", span, "the size of a tmpfs is written in bytes");
         }
         Ok(())
+    }
+
+    /// Removes `z` and `Z` from a mount in the short syntax, such as `./data:/data:ro,z`.
+    fn remove_selinux_label(&mut self, item: &mut Node) {
+        let span = item.span();
+        let Some(text) = item.as_text() else { return };
+        let [source, target, options] = fields(text)[..] else { return };
+
+        let is_label = |option: &str| option.eq_ignore_ascii_case("z");
+        if options.split(',').any(is_label) {
+            let kept: Vec<_> = options.split(',').filter(|it| !is_label(it)).collect();
+            let text = format!("{source}:{target}:{}", kept.join(","));
+            tree::set_text(item, text.trim_end_matches(':').to_owned());
+            self.remark("volumes", span, SELINUX);
+        }
+    }
+
+    /// Removes the options that Docker ignores from the mount at `span`, if it has the long syntax.
+    fn remove_long_options(&mut self, item: &mut Node, span: Span) {
+        for (group, supported) in
+            [("bind", "propagation"), ("volume", "nocopy"), ("tmpfs", "size"), ("image", "")]
+        {
+            let Some(options) = tree::get_mut(item, &[group]) else { continue };
+            tree::retain(options, |option| {
+                let name = option.key.text.as_str();
+                let is_subpath = group == "volume" && name == "subpath";
+                let is_kept = name == supported || is_subpath;
+                if name == "selinux" {
+                    self.remark("volumes", span, SELINUX);
+                } else if !is_kept && !nodes::is_blank(&option.node) {
+                    self.decide(
+                        "volumes",
+                        nodes::extent(option),
+                        &format!("{group}.{name}"),
+                        MOUNT_OPTION,
+                    );
+                }
+                is_kept
+            });
+
+            if nodes::is_blank(options) {
+                tree::remove(item, group);
+            }
+        }
     }
 
     /// Turns `tmpfs` and `shm_size` into mounts, unless `targets` has their path.
@@ -303,8 +323,8 @@ impl Converter<'_, '_> {
             let text =
                 item.as_text().ok_or_else(|| Invalid::at(item.span(), "this must be a path"))?;
             let target = fields(text)[0];
-            let size =
-                self.tmpfs_size(text[target.len()..].trim_start_matches(':'), item.span())?;
+            let options = text[target.len()..].trim_start_matches(':');
+            let size = self.tmpfs_size(options, item.span())?;
             self.translated("tmpfs", item.span(), "`tmpfs` becomes a mount");
             wanted.push((nodes::text(target, item.span()), size));
         }
@@ -321,18 +341,18 @@ impl Converter<'_, '_> {
 
         for (target, size) in wanted {
             let path = self.value(Some(&target));
-            let span = target.span();
-            if !targets.contains(&path) {
-                let mut mount = nodes::mapping(
-                    [("type", nodes::text("tmpfs", span)), ("target", target)],
-                    span,
-                );
-                if let Some(size) = size {
-                    nodes::set(&mut mount, &["tmpfs", "size"], size);
-                }
-                nodes::push(service, &["volumes"], mount);
-                targets.push(path);
+            if targets.contains(&path) {
+                continue;
             }
+
+            let span = target.span();
+            let keys = [("type", nodes::text("tmpfs", span)), ("target", target)];
+            let mut mount = nodes::mapping(keys, span);
+            if let Some(size) = size {
+                nodes::set(&mut mount, &["tmpfs", "size"], size);
+            }
+            nodes::push(service, &["volumes"], mount);
+            targets.push(path);
         }
         Ok(())
     }

@@ -150,19 +150,7 @@ impl Converter<'_, '_> {
     fn add_aliases(&mut self, service: &mut Node, aliases: &[Node]) {
         // Only the long syntax has aliases.
         if service.get("networks").is_none_or(|it| tree::entries(it).is_empty()) {
-            let listed =
-                tree::items(service.get("networks")).iter().filter(|it| it.as_text().is_some());
-            let mut names: Vec<_> = listed.map(|it| self.fixed("networks", it)).collect();
-            if names.is_empty() {
-                names.push("default".to_owned());
-            }
-            for name in names {
-                nodes::set(
-                    service,
-                    &["networks", &name],
-                    nodes::new(Value::Null, aliases[0].span()),
-                );
-            }
+            self.networks_to_mapping(service, aliases[0].span());
         }
 
         for network in tree::get_mut(service, &["networks"]).into_iter().flat_map(tree::entries_mut)
@@ -172,6 +160,20 @@ impl Converter<'_, '_> {
                     nodes::push(&mut network.node, &["aliases"], alias.clone());
                 }
             }
+        }
+    }
+
+    /// Rewrites the list of a service's networks as a mapping, which has `default` if the list is empty.
+    fn networks_to_mapping(&mut self, service: &mut Node, span: Span) {
+        let listed =
+            tree::items(service.get("networks")).iter().filter(|it| it.as_text().is_some());
+        let mut names: Vec<_> = listed.map(|it| self.fixed("networks", it)).collect();
+        if names.is_empty() {
+            names.push("default".to_owned());
+        }
+
+        for name in names {
+            nodes::set(service, &["networks", &name], nodes::new(Value::Null, span));
         }
     }
 

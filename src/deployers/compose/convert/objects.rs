@@ -46,28 +46,38 @@ impl Converter<'_, '_> {
         for section in ["networks", "configs", "secrets"] {
             let Some(objects) = tree::get_mut(root, &[section]) else { continue };
             tree::retain(objects, |object| {
-                let name = object.key.text.as_str();
-                let uses = |service: &Entry| self.may_use(&service.node, section, name);
-                let is_needed = name == "default" || tree::entries(services).iter().any(uses);
-                let file = object.node.get("file").map(|it| self.resolve(&self.value(Some(it))));
-                let is_kept = is_needed
-                    || !left_out.iter().any(uses) && file.is_none_or(|it| self.exists(&it));
-
-                if !is_kept {
+                let is_orphan = self.is_orphan(object, section, services, left_out);
+                if is_orphan {
+                    let name = object.key.text.as_str();
+                    let message = format!("`{name}` is left out, because no service uses it");
                     self.enter(&[section, name]);
-                    self.translated(
-                        "",
-                        object.key.span,
-                        &format!("`{name}` is left out, because no service uses it"),
-                    );
+                    self.translated("", object.key.span, &message);
                 }
-                is_kept
+                !is_orphan
             });
 
             if nodes::is_blank(objects) {
                 tree::remove(root, section);
             }
         }
+    }
+
+    /// Whether none of `services` uses an object, and either one in `left_out` does or its file is missing.
+    fn is_orphan(
+        &self,
+        object: &Entry,
+        section: &str,
+        services: &Node,
+        left_out: &[Entry],
+    ) -> bool {
+        let name = object.key.text.as_str();
+        let uses = |service: &Entry| self.may_use(&service.node, section, name);
+        if name == "default" || tree::entries(services).iter().any(uses) {
+            return false;
+        }
+
+        let file = object.node.get("file").map(|it| self.resolve(&self.value(Some(it))));
+        left_out.iter().any(uses) || file.is_some_and(|it| !self.exists(&it))
     }
 
     /// Whether a service names an object, or can do so with other values of its variables.
@@ -93,11 +103,13 @@ impl Converter<'_, '_> {
                 }
 
                 let Some((span, topic)) = self.content(word, object) else { continue };
-                let mut own = users.iter().filter(|(used, _)| *used == name).peekable();
-                if own.peek().is_none() {
+
+                // The decision is noted at each service that uses the object, or else at the object.
+                let mut object_users = users.iter().filter(|(used, _)| *used == name).peekable();
+                if object_users.peek().is_none() {
                     self.decide("", span, "", topic);
                 }
-                for (_, service) in own {
+                for (_, service) in object_users {
                     self.enter(&["services", service]);
                     self.decide(section, span, &name, topic);
                 }
@@ -146,12 +158,7 @@ impl Converter<'_, '_> {
         }
 
         // The content comes from variables, so the object becomes external, and a step creates it.
-        if object.node.get("name").is_none() {
-            let name = nodes::text(format!("{}_{}", self.name, object.key.text), span);
-            nodes::set(&mut object.node, &["name"], name);
-        }
-        tree::retain(&mut object.node, |it| it.key.text == "name");
-        nodes::set(&mut object.node, &["external"], nodes::new(Value::Bool(true), span));
+        self.make_external(object, span);
 
         let kind = if word == "secret" { Object::Secret } else { Object::Config };
         let create = Command::create(SwarmSelection::DEFAULT, kind)
@@ -170,5 +177,15 @@ impl Converter<'_, '_> {
         }
         self.used.insert(variable);
         Some((nodes::extent(&entry), FROM_VARIABLE))
+    }
+
+    /// Leaves only `name` and `external` of an object. Without a name, it gets the one that the stack would give it.
+    fn make_external(&self, object: &mut Entry, span: Span) {
+        if object.node.get("name").is_none() {
+            let name = nodes::text(format!("{}_{}", self.name, object.key.text), span);
+            nodes::set(&mut object.node, &["name"], name);
+        }
+        tree::retain(&mut object.node, |it| it.key.text == "name");
+        nodes::set(&mut object.node, &["external"], nodes::new(Value::Bool(true), span));
     }
 }

@@ -39,6 +39,7 @@ struct Port {
 }
 
 impl Converter<'_, '_> {
+    /// Translates the ports of a service. Leaves out repeated ones, and those that are bound to one address.
     pub(super) fn ports(&mut self, service: &mut Node) -> Result<(), Invalid> {
         let Some(list) = service.get("ports").and_then(Node::as_list) else { return Ok(()) };
         let is_on_host = self.value(service.get("network_mode")) == "host";
@@ -52,7 +53,9 @@ impl Converter<'_, '_> {
             if !port.target.starts_with(|it: char| it.is_ascii_digit()) {
                 return Err(Invalid::at(span, "this port has no number for the container"));
             }
-            if !matches!(port.address.as_str(), "" | "0.0.0.0" | "::" | "[::]") {
+            let is_on_all_addresses =
+                matches!(port.address.as_str(), "" | "0.0.0.0" | "::" | "[::]");
+            if !is_on_all_addresses {
                 self.decide("ports", span, &shown, PRIVATE);
                 continue;
             }
@@ -76,7 +79,8 @@ impl Converter<'_, '_> {
                     span,
                     "a port on the network of the host bypasses the mesh",
                 );
-                if port.target.contains('-') {
+                let is_range = port.target.contains('-');
+                if is_range {
                     continue;
                 }
                 self.lengthen(&mut item, &port);

@@ -111,17 +111,24 @@ impl Converter<'_, '_> {
         tree::retain(services, |service| {
             self.enter(&["services", &service.key.text]);
             let Some(entry) = tree::remove(&mut service.node, "profiles") else { return true };
-            let own: Vec<_> =
+            let profiles: Vec<_> =
                 tree::items(Some(&entry.node)).iter().map(|it| self.value(Some(it))).collect();
 
-            let is_active = own.is_empty() || active.iter().any(|it| it == "*" || own.contains(it));
+            let is_active =
+                profiles.is_empty() || active.iter().any(|it| it == "*" || profiles.contains(it));
             if is_active {
                 self.translated("profiles", entry.key.span, "the profile is active");
             } else {
-                self.note(Kind::Remark, "profiles", service.key.span, &own.join(", "), PROFILE);
+                self.note(
+                    Kind::Remark,
+                    "profiles",
+                    service.key.span,
+                    &profiles.join(", "),
+                    PROFILE,
+                );
                 left_out.push(service.clone());
             }
-            offered.extend(own);
+            offered.extend(profiles);
             is_active
         });
 
@@ -167,6 +174,7 @@ impl Converter<'_, '_> {
             .collect()
     }
 
+    /// Removes `build` and `pull_policy`. A built service without `image` gets `PROJECT-SERVICE`, as in Compose.
     pub(super) fn image(&mut self, entry: &mut Entry) -> Result<(), Invalid> {
         let service = &mut entry.node;
         let build = tree::remove(service, "build").filter(|it| !it.node.is_null());
@@ -197,6 +205,7 @@ impl Converter<'_, '_> {
         Ok(())
     }
 
+    /// Moves the limits of a service to their keys in Swarm, unless those are set already.
     pub(super) fn limits(&mut self, service: &mut Node) {
         for (key, path) in MOVED_KEYS {
             let Some(entry) = tree::remove(service, key) else { continue };
@@ -206,6 +215,11 @@ impl Converter<'_, '_> {
             }
         }
 
+        self.cpu_quota(service);
+    }
+
+    /// Turns `cpu_quota` and `cpu_period` into a limit of CPUs, which is their ratio.
+    fn cpu_quota(&mut self, service: &mut Node) {
         let period = tree::remove(service, "cpu_period");
         let Some(quota) = tree::remove(service, "cpu_quota") else { return };
         let mut number = |entry: &Entry| {
@@ -234,8 +248,9 @@ impl Converter<'_, '_> {
         let restart = self.value(service.get("restart"));
         let written = self.value(nodes::get(service, &path));
         let is_job = self.value(nodes::get(service, &["deploy", "mode"])).ends_with("-job");
-        let is_open = written.is_empty() || is_awaited && written == "any";
-        if is_job || !is_open {
+        let would_never_end = is_awaited && written == "any";
+        let keeps_written_condition = !written.is_empty() && !would_never_end;
+        if is_job || keeps_written_condition {
             return;
         }
 
@@ -244,7 +259,9 @@ impl Converter<'_, '_> {
             Some("no") if !nodes::names(service.get("depends_on")).is_empty() => "on-failure",
             Some("no") => "none",
             // Docker reads `restart` only if there is no policy.
-            Some("on-failure") if nodes::get(service, &path[..2]).is_none() => return,
+            Some("on-failure") if nodes::get(service, &["deploy", "restart_policy"]).is_none() => {
+                return;
+            }
             Some("on-failure") => "on-failure",
             _ if is_awaited => "on-failure",
             Some("") if self.jobs.contains(self.owner()) => "on-failure",

@@ -1,6 +1,6 @@
 //! The shell commands that move a project from Compose to a swarm. None has the value of a variable.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use crate::deployers::command::{Command, SwarmSelection};
 use crate::deployers::compose::convert::converter::Converter;
@@ -24,28 +24,8 @@ impl Converter<'_, '_> {
     /// Returns all commands in order. The project stops as late as possible.
     pub(super) fn commands_to_run(&self) -> Vec<String> {
         let request = &self.request;
-        let path = |file: &PathBuf| {
-            let path = self.shown(file);
-            if path.starts_with('-') { format!("./{path}") } else { path }
-        };
-        let with_paths = |command: Command, option: &'static str, paths: &[PathBuf]| {
-            paths.iter().fold(command, |command, it| command.option(option, &path(it)))
-        };
-        let with_env_files = |command| with_paths(command, "--env-file", &request.env_files);
-
-        let compose =
-            with_env_files(with_paths(Command::local("docker compose"), "-f", &request.files));
-        let compose =
-            request.profiles.iter().fold(compose, |it, name| it.option("--profile", name));
-
-        // Docker reads no `.env`, so `convert` exports its variables for the command after `--`.
-        let with_variables = if self.from_files.iter().any(|it| self.used.contains(it)) {
-            let convert =
-                Command::local("swarm-plan convert").words(request.files.iter().map(path));
-            format!("{} -- ", with_env_files(convert))
-        } else {
-            String::new()
-        };
+        let compose = self.compose_command();
+        let with_variables = self.variables_prefix();
 
         let for_stack = |command: Command| {
             let command = command.option("-c", &self.shown(&request.output)).argument(&self.name);
@@ -58,6 +38,40 @@ impl Converter<'_, '_> {
         ];
         let steps = self.steps.iter().map(|it| it.command(&compose, &with_variables));
         steps.chain(last).collect()
+    }
+
+    /// Returns `docker compose` with the options that select the project.
+    fn compose_command(&self) -> Command {
+        let command = self.with_paths(Command::local("docker compose"), "-f", &self.request.files);
+        let command = self.with_paths(command, "--env-file", &self.request.env_files);
+        self.request
+            .profiles
+            .iter()
+            .fold(command, |command, name| command.option("--profile", name))
+    }
+
+    /// Returns `swarm-plan convert … -- ` if the stack uses variables from files, and else nothing.
+    ///
+    /// Docker reads no `.env`, so `convert` exports its variables for the command after `--`.
+    fn variables_prefix(&self) -> String {
+        if !self.from_files.iter().any(|it| self.used.contains(it)) {
+            return String::new();
+        }
+
+        let files = self.request.files.iter().map(|it| self.path_argument(it));
+        let convert = Command::local("swarm-plan convert").words(files);
+        format!("{} -- ", self.with_paths(convert, "--env-file", &self.request.env_files))
+    }
+
+    /// Adds `option` once for each path.
+    fn with_paths(&self, command: Command, option: &'static str, paths: &[PathBuf]) -> Command {
+        paths.iter().fold(command, |command, it| command.option(option, &self.path_argument(it)))
+    }
+
+    /// Writes a path so that it cannot be taken for an option.
+    fn path_argument(&self, file: &Path) -> String {
+        let path = self.shown(file);
+        if path.starts_with('-') { format!("./{path}") } else { path }
     }
 }
 

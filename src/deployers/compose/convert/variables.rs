@@ -65,6 +65,7 @@ impl Converter<'_, '_> {
         }
     }
 
+    /// Rewrites the variables of a string under `key`. `is_templated` says that Swarm would read `{{` in it as a template.
     fn scalar(&mut self, key: &str, node: &mut Node, is_templated: bool) {
         let Some((text, parts)) = node.as_text().and_then(|it| Some((it, template::parse(it)?)))
         else {
@@ -132,6 +133,7 @@ impl<'t> Writer<'_, 't> {
         written
     }
 
+    /// Writes a variable in a form that Docker reads. Adds to `lost` the names that then have no effect.
     fn variable(&mut self, variable: &Variable<'t>) -> String {
         let Variable { name, operator, argument, .. } = variable;
         let value = self.variables.get(*name);
@@ -159,6 +161,7 @@ impl<'t> Writer<'_, 't> {
                 self.lost.extend(inner.into_iter().filter(|it| *it != PROJECT));
                 format!("${{{name}{operator}{default}}}")
             }
+            // Docker cannot make this choice, so it is made now, with the current value.
             _ if variable.uses_argument(value) => {
                 self.lost.push(name);
                 self.joined(argument, true)
@@ -167,6 +170,7 @@ impl<'t> Writer<'_, 't> {
                 self.lost.push(name);
                 String::new()
             }
+            // The default cannot be written, so the variable becomes required.
             _ => {
                 self.lost.extend(if inner.is_empty() { vec![*name] } else { inner });
                 format!("${{{name}{}}}", operator.replace('-', "?"))

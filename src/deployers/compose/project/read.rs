@@ -48,7 +48,8 @@ pub(in crate::deployers::compose) fn load(sources: &mut Sources, request: &Reque
     let parts = reader.parts(files, request.directory, &mut BTreeSet::new());
 
     let mut project = Project { name, parts, ..reader.project };
-    if reader.scopes.iter().any(|it| !Rc::ptr_eq(it, &outer)) {
+    let has_own_variables = reader.scopes.iter().any(|it| !Rc::ptr_eq(it, &outer));
+    if has_own_variables {
         variables::join(&mut project, &outer, &reader.scopes);
     }
     project
@@ -274,9 +275,9 @@ impl Reader<'_> {
             }
         }
 
-        let mut own = BTreeSet::new();
-        let parts = self.parts(documents, &directory, &mut own);
-        services.append(&mut own);
+        let mut included_services = BTreeSet::new();
+        let parts = self.parts(documents, &directory, &mut included_services);
+        services.append(&mut included_services);
         parts
     }
 

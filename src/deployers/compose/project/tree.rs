@@ -39,33 +39,40 @@ struct Trees<'a> {
 }
 
 impl Trees<'_> {
+    /// Merges files in their order, each after the projects that it includes.
     fn merge(&self, parts: &[Part]) -> Node {
         let place = parts.first().map(|it| self.roots[it.file.document].place);
         let mut merged = Node::new(Value::Map(Map::default()), place.unwrap_or_default());
         for part in parts {
-            for parts in &part.includes {
-                let mut included = self.merge(parts);
+            for project in &part.includes {
+                let mut included = self.merge(project);
                 tree::retain(&mut included, |Entry { key, .. }| {
                     !matches!(&*key.text, "name" | "version") && !key.text.starts_with("x-")
                 });
                 self.rules.merge("", &mut merged, included);
             }
 
-            let mut root = self.roots[part.file.document].clone();
-            tree::remove(&mut root, "include");
-            self.paths.rebase_objects(&mut root, &part.file.directory);
-            if let Some(Value::Map(services)) =
-                tree::get_mut(&mut root, &["services"]).map(|it| &mut it.value)
-            {
-                let own = std::mem::take(&mut services.entries).into_iter();
-                services.entries = own.flat_map(|it| self.with_bases(it, part, &merged)).collect();
-            }
-
+            let root = self.resolved_root(part, &merged);
             if root.as_map().is_some() {
                 self.rules.merge("", &mut merged, root);
             }
         }
         merged
+    }
+
+    /// Returns the tree of one file with its paths rebased and its `extends` followed. `merged` is all before it.
+    fn resolved_root(&self, part: &Part, merged: &Node) -> Node {
+        let mut root = self.roots[part.file.document].clone();
+        tree::remove(&mut root, "include");
+        self.paths.rebase_objects(&mut root, &part.file.directory);
+
+        if let Some(Value::Map(services)) =
+            tree::get_mut(&mut root, &["services"]).map(|it| &mut it.value)
+        {
+            let written = std::mem::take(&mut services.entries).into_iter();
+            services.entries = written.flat_map(|it| self.with_bases(it, part, merged)).collect();
+        }
+        root
     }
 
     /// Returns a service after those that it extends. They get its key, so they are merged in this order.
@@ -97,6 +104,7 @@ impl Paths<'_> {
         self.variables.map_or_else(|| text.to_owned(), |it| template::value(text, it))
     }
 
+    /// Rewrites the relative paths of the configs, secrets and volumes of a file in `directory`.
     fn rebase_objects(&self, root: &mut Node, directory: &Path) {
         for section in ["configs", "secrets"] {
             for object in tree::get_mut(root, &[section]).into_iter().flat_map(tree::entries_mut) {
@@ -109,8 +117,9 @@ impl Paths<'_> {
         // The Engine needs an absolute path for a local volume that binds a directory.
         for volume in tree::get_mut(root, &["volumes"]).into_iter().flat_map(tree::entries_mut) {
             let option = self.value(volume.node.get("driver_opts").and_then(|it| it.get("o")));
-            if self.value(volume.node.get("driver")) == "local"
-                && option == "bind"
+            let is_local_bind =
+                self.value(volume.node.get("driver")) == "local" && option == "bind";
+            if is_local_bind
                 && let Some(device) = tree::get_mut(&mut volume.node, &["driver_opts", "device"])
                 && let Some(path) = self.relative_path(device)
             {
@@ -122,6 +131,7 @@ impl Paths<'_> {
         }
     }
 
+    /// Makes the env files, label files and bind mounts of a service in `directory` relative to the base.
     fn rebase_service(&self, service: &mut Node, directory: &Path) {
         if directory == self.base {
             return;

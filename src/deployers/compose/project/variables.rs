@@ -147,33 +147,37 @@ pub(in crate::deployers::compose) fn passed_names(root: &mut Node) -> Vec<(Strin
 fn for_each_passed(root: &mut Node, visit: &mut dyn FnMut(&str, Span) -> Option<String>) {
     let objects = tree::entries_mut(root).iter_mut().flat_map(|it| tree::entries_mut(&mut it.node));
     for node in objects.filter_map(|it| tree::get_mut(&mut it.node, &["environment"])) {
-        let span = node.span();
-        match &mut node.value {
-            // The content of a secret or config.
-            Value::Text(name) => {
-                if let Some(new) = visit(name, span) {
-                    tree::set_text(node, new);
-                }
+        visit_environment(node, visit);
+    }
+}
+
+/// Visits the names without a value in one `environment`. If `visit` returns `B` for `A`, that becomes `A=${B}`.
+fn visit_environment(node: &mut Node, visit: &mut dyn FnMut(&str, Span) -> Option<String>) {
+    let span = node.span();
+    match &mut node.value {
+        // The content of a secret or config.
+        Value::Text(name) => {
+            if let Some(new) = visit(name, span) {
+                tree::set_text(node, new);
             }
-            Value::List(items) => {
-                for item in items {
-                    if let Some(name) = item.as_text().filter(|it| template::is_name(it))
-                        && let Some(new) = visit(name, item.span())
-                    {
-                        let text = format!("{name}=${{{new}}}");
-                        tree::set_text(item, text);
-                    }
-                }
-            }
-            Value::Map(map) => {
-                for entry in map.entries.iter_mut().filter(|it| it.node.is_null()) {
-                    if let Some(new) = visit(&entry.key.text, entry.key.span) {
-                        tree::set_text(&mut entry.node, format!("${{{new}}}"));
-                    }
-                }
-            }
-            _ => {}
         }
+        Value::List(items) => {
+            for item in items {
+                let Some(name) = item.as_text().filter(|it| template::is_name(it)) else {
+                    continue;
+                };
+                let Some(new) = visit(name, item.span()) else { continue };
+                let text = format!("{name}=${{{new}}}");
+                tree::set_text(item, text);
+            }
+        }
+        Value::Map(map) => {
+            for entry in map.entries.iter_mut().filter(|it| it.node.is_null()) {
+                let Some(new) = visit(&entry.key.text, entry.key.span) else { continue };
+                tree::set_text(&mut entry.node, format!("${{{new}}}"));
+            }
+        }
+        _ => {}
     }
 }
 

@@ -16,6 +16,7 @@ const MAX_QUOTED: usize = 12;
 /// The width in characters at which the text of a comment is wrapped.
 const WIDTH: usize = 88;
 
+/// Adds a comment for each decision above the line that it is about. Equal messages share one comment.
 pub(super) fn add_decisions(text: &str, converter: &Converter) -> String {
     let root = yaml::parse(SourceId::default(), text).root;
     // For each line of the text, the messages above it with the lines that they quote.
@@ -35,14 +36,20 @@ pub(super) fn add_decisions(text: &str, converter: &Converter) -> String {
         }
     }
 
-    let lines = |messages: Vec<(&str, Vec<String>)>| {
-        let lines = messages.into_iter().flat_map(|(message, quoted)| {
-            let quoted = quoted.into_iter().map(|it| format!("  {it}"));
-            wrapped(&format!("DECIDE: {message}")).into_iter().chain(quoted)
-        });
-        lines.map(|it| format!("# {}", escaped(it.trim_end()))).collect()
-    };
-    insert(text, comments.into_iter().map(|(start, messages)| (start, lines(messages))).collect())
+    insert(
+        text,
+        comments.into_iter().map(|(start, messages)| (start, comment_lines(messages))).collect(),
+    )
+}
+
+/// Writes each message as a `# DECIDE:` comment, with the lines that it quotes indented below it.
+fn comment_lines(messages: Vec<(&str, Vec<String>)>) -> Vec<String> {
+    let mut lines = Vec::new();
+    for (message, quoted) in messages {
+        lines.extend(wrapped(&format!("DECIDE: {message}")));
+        lines.extend(quoted.iter().map(|line| format!("  {line}")));
+    }
+    lines.iter().map(|line| format!("# {}", escaped(line.trim_end()))).collect()
 }
 
 /// Inserts comments above the lines that start at the given offsets, with the indentation of those.

@@ -73,11 +73,11 @@ impl<'a> Editor<'a> {
 
     /// Edits a block mapping key by key. Returns `None` if its layout does not allow that.
     fn mapping(&mut self, old: &Node, new: &Node, region: &Lines, path: &[&str]) -> Option<()> {
-        let own: Vec<&Entry> =
+        let written: Vec<&Entry> =
             tree::entries(old).iter().filter(|it| it.key.via.is_none()).collect();
-        let first = own.first().map_or(old.span(), |it| it.key.span).start();
+        let first = written.first().map_or(old.span(), |it| it.key.span).start();
         let column = first - self.line_start(first);
-        let children = self.children(&own, column, region)?;
+        let children = self.children(&written, column, region)?;
         let end = children.last()?.lines.end;
 
         // A merge key can stay if all the keys that it brings in are still wanted.
@@ -85,6 +85,7 @@ impl<'a> Editor<'a> {
         let is_merge_kept = merged.all(|it| it.key.is_text && new.get(&it.key.text).is_some())
             && !children.iter().any(|it| it.entry.is_none() && self.has_inlined(&it.lines));
 
+        // Edit what is there. A child without an entry is a merge key.
         for Child { entry, lines } in &children {
             match entry {
                 _ if self.is_over => return Some(()),
@@ -94,7 +95,8 @@ impl<'a> Editor<'a> {
             }
         }
 
-        let is_unwritten = |entry: &&Entry| own.iter().all(|it| it.key.text != entry.key.text);
+        // Append the new keys, unless the merge key brings them in with the right value.
+        let is_unwritten = |entry: &&Entry| written.iter().all(|it| it.key.text != entry.key.text);
         for entry in tree::entries(new).iter().filter(is_unwritten) {
             let is_merged = is_merge_kept
                 && old.get(&entry.key.text).is_some_and(|it| is_same(it, &entry.node));

@@ -34,33 +34,31 @@ impl Emitter<'_> {
 
     /// Returns what follows a colon or a dash, through the last line break.
     fn value(&self, node: &Node, indent: usize) -> String {
-        let is_flow =
-            self.written(node).starts_with(if node.as_list().is_some() { '[' } else { '{' });
-        let line = || {
-            Some(self.line(node, false))
-                .filter(|it| it.len() <= 2 || is_flow && it.len() <= MAX_FLOW)
-        };
-
-        let lines: String = match &node.value {
-            Value::Null => String::new(),
-            Value::List(_) | Value::Map(_) => {
-                if let Some(line) = line() {
-                    return format!(" {line}\n");
-                }
-
-                let items =
-                    node.as_list().unwrap_or_default().iter().map(|it| self.item(it, indent));
-                let entries = tree::entries(node).iter();
-                items
-                    .chain(entries.map(|it| self.entry(&it.key.text, "", &it.node, indent)))
-                    .collect()
-            }
+        match &node.value {
+            Value::Null => "\n".to_owned(),
+            Value::List(_) | Value::Map(_) => self.collection_value(node, indent),
             _ => {
                 let block = node.as_text().and_then(|it| block(it, indent));
-                return block.unwrap_or_else(|| format!(" {}\n", self.line(node, false)));
+                block.unwrap_or_else(|| format!(" {}\n", self.line(node, false)))
             }
-        };
-        format!("\n{lines}")
+        }
+    }
+
+    /// Writes a list or mapping on one line if it is empty, or short and was in brackets. Else writes a block.
+    fn collection_value(&self, node: &Node, indent: usize) -> String {
+        let bracket = if node.as_list().is_some() { '[' } else { '{' };
+        let line = self.line(node, false);
+        let is_empty = line.len() <= "[]".len();
+        let is_short_flow = self.written(node).starts_with(bracket) && line.len() <= MAX_FLOW;
+        if is_empty || is_short_flow {
+            return format!(" {line}\n");
+        }
+        drop(line);
+
+        let items = node.as_list().unwrap_or_default().iter().map(|it| self.item(it, indent));
+        let entries =
+            tree::entries(node).iter().map(|it| self.entry(&it.key.text, "", &it.node, indent));
+        format!("\n{}", items.chain(entries).collect::<String>())
     }
 
     /// Returns a value on one line. `in_flow` says that it is between brackets.

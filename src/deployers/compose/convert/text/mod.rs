@@ -17,6 +17,9 @@ use crate::deployers::tree;
 /// The most bytes that all rounds of edits may parse together.
 const BUDGET: usize = 64 << 20;
 
+/// The bytes that a round counts at least, which limits the number of rounds for a short text.
+const MIN_ROUND_COST: usize = 1 << 16;
+
 /// Returns a text that has the value `root`. The comments in the services of `left_out` go with them.
 pub(super) fn write(
     converter: &Converter,
@@ -58,8 +61,9 @@ fn edited(mut text: String, root: &Node, emitter: &Emitter, left_out: &[&str]) -
     let mut spent = 0;
     loop {
         let document = yaml::parse(SourceId::default(), &text);
-        spent += text.len().max(1 << 16);
-        if !document.errors.is_empty() || !document.duplicates.is_empty() || spent > BUDGET {
+        spent += text.len().max(MIN_ROUND_COST);
+        let is_broken = !document.errors.is_empty() || !document.duplicates.is_empty();
+        if is_broken || spent > BUDGET {
             return None;
         }
         if edit::is_same(&document.root, root) {
@@ -97,7 +101,8 @@ fn without_tags(text: &str, root: &Node) -> String {
             let rest = entry.key.tag(&text);
             if let Some(tag) = ["!reset", "!override"].iter().find(|it| rest.starts_with(**it)) {
                 let start = text.len() - rest.len();
-                ranges.push((start - usize::from(text[..start].ends_with(' ')), start + tag.len()));
+                let space_before = usize::from(text[..start].ends_with(' '));
+                ranges.push((start - space_before, start + tag.len()));
             }
             if entry.node.place.via.is_none() {
                 open.push(&entry.node);
