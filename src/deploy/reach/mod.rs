@@ -103,11 +103,10 @@ impl Reach {
             overview.scripts.values().any(|it| name.find(it.as_bytes()).is_some())
         };
         let rewriters = project.declarations.rewriters();
-        changed.retain(|file| {
-            !stack_files.contains(file)
-                && kind(file) != Some(Kind::Document)
-                && (!is_content(file) || is_named(file) || rewriters.contains(file))
-        });
+        let may_be_input =
+            |file: &String| !is_content(file) || is_named(file) || rewriters.contains(file);
+        changed.retain(|file| !stack_files.contains(file) && kind(file) != Some(Kind::Document));
+        changed.retain(may_be_input);
         if changed.is_empty() {
             return None;
         }
@@ -153,16 +152,10 @@ impl Reach {
         unread.extend(gaps.iter().flat_map(|it| it.reads.iter().cloned()));
 
         // Discovery opens only files with a telling name. A changed file is worth opening anyway.
-        let is_template = |file: &str| {
-            kind(file).is_none()
-                && !is_content(file)
-                && !self.is_illustration(file)
-                && is_stack_template(file, &self.text(self.base.later(), file))
-        };
         let read = self
             .changed
             .iter()
-            .filter(|it| unread.contains(*it) || is_template(it))
+            .filter(|it| unread.contains(*it) || self.is_unopened_template(it))
             .filter(|it| self.versions(it).differ());
 
         let mut found: BTreeSet<_> = read.map(|it| self.root.join(it)).collect();
@@ -174,6 +167,14 @@ impl Reach {
         let excluded: BTreeSet<_> = excluded.map(|it| &it.path).collect();
         found.retain(|it| !excluded.contains(&project.relative(it)));
         found
+    }
+
+    /// Whether a file is a template of a stack, although its name does not say so.
+    fn is_unopened_template(&self, file: &str) -> bool {
+        kind(file).is_none()
+            && !is_content(file)
+            && !self.is_illustration(file)
+            && is_stack_template(file, &self.text(self.base.later(), file))
     }
 
     fn unknowns_of(&self, gap: &DeployGap) -> Unknowns {

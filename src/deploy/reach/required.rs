@@ -39,14 +39,15 @@ pub(in crate::deploy) fn is_required(
 
     let before = Outline::of(script, &read(old, script), true);
     let old_steps: BTreeSet<_> = before.statements.iter().map(|it| &it.text).collect();
+    let is_helper_naming_file = |helper: String| {
+        !old.committed(&root.join(&helper)).is_empty() && read(new, &helper).contains(name)
+    };
     let may_create = |step: &Statement| {
+        // A path can start at the root, or at the directory of the script.
         let mut helpers =
             step.paths.iter().flat_map(|it| [it.clone(), path::join(path::folder(script), it)]);
-        step.text.contains(name)
-            || !old_steps.contains(&step.text)
-            || helpers.any(|it| {
-                !old.committed(&root.join(&it)).is_empty() && read(new, &it).contains(name)
-            })
+        let is_new = !old_steps.contains(&step.text);
+        is_new || step.text.contains(name) || helpers.any(is_helper_naming_file)
     };
     !after.statements.iter().filter(|it| runs_unknown_program(it)).any(may_create)
 }

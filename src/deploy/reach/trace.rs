@@ -177,7 +177,7 @@ impl<'a> Trace<'a> {
         variables: BTreeSet<String>,
         stations: &'a [(Arc<Versions>, &Station)],
     ) {
-        let own_variables = variables.len();
+        let initial_count = variables.len();
         self.needs.extend(variables.into_iter().map(Need::Variable));
         self.add_own_needs();
 
@@ -194,9 +194,11 @@ impl<'a> Trace<'a> {
                 is_set |= self.follow(&need, file, station, stations);
             }
 
+            // A variable that no file sets comes from the environment of the deploy.
+            let is_initial = next < initial_count;
             if !is_set
                 && let Need::Variable(name) = need
-                && (next < own_variables || is_telling(&name))
+                && (is_initial || is_telling(&name))
             {
                 if self.unknowns.variables.contains(&name) {
                     self.needs.insert(Need::Environment);
@@ -219,34 +221,52 @@ impl<'a> Trace<'a> {
             return false;
         }
 
-        let mut is_set = false;
-        let mut versions = [Vec::new(), Vec::new()];
-        for (outline, deciding) in file.outlines().iter().zip(&mut versions) {
-            is_set = false;
-            for statement in candidates(need, outline).into_iter().filter(|it| station.has(it)) {
-                let Some(text) = self.deciding(need, &file.path, statement) else { continue };
-                deciding.push((text, statement.scope.conditions));
-
-                let names = references(text);
-                if let Need::Variable(name) = need {
-                    // A default, or a value that uses the variable itself, still depends on the environment.
-                    is_set |= !text.contains("?=") && !names.contains(name);
-                    if !file.is_script {
-                        self.setters.insert(&file.path);
-                    }
-                }
-
-                self.add_needs_of(&file.path, statement, names);
-                self.add_inputs(need, &file.path, statement, stations);
-            }
-            deciding.dedup();
-        }
+        let (old, new) = match file.outlines() {
+            [old, new] => (Some(old), new),
+            _ => (None, file.outline()),
+        };
+        let before = old.map(|old| self.follow_in_version(need, file, old, station, stations));
+        let (after, is_set) = self.follow_in_version(need, file, new, station, stations);
 
         // A new script is another way to deploy, and alters no value of the old one.
-        if file.differ() && versions[0] != versions[1] && !(file.is_script && file.is_new()) {
+        let is_new_script = file.is_script && file.is_new();
+        if !is_new_script && before.is_some_and(|(before, _)| before != after) {
             self.found.insert(file.path.clone());
         }
         is_set
+    }
+
+    /// Follows the statements that decide a need in one version of a file. Returns the text and the conditions of
+    /// each, and whether one of them sets the needed variable.
+    fn follow_in_version(
+        &mut self,
+        need: &Need,
+        file: &'a Versions,
+        outline: &'a Outline,
+        station: &Station,
+        stations: &[(Arc<Versions>, &Station)],
+    ) -> (Vec<(&'a str, u64)>, bool) {
+        let mut deciding = Vec::new();
+        let mut is_set = false;
+        for statement in candidates(need, outline).into_iter().filter(|it| station.has(it)) {
+            let Some(text) = self.deciding(need, &file.path, statement) else { continue };
+            deciding.push((text, statement.scope.conditions));
+
+            let names = references(text);
+            if let Need::Variable(name) = need {
+                // A default, or a value that uses the variable itself, still depends on the environment.
+                is_set |= !text.contains("?=") && !names.contains(name);
+                if !file.is_script {
+                    self.setters.insert(&file.path);
+                }
+            }
+
+            self.add_needs_of(&file.path, statement, names);
+            self.add_inputs(need, &file.path, statement, stations);
+        }
+
+        deciding.dedup();
+        (deciding, is_set)
     }
 
     /// Adds the needs of a deciding statement of `script`: the `names` that it uses, and its files.
@@ -287,12 +307,14 @@ impl<'a> Trace<'a> {
             Need::Mark(mark) => !mark.starts_with("{{") || text.contains("sed "),
             Need::Step(_) | Need::Output(_) => is_own(),
             Need::Product(name) => {
-                is_own()
-                    && (statement.effect >= Effect::Unknown || after(&['>', '|']).contains(name))
+                let may_write =
+                    statement.effect >= Effect::Unknown || after(&['>', '|']).contains(name);
+                may_write && is_own()
             }
             Need::Input => {
-                mentions_deploy(after(&['|']))
-                    || mentions_deploy(text) && [" <", "$("].iter().any(|it| text.contains(it))
+                let pipes_to_deploy = mentions_deploy(after(&['|']));
+                let has_input = [" <", "$("].iter().any(|it| text.contains(it));
+                pipes_to_deploy || (has_input && mentions_deploy(text))
             }
             Need::Environment if is_own() => return text.split(" docker stack").next(),
             Need::Environment => false,
@@ -316,8 +338,7 @@ impl<'a> Trace<'a> {
     ) {
         let reach = self.reach;
         let text = &statement.text;
-        let runs = ["(", "`", "sh:", "!="].iter().any(|it| text.contains(it))
-            || text.strip_prefix(" = ").is_some_and(|it| it.contains(' '));
+        let runs = may_run_command(text);
         let is_value = match need {
             // A variable that the stack does not use itself can be a path, as `FILE` in `TAG=$(cat $FILE)`.
             Need::Variable(name) if runs || !self.unknowns.variables.contains(name) => true,
@@ -327,10 +348,14 @@ impl<'a> Trace<'a> {
         };
 
         let is_read = |file: &&Versions| {
-            if file.is_script || is_content(&file.path) && !is_value {
+            let counts_whole = file.is_script || (is_content(&file.path) && !is_value);
+            if counts_whole {
                 return true;
             }
-            *need != Need::Environment && (!is_value || reads_changed_key(text, file))
+            if *need == Need::Environment {
+                return false;
+            }
+            !is_value || reads_changed_key(text, file)
         };
         let named = reach.named(script, statement);
         let files = self.inputs_on_way(need, &named.files, stations);
@@ -388,9 +413,9 @@ impl<'a> Trace<'a> {
 
         // A template has the name of its result, and one more ending. A file that is used as it stands is not one.
         let is_used = env_files.contains(path) || service_files.contains(path);
-        if !is_used
-            && path::name(path).rsplit_once('.').is_some_and(|(name, _)| products.contains(name))
-        {
+        let is_template =
+            path::name(path).rsplit_once('.').is_some_and(|(name, _)| products.contains(name));
+        if is_template && !is_used {
             return !self.reach.is_illustration(path);
         }
 
@@ -401,16 +426,24 @@ impl<'a> Trace<'a> {
                 && products.iter().any(|it| file.text().contains(it));
         }
 
-        let may_set = || {
-            self.needs.contains(&Need::Environment)
-                && !self.setters.contains(path)
-                && !file.only_sets_variables()
-        };
-        station.is_loaded
-            && !is_used
-            && !self.reach.is_illustration(path)
-            && (*lacks_source || may_set())
+        if !station.is_loaded || is_used || self.reach.is_illustration(path) {
+            return false;
+        }
+        if *lacks_source {
+            return true;
+        }
+
+        // It may set variables in a way that was not followed.
+        self.needs.contains(&Need::Environment)
+            && !self.setters.contains(path)
+            && !file.only_sets_variables()
     }
+}
+
+/// Whether a value may be computed by a command, as with `$(…)`, the `sh:` of Task or the `!=` of Make.
+fn may_run_command(value: &str) -> bool {
+    ["(", "`", "sh:", "!="].iter().any(|it| value.contains(it))
+        || value.strip_prefix(" = ").is_some_and(|it| it.contains(' '))
 }
 
 /// Whether a command might read a changed key of a file. One such as `jq .version` reads only the key that it names.

@@ -156,7 +156,8 @@ impl Reach {
         })
     }
 
-    /// Adds the parts of a file that a call reaches to a way, and the files that they name to the `pending` calls.
+    /// Adds a file to a way, and follows the statements that `call` runs in it. For the call `make deploy`, those are
+    /// the target `deploy`, its prerequisites, and the lines outside any target.
     fn visit(&self, file: &str, call: &str, way: &mut Way, pending: &mut Vec<Call>) {
         let station = way.stations.entry(file.to_owned()).or_default();
         let versions = self.versions(file);
@@ -164,27 +165,45 @@ impl Reach {
             return;
         }
 
-        let is_first_visit = !std::mem::replace(&mut station.is_read, true);
+        let is_first_visit = !station.is_read;
+        station.is_read = true;
         let new_parts = station.enter(&versions, call);
         if !is_first_visit && new_parts.is_empty() {
             return;
         }
 
+        // Several calls can reach a file, but each statement is followed only once.
         let is_new = |statement: &&Statement| match &statement.scope.part {
             Some(part) => new_parts.contains(part),
             None => is_first_visit,
         };
         for statement in versions.outlines().iter().flat_map(|it| &it.statements).filter(is_new) {
-            let Named { files, below, .. } = self.named(file, statement);
-            way.changed_below.extend(below.iter().cloned());
+            self.add_named_files(file, statement, way, pending);
+        }
+    }
 
-            for other in files {
-                let station = way.stations.entry(other.clone()).or_default();
-                station.is_loaded |= statement.effect >= Effect::Loads;
-                station.is_shared |= self.stack_folder(other) != self.stack_folder(file);
-                if !is_content(other) && kind(other) != Some(Kind::Document) {
-                    pending.push((other.clone(), format!("{:.512}", statement.text)));
-                }
+    /// Adds the files that a statement of `script` names to a way. Those that it may run become `pending` calls.
+    fn add_named_files(
+        &self,
+        script: &str,
+        statement: &Statement,
+        way: &mut Way,
+        pending: &mut Vec<Call>,
+    ) {
+        /// The number of characters of a statement that are searched for the names of jobs and targets.
+        const MAX_CALL: usize = 512;
+
+        let Named { files, below, .. } = self.named(script, statement);
+        way.changed_below.extend(below.iter().cloned());
+
+        for file in files {
+            let station = way.stations.entry(file.clone()).or_default();
+            station.is_loaded |= statement.effect >= Effect::Loads;
+            station.is_shared |= self.stack_folder(file) != self.stack_folder(script);
+
+            let may_be_run = !is_content(file) && kind(file) != Some(Kind::Document);
+            if may_be_run {
+                pending.push((file.clone(), format!("{:.MAX_CALL$}", statement.text)));
             }
         }
     }
@@ -243,6 +262,7 @@ impl Reach {
             return namesakes;
         }
 
+        // Prefer the path that starts in the directory of the script, or in the nearest one above it.
         let mut near =
             path::ancestors(path::folder(script)).into_iter().map(|it| path::join(&it, tail));
         if let Some(file) = near.find_map(|near| namesakes.iter().find(|it| ***it == near)) {
@@ -250,8 +270,8 @@ impl Reach {
         }
 
         // An ambiguous name counts only if the script changes to the directory first.
-        let is_unique =
-            namesakes.len() == 1 && (word.contains('.') || !word.contains(char::is_lowercase));
+        let looks_like_file = word.contains('.') || !word.contains(char::is_lowercase);
+        let is_unique = namesakes.len() == 1 && looks_like_file;
         if !is_unique && !tail.contains(['/', '*']) {
             let versions = self.versions(script);
             namesakes.retain(|it| it.contains('.') && enters(versions.outline(), path::folder(it)));

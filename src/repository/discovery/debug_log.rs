@@ -45,6 +45,7 @@ fn shown(tree: &Tree, file: &str) -> String {
     if tree.has(file) { file.escape_debug().to_string() } else { "an unlisted file".to_owned() }
 }
 
+/// Says why some files count as a stack, such as "deploy.sh:3 deploys it".
 fn why_chosen(tree: &Tree, project: &Project, stack: &Deployment, facts: &DeployFacts) -> String {
     match &stack.from {
         Origin::Settings { path, line } => {

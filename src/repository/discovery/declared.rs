@@ -151,6 +151,7 @@ impl Declarations {
                 continue;
             };
             is_kept[index] = true;
+            // The one edit that applies to the earlier entry too is a new `rewritten_by`.
             if let Some(old) = &mut entries[index].facts.entry
                 && let Some(new) = entry.facts.entry
             {
@@ -265,6 +266,7 @@ fn earlier_versions(earlier: &[Discovered], later: &[Discovered]) -> Vec<Option<
         |it| it.files.iter().take(1).collect(),
     ];
 
+    // Each round pairs the remaining entries that have the same key, in the order in which they are written.
     let mut versions = vec![None; later.len()];
     for key in CLOSEST_FIRST {
         let taken: FxHashSet<usize> = versions.iter().flatten().copied().collect();

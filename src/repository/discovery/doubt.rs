@@ -23,9 +23,11 @@ pub(super) fn record(
     stacks: &mut [Discovered],
 ) {
     let lacks_source = |command: &DeployCommand| {
-        let mut own = gaps.iter().filter(|it| it.script == command.path && it.line == command.line);
-        given_up.iter().any(|it| it.path == command.path && it.line == Some(command.line))
-            && own.all(|it| it.reads.is_empty())
+        let is_given_up =
+            given_up.iter().any(|it| it.path == command.path && it.line == Some(command.line));
+        let mut its_gaps =
+            gaps.iter().filter(|it| it.script == command.path && it.line == command.line);
+        is_given_up && its_gaps.all(|it| it.reads.is_empty())
     };
     let unfollowed = commands.iter().find(|it| !passes_any_file(it) && lacks_source(it));
 

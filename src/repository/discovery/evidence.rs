@@ -99,11 +99,11 @@ fn needs_compose(world: &World, file: &str) -> bool {
 pub(super) fn add(world: &World, chosen: &mut Vec<Discovered>, mut candidates: Vec<Discovered>) {
     let mut explained = Explained::default();
     for evidence in [Evidence::Deployed, Evidence::Described, Evidence::Resembles] {
-        for it in &*chosen {
-            explained.add(&it.stack);
+        for found in &*chosen {
+            explained.add(&found.stack);
         }
 
-        let first = chosen.len();
+        let stronger_count = chosen.len();
         for mut new in candidates.extract_if(.., |it| it.facts.evidence == evidence) {
             let has_command = !new.facts.routes.is_empty();
             if !has_command {
@@ -111,11 +111,12 @@ pub(super) fn add(world: &World, chosen: &mut Vec<Discovered>, mut candidates: V
                 new.stack.name.take_if(|it| explained.names.contains(it));
             }
             if explained.covers(&new.stack) {
-                supply(&mut chosen[..first], &new.stack, &mut explained);
+                supply(&mut chosen[..stronger_count], &new.stack, &mut explained);
                 continue;
             }
 
-            let peers = if has_command { &mut chosen[first..] } else { &mut [] };
+            // Only commands with the same evidence are merged.
+            let peers = if has_command { &mut chosen[stronger_count..] } else { &mut [] };
             match peers.iter_mut().find(|old| is_same(world, old, &new)) {
                 Some(old) => merge(old, new),
                 None => chosen.push(new),
@@ -162,6 +163,7 @@ fn is_same(world: &World, one: &Discovered, other: &Discovered) -> bool {
         && !one.facts.method.variables.iter().any(differs)
 }
 
+/// Adds what another candidate for the same stack knows to the one that is kept.
 fn merge(kept: &mut Discovered, other: Discovered) {
     let Discovered { stack: new, facts, processing, mut commands } = other;
     commands.retain(|it| !kept.commands.contains(it));
@@ -169,8 +171,12 @@ fn merge(kept: &mut Discovered, other: Discovered) {
     kept.processing.then(&processing);
 
     let old = &mut kept.stack;
-    // A command that gets the files as they are is refused for certain.
-    if (old.from == new.from) != facts.unknown.steps.is_empty() {
+    // An unread step on any path to a command counts. But another command that gets the files as they are is
+    // refused for certain.
+    let is_same_command = old.from == new.from;
+    let has_steps = !facts.unknown.steps.is_empty();
+    let replaces_steps = if is_same_command { has_steps } else { !has_steps };
+    if replaces_steps {
         kept.facts.unknown.steps = facts.unknown.steps;
     }
 

@@ -64,7 +64,8 @@ impl Search {
             && old.stack_files == world.stack_files
             && old.scripts.keys().eq(world.scripts.keys());
         let agrees = |lookup: &Lookup| {
-            has_same_files && !matches!(lookup, Lookup::Script(_)) || old.agrees_with(world, lookup)
+            let may_differ = !has_same_files || matches!(lookup, Lookup::Script(_));
+            !may_differ || old.agrees_with(world, lookup)
         };
 
         self.scripts
@@ -135,6 +136,7 @@ pub(super) fn follow(
         return Rc::default();
     }
 
+    // The previous search on this thread has results that can be reused.
     let mut last = LAST.take();
     let unaffected =
         last.unaffected(&World::new(world.tree, outlines(world), world.scripts.clone()));
@@ -142,11 +144,11 @@ pub(super) fn follow(
     // This copy of the world records what each script reads, for the next search.
     let recording = Recorded::new(world.tree.texts, last.answers);
     let tree = Tree::new(world.tree.root.clone(), world.tree.files.clone(), &recording);
-    let mut own = World::new(&tree, outlines(world), world.scripts.clone());
+    let mut recorded_world = World::new(&tree, outlines(world), world.scripts.clone());
 
     let mut parsed = ParsedScripts::default();
     let mut spent = 0;
-    let mut all = Vec::with_capacity(scripts.len());
+    let mut results = Vec::with_capacity(scripts.len());
     for &script in scripts {
         let share = Budget::share_after(spent);
         let is_auxiliary = !may_deploy(script);
@@ -154,30 +156,32 @@ pub(super) fn follow(
             unaffected.get(&script.path).filter(|it| it.is_for(script, share, is_auxiliary));
 
         let followed = known.cloned().unwrap_or_else(|| {
-            own.lookups = Some(Mutex::default());
-            let facts = interpret(&own, script, is_auxiliary, spent, &mut parsed);
+            recorded_world.lookups = Some(Mutex::default());
+            let facts = interpret(&recorded_world, script, is_auxiliary, spent, &mut parsed);
+            let lookups = recorded_world.lookups.take().and_then(|it| it.into_inner().ok());
             Rc::new(Followed {
                 script: script.clone(),
                 is_auxiliary,
                 share,
                 spent: facts.budget.spent(),
                 questions: recording.take_record(),
-                lookups: own.lookups.take().and_then(|it| it.into_inner().ok()).unwrap_or_default(),
+                lookups: lookups.unwrap_or_default(),
                 facts: facts.without_repetitions(),
             })
         });
         spent += followed.spent;
-        all.push(followed);
+        results.push(followed);
     }
 
-    let is_same = all.iter().map(Rc::as_ptr).eq(last.scripts.iter().map(Rc::as_ptr));
-    let facts = if is_same {
+    let is_all_reused = results.iter().map(Rc::as_ptr).eq(last.scripts.iter().map(Rc::as_ptr));
+    let facts = if is_all_reused {
         last.facts
     } else {
-        Rc::new(ScriptFacts::of_all(all.iter().map(|it| &it.facts)))
+        Rc::new(ScriptFacts::of_all(results.iter().map(|it| &it.facts)))
     };
 
-    let World { stack_files, scripts: callable, .. } = own;
+    // Keep this search for the next one.
+    let World { stack_files, scripts: callable, .. } = recorded_world;
     let Tree { root, files, .. } = tree;
     let answers = recording.into_known();
     LAST.set(Search {
@@ -186,7 +190,7 @@ pub(super) fn follow(
         stack_files,
         callable,
         answers,
-        scripts: all,
+        scripts: results,
         facts: Rc::clone(&facts),
     });
     facts

@@ -41,29 +41,35 @@ impl CommandVariables {
 /// Records what each command for a stack loses by not loading the env file that another one loads.
 pub(super) fn record_commands(world: &World, stacks: &mut [Discovered]) {
     for found in stacks.iter_mut().filter(|it| (2..=MAX_COMPARED).contains(&it.commands.len())) {
-        let Discovered { stack, facts, commands, .. } = found;
-        let files = stack.files.iter().filter_map(|it| world.stack_files.get(it));
-        let used: BTreeSet<&String> = files.flat_map(|it| &it.variables).collect();
-        let loaded = assignments(world.tree, commands.iter().flat_map(|it| &it.env_files));
-        let has_hidden_file = commands.iter().any(|it| it.given.others);
-        let is_set_by_hand = |name: &str| commands.iter().any(|it| it.given.names.contains(name));
+        compare_commands(world, found);
+    }
+}
 
-        let places: BTreeSet<_> = commands.iter().map(|it| (&it.path, it.line)).collect();
-        for (path, line) in places {
-            let ways = commands.iter().filter(|it| it.path == *path && it.line == line);
-            for &name in &used {
-                let env_file = loaded.get(name).map(|(file, _)| file);
-                // A command has a variable if any way to it does, as after `[ -f .env ] && . .env`.
-                if is_always_set(name, path) || ways.clone().any(|it| it.may_have(name, env_file)) {
-                    continue;
-                }
+/// Records each variable of a stack that one of its commands lacks, and that another gets from an env file.
+fn compare_commands(world: &World, found: &mut Discovered) {
+    let Discovered { stack, facts, commands, .. } = found;
+    let files = stack.files.iter().filter_map(|it| world.stack_files.get(it));
+    let used: BTreeSet<&String> = files.flat_map(|it| &it.variables).collect();
+    let loaded = assignments(world.tree, commands.iter().flat_map(|it| &it.env_files));
+    let has_hidden_file = commands.iter().any(|it| it.given.others);
+    let is_set_by_hand = |name: &str| commands.iter().any(|it| it.given.names.contains(name));
 
-                let is_certain = env_file.is_some();
-                if is_certain || has_hidden_file && !is_set_by_hand(name) {
-                    let cause = Loss::NotLoaded { is_certain };
-                    let lost = LostVariable { name: name.clone(), path: path.clone(), line, cause };
-                    facts.method.lost_variables.push(lost);
-                }
+    let places: BTreeSet<_> = commands.iter().map(|it| (&it.path, it.line)).collect();
+    for (path, line) in places {
+        let ways = commands.iter().filter(|it| it.path == *path && it.line == line);
+        for &name in &used {
+            let env_file = loaded.get(name).map(|(file, _)| file);
+            // A command has a variable if any way to it does, as after `[ -f .env ] && . .env`.
+            if is_always_set(name, path) || ways.clone().any(|it| it.may_have(name, env_file)) {
+                continue;
+            }
+
+            let is_certain = env_file.is_some();
+            let may_be_in_hidden_file = has_hidden_file && !is_set_by_hand(name);
+            if is_certain || may_be_in_hidden_file {
+                let cause = Loss::NotLoaded { is_certain };
+                let lost = LostVariable { name: name.clone(), path: path.clone(), line, cause };
+                facts.method.lost_variables.push(lost);
             }
         }
     }
@@ -73,31 +79,33 @@ pub(super) fn record_commands(world: &World, stacks: &mut [Discovered]) {
 /// environments of one stack if they have the same name or the same first file.
 pub(super) fn record_environments(tree: &Tree, stacks: &[Deployment], facts: &mut [DeployFacts]) {
     let mut groups: BTreeMap<_, Vec<usize>> = BTreeMap::new();
-    for (at, (stack, facts)) in stacks.iter().zip(&*facts).enumerate() {
+    for (index, (stack, facts)) in stacks.iter().zip(&*facts).enumerate() {
         let has_env_file = !(stack.env_files.is_empty() && facts.sourced.is_empty());
         if has_env_file && facts.evidence == Evidence::Deployed {
-            groups.entry((stack.files.first(), None)).or_default().push(at);
-            groups.entry((None, stack.name.as_ref())).or_default().push(at);
+            let by_file = (stack.files.first(), None);
+            let by_name = (None, stack.name.as_ref());
+            groups.entry(by_file).or_default().push(index);
+            groups.entry(by_name).or_default().push(index);
         }
     }
     groups.remove(&(None, None));
     groups.retain(|_, group| (2..=MAX_COMPARED).contains(&group.len()));
 
     for ((file, _), group) in &groups {
-        let assigned_by =
-            |at: &usize| assignments(tree, facts[*at].sourced.iter().chain(&stacks[*at].env_files));
+        let assigned_by = |&index: &usize| {
+            assignments(tree, facts[index].sourced.iter().chain(&stacks[index].env_files))
+        };
         let assigned: Vec<_> = group.iter().map(assigned_by).collect();
-        let mut all: BTreeMap<_, _> = assigned.iter().flatten().collect();
+        let mut in_group: BTreeMap<_, _> = assigned.iter().flatten().collect();
 
         // Different programs can share a base file. Only its own variables are common to them.
-        if group.iter().any(|at| stacks[*at].files != stacks[group[0]].files)
-            && let Some(text) = file.and_then(|it| tree.text_to_guess(it))
-        {
-            all.retain(|name, _| text.contains(name.as_str()));
+        let files_differ = group.iter().any(|&index| stacks[index].files != stacks[group[0]].files);
+        if files_differ && let Some(text) = file.and_then(|it| tree.text_to_guess(it)) {
+            in_group.retain(|name, _| text.contains(name.as_str()));
         }
 
-        for (at, own) in group.iter().zip(&assigned) {
-            record_forgotten(&stacks[*at], &mut facts[*at], own, &all);
+        for (&index, in_stack) in group.iter().zip(&assigned) {
+            record_forgotten(&stacks[index], &mut facts[index], in_stack, &in_group);
         }
     }
 }

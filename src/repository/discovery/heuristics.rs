@@ -42,13 +42,7 @@ pub(super) fn skip_reason(
     stack_file: &StackFile,
     context: &RepositoryContext,
 ) -> Option<Reason> {
-    // A template that nothing deploys is checked only if it is clearly a stack.
-    let is_unclear = || {
-        !(stack_file.is_for_swarm || is_called_stack(file)) || is_sample(file, stack_file, context)
-    };
-    if stack_file.is_template
-        || (stack_file.needs_marks || without_template_ending(file) != file) && is_unclear()
-    {
+    if is_skipped_template(file, stack_file, context) {
         return Some(Reason::Template);
     }
 
@@ -67,20 +61,39 @@ pub(super) fn skip_reason(
         return Some(Reason::Override);
     }
 
-    // Require more evidence if the repository has deployed stacks but none in this directory.
-    let folder = path::folder(file);
-    let is_near = context.folders.contains(folder);
-    let enough =
-        if is_near || context.folders.is_empty() || path::name(folder) == "stacks" { 1 } else { 2 };
-    if stack_file.is_for_swarm
-        || stack_file.signs >= enough
-        || is_called_stack(file)
-        || context.collections.contains(folder) && !stack_file.is_unreadable
-    {
+    if has_enough_signs(file, stack_file, context) {
         return None;
     }
-
     Some(if stack_file.is_unreadable { Reason::Unreadable } else { Reason::NoSign })
+}
+
+/// Whether a file is skipped as a template. One that can be parsed is checked, but only if it is clearly a stack.
+fn is_skipped_template(file: &str, stack_file: &StackFile, context: &RepositoryContext) -> bool {
+    if stack_file.is_template {
+        return true;
+    }
+    if !stack_file.needs_marks && without_template_ending(file) == file {
+        return false;
+    }
+
+    let is_stack = stack_file.is_for_swarm || is_called_stack(file);
+    !is_stack || is_sample(file, stack_file, context)
+}
+
+/// Whether the content, the name or the directory of a file shows that it is a stack.
+fn has_enough_signs(file: &str, stack_file: &StackFile, context: &RepositoryContext) -> bool {
+    // Require more evidence if the repository has deployed stacks but none in this directory.
+    let folder = path::folder(file);
+    let is_likely_place = context.folders.contains(folder)
+        || context.folders.is_empty()
+        || path::name(folder) == "stacks";
+    let needed_signs = if is_likely_place { 1 } else { 2 };
+    let is_in_collection = context.collections.contains(folder) && !stack_file.is_unreadable;
+
+    stack_file.is_for_swarm
+        || stack_file.signs >= needed_signs
+        || is_called_stack(file)
+        || is_in_collection
 }
 
 /// Returns the directories for [`RepositoryContext::collections`].
@@ -176,8 +189,8 @@ pub(super) fn stacks(
     found.retain(|it| it.len() > 1 || !bases.contains(&it[0]));
     left_out.retain(|it| !bases.contains(&it.path));
 
-    let all = found.into_iter().map(|files| Deployment { files, ..Deployment::default() });
-    (all.collect(), left_out)
+    let stacks = found.into_iter().map(|files| Deployment { files, ..Deployment::default() });
+    (stacks.collect(), left_out)
 }
 
 /// Reconsiders the reason to skip a file, with the knowledge of all other files.
@@ -213,7 +226,8 @@ impl Guesser<'_, '_> {
             let is_stack_anyway = match reason {
                 Reason::Override if !path::name(file).contains(".override.") => {
                     let adapts_base = base.is_some() && (has_signs || has_deploy);
-                    is_alone || adapts_base || has_signs && self.is_last_resort
+                    let is_best_guess = has_signs && self.is_last_resort;
+                    is_alone || adapts_base || is_best_guess
                 }
                 Reason::NoSign => has_deploy && (self.is_last_resort || self.joins_a_stack(file)),
                 _ => false,

@@ -41,17 +41,13 @@ pub(super) fn started_with_compose(
 
 /// Returns the stack files that the commands in the text of `document` start.
 fn started_by(world: &World, document: &str, text: &str) -> Vec<String> {
-    let own = path::folder(document);
-    let mut folder = own.to_owned();
+    let document_folder = path::folder(document);
+    let mut folder = document_folder.to_owned();
     let mut found = Vec::new();
 
     for command in text.split(['\n', '`', ';', '&']) {
         if let Some(entered) = command.trim().trim_start_matches("$ ").strip_prefix("cd ") {
-            // After `git clone`, the path starts with the name of the repository.
-            let inside = entered.split_once('/').map_or("", |(_, inside)| inside);
-            let all = [path::join(own, entered), path::join("", entered), path::join(own, inside)];
-            folder =
-                all.into_iter().find(|it| world.has_folder(it)).unwrap_or_else(|| own.to_owned());
+            folder = folder_after_cd(world, document_folder, entered);
         }
 
         let Some((_, arguments)) = command.split_once("compose ") else { continue };
@@ -59,18 +55,33 @@ fn started_by(world: &World, document: &str, text: &str) -> Vec<String> {
         let Some(end) = words.iter().position(|it| it == "up") else { continue };
 
         let existing = |name: &str| {
-            let mut all = [&folder, own, ""].into_iter().map(|it| path::join(it, name));
-            all.find(|it| world.stack_files.contains_key(it))
+            let mut paths =
+                [&folder, document_folder, ""].into_iter().map(|it| path::join(it, name));
+            paths.find(|it| world.stack_files.contains_key(it))
         };
-        match &options(&words[..end], &["-f", "--file"])[..] {
-            [] => found.extend(
-                DEFAULT_FILES
-                    .into_iter()
-                    .filter_map(existing)
-                    .min_by_key(|it| path::folder(it) != folder),
-            ),
-            named => found.extend(named.iter().filter_map(|it| existing(it))),
+        let named = options(&words[..end], &["-f", "--file"]);
+        if named.is_empty() {
+            // Prefer a default file in the current directory.
+            let defaults = DEFAULT_FILES.into_iter().filter_map(existing);
+            found.extend(defaults.min_by_key(|it| path::folder(it) != folder));
+        } else {
+            found.extend(named.iter().filter_map(|it| existing(it)));
         }
     }
     found
+}
+
+/// Returns the directory that `cd entered` means in a document, or else that of the document.
+fn folder_after_cd(world: &World, document_folder: &str, entered: &str) -> String {
+    // After `git clone`, the path starts with the name of the repository.
+    let inside = entered.split_once('/').map_or("", |(_, inside)| inside);
+    let candidates = [
+        path::join(document_folder, entered),
+        path::join("", entered),
+        path::join(document_folder, inside),
+    ];
+    candidates
+        .into_iter()
+        .find(|it| world.has_folder(it))
+        .unwrap_or_else(|| document_folder.to_owned())
 }

@@ -153,6 +153,7 @@ fn classify(path: PathBuf, files: &dyn Files) -> Nearest {
     let bytes = files.size(&path).and_then(|_| files.read(&path)).ok()?;
     let Ok(mut text) = decode(bytes) else { return Some(Err(SkippedInventory::Foreign(path))) };
 
+    // A generated file that nobody has edited, like a copy of the example, describes no real nodes.
     let mark = text.lines().find_map(|it| it.trim_start_matches('\u{feff}').strip_prefix(ASSUMED));
     let is_unchanged = mark.is_some_and(|it| it.trim() == checksum(&text));
     let (mut cluster, mut problems) = inventory::read(SourceId::default(), &text);
@@ -180,6 +181,7 @@ fn classify(path: PathBuf, files: &dyn Files) -> Nearest {
 /// Returns whether a file is meant to describe a swarm, whatever mistakes it has. Other programs also
 /// use the name `nodes.yml`.
 fn describes_swarm(text: &str, cluster: &Cluster, problems: &[Problem]) -> bool {
+    // The file is ours if more is understood than not. Each node counts at least once.
     let foreign = problems.iter().filter(|it| is_foreign_key(it)).count();
     let facts = cluster.nodes.iter().map(|node| {
         let has = [node.nano_cpus.is_some(), node.memory_bytes.is_some(), !node.labels.is_empty()];

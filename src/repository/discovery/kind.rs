@@ -107,8 +107,10 @@ pub(crate) fn kind(path: &str) -> Option<Kind> {
         _ => return None,
     };
 
-    let is_named = ["compose", "stack", "swarm"].iter().any(|it| name.contains(it));
-    (!is_vendored(path) || kind == Kind::Yaml && is_named).then_some(kind)
+    // Of other projects' code, only the stack files matter.
+    let is_stack_file =
+        kind == Kind::Yaml && ["compose", "stack", "swarm"].iter().any(|it| name.contains(it));
+    (is_stack_file || !is_vendored(path)).then_some(kind)
 }
 
 /// Returns whether a document is a changelog or similar, whose commands may be outdated.

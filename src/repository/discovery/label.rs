@@ -67,29 +67,34 @@ fn run_words(stack: &Deployment, facts: &DeployFacts) -> Vec<String> {
 pub(super) fn identify(root: &Path, stacks: &[Deployment], facts: &mut [DeployFacts]) {
     let mut counts: FxHashMap<&[String], usize> = FxHashMap::default();
     let mut by_name: BTreeMap<_, Vec<usize>> = BTreeMap::new();
-    for (at, stack) in stacks.iter().enumerate() {
+    for (index, stack) in stacks.iter().enumerate() {
         let count = counts.entry(&stack.files).or_default();
-        facts[at].id = DeployId { files: stack.files.clone(), number: *count };
+        facts[index].id = DeployId { files: stack.files.clone(), number: *count };
         *count += 1;
-        by_name.entry(name_of(root, stack)).or_default().push(at);
+        by_name.entry(name_of(root, stack)).or_default().push(index);
     }
 
     for namesakes in by_name.values().filter(|it| it.len() > 1) {
-        let mut parts = BTreeMap::new();
-        let describe = |property: Property, at: usize| property(&stacks[at], &facts[at]);
-        tell_apart(namesakes, namesakes, &PROPERTIES, &describe, &mut parts);
+        qualify(namesakes, stacks, facts);
+    }
+}
 
-        // Deploys that differ in no property get numbers.
-        let mut seen: FxHashMap<String, usize> = FxHashMap::default();
-        for at in namesakes {
-            let mut parts = parts.remove(at).unwrap_or_default();
-            let count = seen.entry(parts.join(", ")).or_default();
-            *count += 1;
-            if *count > 1 || parts.is_empty() {
-                parts.push(count.to_string());
-            }
-            facts[*at].qualifier = Some(parts.join(", "));
+/// Gives a different qualifier to each of the deploys with the indexes `namesakes`.
+fn qualify(namesakes: &[usize], stacks: &[Deployment], facts: &mut [DeployFacts]) {
+    let mut parts = BTreeMap::new();
+    let describe = |property: Property, index: usize| property(&stacks[index], &facts[index]);
+    tell_apart(namesakes, namesakes, &PROPERTIES, &describe, &mut parts);
+
+    // Deploys that differ in no property get numbers.
+    let mut seen: FxHashMap<String, usize> = FxHashMap::default();
+    for index in namesakes {
+        let mut parts = parts.remove(index).unwrap_or_default();
+        let count = seen.entry(parts.join(", ")).or_default();
+        *count += 1;
+        if *count > 1 || parts.is_empty() {
+            parts.push(count.to_string());
         }
+        facts[*index].qualifier = Some(parts.join(", "));
     }
 }
 
@@ -113,12 +118,13 @@ fn tell_apart(
 
     // A word that all rivals have sets none of them apart.
     let mut groups: BTreeMap<String, Vec<usize>> = BTreeMap::new();
-    for at in open {
-        let mut own = describe(*property, *at);
-        own.retain(|word| counts.get(word).is_some_and(|count| *count < rivals.len()));
-        groups.entry(own.join(" ")).or_default().push(*at);
+    for &deploy in open {
+        let mut words = describe(*property, deploy);
+        words.retain(|word| counts.get(word).is_some_and(|count| *count < rivals.len()));
+        groups.entry(words.join(" ")).or_default().push(deploy);
     }
 
+    // The remaining properties must tell a deploy from those with the same words, or from all rivals if it has none.
     for (text, group) in groups {
         if text.is_empty() {
             tell_apart(&group, rivals, rest, describe, parts);

@@ -103,16 +103,18 @@ fn best_matches(
     found: &[Discovered],
     candidates: &[usize],
 ) -> Vec<usize> {
-    let own = surroundings(entry);
+    let entry_words = surroundings(entry);
     let variables = entry.facts.entry.iter().flat_map(|it| &it.deploy.variables);
 
     let mut scores = Vec::new();
     for &at in candidates {
         let command = &found[at];
         let words = surroundings(command);
-        let is_other = command.facts.evidence == Evidence::Deployed
-            && (name_other_environments(&own, &words) || has_rival_env_file(tree, entry, command));
-        if is_other {
+        let contradicts = || {
+            name_other_environments(&entry_words, &words)
+                || has_rival_env_file(tree, entry, command)
+        };
+        if command.facts.evidence == Evidence::Deployed && contradicts() {
             continue;
         }
 
@@ -122,7 +124,7 @@ fn best_matches(
         let score = Score {
             has_name: command.stack.name.is_some(),
             env_files: shared.count(),
-            words_and_values: own.intersection(&words).count() + agreeing.count(),
+            words_and_values: entry_words.intersection(&words).count() + agreeing.count(),
         };
         scores.push((at, score));
     }

@@ -44,6 +44,7 @@ pub(super) fn find(
         return found;
     }
 
+    // A path into a directory that the repository lacks can mean any of the matches, unless it is certainly local.
     let is_local = !deploy.is_document && deploy.trail.host.is_none();
     let script = world.tree.text(&deploy.path).unwrap_or_default();
     let is_fixed = has_own_directory(&deploy.path, &script)
@@ -56,29 +57,37 @@ pub(super) fn find(
     }
 
     let downloads = |line: &str| is_download(line) && line.contains(path::name(&literal));
-    let is_made_here = is_absent
-        || is_generated(world, &literal)
-        || !deploy.is_document && script.lines().any(downloads);
-    let relative = path::join("", &placeholder::settled(wanted).unwrap_or_default());
-    let directory = path::folder(&deploy.path);
-    let is_tooling = directory.split('/').any(|it| it.starts_with('.') || TOOLING.contains(&it));
+    let is_fetched = || !deploy.is_document && script.lines().any(downloads);
+    let is_made_here = is_absent || is_generated(world, &literal) || is_fetched();
 
     found.retain(|file| {
-        let own = path::folder(&file.path);
-        let is_copied = script.lines().any(|line| copies(line, &file.path, own));
-        // An installer can download the file from this repository.
-        let is_downloaded = !own.is_empty()
-            && script.lines().any(|it| downloads(it) && it.contains(&format!("/{}", file.path)));
-        if is_copied || is_downloaded {
-            return true;
-        }
-
-        let is_near = directory.is_empty() || file.path.starts_with(&format!("{directory}/"));
-        let has_whole_path = file.path.ends_with(&format!("/{relative}"));
-        let is_literal = literal_paths(source, wanted).contains(&file.path);
-        !is_made_here && (is_literal || has_whole_path && (is_near || is_tooling))
+        is_transferred(&script, &file.path, downloads)
+            || (!is_made_here && is_within_reach(&deploy.path, source, wanted, &file.path))
     });
     found
+}
+
+/// Whether the text of a script copies a file, or gets it in a line that `downloads`.
+fn is_transferred(script: &str, file: &str, downloads: impl Fn(&str) -> bool) -> bool {
+    let folder = path::folder(file);
+    let is_copied = script.lines().any(|line| copies(line, file, folder));
+    // An installer can download the file from this repository.
+    let is_downloaded = !folder.is_empty()
+        && script.lines().any(|it| downloads(it) && it.contains(&format!("/{file}")));
+    is_copied || is_downloaded
+}
+
+/// Whether a script could run in a directory from which the path `wanted` leads to `file`.
+fn is_within_reach(script_path: &str, source: &Source, wanted: &str, file: &str) -> bool {
+    if literal_paths(source, wanted).iter().any(|it| it == file) {
+        return true;
+    }
+
+    let relative = path::join("", &placeholder::settled(wanted).unwrap_or_default());
+    let directory = path::folder(script_path);
+    let is_tooling = directory.split('/').any(|it| it.starts_with('.') || TOOLING.contains(&it));
+    let is_near = directory.is_empty() || file.starts_with(&format!("{directory}/"));
+    file.ends_with(&format!("/{relative}")) && (is_near || is_tooling)
 }
 
 /// Whether it is known in which directory a script runs. Others may be meant to run in any directory.

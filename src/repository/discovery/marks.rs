@@ -195,18 +195,21 @@ pub(super) fn suspected_marks(text: &str) -> BTreeSet<&str> {
         if is_operator {
             found.insert(value);
         } else if key.trim_start() == "image" && marks(value).next().is_none() {
-            // A mark stands for all its occurrences, so a word that is also elsewhere needs the rest of the image.
-            let is_only_in_images = |word: &&str| {
-                found.contains(word)
-                    || text.lines().all(|it| !it.contains(word) || it.contains("image: "))
-            };
-            let words: Vec<_> = placeholder_names(value)
-                .map(|word| if is_only_in_images(&word) { word } else { value })
-                .collect();
-            found.extend(words);
+            add_image_marks(text, value, &mut found);
         }
     }
     found
+}
+
+/// Adds the placeholders in the name of an `image` of the stack file `text`.
+fn add_image_marks<'t>(text: &str, image: &'t str, found: &mut BTreeSet<&'t str>) {
+    // A mark stands for all its occurrences, so a word that is also elsewhere needs the rest of the image.
+    let is_only_in_images =
+        |word: &str| text.lines().all(|it| !it.contains(word) || it.contains("image: "));
+    let words: Vec<_> = placeholder_names(image)
+        .map(|word| if found.contains(word) || is_only_in_images(word) { word } else { image })
+        .collect();
+    found.extend(words);
 }
 
 /// Returns the strings outside comments that are spelled like a mark, and mean nothing as they are.

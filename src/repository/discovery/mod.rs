@@ -229,15 +229,18 @@ fn interpret_scripts(
     possible_callers: &[Script],
 ) -> std::rc::Rc<ScriptFacts> {
     let is_caller = |script: &&Script| {
+        let includes_jobs =
+            script.path == script::gitlab::PIPELINE && script.text.contains("include");
         script::starts(world, &script.text)
             || script::may_write(world, &script.text)
-            || script.path == script::gitlab::PIPELINE && script.text.contains("include")
+            || includes_jobs
     };
-    let all = scripts.iter().chain(possible_callers.iter().filter(is_caller));
+    let relevant = scripts.iter().chain(possible_callers.iter().filter(is_caller));
 
     // A file that a pipeline includes is read as a part of it.
     let included = script::gitlab::included_files(world);
-    let all = all.filter(|it| !purpose::is_test(&it.path) && !included.contains(&it.path));
+    let relevant =
+        relevant.filter(|it| !purpose::is_test(&it.path) && !included.contains(&it.path));
 
     let callable =
         scripts.iter().chain(possible_callers).filter(|it| world.scripts.contains_key(&it.path));
@@ -251,7 +254,7 @@ fn interpret_scripts(
             || script.kind == Kind::Yaml
     };
 
-    followed::follow(world, &all.collect::<Vec<_>>(), may_deploy)
+    followed::follow(world, &relevant.collect::<Vec<_>>(), may_deploy)
 }
 
 /// Maps each file that cannot be checked to the missing or generated file that it is deployed with.
@@ -407,6 +410,7 @@ fn guess_stacks(
     set_aside: Vec<LeftOut>,
 ) -> (Vec<Deployment>, Vec<LeftOut>) {
     let mut deployed: FxHashSet<&String> = deployed.iter().flat_map(|it| &it.stack.files).collect();
+    // The target of a deployed symbolic link is deployed too.
     let links = deployed.iter().filter(|it| !world.tree.has(it));
     let targets: Vec<_> = links.filter_map(|it| link_target(&world.tree.root, it)).collect();
     deployed.extend(&targets);

@@ -79,6 +79,7 @@ impl DeployGap {
                 reads.extend(found.into_iter().map(|it| it.path));
             }
 
+            // Continue with the sources of the commands that write this file. A name like `$FILE` counts only in its script.
             if products.insert(name.to_owned()) {
                 let made = made.get(path::name(&source.path)).into_iter().flatten();
                 let made = made.filter(|it| is_specific || it.by == deploy.path);
@@ -86,6 +87,7 @@ impl DeployGap {
             }
         }
 
+        // A product is a named file that the repository does not have.
         products.retain(|name| is_specific(name) && reads.iter().all(|it| path::name(it) != name));
         Self {
             script: deploy.path.clone(),

@@ -74,18 +74,7 @@ pub(super) fn parts(text: &str) -> Vec<Part<'_>> {
         let kind = rest[start..].chars().next();
         let inner = &rest[start + VARIABLE.len_utf8()..];
         let end = inner.find(END).unwrap_or(inner.len());
-        let name = &inner[..end];
-        parts.push(match kind {
-            Some(CONTENT) => match name.strip_suffix(DEFAULT) {
-                Some(it) => Part::Excerpt(it),
-                None => Part::Content(name),
-            },
-            Some(STREAM) => Part::Stream(name.parse().unwrap_or(usize::MAX)),
-            _ => match name.split_once(DEFAULT) {
-                Some((name, default)) => Part::Variable(name, Some(default)),
-                None => Part::Variable(name, None),
-            },
-        });
+        parts.push(unknown_part(kind, &inner[..end]));
         rest = inner.get(end + END.len_utf8()..).unwrap_or_default();
     }
 
@@ -93,6 +82,18 @@ pub(super) fn parts(text: &str) -> Vec<Part<'_>> {
         parts.push(Part::Known(rest));
     }
     parts
+}
+
+/// Decodes a placeholder from its opening character `kind`, and the text up to its [`END`].
+fn unknown_part(kind: Option<char>, text: &str) -> Part<'_> {
+    match kind {
+        Some(CONTENT) => text.strip_suffix(DEFAULT).map_or(Part::Content(text), Part::Excerpt),
+        Some(STREAM) => Part::Stream(text.parse().unwrap_or(usize::MAX)),
+        _ => match text.split_once(DEFAULT) {
+            Some((name, default)) => Part::Variable(name, Some(default)),
+            None => Part::Variable(text, None),
+        },
+    }
 }
 
 /// Replaces each variable with its default. Returns `None` if any part remains unknown.

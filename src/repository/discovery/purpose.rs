@@ -110,7 +110,7 @@ pub(crate) struct Purposes {
 impl Purposes {
     /// Collects the environments of the stacks that a script or a tool deploys.
     pub(super) fn of(stacks: &[Discovered], scripts: &[&Script]) -> Self {
-        let mut own = Self::default();
+        let mut purposes = Self::default();
         let mut deploying = BTreeSet::new();
 
         for Discovered { stack, facts, .. } in stacks {
@@ -127,15 +127,15 @@ impl Purposes {
             for name in
                 stack.name.iter().chain(&destinations).chain(&stack.files).chain(&stack.env_files)
             {
-                own.add_name(name);
+                purposes.add_name(name);
             }
             deploying.extend(deployed_by(&stack.from));
         }
 
         for script in scripts.iter().filter(|it| deploying.contains(it.path.as_str())) {
-            own.add_script(&script.text);
+            purposes.add_script(&script.text);
         }
-        own
+        purposes
     }
 
     /// Notes the environments in the name of a deployed stack, or of one of its files or destinations.

@@ -118,8 +118,8 @@ fn classify(tree: &Tree, path: &str, kind: Kind) -> Option<FileClass> {
     let is_called_stack = named == Some(discover::Kind::Stack);
 
     // A large file is read only if its name shows that it is a script or a stack file.
-    let is_script = matches!(kind, Kind::Make | Kind::Just)
-        || kind == Kind::Shell && path::name(path).contains('.');
+    let has_shell_ending = kind == Kind::Shell && path::name(path).contains('.');
+    let is_script = has_shell_ending || matches!(kind, Kind::Make | Kind::Just);
     if !is_script && tree.texts.size(&tree.path(path)).is_ok_and(|it| it > MAX_SCRIPT as u64) {
         return large_stack_file(tree, path, named?).map(|it| FileClass::StackFile(it, None));
     }

@@ -131,6 +131,7 @@ impl Resolver<'_, '_> {
             return found.into_iter().map(|file| self.with_file(reading.clone(), file)).collect();
         }
 
+        // The repository lacks the file, but a script may generate it from others.
         if depth < MAX_DEPTH
             && let Some(made) = self.made_by_any_script(source, &wanted)
         {
@@ -201,28 +202,26 @@ impl Resolver<'_, '_> {
     fn is_of_other_stack(&self, source: &Source, wanted: &str, file: &str) -> bool {
         let full = likely_path(source, wanted);
         let named = path::folder(&full);
-        let own = path::folder(file);
+        let actual = path::folder(file);
         let is_literal = source.folders.iter().any(|it| path::join(it, wanted) == file);
-        if is_literal
-            || !placeholder::is_known(&full)
-            || has_glob(&full)
-            || self.world.has_folder(named)
-        {
+        let is_pattern = !placeholder::is_known(&full) || has_glob(&full);
+        if is_literal || is_pattern || self.world.has_folder(named) {
             return false;
         }
 
-        let parent = path::name(path::folder(own));
+        let parent = path::name(path::folder(actual));
         let is_sibling = !parent.is_empty()
-            && path::name(named) != path::name(own)
+            && path::name(named) != path::name(actual)
             && path::folder(named).split('/').any(|it| it == parent);
         let is_copied = || {
             let script = self.world.tree.text(&self.deploy.path).unwrap_or_default();
-            script.lines().flat_map(locate::copied_paths).any(|it| it.contains(path::name(own)))
+            script.lines().flat_map(locate::copied_paths).any(|it| it.contains(path::name(actual)))
         };
 
-        (is_sibling || is_retired(file) && !is_retired(&full))
-            && !self.deploy.path.starts_with(own)
-            && !is_copied()
+        let is_retired_copy = is_retired(file) && !is_retired(&full);
+        let is_suspect = is_sibling || is_retired_copy;
+        let contains_script = self.deploy.path.starts_with(actual);
+        is_suspect && !contains_script && !is_copied()
     }
 
     /// Returns whether Docker receives the committed contents of a file rather than a version that
@@ -445,6 +444,7 @@ impl Resolver<'_, '_> {
         let is_literal =
             |text: &String| placeholder::settled(text).is_some_and(|it| !has_glob(&it));
         if deploy.evidence == Evidence::Deployed {
+            // A loop over an unknown list may not deploy every file that its path matches.
             if deploy.has_unread_list && !deploy.paths().all(is_literal) {
                 return Some(Evidence::Resembles);
             }
@@ -454,7 +454,8 @@ impl Resolver<'_, '_> {
         }
 
         let names_a_file = |file: &String| {
-            is_literal(file) || placeholder::is_known(path::name(file)) && !deploy.is_document
+            // A script may leave the directory open, but a document must spell out the whole path.
+            is_literal(file) || (!deploy.is_document && placeholder::is_known(path::name(file)))
         };
         if !deploy.paths().all(names_a_file) {
             return None;

@@ -32,19 +32,23 @@ pub(super) fn scan(text: &str) -> Option<StackFile> {
             continue;
         }
         block = None;
-        if rest.starts_with('#') || column == 0 && rest.trim_end() == "---" && path.is_empty() {
+        let starts_document = column == 0 && rest.trim_end() == "---" && path.is_empty();
+        if rest.starts_with('#') || starts_document {
             continue;
         }
 
         // The items of a list can start in the column of their key.
         let item = rest.strip_prefix("- ").map(str::trim_start);
-        let is_within = |it: &usize| *it < column || item.is_some() && *it == column;
-        let depth = columns.iter().rposition(is_within).map_or(0, |it| it + 1);
+        let encloses_line = |&key_column: &usize| {
+            if item.is_some() { key_column <= column } else { key_column < column }
+        };
+        let depth = columns.iter().rposition(encloses_line).map_or(0, |it| it + 1);
         path.truncate(depth);
         columns.truncate(depth);
 
         let content = item.unwrap_or(rest);
         let Some((key, value)) = pair(content) else {
+            // A line without a key must be an item of a list.
             let item = item?;
             found.item(&path, item)?;
             block = item.starts_with(['|', '>']).then_some(column);
@@ -148,21 +152,26 @@ impl Scan {
                 self.is_overlay = false;
                 return (!is_flow).then_some(());
             }
-            [kind @ ("secrets" | "configs"), _] => match key {
-                "external" => {
-                    let is_external = matches!(value, "true" | "") || is_flow;
-                    self.stack_file.signs += usize::from(is_external);
-                    self.stack_file.has_swarm_object |= is_external;
-                }
-                "file" if value.is_empty() => {}
-                "file" if *kind == "secrets" => self.secrets.push(unquoted(value)),
-                "file" => self.configs.push(unquoted(value)),
-                _ => {}
-            },
+            [section @ ("secrets" | "configs"), _] => self.object_key(section, key, value),
             ["networks", _] => self.network_key(key, value),
             _ => {}
         }
         Some(())
+    }
+
+    /// Records a key of a secret or a config, which is in the top-level `section`.
+    fn object_key(&mut self, section: &str, key: &str, value: &str) {
+        match key {
+            "external" => {
+                let is_external = matches!(value, "true" | "") || value.starts_with(['{', '[']);
+                self.stack_file.signs += usize::from(is_external);
+                self.stack_file.has_swarm_object |= is_external;
+            }
+            "file" if value.is_empty() => {}
+            "file" if section == "secrets" => self.secrets.push(unquoted(value)),
+            "file" => self.configs.push(unquoted(value)),
+            _ => {}
+        }
     }
 
     /// Records a key of the current service. Returns `None` if the value needs the YAML parser.

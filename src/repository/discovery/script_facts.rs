@@ -185,6 +185,21 @@ impl Place {
 }
 
 impl DeployCommand {
+    /// Lets a command that a caller reaches stand for the same one without a caller, if that deploys the same stack
+    /// or an unknown one. Returns whether it does.
+    fn absorb(&mut self, direct: &Self) -> bool {
+        let is_same_stack = self.name == direct.name && self.paths().eq(direct.paths());
+        if !is_same_stack && direct.is_known() {
+            return false;
+        }
+
+        // Every target of a Makefile can also be run by itself.
+        if self.run.starts_with(&direct.path) && direct.method.removal.is_none() {
+            self.method.removal = None;
+        }
+        true
+    }
+
     /// Returns the paths of the deployed files, or of those that they are generated from, as they are written.
     pub(super) fn paths(&self) -> impl Iterator<Item = &String> {
         self.files.iter().flat_map(|it| match it {
@@ -268,22 +283,15 @@ impl ScriptFacts {
             by_place.entry((call.path.clone(), call.line)).or_default().push(index);
         }
 
-        rest.retain(|(_, own)| {
-            if own.reached != Reached::Directly {
+        rest.retain(|(_, direct)| {
+            if direct.reached != Reached::Directly {
                 return true;
             }
 
             let mut is_replaced = false;
-            for &index in by_place.get(&(own.path.clone(), own.line)).into_iter().flatten() {
+            for &index in by_place.get(&(direct.path.clone(), direct.line)).into_iter().flatten() {
                 let (_, call) = &mut called[index];
-                let is_same_stack = call.name == own.name && call.paths().eq(own.paths());
-                if is_same_stack || !own.is_known() {
-                    is_replaced = true;
-                    // Every target of a Makefile can also be run by itself.
-                    if call.run.starts_with(&own.path) && own.method.removal.is_none() {
-                        call.method.removal = None;
-                    }
-                }
+                is_replaced |= call.absorb(direct);
             }
             !is_replaced
         });
@@ -309,25 +317,27 @@ impl ScriptFacts {
                 && made.moment.is_some()
                 && !made.from.sources.is_empty()
         };
-        let mut all: Vec<&Made> = self.made.iter().filter(is_same).collect();
+        let mut writes: Vec<&Made> = self.made.iter().filter(is_same).collect();
 
         // The latest writes before the deploy replace earlier ones. If none precedes it, all stay.
         let position = |it: &Made| it.moment.as_ref()?.before(deploy);
-        let latest = all.iter().filter_map(|it| position(it)).max();
-        all.retain(|it| position(it) == latest);
+        let latest = writes.iter().filter_map(|it| position(it)).max();
+        writes.retain(|it| position(it) == latest);
 
-        let has_own_files = |made: &&Made| {
+        // Prefer the writes with the env files of the deploy, or else those with the sources of the last write.
+        let has_same_env_files = |made: &&Made| {
             !deploy.env_files.is_empty()
                 && made.from.renderings.iter().all(|it| it.exported.env_files == deploy.env_files)
         };
-        if all.iter().any(has_own_files) {
-            all.retain(has_own_files);
+        if writes.iter().any(has_same_env_files) {
+            writes.retain(has_same_env_files);
         } else {
-            let model = latest.and(all.last().copied()).unwrap_or(last);
-            all.retain(|it| it.from.sources == model.from.sources);
+            let last_write = latest.and(writes.last().copied()).unwrap_or(last);
+            writes.retain(|it| it.from.sources == last_write.from.sources);
         }
 
-        all.into_iter().rev().take(MAX_VERSIONS).rev().map(|it| &it.from).collect()
+        let excess = writes.len().saturating_sub(MAX_VERSIONS);
+        writes.into_iter().skip(excess).map(|it| &it.from).collect()
     }
 
     /// Like [`Self::made`], for a command that runs in `state`.

@@ -79,7 +79,8 @@ impl Surroundings<'_, '_> {
                     let may_be_base = is_read_by_compose(file)
                         && !file.contains(".override.")
                         && above_overlays.contains(path::folder(file));
-                    may_be_base || !is_started && (is_for_swarm || has_unknown_source)
+                    let may_reach_swarm = is_for_swarm || has_unknown_source;
+                    may_be_base || (may_reach_swarm && !is_started)
                 }
             }
         };

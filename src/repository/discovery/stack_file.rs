@@ -111,9 +111,9 @@ impl StackFile {
     /// Summarizes a file, or returns `None` if it cannot be part of a stack.
     pub(super) fn read(text: &str) -> Option<Self> {
         let has_services = has_key(text, "services");
-        let is_part = !has_services
-            && ["networks", "volumes", "secrets", "configs"].iter().any(|it| has_key(text, it));
-        if !has_services && !is_part || is_inventory(text) {
+        let has_stack_key = has_services
+            || ["networks", "volumes", "secrets", "configs"].iter().any(|it| has_key(text, it));
+        if !has_stack_key || is_inventory(text) {
             return None;
         }
         if is_template(text) {
@@ -163,6 +163,7 @@ impl StackFile {
             return (has_services && is_unreadable).then_some(stack_file);
         };
         if !has_services {
+            // A part of a stack, such as its networks, has only the top-level keys of a stack file.
             return root.entries.iter().all(|it| is_top_level(&it.key.text)).then(Self::default);
         }
 

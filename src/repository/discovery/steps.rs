@@ -87,13 +87,18 @@ impl<'f> UnreadSteps<'f> {
         let named = |path: &str| self.by_name.get(path::name(path)).into_iter().flatten().copied();
         let mut steps: Vec<_> = processing.saved_as.iter().flat_map(|it| named(it)).collect();
 
+        // A step can get the file itself, or its directory.
         for file in files {
-            let is_above = |UnreadStep { file: own, .. }: &&UnreadStep| {
-                own.folders.iter().any(|it| path::join(it, &own.path) == path::folder(file))
+            let gets_folder = |UnreadStep { file: argument, .. }: &&UnreadStep| {
+                argument
+                    .folders
+                    .iter()
+                    .any(|it| path::join(it, &argument.path) == path::folder(file))
             };
-            let on_folder = named(path::folder(file)).chain(named(".")).filter(is_above);
+            let on_folder = named(path::folder(file)).chain(named(".")).filter(gets_folder);
             steps.extend(self.by_file.of(file).chain(on_folder));
         }
+        // A path that names no particular file, such as `$FILE`, is compared as written.
         for path in deploy.paths().filter(|it| !is_specific(it)) {
             steps.extend(named(path).filter(|it| it.file.path == *path));
         }

@@ -36,10 +36,11 @@ pub(super) fn record(
     left_out: &[LeftOut],
     stacks: &mut [Discovered],
 ) {
+    // This matches both `replace(` and `Replace(`.
     let programs: Vec<_> =
         scripts.iter().filter(|it| it.kind == Kind::Code && it.text.contains("eplace(")).collect();
     let submodules = submodules(world);
-    let (candidates, count) = candidates(world, left_out);
+    let (candidates, candidate_count) = candidates(world, left_out);
     let shared = shared_files(stacks, left_out);
     let rewrites = Rewrites::of(world, script_facts);
     let anchors = OnceCell::new();
@@ -60,7 +61,7 @@ pub(super) fn record(
         unknown.is_undeployed = facts.evidence != Evidence::Deployed;
 
         if may_be_part {
-            if count > stack.files.len() {
+            if candidate_count > stack.files.len() {
                 unknown.candidates = Some(candidates.clone());
             }
             record_foreign_aliases(world, &anchors, stack, unknown);
@@ -151,15 +152,11 @@ fn replaced_marks(
     programs: &[&&Script],
     found: &Discovered,
 ) -> Vec<String> {
-    let mut all = BTreeSet::new();
+    let mut found_marks = BTreeSet::new();
     for file in &found.stack.files {
         let commands = writes::rewriters(world, rewrites, found, file);
         let mut code = programs.iter().filter(|it| it.text.contains(path::name(file))).peekable();
-        let summary = world.stack_files.get(file);
-        let is_rendered = is_template(file)
-            || summary.map_or(found.facts.method.inline.is_some(), |it| it.needs_marks);
-        // The tool that has a values file renders the template itself.
-        let is_rendered = is_rendered && found.facts.method.values_file.is_none();
+        let is_rendered = is_rendered_elsewhere(world, found, file);
         if commands.is_empty() && code.peek().is_none() && !is_rendered {
             continue;
         }
@@ -168,14 +165,24 @@ fn replaced_marks(
         for (words, is_in_deploy) in commands.into_iter().take(MAX_COMMANDS) {
             // Another script may just maintain the file, for example by raising its versions.
             let replaced = marks::replaced_by(words, &text).into_iter();
-            all.extend(replaced.filter(|it| is_in_deploy || marks::looks_like_mark(it)));
+            found_marks.extend(replaced.filter(|it| is_in_deploy || marks::looks_like_mark(it)));
         }
-        all.extend(code.flat_map(|it| marks::replaced_in_code(&it.text, &text)));
+        found_marks.extend(code.flat_map(|it| marks::replaced_in_code(&it.text, &text)));
         if is_rendered {
-            all.extend(marks::template_marks(&text));
+            found_marks.extend(marks::template_marks(&text));
         }
     }
-    all.into_iter().collect()
+    found_marks.into_iter().collect()
+}
+
+/// Whether a file of a stack is a template that is rendered before the deploy tool gets it.
+fn is_rendered_elsewhere(world: &World, found: &Discovered, file: &str) -> bool {
+    let method = &found.facts.method;
+    let summary = world.stack_files.get(file);
+    let needs_rendering =
+        is_template(file) || summary.map_or(method.inline.is_some(), |it| it.needs_marks);
+    // The tool that has a values file renders the template itself.
+    needs_rendering && method.values_file.is_none()
 }
 
 /// The lines that download something, by the path of their script. Many stacks share one script.
@@ -236,9 +243,9 @@ fn files_in_other_directory(world: &World, stack: &Deployment) -> Vec<PathBuf> {
 
     let mut found = Vec::new();
     for written in named {
-        let own = path::join(directory, written);
+        let expected = path::join(directory, written);
         let is_relative = !written.starts_with('/') && !written.starts_with("~/");
-        if !is_relative || written.contains('$') || may_exist(&own) {
+        if !is_relative || written.contains('$') || may_exist(&expected) {
             continue;
         }
 
@@ -247,7 +254,7 @@ fn files_in_other_directory(world: &World, stack: &Deployment) -> Vec<PathBuf> {
             None => may_exist_above(written),
         };
         if is_elsewhere {
-            found.push(tree.path(&own));
+            found.push(tree.path(&expected));
         }
     }
     found
@@ -291,7 +298,7 @@ fn files_beside_copy(
     }
     let Some(first) = stack.files.first() else { return Vec::new() };
 
-    let is_own = |script: &Script| match &stack.from {
+    let may_deploy = |script: &Script| match &stack.from {
         Origin::Deployed { path, .. } => *path == script.path,
         _ => script.kind != Kind::Document,
     };
@@ -299,16 +306,21 @@ fn files_beside_copy(
         let mut paths = script.text.lines().flat_map(copied_paths);
         paths.any(|it| Path::new(file).ends_with(it))
     };
-    let Some(script) = scripts.iter().find(|it| is_own(it) && copies(it, first)) else {
+    let Some(script) = scripts.iter().find(|it| may_deploy(it) && copies(it, first)) else {
         return Vec::new();
     };
 
-    missing.retain(|file| {
-        let directories = path::ancestors(path::folder(file));
-        let is_meant = |it: &str| is_misspelling(path::name(file), it) && copies(script, it);
-        !directories.iter().any(|it| world.has_folder(it) && copies(script, it))
-            && !world.below(path::folder(file), false).any(is_meant)
-    });
+    let copies_directory = |file: &str| {
+        path::ancestors(path::folder(file))
+            .iter()
+            .any(|it| world.has_folder(it) && copies(script, it))
+    };
+    let copies_similar_name = |file: &str| {
+        world
+            .below(path::folder(file), false)
+            .any(|it| is_misspelling(path::name(file), it) && copies(script, it))
+    };
+    missing.retain(|file| !copies_directory(file) && !copies_similar_name(file));
     missing.iter().map(|it| world.tree.path(it)).collect()
 }
 

@@ -285,10 +285,15 @@ impl<'t> World<'t> {
             }
 
             // A checkout on a server has the directories of the repository.
-            let mut ends = folder.match_indices('/').map(|(at, _)| &folder[at + 1..]);
-            ends.find(|it| self.has_folder(it)).is_none_or(|it| it == path::folder(&file.path))
+            self.longest_existing_suffix(folder).is_none_or(|it| it == path::folder(&file.path))
         });
         found
+    }
+
+    /// Returns the longest suffix of `folder` that is a directory of the repository, such as `web` for `/srv/app/web`.
+    fn longest_existing_suffix<'f>(&self, folder: &'f str) -> Option<&'f str> {
+        let mut suffixes = folder.match_indices('/').map(|(slash, _)| &folder[slash + 1..]);
+        suffixes.find(|it| self.has_folder(it))
     }
 
     /// Tries the path with its defaults, without its unknown base, as a pattern, and then by its end.
@@ -359,12 +364,14 @@ impl<'t> World<'t> {
                 }
             }
 
+            // Otherwise look below any directory, and prefer the matches nearest to the root.
             let mut far = self.matching(&format!("{}/{tail}", placeholder::unknown()), among);
             let least_depth = far.iter().map(|it| it.path.matches('/').count()).min();
             far.retain(|it| Some(it.path.matches('/').count()) == least_depth);
 
             // A file name alone is weak evidence, so it must be unique.
-            if !far.is_empty() && (start + 1 < parts.len() || far.len() == 1) {
+            let has_directory = start + 1 < parts.len();
+            if far.len() == 1 || (has_directory && !far.is_empty()) {
                 return far;
             }
         }

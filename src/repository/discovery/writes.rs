@@ -124,6 +124,7 @@ pub(super) struct Rewrites<'f> {
 }
 
 impl<'f> Rewrites<'f> {
+    /// Indexes the in-place edits and the filtered copies that the scripts make.
     pub(super) fn of(world: &World, facts: &'f ScriptFacts) -> Self {
         let edits = || facts.edits.iter().filter(|it| it.is_in_place);
         let mut by_name: FxHashMap<_, Vec<_>> = FxHashMap::default();

@@ -75,9 +75,9 @@ fn assignments(line: &str) -> impl Iterator<Item = (&str, &str)> {
 fn is_assigned(before: &str, name: &str, after: &str) -> bool {
     let lead = before.trim_end_matches([' ', '\t', '-', '"', '\'']);
     let sign = after.trim_start_matches(['"', '\'', ']', ' ']);
-    let is_reference =
-        before.ends_with(['$', '^']) || before.ends_with("${") && !sign.starts_with(":=");
-    if is_reference {
+    // `${NAME:=1}` assigns, unlike other references.
+    let is_braced_reference = before.ends_with("${") && !sign.starts_with(":=");
+    if before.ends_with(['$', '^']) || is_braced_reference {
         return false;
     }
 
@@ -101,22 +101,25 @@ fn is_assigned(before: &str, name: &str, after: &str) -> bool {
 
 /// Returns a value with those of the `following` lines that belong to it. `depth` is the indentation of its line.
 fn continued(value: &str, depth: usize, following: &[&str]) -> String {
+    /// The length in bytes after which a quote is taken to be unclosed.
+    const MAX_QUOTED: usize = 8192;
+
     let mut text = value.to_owned();
     let opens = |line: &str| ["=\"", "='", "=$("].iter().any(|it| line.contains(it));
     let mut is_open = value.starts_with('=') && opens(value);
 
     for line in following.iter().take(MAX_LINES) {
         // A quote that is never closed does not swallow the next values.
-        is_open = is_open
-            && !opens(line)
-            && text.len() < 8192
-            && quote::word(&format!("{text} ")) > text.len();
+        let ends_in_quote = || quote::word(&format!("{text} ")) > text.len();
+        is_open = is_open && !opens(line) && text.len() < MAX_QUOTED && ends_in_quote();
 
-        let own = indentation(line);
+        // In YAML, the items of a list and the `value` of a `name` need no deeper indentation.
+        let line_depth = indentation(line);
         let line = line.trim_start();
-        let is_item =
-            own == depth && (line.starts_with("- ") && value == ":" || line.starts_with("value"));
-        if !(is_open || is_item || own > depth || text.ends_with('\\')) {
+        let is_list_item = value == ":" && line.starts_with("- ");
+        let is_sibling = line_depth == depth && (is_list_item || line.starts_with("value"));
+        let continues = is_open || is_sibling || line_depth > depth || text.ends_with('\\');
+        if !continues {
             break;
         }
 

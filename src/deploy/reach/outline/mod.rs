@@ -203,6 +203,7 @@ impl Outline {
         let mut needs = recipe.needs.clone();
         for (_, command) in &recipe.commands {
             script.extend([command.trim_start().trim_start_matches(['@', '-', '+']), "\n"]);
+            // `$(MAKE) other` runs another target, as a prerequisite does.
             if command.contains("MAKE") {
                 needs.extend([" ", command]);
             }

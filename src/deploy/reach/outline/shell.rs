@@ -46,6 +46,7 @@ impl Outline {
         script.error
     }
 
+    /// Adds the commands of a block, including those nested in conditions, loops and functions.
     fn block(&mut self, commands: &[Command], scope: &Scope) {
         for command in commands {
             match command {
@@ -111,9 +112,11 @@ impl Outline {
     /// Adds a pipeline, and the values and scripts among its words.
     fn stages(&mut self, stages: &[&Simple], scope: &Scope) {
         let mut effect = Effect::Reads;
-        let mut own = Vec::new();
+        let mut stripped = Vec::new();
         let text = written(stages) + &scope.redirections;
-        let is_exported = scope.is_exported || text.contains("GITHUB_ENV") && !text.contains('=');
+        // As in `cat .env >> $GITHUB_ENV`.
+        let exports_output = text.contains("GITHUB_ENV") && !text.contains('=');
+        let is_exported = scope.is_exported || exports_output;
 
         for stage in stages {
             let command = without_wrappers(&stage.words);
@@ -136,32 +139,41 @@ impl Outline {
             }
 
             if program == "read" {
-                for name in words.iter().skip(1).take(16) {
-                    self.value(name, format!("({text:.1024})"), scope);
-                }
+                self.read_variables(words, &text, scope);
             }
-            own.push(self.without_scripts(stage, program, scope));
+            stripped.push(self.without_scripts(stage, program, scope));
         }
 
-        self.command(written(&own.iter().collect::<Vec<_>>()) + &scope.redirections, effect, scope);
+        let stripped: Vec<_> = stripped.iter().collect();
+        self.command(written(&stripped) + &scope.redirections, effect, scope);
+    }
+
+    /// Adds the variables that the command `read NAME…` sets. The start of its `pipeline` stands for their value.
+    fn read_variables(&mut self, words: &[String], pipeline: &str, scope: &Scope) {
+        const MAX_NAMES: usize = 16;
+
+        for name in words.iter().skip(1).take(MAX_NAMES) {
+            self.value(name, format!("({pipeline:.1024})"), scope);
+        }
     }
 
     /// Adds the values and the scripts in a command. Returns the command without those scripts.
     fn without_scripts(&mut self, command: &Simple, program: &str, scope: &Scope) -> Simple {
         let has_shell = command.words.iter().any(|it| runs_script(it));
-        let prints = only_reads(program, &[""]);
-        let is_script =
-            |it: &str| it.contains(' ') && (has_shell || !prints && it.contains("docker "));
+        let only_prints = only_reads(program, &[""]);
+        let runs_docker = |text: &str| !only_prints && text.contains("docker ");
+        let is_script = |text: &str| text.contains(' ') && (has_shell || runs_docker(text));
 
         let mut rest = Simple::default();
         let mut previous = "";
         for word in &command.words {
             let text = unquoted(word);
+            let is_quoted = text != word;
             if let Some(script) = substituted_script(text)
                 && Action::of(program) == Action::Exports
             {
                 self.script(script, &Scope { is_exported: true, ..scope.clone() });
-            } else if text != word && is_script(text) {
+            } else if is_quoted && is_script(text) {
                 self.script(&text.replace("\\$", "$").replace("\\\"", "\""), scope);
             } else {
                 // A build argument is a variable of the image, and not of the deploy.
@@ -175,7 +187,8 @@ impl Outline {
 
         for redirect in &command.redirects {
             if let Redirect::Here { text, .. } = redirect {
-                if has_shell && is_script(text) || text.contains("docker stack") {
+                let is_shell_input = has_shell && is_script(text);
+                if is_shell_input || text.contains("docker stack") {
                     self.script(&text.replace("\\$", "$"), scope);
                     continue;
                 }

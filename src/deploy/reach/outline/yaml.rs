@@ -87,6 +87,7 @@ impl Outline {
         self.node(job, "", &scope, 0);
     }
 
+    /// Adds the scripts and the variables in the value of `key`, and in all values below it.
     fn node(&mut self, node: &Node, key: &str, scope: &Scope, depth: usize) {
         if depth > MAX_DEPTH || self.is_full() || key == "name" || DESCRIBING.contains(&key) {
             return;

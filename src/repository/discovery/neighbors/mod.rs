@@ -119,12 +119,13 @@ pub(crate) fn related_stacks(
     load: impl FnOnce(&[usize]) -> Vec<Arc<NeighborStack>>,
 ) -> Relations {
     let mut groups: Groups = BTreeMap::new();
-    for (at, member) in members.iter().enumerate() {
+    for (index, member) in members.iter().enumerate() {
         for bond in member.bonds() {
-            groups.entry(bond).or_default().push(at);
+            groups.entry(bond).or_default().push(index);
         }
     }
-    groups.retain(|_, all| all.len() > 1 && (needs_swarms || all[0] < chosen));
+    // The indexes in a group ascend, so the first shows whether it has a chosen member.
+    groups.retain(|_, group| group.len() > 1 && (needs_swarms || group[0] < chosen));
 
     let wanted: BTreeSet<usize> = if needs_swarms {
         (0..members.len()).collect()
@@ -146,8 +147,9 @@ pub(crate) fn related_stacks(
 
     let left_out = left_out(&ties.members);
     let directory =
-        Directory::new(stacks, left_out, Box::new(move |own, at| ties.relation(own, at)));
-    let around = |own| if has_bond[own] { directory.around(own) } else { Neighborhood::default() };
+        Directory::new(stacks, left_out, Box::new(move |one, other| ties.relation(one, other)));
+    let around =
+        |index| if has_bond[index] { directory.around(index) } else { Neighborhood::default() };
     Relations { neighbors: (0..chosen).map(around).collect(), swarms }
 }
 
@@ -263,10 +265,10 @@ impl Ties {
     }
 
     /// Whether two members are planned on one swarm.
-    fn can_meet(&self, own: usize, at: usize) -> bool {
-        let one = &self.members[own];
-        let other = &self.members[at];
-        let traits = self.traits[own].as_ref().zip(self.traits[at].as_ref());
+    fn can_meet(&self, index: usize, other_index: usize) -> bool {
+        let one = &self.members[index];
+        let other = &self.members[other_index];
+        let traits = self.traits[index].as_ref().zip(self.traits[other_index].as_ref());
         let is_other_environment =
             || traits.is_some_and(|(one, other)| one.is_other_environment(other));
         let replaces = || traits.is_some_and(|(one, other)| one.replaces(other));
@@ -276,18 +278,17 @@ impl Ties {
         let weaker = one.evidence.min(other.evidence);
         // On known nodes, two alternatives would take room from each other, and that would be an error.
         let compete = one.home.nodes.is_some() && weaker == self.strongest;
+        let are_alternatives = || compete || is_other_environment() || replaces();
 
         match one.tie(other) {
-            Some(tie) if self.are_variants(own, at, tie) => {
-                !(compete || is_other_environment() || replaces())
-            }
+            Some(tie) if self.are_variants(index, other_index, tie) => !are_alternatives(),
             // Unrelated commands that need the same port must have different targets.
-            Some(_) if weaker == Evidence::Deployed && !self.have_bond(own, at) => !shares_port(),
+            Some(_) if weaker == Evidence::Deployed && !self.have_bond(index, other_index) => {
+                !shares_port()
+            }
             Some(_) => true,
             // A guessed name does not say that two files are one stack.
-            None if weaker == Evidence::Resembles => {
-                !(compete || is_other_environment() || replaces() || are_apart())
-            }
+            None if weaker == Evidence::Resembles => !(are_alternatives() || are_apart()),
             // Entries with one name are parts of one stack, unless they have a service in common.
             None if one.is_declared && other.is_declared => !(replaces() || are_apart()),
             None => one.adds_to(other),

@@ -86,6 +86,8 @@ pub(crate) fn ingress_ports(stack: &NeighborStack) -> BTreeSet<(u32, &'static st
 }
 
 impl StackTraits {
+    /// Collects the traits of a stack from its services, and from its path below `folder`. Each text becomes a number,
+    /// which is quicker to compare.
     pub(super) fn of(
         home: &Home,
         stack: &NeighborStack,

@@ -68,15 +68,9 @@ pub(super) fn task(
         }
     }
 
-    let option = |key: &str| argument(key).map_or(Some(false), |it| flag(&it));
-    let resolve_image = argument("resolve_image").filter(|it| placeholder::is_known(it));
     let inline = InlineMappings { playbook: path::name(playbook).to_owned(), mappings };
     let method = Method {
-        flags: Flags {
-            prune: option("prune"),
-            resolve_image: resolve_image.as_deref().and_then(ResolveImage::from_name),
-            with_registry_auth: option("with_registry_auth"),
-        },
+        flags: task_flags(argument),
         inline: Some(inline).filter(|it| !it.mappings.is_empty()),
         ..Method::with_tool(Tool::Ansible)
     };
@@ -96,6 +90,17 @@ fn has_generated_part(node: &Node) -> bool {
             map.entries.iter().any(|it| it.key.text.contains("{{") || has_generated_part(&it.node))
         }
         _ => false,
+    }
+}
+
+/// Returns the deploy flags among the arguments of a task. A switch that is left out is off.
+fn task_flags(argument: impl Fn(&str) -> Option<String>) -> Flags {
+    let switch = |key: &str| argument(key).map_or(Some(false), |it| flag(&it));
+    let resolve_image = argument("resolve_image").filter(|it| placeholder::is_known(it));
+    Flags {
+        prune: switch("prune"),
+        resolve_image: resolve_image.as_deref().and_then(ResolveImage::from_name),
+        with_registry_auth: switch("with_registry_auth"),
     }
 }
 
@@ -127,7 +132,9 @@ pub(super) fn record_write(
         let is_looped = |key: &str| {
             written(key).is_some_and(|it| it.contains(&placeholder::variable("item", None)))
         };
-        if target.ends_with('/') || is_looped("src") && !is_looped("dest") {
+        let gets_several_files = || is_looped("src") && !is_looped("dest");
+        let is_directory = target.ends_with('/') || gets_several_files();
+        if is_directory {
             target = format!("{}/{}", target.trim_end_matches('/'), path::name(&source));
         } else if is_looped("dest") && source.starts_with(path::ROOTED) {
             // Filters, which are not evaluated, reduce the path of a template to the name of its result.
@@ -135,8 +142,8 @@ pub(super) fn record_write(
         }
 
         // Ansible looks in these directories of the role or the playbook first.
-        let own = if module == "template" { "templates" } else { "files" };
-        let folders = state.folders.iter().flat_map(|it| [path::join(it, own), it.clone()]);
+        let preferred = if module == "template" { "templates" } else { "files" };
+        let folders = state.folders.iter().flat_map(|it| [path::join(it, preferred), it.clone()]);
         from.sources.push(Source { path: source, folders: folders.collect() });
     }
 

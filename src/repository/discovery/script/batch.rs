@@ -56,6 +56,7 @@ fn after<'t>(text: &'t str, keyword: &str) -> Option<&'t str> {
 }
 
 impl Translator {
+    /// Translates one command. Labels and comments become the empty string.
     fn command(&mut self, text: &str, depth: usize) -> String {
         let text = text.trim_start_matches([' ', '\t', '@']);
         if depth > MAX_DEPTH || text.starts_with(':') {
@@ -125,6 +126,7 @@ impl Translator {
         format!("export {name}=\"{value}\" ; {rest}")
     }
 
+    /// Translates the text after `if`. Only a comparison with `==` is kept, and other conditions become unknown.
     fn condition(&mut self, text: &str, depth: usize) -> String {
         let text = after(text, "/i").unwrap_or(text);
         let negated = after(text, "not");
@@ -135,8 +137,11 @@ impl Translator {
             ["exist", "defined", "errorlevel"].iter().any(|it| first.eq_ignore_ascii_case(it));
         let (comparison, body) = match first.split_once("==") {
             _ if is_unary => (None, after_second),
+            // `a== b`
             Some((left, "")) => (Some((left, second)), after_second),
+            // `a==b`
             Some(sides) => (Some(sides), rest),
+            // `a == b`, or another operator such as `a equ b`
             None => {
                 let (third, body) = split_word(after_second);
                 ((second == "==").then_some((first, third)), body)

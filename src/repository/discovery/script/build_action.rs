@@ -38,11 +38,11 @@ impl Action {
     ) {
         // A checkout usually has the name of its repository.
         let name = world.tree.root.file_name().unwrap_or_default().to_string_lossy();
-        let own = [("github.repository".to_owned(), format!("*/{name}"))];
+        let repository = [("github.repository".to_owned(), format!("*/{name}"))];
 
         let input = |key: &str, state: &State| {
             let text = expressions(&scalar(inputs.get(key)?)?);
-            Some(placeholder::bind(&state.resolve(&text, &facts.budget), &own))
+            Some(placeholder::bind(&state.resolve(&text, &facts.budget), &repository))
         };
         let images = |key: &str, state: &State| -> Vec<String> {
             let list = placeholder::shown(&input(key, state).unwrap_or_default()).to_lowercase();
@@ -64,6 +64,7 @@ impl Action {
             let images = images("tags", state);
             let arguments = input("build-args", state).unwrap_or_default();
             let command = BuildCommand {
+                // Unknown tags are taken to be those of the metadata action.
                 images: if images == ["*"] { facts.builds.tagged(turn) } else { images },
                 context: input("context", state).unwrap_or_else(|| ".".to_owned()),
                 file: input("file", state),

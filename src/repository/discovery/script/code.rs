@@ -10,18 +10,19 @@ use crate::repository::discovery::world::World;
 /// The maximum length of a line in bytes. Longer lines are machine-generated.
 const LINE: usize = 4000;
 
+/// Interprets each shell command that a program contains, with the constants of the program as variables.
 pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
     let lines: Vec<&str> = script.text.lines().collect();
     let state = constants(&script.path, &lines);
 
-    let mut at = 0;
-    while at < lines.len() && !facts.budget.is_exceeded() {
-        let found = block(&lines[at..], &facts.budget).or_else(|| command(&lines[at..]));
-        let (code, used) = found.unwrap_or_default();
+    let mut index = 0;
+    while index < lines.len() && !facts.budget.is_exceeded() {
+        let found = block(&lines[index..], &facts.budget).or_else(|| command(&lines[index..]));
+        let (code, lines_used) = found.unwrap_or_default();
 
         if !code.is_empty() {
             let count = code.split('\n').count();
-            let numbers = (1..=count).map(|line| at + line);
+            let numbers = (1..=count).map(|line| index + line);
             let place = Place {
                 path: script.path.clone(),
                 is_document: false,
@@ -29,10 +30,10 @@ pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFac
                 lines: numbers.collect(),
             };
             // Nothing shows whether one execution reaches two commands.
-            facts.begin_run(format!("{}:{}", script.path, at + 1));
+            facts.begin_run(format!("{}:{}", script.path, index + 1));
             Runner::new(world, &place, facts).script(state.clone(), &place.text);
         }
-        at += used.max(1);
+        index += lines_used.max(1);
     }
 }
 
@@ -126,7 +127,10 @@ fn gathered(lines: &[&str]) -> (String, usize) {
 }
 
 /// Reads a command from a list of words, such as `["docker", "stack", "deploy", "-c", file, name]`.
+/// Also returns the number of lines that it takes.
 fn listed(lines: &[&str]) -> (String, usize) {
+    const MAX_LIST_LINES: usize = 30;
+
     // The scan starts at the quote before `stack`.
     let before = lines[0].split("stack").next().unwrap_or_default();
     let start = before.char_indices().next_back().map_or(0, |(at, _)| at);
@@ -136,7 +140,7 @@ fn listed(lines: &[&str]) -> (String, usize) {
     let mut quote = None;
     let mut depth = 0_i32;
     let mut used = 0;
-    'lines: for line in lines.iter().take(30) {
+    'lines: for line in lines.iter().take(MAX_LIST_LINES) {
         used += 1;
         let from = if used == 1 { start } else { 0 };
         for character in line[from..].chars() {

@@ -31,17 +31,25 @@ struct Deployment {
     directory: String,
 }
 
-fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
+/// Returns the deployments of all YAML documents of a file, each with the first line of its document.
+fn deployments_with_lines(world: &World, text: &str, budget: &Budget) -> Vec<(usize, Deployment)> {
     let mut found = Vec::new();
     let mut line = 1;
-    for text in script.text.split("\n---") {
-        let start = text.trim_start_matches(['-', '\r', '\n']);
-        let document = yaml::parse(SourceId::default(), start);
-        let first = line + text[..text.len() - start.len()].matches('\n').count();
-        let all = deployments(world, &document.root, &facts.budget);
-        found.extend(all.into_iter().map(|it| (first, it)));
-        line += text.matches('\n').count() + 1;
+    for part in text.split("\n---") {
+        let content = part.trim_start_matches(['-', '\r', '\n']);
+        let skipped = &part[..part.len() - content.len()];
+        let first_line = line + skipped.matches('\n').count();
+
+        let root = yaml::parse(SourceId::default(), content).root;
+        found.extend(deployments(world, &root, budget).into_iter().map(|it| (first_line, it)));
+        line += part.matches('\n').count() + 1;
     }
+    found
+}
+
+/// Records the deployments of a file, if one of them is for a swarm.
+fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
+    let found = deployments_with_lines(world, &script.text, &facts.budget);
 
     // doco-cd also serves plain Compose. On a swarm, every deployment is a stack.
     let is_for_swarm =
@@ -50,6 +58,7 @@ fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
         return;
     }
 
+    // `.doco-cd.prod.yml` is for the target `prod`.
     let target =
         script.path.trim_start_matches(".doco-cd.").rsplit_once('.').map(|(target, _)| target);
     for (line, Deployment { name, files, mut state, prunes, directory }) in found {
@@ -84,6 +93,7 @@ fn deployments(world: &World, root: &Node, budget: &Budget) -> Vec<Deployment> {
         return Vec::from_iter(deployment(world, &[root], &directory, name, budget));
     }
 
+    // Each directory with a stack file, down to `depth`, is a deployment. A depth of 0 means no limit.
     let depth = discovery.and_then(|it| it.get("depth")).and_then(scalar);
     let depth = depth.and_then(|it| it.parse().ok()).filter(|it| *it > 0).unwrap_or(usize::MAX);
     let prefix = if directory.is_empty() { String::new() } else { format!("{directory}/") };

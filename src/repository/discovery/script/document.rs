@@ -7,6 +7,7 @@ use crate::repository::discovery::script_facts::{Place, ScriptFacts};
 use crate::repository::discovery::shell::{Runner, State};
 use crate::repository::discovery::world::World;
 
+/// Interprets the code blocks of a document in order. Each starts in the same directory.
 pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
     let mut state = start(&script.path);
     let folders = state.folders.clone();
@@ -28,9 +29,9 @@ pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFac
 
         // The reader runs the next block in the same shell.
         state.given.extend(after.iter().flat_map(|it| it.given.iter()));
-        if let Some(it) = after.first() {
-            state.keep_env_files_of(it);
-            state.others |= it.others;
+        if let Some(end) = after.first() {
+            state.keep_env_files_of(end);
+            state.others |= end.others;
         }
     }
 }
@@ -55,13 +56,11 @@ fn blocks(text: &str) -> Vec<Block> {
     // Whether the next line of code continues the last block.
     let mut is_open = false;
 
-    for (at, line) in text.lines().enumerate() {
+    for (line, number) in text.lines().zip(1..) {
         let trimmed = line.trim_start();
-        let mark = ["```", "~~~"].into_iter().find(|it| trimmed.starts_with(it));
-        // A line that also closes its backticks is inline code, not a fence.
-        if mark.is_some_and(|it| !trimmed[3..].contains(it)) {
+        if let Some(language) = fence_language(trimmed) {
             is_fenced = !is_fenced;
-            dialect = Dialect::from_name(trimmed[3..].trim());
+            dialect = Dialect::from_name(language);
             is_open = false;
             continue;
         }
@@ -75,7 +74,7 @@ fn blocks(text: &str) -> Vec<Block> {
         };
         let Some(code) = code else { continue };
 
-        let entry = (at + 1, placeholders(code));
+        let entry = (number, placeholders(code));
         match blocks.last_mut() {
             Some((_, block)) if is_open => block.push(entry),
             _ => blocks.push((dialect, vec![entry])),
@@ -83,6 +82,14 @@ fn blocks(text: &str) -> Vec<Block> {
         is_open = is_in_block;
     }
     blocks
+}
+
+/// Returns the text after the fence of a code block, or `None` if the line is not a fence.
+fn fence_language(line: &str) -> Option<&str> {
+    let fence = ["```", "~~~"].into_iter().find(|it| line.starts_with(it))?;
+    let rest = &line[fence.len()..];
+    // A line that also closes its backticks is inline code, not a fence.
+    if rest.contains(fence) { None } else { Some(rest.trim()) }
 }
 
 /// Replaces `<name>` and `[name]`, which the reader is expected to fill in, with unknown values.

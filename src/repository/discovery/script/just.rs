@@ -37,6 +37,7 @@ struct Recipe<'t> {
     body: Vec<(usize, &'t str)>,
 }
 
+/// Follows each recipe, with its dependencies, as a run of its own.
 pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
     let justfile = parse(&script.text);
     let budget = facts.budget.clone();
@@ -102,6 +103,7 @@ pub(super) fn rules(text: &str) -> Vec<Rule> {
     rules.collect()
 }
 
+/// Reads the recipes, settings and variables of a justfile, without evaluating them.
 fn parse(text: &str) -> Justfile<'_> {
     let mut justfile = Justfile::default();
     let mut is_in_recipe = false;
@@ -113,6 +115,7 @@ fn parse(text: &str) -> Justfile<'_> {
             continue;
         }
 
+        // The line is `name parameters: dependencies`, `[export] name := value` or `set name [:= value]`.
         let line = split_unquoted(line, "#")[0].trim_end();
         let parts = split_unquoted(line, ":");
         let is_assignment = parts.get(1).is_some_and(|it| it.starts_with('='));
@@ -136,7 +139,8 @@ fn parse(text: &str) -> Justfile<'_> {
                 justfile.settings.insert(name, value.unwrap_or("true"));
             }
             (&["export", name] | &[name], Some(value)) => {
-                justfile.variables.insert(name, (value, words.len() > 1));
+                let is_exported = words.len() > 1;
+                justfile.variables.insert(name, (value, is_exported));
             }
             _ => {}
         }

@@ -142,6 +142,7 @@ impl Config {
     }
 }
 
+/// Records a deploy for each stack that names a swarm. One that names a server is started with Compose.
 fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
     let Ok(resources) = toml::from_str::<Resources>(&script.text) else {
         if script.text.contains("swarm") {
@@ -152,6 +153,7 @@ fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
 
     let lines = source::Source::new("", script.text.as_str());
     for Stack { name, config } in resources.stack {
+        // A stack with inline contents uses no file of the repository.
         if !config.file_contents.trim().is_empty() {
             continue;
         }

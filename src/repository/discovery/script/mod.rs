@@ -169,17 +169,19 @@ pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFac
 /// Reads the lines of a script that is too long to follow one by one, and adds the deploys that they spell out.
 /// The rest of the script may export any variable.
 fn find_plain_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
+    const MAX_LINE_LENGTH: usize = 4000;
+    const MAX_COMMANDS: usize = 100;
+
     facts.budget.renew();
     facts.is_auxiliary = false;
     let first = facts.deploys.len();
     let mut state = start(&script.path);
     state.others = true;
 
-    let lines = script.text.lines().zip(1..).filter(|(line, _)| line.len() < 4000);
-    let commands = lines.filter(|(line, _)| {
-        mentions_deploy(line) && !line.contains(['$', '`', '{']) || line.contains("sed -i")
-    });
-    for (line, number) in commands.take(100) {
+    let is_plain_deploy = |line: &str| mentions_deploy(line) && !line.contains(['$', '`', '{']);
+    let lines = script.text.lines().zip(1..).filter(|(line, _)| line.len() < MAX_LINE_LENGTH);
+    let commands = lines.filter(|(line, _)| is_plain_deploy(line) || line.contains("sed -i"));
+    for (line, number) in commands.take(MAX_COMMANDS) {
         facts.begin_run(format!("{}:{number}", script.path));
         let place = Place {
             text: line.to_owned(),

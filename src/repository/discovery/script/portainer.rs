@@ -20,6 +20,7 @@ pub(super) const READER: ToolReader = ToolReader {
 /// The `type` of a template for a Swarm stack. Other types are containers and Compose stacks.
 const SWARM_STACK: &str = "2";
 
+/// Records a deploy for each template of a Swarm stack whose file is in this repository.
 fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
     let root = yaml::parse_json(SourceId::default(), &script.text).root;
     let lines = source::Source::new("", script.text.as_str());

@@ -190,6 +190,7 @@ impl<'t> Lexer<'t> {
         (if is_exported { name.to_owned() } else { name.to_ascii_lowercase() }, is_exported)
     }
 
+    /// Reads a word, and returns it with the quotes and variables of the shell.
     fn word(&mut self) -> String {
         // Splatting passes the elements of an array, as a variable without quotes does in the shell.
         let mut word = if self.eat("@") { self.variable(false) } else { String::new() };
@@ -428,20 +429,25 @@ impl Writer {
 
         let mut words = arguments(tokens);
         for (index, word) in words.iter_mut().enumerate() {
-            let replacement = match word.to_ascii_lowercase().trim_end_matches(".exe") {
-                "docker" => "docker",
-                "set-location" | "push-location" | "sl" | "chdir" if index == 0 => "cd",
-                "get-content" | "gc" | "type" if index == 0 => "cat",
-                "write-host" | "write-output" | "write-error" | "write-warning" if index == 0 => {
-                    "echo"
-                }
-                "throw" if index == 0 => "exit",
-                "out-file" | "set-content" => "tee",
-                "-path" | "-literalpath" | "-filepath" => "",
-                _ => continue,
-            };
-            replacement.clone_into(word);
+            if let Some(replacement) = shell_equivalent(word, index) {
+                replacement.clone_into(word);
+            }
         }
         self.write(first.line, &words.join(" "));
     }
+}
+
+/// Returns the shell's word for the one at `index` in a command. It is empty for a parameter that needs no name.
+fn shell_equivalent(word: &str, index: usize) -> Option<&'static str> {
+    let is_program = index == 0;
+    Some(match word.to_ascii_lowercase().trim_end_matches(".exe") {
+        "docker" => "docker",
+        "set-location" | "push-location" | "sl" | "chdir" if is_program => "cd",
+        "get-content" | "gc" | "type" if is_program => "cat",
+        "write-host" | "write-output" | "write-error" | "write-warning" if is_program => "echo",
+        "throw" if is_program => "exit",
+        "out-file" | "set-content" => "tee",
+        "-path" | "-literalpath" | "-filepath" => "",
+        _ => return None,
+    })
 }

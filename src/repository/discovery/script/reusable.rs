@@ -35,13 +35,16 @@ pub(super) fn with_inputs(
 ) -> Vec<State> {
     let call = root.get("on").and_then(|it| it.get("workflow_call"));
     let is_action = root.get("runs").is_some_and(|it| it.get("steps").is_some());
-    let Some((call, own)) = call.or(is_action.then_some(root)).zip(chain.last()) else {
+    // A workflow declares its inputs under `workflow_call`, and an action at its top level.
+    let declaration = call.or(is_action.then_some(root));
+    let Some((call, own_file)) = declaration.zip(chain.last()) else {
         return vec![start.clone()];
     };
     let defaults = with_defaults(start, call);
 
-    let used = if is_action { path::folder(own) } else { *own };
-    let directory = if is_action { ".github/workflows" } else { path::folder(own) };
+    // `uses` names an action by its directory, and a workflow by its file.
+    let used = if is_action { path::folder(own_file) } else { *own_file };
+    let directory = if is_action { ".github/workflows" } else { path::folder(own_file) };
     let mut states = Vec::new();
     for (file, text) in possible_callers(world, directory, used, chain, budget) {
         if states.len() >= MAX_CALLS || !budget.spend(32 * text.len()) {

@@ -42,16 +42,20 @@ impl Scope {
     /// Applies the entries of a mapping that affect the commands next to and below them.
     pub(super) fn enter(&mut self, map: &Map, world: &World, budget: &Budget) {
         // `env` can use `vars`, and takes precedence over `dotenv`.
-        let rank = |entry: &&Entry| {
-            ["vars", "dotenv"].iter().position(|it| *it == entry.key.text).unwrap_or(2)
+        let rank = |entry: &&Entry| match entry.key.text.as_str() {
+            "vars" => 0,
+            "dotenv" => 1,
+            _ => 2,
         };
         let mut entries: Vec<&Entry> = map.entries.iter().collect();
         entries.sort_by_key(rank);
 
         for entry in entries {
-            let is_copied = ["vars", "dotenv", "env", "environment", "variables", "secrets"]
+            // Setting a variable copies the shared tables of the state.
+            let sets_variables = ["vars", "dotenv", "env", "environment", "variables", "secrets"]
                 .contains(&&*entry.key.text);
-            if !budget.spend(32 + if is_copied { self.state.size() / 4 } else { 0 }) {
+            let copy_cost = if sets_variables { self.state.size() / 4 } else { 0 };
+            if !budget.spend(32 + copy_cost) {
                 return;
             }
 
@@ -80,11 +84,7 @@ impl Scope {
             "host" if has(&["script", "command"]) => {
                 self.state.trail.host = Some(value);
                 let passed = map.get("envs").and_then(Node::as_text).unwrap_or_default();
-                for name in self.state.known_values().keys() {
-                    if !passed.split(',').any(|it| it.trim() == name) {
-                        self.state.set_literal(name, None);
-                    }
-                }
+                self.forget_values_except(passed);
             }
             // Conditions that compare the same value with different ones are alternatives.
             "if" | "when" => {
@@ -109,6 +109,15 @@ impl Scope {
             match candidates.find(|it| world.has_file(it)) {
                 Some(file) => self.state.read_env_file(world, &file, Syntax::Dotenv, budget),
                 None => self.state.miss_env_file(&file),
+            }
+        }
+    }
+
+    /// Forgets the exact values of the exported variables that are not in the comma-separated list `passed`.
+    fn forget_values_except(&mut self, passed: &str) {
+        for name in self.state.known_values().keys() {
+            if !passed.split(',').any(|it| it.trim() == name) {
+                self.state.set_literal(name, None);
             }
         }
     }
@@ -175,6 +184,7 @@ impl Scope {
         self.state.folders = all.into();
     }
 
+    /// Exports the variable of an entry. It `is_reference` if its value only names a secret.
     fn set_variable(&mut self, entry: &Entry, is_reference: bool, budget: &Budget) {
         let name = &entry.key.text;
         if self.has_final_values {
@@ -258,13 +268,7 @@ fn surround(key: &str, node: &Node, scope: &mut Scope, budget: &Budget) {
         "env" | "environment" | "variables" | "secrets" => {
             scope.set_variables(node, key == "secrets", budget);
         }
-        "vars" => {
-            for Entry { key, node } in entries(Some(node)) {
-                if let Some(value) = scalar(node) {
-                    scope.state.variables.insert(&key.text, &expressions(&value));
-                }
-            }
-        }
+        "vars" => set_template_variables(node, &mut scope.state),
         "working-directory" | "chdir" | "dir" | "directory" => {
             if let Some(folder) = node.as_text() {
                 scope.enter_directory(&expressions(folder));
@@ -294,6 +298,15 @@ fn surround(key: &str, node: &Node, scope: &mut Scope, budget: &Budget) {
             choose(rows.collect(), scope);
         }
         _ => {}
+    }
+}
+
+/// Sets the scalars of `vars`, without exporting them.
+fn set_template_variables(vars: &Node, state: &mut State) {
+    for Entry { key, node } in entries(Some(vars)) {
+        if let Some(value) = scalar(node) {
+            state.variables.insert(&key.text, &expressions(&value));
+        }
     }
 }
 

@@ -24,6 +24,7 @@ fn stacks(root: &Node) -> impl Iterator<Item = &Entry> {
     entries.filter(|it| it.node.get("repo").is_some() && it.node.get("compose_file").is_some())
 }
 
+/// Records a deploy for each stack. With a `values_file`, its `compose_file` is a template.
 fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
     let root = yaml::parse(SourceId::default(), &script.text).root;
     let lines = source::Source::new("", script.text.as_str());

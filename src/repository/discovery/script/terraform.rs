@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use crate::deployers::{Method, Tool};
 use crate::repository::discovery::path;
 use crate::repository::discovery::placeholder;
+use crate::repository::discovery::script::budget::Budget;
 use crate::repository::discovery::script::{Script, code, flag, portainer, read_script, start};
 use crate::repository::discovery::script_facts::{Place, ScriptFacts, Wanted};
 use crate::repository::discovery::shell::Output;
@@ -13,28 +14,22 @@ use crate::repository::discovery::world::World;
 /// The start of a stack in Portainer's provider.
 pub(super) const STACK: &str = "resource \"portainer_stack\"";
 
+/// Fills in the variables of a file's module, and then records its Portainer stacks and its deploy commands.
 pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
     let folder = path::folder(&script.path);
     let values = module_values(world, folder);
 
     let mut text = script.text.replace("${path.module}", &path::rooted(folder));
     text = text.replace("${path.root}", &path::rooted(folder));
-    for (name, value) in &values {
-        for kind in ["var", "local"] {
-            let reference = format!("${{{kind}.{name}}}");
-            if facts.budget.spend(text.len() / 16) && text.contains(&reference) {
-                text = facts.budget.replace(&text, &reference, value);
-            }
-        }
-    }
+    text = with_values(text, &values, &facts.budget);
 
-    let starts = text.match_indices(STACK).map(|(at, _)| at);
-    for at in starts.filter(|at| *at == 0 || text[..*at].ends_with('\n')) {
-        let block = text[at..].split("\n}").next().unwrap_or_default();
-        if !facts.budget.spend(at / 16 + 16 * block.len()) {
+    let starts_line = |&offset: &usize| offset == 0 || text[..offset].ends_with('\n');
+    for offset in text.match_indices(STACK).map(|(offset, _)| offset).filter(starts_line) {
+        let block = text[offset..].split("\n}").next().unwrap_or_default();
+        if !facts.budget.spend(offset / 16 + 16 * block.len()) {
             return;
         }
-        let place = Place::line_of(&script.path, text[..at].matches('\n').count() + 1);
+        let place = Place::line_of(&script.path, text[..offset].matches('\n').count() + 1);
         portainer_stack(block, &values, &place, facts);
     }
 
@@ -73,6 +68,19 @@ fn evaluate(expression: &str, values: &BTreeMap<String, String>) -> String {
     let variable = expression.split_once('.').and_then(|(_, name)| values.get(name)).cloned();
     let string = expression.split('"').nth(1).map(code::filled);
     string.or(variable).unwrap_or_else(|| placeholder::variable(expression, None))
+}
+
+/// Replaces `${var.NAME}` and `${local.NAME}` with their values.
+fn with_values(mut text: String, values: &BTreeMap<String, String>, budget: &Budget) -> String {
+    for (name, value) in values {
+        for kind in ["var", "local"] {
+            let reference = format!("${{{kind}.{name}}}");
+            if budget.spend(text.len() / 16) && text.contains(&reference) {
+                text = budget.replace(&text, &reference, value);
+            }
+        }
+    }
+    text
 }
 
 /// Reads one `portainer_stack`. `values` has the variables of its module.

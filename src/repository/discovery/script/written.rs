@@ -39,6 +39,7 @@ impl Written {
                 world.below(&folder, false).take(MAX_FILES).map(|it| path::join(&folder, it)),
             );
         } else {
+            // The code of another repository's action is not here, so judge by its name and its `script` input.
             let script = step.get("with").and_then(|it| it.get("script")?.as_text());
             let name = path::name(text("uses").split('@').next().unwrap_or_default());
             written.is_open = name.split(['-', '_']).any(|it| matches!(it, "env" | "dotenv"))

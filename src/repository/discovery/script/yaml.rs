@@ -56,6 +56,7 @@ pub(super) const KEYS: [&str; 12] = [
     "deployment_file",
 ];
 
+/// Reads a workflow, a playbook or a Taskfile, once for each set of inputs with which it is called.
 pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFacts) {
     let mut sources = Sources::default();
     let document = yaml::parse(sources.add(&script.path, &script.text), &script.text);
@@ -64,6 +65,7 @@ pub(super) fn find_deploys(world: &World, script: &Script, facts: &mut ScriptFac
     if is_workflow(&script.path) {
         state.folders = vec![String::new()].into();
     }
+    // The tasks of an Ansible role are in `ROLE/tasks/`.
     if let Some((role, _)) = script.path.rsplit_once("/tasks/") {
         state.variables.insert("role_path", &path::rooted(role));
         if mentions_deploy(&script.text) || script.text.contains("docker_stack") {
@@ -318,16 +320,16 @@ impl<'r, 't> Reader<'r, 't> {
 
     /// Interprets the strings in `nodes` as consecutive lines of one shell script.
     fn script(&mut self, nodes: &[&Node], scope: &Scope) {
-        let mut all: Vec<(&Node, &str)> = Vec::new();
+        let mut strings: Vec<(&Node, &str)> = Vec::new();
         for node in nodes {
-            flat(node, &mut all);
+            flat(node, &mut strings);
         }
-        if !all.iter().any(|(_, code)| code.contains("docker") || self.matters(code)) {
+        if !strings.iter().any(|(_, code)| code.contains("docker") || self.matters(code)) {
             return;
         }
 
         // The lines can come from several files. The place is in the one that deploys.
-        let main = all.iter().find(|(_, code)| mentions_deploy(code)).or(all.last());
+        let main = strings.iter().find(|(_, code)| mentions_deploy(code)).or(strings.last());
         let path = match main {
             Some((node, _)) => self.sources.get(node.span().source).name.clone(),
             None => self.path.to_owned(),
@@ -335,15 +337,11 @@ impl<'r, 't> Reader<'r, 't> {
 
         let mut text = String::new();
         let mut lines = Vec::new();
-        for (node, code) in all {
-            let first = self.line(node);
-            // A block scalar starts on the line after its `|` or `>`.
-            let written = self.sources.get(node.span().source).text.get(node.span().start()..);
-            let is_block = written.is_some_and(|it| it.starts_with(['|', '>']));
-            for (at, line) in code.lines().enumerate() {
+        for (node, code) in strings {
+            for (line, number) in code.lines().zip(self.first_line_of_text(node)..) {
                 text.push_str(&expressions(line));
                 text.push('\n');
-                lines.push(first + at + usize::from(is_block));
+                lines.push(number);
             }
         }
 
@@ -416,16 +414,20 @@ impl<'r, 't> Reader<'r, 't> {
         }
     }
 
+    /// Returns the line on which the text of a string starts. For a block scalar, it is the one after its `|` or `>`.
+    fn first_line_of_text(&self, node: &Node) -> usize {
+        let written = self.sources.get(node.span().source).text.get(node.span().start()..);
+        let is_block = written.is_some_and(|it| it.starts_with(['|', '>']));
+        self.line(node) + usize::from(is_block)
+    }
+
     /// Records the files that an action or a module of Ansible gets, unless it is understood.
     fn record_step(&mut self, map: &Map, action: &str, key: &str, scope: &Scope) {
+        let is_unread_module =
+            || scope.has_final_values && map.get("path").is_some() && map.get("regexp").is_none();
         let (program, inputs) = match map.get("with").and_then(Node::as_map) {
             Some(inputs) => (action.split('@').next(), inputs),
-            None if scope.has_final_values
-                && map.get("path").is_some()
-                && map.get("regexp").is_none() =>
-            {
-                (key.rsplit('.').next(), map)
-            }
+            None if is_unread_module() => (key.rsplit('.').next(), map),
             None => return,
         };
         let Some(program) = program.filter(|it| !only_reads(it, &[""])) else { return };
@@ -538,13 +540,13 @@ impl<'r, 't> Reader<'r, 't> {
     /// Reads an entry of a list of stacks, in a format that no known tool defines.
     fn listed(&mut self, map: &Map, scope: &Scope, name: &str) {
         let has = |it: &str| map.get(it).is_some();
-        let is_swarm =
-            has("repo") || has("branch") || has("stack_name") || has("stack-name") || has("stack");
+        let is_swarm = ["repo", "branch", "stack_name", "stack-name", "stack"].into_iter().any(has);
 
         for entry in &map.entries {
             let key = entry.key.text.as_str();
             // The variables of an Ansible role can list stacks with `name` and `compose`.
             let is_pair = key == "compose" && has("name") && name.contains("stack");
+            // A key such as `compose_file` needs another sign that the entry is for Swarm.
             let is_file_key =
                 KEYS.contains(&key) && (is_swarm || !key.to_lowercase().starts_with("compose"));
             if !is_pair && !is_file_key {

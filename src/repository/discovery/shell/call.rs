@@ -23,12 +23,11 @@ impl Runner<'_, '_> {
         words: &[String],
         command: &Unwrapped,
     ) -> bool {
-        let (wrappers, own) = words.split_at(command.start);
-        let Some((program, arguments)) = own.split_first() else { return false };
+        let (wrappers, unwrapped) = words.split_at(command.start);
+        let Some((program, arguments)) = unwrapped.split_first() else { return false };
         // Without arguments, an example adds nothing to the script.
-        if self.place.is_document && arguments.is_empty()
-            || !self.world.is_command(path::name(program))
-        {
+        let is_bare_example = self.place.is_document && arguments.is_empty();
+        if is_bare_example || !self.world.is_command(path::name(program)) {
             return false;
         }
 
@@ -50,10 +49,8 @@ impl Runner<'_, '_> {
 
         let call = if is_make { format!("{path} {}", arguments.join(" ")) } else { path.clone() };
         let is_recursive = call == self.place.path || self.facts.calls.contains(&call);
-        if is_recursive
-            || self.facts.calls.len() >= MAX_CALL_DEPTH
-            || !self.facts.budget.spend(state.size() + 8 * text.len())
-        {
+        let is_too_deep = is_recursive || self.facts.calls.len() >= MAX_CALL_DEPTH;
+        if is_too_deep || !self.facts.budget.spend(state.size() + 8 * text.len()) {
             return true;
         }
 

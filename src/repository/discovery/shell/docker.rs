@@ -187,6 +187,7 @@ impl Runner<'_, '_> {
             _ => (&state.unexported, Loss::NotExported),
         };
 
+        // `sudo NAME=value docker …` passes a variable, and an unknown word may pass any.
         let is_passed = |name: &str| {
             words.iter().any(|word| {
                 word.split_once('=').is_some_and(|(assigned, _)| assigned == name)
@@ -301,6 +302,7 @@ impl Runner<'_, '_> {
 
         // These options change the forms of all values.
         if has("--no-interpolate") || has("--format") {
+            // A filter with an unknown result stands for that.
             pipeline.add_filter(&[], |_| None);
         }
         pipeline

@@ -61,6 +61,7 @@ impl Runner<'_, '_> {
         Some(assignment.name.to_owned())
     }
 
+    /// Interprets `NAME=value` or `NAME[key]=value`, in a script or in an env file that it sources.
     fn run_assignment(&mut self, state: &mut State, assignment: Assignment) {
         let Assignment { name, key, right, .. } = assignment;
 
@@ -79,10 +80,8 @@ impl Runner<'_, '_> {
 
         if self.env_file.is_none() {
             // `NAME=${NAME:-value}` leaves the value of an env file as it is.
-            if literal.is_some()
-                && state.from_files.get(name).is_some()
-                && state.literal(name) == literal
-            {
+            let is_unchanged = literal.is_some() && state.literal(name) == literal;
+            if is_unchanged && state.from_files.get(name).is_some() {
                 return;
             }
             // A variable that affects no command only needs its exact value, for the stack file.
@@ -175,22 +174,34 @@ impl Runner<'_, '_> {
             let (word, after) = rest.split_at(length);
             rest = after;
 
-            if let Some((key, value)) = word.strip_prefix('[').and_then(|it| it.split_once("]=")) {
-                let key = self.string(state, key);
-                let value = self.string(state, value);
-                entry(state, name, &key, &value, &self.facts.budget);
-                elements.push(value);
-            } else {
-                for it in self.fields(state, word) {
-                    self.values(state, &it, &mut elements);
-                }
-            }
+            self.add_array_word(state, name, word, &mut elements);
         }
         elements.join(" ")
     }
 
+    /// Adds the elements that one word of the array `name` expands to. The word can be `[key]=value`.
+    fn add_array_word(
+        &mut self,
+        state: &mut State,
+        name: &str,
+        word: &str,
+        elements: &mut Vec<String>,
+    ) {
+        if let Some((key, value)) = word.strip_prefix('[').and_then(|it| it.split_once("]=")) {
+            let key = self.string(state, key);
+            let value = self.string(state, value);
+            entry(state, name, &key, &value, &self.facts.budget);
+            elements.push(value);
+        } else {
+            for field in self.fields(state, word) {
+                self.values(state, &field, elements);
+            }
+        }
+    }
+
     /// Interprets `export`, which makes variables visible to programs.
     pub(super) fn export(&mut self, mut state: State, words: &[String]) -> Vec<State> {
+        // `export -n` stops exporting its arguments.
         if words.first().is_some_and(|it| it == "-n") {
             for name in words {
                 state.given.0.remove(name);
@@ -206,9 +217,9 @@ impl Runner<'_, '_> {
 
             let Some((name, value)) = word.split_once('=') else { continue };
             // The shell expands all arguments before it assigns the first.
-            if self.facts.budget.spend(assigned.len())
-                && used(value).any(|it| assigned.contains(&it.as_str()))
-            {
+            let uses_earlier_argument = self.facts.budget.spend(assigned.len())
+                && used(value).any(|it| assigned.contains(&it.as_str()));
+            if uses_earlier_argument {
                 for state in &mut states {
                     state.set_literal(name, None);
                 }
@@ -227,6 +238,7 @@ impl Runner<'_, '_> {
 
         for field in self.fields(&mut state, word) {
             if let Some(output) = self.output_in(&state, &field) {
+                // In quotes, the output of `$(cat .env)` is not split into assignments.
                 return if word.starts_with('"') {
                     self.load(state, &output, Usage::Unknown)
                 } else {

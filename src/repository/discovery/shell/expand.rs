@@ -87,6 +87,7 @@ impl Runner<'_, '_> {
         }
     }
 
+    /// Expands the quotes, escapes and substitutions of a word, and appends the result to `out`.
     fn expand(&mut self, state: &mut State, word: &str, is_quoted: bool, out: &mut Fields) {
         if self.nesting >= NESTING {
             self.facts.budget.exceed();
@@ -117,12 +118,8 @@ impl Runner<'_, '_> {
                 }
                 '<' | '>' if rest.starts_with('(') => {
                     let (script, after) = rest[1..].split_at(quote::bracket(&rest[1..]));
-                    out.push(
-                        &self.process_substitution(
-                            state,
-                            script.strip_suffix(')').unwrap_or(script),
-                        ),
-                    );
+                    let script = script.strip_suffix(')').unwrap_or(script);
+                    out.push(&self.process_substitution(state, script));
                     rest = after;
                 }
                 _ => out.push(piece),
@@ -184,6 +181,7 @@ impl Runner<'_, '_> {
         } else if let Some(inner) = piece.strip_prefix("${") {
             self.parameter(state, inner.strip_suffix('}').unwrap_or(inner))
         } else {
+            // Special parameters such as `$1` and `$@` have one character.
             skipped = match after.chars().next() {
                 Some(it) if it.is_ascii_digit() || "@*#?$!-".contains(it) => 1,
                 _ => name_length(after),
@@ -218,6 +216,7 @@ impl Runner<'_, '_> {
             return placeholder::unknown();
         }
         if let Some(name) = text.strip_prefix('!') {
+            // `${!name[@]}` lists the keys of an array. Other indirect references are unknown.
             let keys = name.strip_suffix("[@]").or_else(|| name.strip_suffix("[*]"));
             return keys.map_or_else(placeholder::unknown, |it| state.value(&format!("!{it}")));
         }
@@ -402,30 +401,41 @@ fn cut(value: &str, pattern: &str, is_longest: bool, at_end: bool) -> String {
 
 /// Performs brace expansion, which turns `{a,b}.yml` into `a.yml` and `b.yml`.
 fn braces(word: &str) -> Vec<Cow<'_, str>> {
+    const MAX_PAIRS: usize = 4;
+
     let mut found = vec![Cow::from(word)];
     if word.len() > MAX_BRACES || !word.contains(',') {
         return found;
     }
 
-    // Each iteration expands one pair of braces in every word.
-    for _ in 0..4 {
-        let mut next = Vec::new();
-        for word in &found {
-            match brace(word) {
-                Some((start, end)) if next.len() < 1000 => {
-                    for choice in word[start + 1..end].split(',') {
-                        next.push(format!("{}{choice}{}", &word[..start], &word[end + 1..]).into());
-                    }
-                }
-                _ => next.push(word.clone()),
-            }
-        }
+    for _ in 0..MAX_PAIRS {
+        let next = expand_one_pair(&found);
         if next == found {
             break;
         }
         found = next;
     }
     found
+}
+
+/// Expands one pair of braces in every word, until there are too many results.
+fn expand_one_pair<'w>(words: &[Cow<'w, str>]) -> Vec<Cow<'w, str>> {
+    const MAX_RESULTS: usize = 1000;
+
+    let mut expanded = Vec::new();
+    for word in words {
+        match brace(word) {
+            Some((open, close)) if expanded.len() < MAX_RESULTS => {
+                let prefix = &word[..open];
+                let suffix = &word[close + 1..];
+                let choices = word[open + 1..close].split(',');
+                expanded
+                    .extend(choices.map(|choice| Cow::from(format!("{prefix}{choice}{suffix}"))));
+            }
+            _ => expanded.push(word.clone()),
+        }
+    }
+    expanded
 }
 
 /// Returns the offsets of the first unquoted pair of braces that contains a comma.

@@ -86,6 +86,7 @@ impl Exported {
         let mut loaded = Loaded { files: state.loaded_files.to_vec(), ..Loaded::default() };
         let mut env_files = state.env_files.to_vec();
 
+        // A value from an env file is kept with the path of that file, and not among the script's own values.
         for (name, entry) in state.from_files.iter().filter(|(name, _)| state.given.contains(name))
         {
             let Some((path, formula)) = entry.split_once('\0') else { continue };
@@ -132,11 +133,21 @@ impl Exported {
         &self,
         files: &[(Arc<str>, Vec<&Rendering>)],
     ) -> Self {
-        let mut all = self.clone();
+        let mut combined = self.clone();
         for rendering in files.iter().flat_map(|(_, renderings)| renderings).rev() {
-            all.add_rendering(rendering);
+            combined.add_rendering(rendering);
         }
+        for (name, source) in self.suppliers(files) {
+            combined.take(&name, source);
+        }
+        combined
+    }
 
+    /// Returns the environment that supplies each variable of the `files`, or `None` if its uses get different values.
+    fn suppliers<'a>(
+        &'a self,
+        files: &'a [(Arc<str>, Vec<&Rendering>)],
+    ) -> BTreeMap<String, Option<&'a Self>> {
         // The first program that replaces a use of a variable supplies its value.
         let mut sources: BTreeMap<String, Option<&Self>> = BTreeMap::new();
         for (text, renderings) in files {
@@ -152,11 +163,7 @@ impl Exported {
                 }
             }
         }
-
-        for (name, source) in sources {
-            all.take(&name, source);
-        }
-        all
+        sources
     }
 
     /// Adds the names and the env files of a program that renders the stack.

@@ -32,13 +32,14 @@ impl Runner<'_, '_> {
             return;
         }
 
-        let leaves_out = program == "grep" && words.iter().any(|it| it.starts_with("-v"));
-        let is_plain = leaves_out || matches!(action, Action::Passes | Action::SplitsWords);
-        if !is_plain {
+        let drops_lines = program == "grep" && words.iter().any(|it| it.starts_with("-v"));
+        let keeps_content = drops_lines || matches!(action, Action::Passes | Action::SplitsWords);
+        if !keeps_content {
             printed.text = None;
             printed.is_changed = true;
         }
         if action == Action::Renders {
+            // `envsubst '$A $B'` replaces only the variables that it names.
             let format = words.iter().find(|it| it.contains('$') && placeholder::is_known(it));
             let names = format.map(|it| used(it).collect());
             printed.renderings.push(self.rendering(state, Renderer::Envsubst(names)));
@@ -108,20 +109,21 @@ impl Runner<'_, '_> {
 
         for source in sources {
             let from = Output { sources: vec![state.source(source)], ..Output::default() };
-            let own = path::name(source.rsplit(':').next().unwrap_or_default());
-            let name = if !is_folder {
+            let name = path::name(source.rsplit(':').next().unwrap_or_default());
+            let copy = if !is_folder {
                 target.to_owned()
             } else if target.is_empty() {
-                own.to_owned()
+                name.to_owned()
             } else {
-                format!("{}/{own}", target.trim_end_matches('/'))
+                format!("{}/{name}", target.trim_end_matches('/'))
             };
-            self.facts.made(self.place, state.source(&name), from);
+            self.facts.made(self.place, state.source(&copy), from);
         }
     }
 
     /// Records the files and the directory that a program of unknown effect gets.
     fn record_unread_step(&mut self, state: &State, program: &str, words: &[String]) {
+        // The step `python render.py` is named after its script.
         let is_interpreter = is_own_program(program) && !program.contains('.');
         let is_script = |it: &str| it.contains('.') && !it.contains([' ', '=']) && !is_yaml(it);
         let step = match words.first() {
@@ -170,14 +172,17 @@ impl Runner<'_, '_> {
 
         let (files, words) = split_edit(program, words, is_in_place);
         for file in files {
-            if self.facts.budget.spend(words.iter().map(|it| SEARCH / 4 + it.len()).sum()) {
-                if is_in_place && !is_understood(&words) {
-                    self.facts.unread_step(state, program, file);
-                }
-                let run = self.facts.run.clone();
-                let file = state.source(file);
-                self.facts.edits.push(FileEdit { run, file, words: words.clone(), is_in_place });
+            let cost = words.iter().map(|it| SEARCH / 4 + it.len()).sum();
+            if !self.facts.budget.spend(cost) {
+                continue;
             }
+            if is_in_place && !is_understood(&words) {
+                self.facts.unread_step(state, program, file);
+            }
+
+            let run = self.facts.run.clone();
+            let file = state.source(file);
+            self.facts.edits.push(FileEdit { run, file, words: words.clone(), is_in_place });
         }
     }
 }
@@ -236,18 +241,26 @@ fn input_files<'w>(program: &str, words: &'w [String], targets: &[String]) -> Ve
     inputs
 }
 
+fn is_short_option(word: &str) -> bool {
+    word.starts_with('-') && !word.starts_with("--")
+}
+
+/// Returns the values of a short option, which can be the last of a group such as `-fsSLo`.
+fn short_option_values(words: &[String], letter: char) -> Vec<String> {
+    words
+        .iter()
+        .zip(words.iter().skip(1))
+        .filter(|(option, _)| is_short_option(option) && option.ends_with(letter))
+        .map(|(_, value)| value.clone())
+        .collect()
+}
+
 /// Returns the files and directories that a program writes according to its arguments.
 fn written_files(program: &str, words: &[String]) -> Vec<String> {
     let plain = positionals(words, &[]);
-    let has_letter = |letter: char| {
-        words.iter().any(|it| it.starts_with('-') && !it.starts_with("--") && it.contains(letter))
-    };
-    // The value of a short option, which can be the last of a group such as `-fsSLo`.
-    let value = |letter: char| {
-        let is_option =
-            |it: &str| it.starts_with('-') && !it.starts_with("--") && it.ends_with(letter);
-        words.windows(2).filter(|it| is_option(&it[0])).map(|it| it[1].clone()).collect::<Vec<_>>()
-    };
+    let has_letter =
+        |letter: char| words.iter().any(|it| is_short_option(it) && it.contains(letter));
+    let value = |letter: char| short_option_values(words, letter);
     let downloads = || {
         let addresses = plain.iter().filter(|it| it.contains('/'));
         addresses.map(|it| path::name(it).trim_end_matches(".git").to_owned()).collect()

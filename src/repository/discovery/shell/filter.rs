@@ -27,6 +27,7 @@ pub(super) fn filtered(program: &str, words: &[String], text: &str) -> Option<St
             grep(program, &letters, &arguments, text)
         }
         "tail" => {
+            // Only `tail -n +N` is understood, which prints from line N on.
             let first: usize =
                 words.concat().trim_start_matches("-n").strip_prefix('+')?.parse().ok()?;
             Some(keep_lines(text, |number, _| number >= first))
@@ -95,6 +96,7 @@ fn cut(words: &[String], text: &str) -> Option<String> {
 pub(super) fn xargs(arguments: &[String], text: &str) -> Option<String> {
     let arguments = arguments.iter().filter(|it| !matches!(it.as_str(), "-r" | "-a" | "echo"));
     match arguments.map(String::as_str).collect::<String>().as_str() {
+        // With an explicit delimiter, quotes have no special meaning.
         "-0" => return Some(text.to_owned()),
         "-d\\n" | "-d\n" | "-rd\\n" => return Some(text.replace('\n', " ")),
         "" | "-L1" | "-n1" => {}
@@ -152,6 +154,7 @@ fn sed(mut script: &str, is_extended: bool, text: &str) -> Option<String> {
             return Some(text);
         }
 
+        // Split off the address, as in `3d` or `/^#/d`.
         let command = script.trim_start_matches(|it: char| it.is_ascii_digit());
         let number: Option<usize> = script[..script.len() - command.len()].parse().ok();
         let (pattern, command) = match command.strip_prefix('/') {
@@ -263,6 +266,7 @@ fn add_substitutions(line: &str, is_extended: bool, found: &mut Vec<Substitution
         let address = addressed.and_then(|(pattern, _)| partial_regex(pattern, is_extended));
         let mut command = addressed.map_or(rest, |(_, command)| command).trim_start().chars();
         match (command.next(), command.next()) {
+            // `s/from/to/`, with any delimiter.
             (Some('s'), Some(delimiter)) if delimiter.is_ascii_punctuation() => {
                 let Some((from, after)) = split_at_delimiter(command.as_str(), delimiter) else {
                     break;
@@ -273,6 +277,7 @@ fn add_substitutions(line: &str, is_extended: bool, found: &mut Vec<Substitution
                 found.push(Substitution { address, pattern: partial_regex(&from, is_extended)? });
                 rest = next_command(after);
             }
+            // `/address/c text` replaces the whole line.
             (Some('c'), _) if address.is_some() => {
                 found.push(Substitution { address, pattern: regex(".+", true)? });
                 break;

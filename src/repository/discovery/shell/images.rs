@@ -48,12 +48,8 @@ impl Runner<'_, '_> {
             let root = yaml::parse(SourceId::default(), &text).root;
 
             for Entry { key, node } in script::entries(root.get("services")) {
-                let is_built = node.get("build").is_some()
-                    && (wanted.is_empty() || wanted.contains(&&key.text));
-                if is_built
-                    && let Some(image) = node.get("image").and_then(Node::as_text)
-                    && !image.contains('$')
-                {
+                let is_wanted = wanted.is_empty() || wanted.contains(&&key.text);
+                if is_wanted && let Some(image) = built_image(node) {
                     self.facts.builds.build_locally(&self.facts.run, image);
                 }
             }
@@ -88,6 +84,12 @@ impl Runner<'_, '_> {
             facts.builds.push("*");
         }
     }
+}
+
+/// Returns the image of a service that has a `build` key, unless its name contains a variable.
+fn built_image(service: &Node) -> Option<&str> {
+    service.get("build")?;
+    service.get("image").and_then(Node::as_text).filter(|it| !it.contains('$'))
 }
 
 fn build_command(words: &[String]) -> BuildCommand {

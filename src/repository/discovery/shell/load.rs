@@ -101,13 +101,14 @@ impl Runner<'_, '_> {
             return vec![state];
         }
 
+        // Only the text before a syntax error is run. What the rest assigns becomes uncertain.
         let (readable, rest) = text.split_at(first_syntax_error(text).unwrap_or(text.len()));
         let parsed = self.facts.parsed.get(readable);
         parsed.mentions.add_to(&mut self.relevant);
 
         let exports = state.exports_all;
         let was_opaque = std::mem::take(&mut state.is_opaque);
-        let own = state.value("BASH_SOURCE");
+        let outer_source = state.value("BASH_SOURCE");
         state.variables.insert("BASH_SOURCE", &path::rooted(&file.path));
 
         let outer = std::mem::replace(&mut self.env_file, is_env_file.then(|| file.path.clone()));
@@ -117,10 +118,11 @@ impl Runner<'_, '_> {
             file.unread_line.get_or_insert_with(|| readable[..at].matches('\n').count() + 1);
         }
 
+        // Return to the script that sourced the file.
         for state in &mut states {
             state.flow = Flow::On;
             state.is_opaque |= was_opaque;
-            state.variables.insert("BASH_SOURCE", &own);
+            state.variables.insert("BASH_SOURCE", &outer_source);
 
             // A shell may have stopped at a word that the parser skipped.
             if is_env_file && let Some(at) = parsed.skipped {
@@ -128,7 +130,8 @@ impl Runner<'_, '_> {
                 state.forget_literals_in(&readable[start..]);
             }
             state.doubt_assignments(rest, exports || rest.contains("export "));
-            state.note_file(file.clone(), is_env_file && exports && !text.is_empty());
+            let is_in_environment = is_env_file && exports && !text.is_empty();
+            state.note_file(file.clone(), is_in_environment);
         }
         distinct(states)
     }
@@ -175,6 +178,7 @@ impl Runner<'_, '_> {
         let paths: Vec<_> =
             paths.filter(|it| !it.contains(['^', '#', '\\', '$', '=', '['])).collect();
         if paths.is_empty() {
+            // Output from an unknown source can set any variable.
             state.others |= exports;
             state.forget_literals();
         }
@@ -445,28 +449,31 @@ fn filtered_file(path: &str, filters: &[Vec<String>], usage: Usage) -> LoadedFil
 
 /// Returns what a pipeline of filters prints for a text. Their arguments can include the `paths` that they read.
 fn apply(filters: &[Vec<String>], paths: &[&String], text: &str) -> Option<String> {
-    filters.iter().try_fold(text.to_owned(), |text, words| {
-        let (program, arguments) = words.split_first()?;
-        let arguments: Vec<String> =
-            arguments.iter().filter(|it| !paths.contains(it)).cloned().collect();
-        if !arguments.iter().all(|it| placeholder::is_known(it)) {
-            return None;
-        }
+    filters.iter().try_fold(text.to_owned(), |text, words| apply_filter(words, paths, text))
+}
 
-        match program.as_str() {
-            "xargs" => xargs(&arguments, &text),
-            "dos2unix" => Some(text),
-            "tr" if arguments == ["-d", "\\r"] => Some(text),
-            _ if Action::of(program) == Action::Renders => (!text.contains('$')).then_some(text),
-            // This is the idiom that prints the lines with an assignment.
-            "awk" if arguments.concat().replace(' ', "") == "/=/{print$1}" => {
-                let lines = text.lines().filter(|it| it.contains('='));
-                let words: Vec<_> = lines.filter_map(|it| it.split_whitespace().next()).collect();
-                Some(words.join("\n"))
-            }
-            _ => filtered(program, &arguments, &text),
+/// Returns what the filter command `words` prints for a text, or `None` if that is not known.
+fn apply_filter(words: &[String], paths: &[&String], text: String) -> Option<String> {
+    let (program, arguments) = words.split_first()?;
+    let arguments: Vec<String> =
+        arguments.iter().filter(|it| !paths.contains(it)).cloned().collect();
+    if !arguments.iter().all(|it| placeholder::is_known(it)) {
+        return None;
+    }
+
+    match program.as_str() {
+        "xargs" => xargs(&arguments, &text),
+        "dos2unix" => Some(text),
+        "tr" if arguments == ["-d", "\\r"] => Some(text),
+        _ if Action::of(program) == Action::Renders => (!text.contains('$')).then_some(text),
+        // This is the idiom that prints the lines with an assignment.
+        "awk" if arguments.concat().replace(' ', "") == "/=/{print$1}" => {
+            let lines = text.lines().filter(|it| it.contains('='));
+            let words: Vec<_> = lines.filter_map(|it| it.split_whitespace().next()).collect();
+            Some(words.join("\n"))
         }
-    })
+        _ => filtered(program, &arguments, &text),
+    }
 }
 
 /// Returns the offset of the assignment at which a shell stops reading, if only assignments precede it.

@@ -61,6 +61,7 @@ impl Processing {
             };
         };
 
+        // An edit of the saved output counts as one more filter.
         pipeline.is_saved = !self.saved_as.is_empty();
         let edits = edits
             .iter()

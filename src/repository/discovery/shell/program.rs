@@ -13,26 +13,28 @@ use crate::repository::discovery::shell::run::{Runner, distinct};
 use crate::repository::discovery::shell::state::{Output, State};
 
 impl Runner<'_, '_> {
+    /// Interprets a command such as `TAG=1 docker stack deploy … < file`, and returns the states after it.
     pub(super) fn simple(&mut self, mut state: State, command: &Simple) -> Vec<State> {
         if self.is_quiet_program(command) {
+            // The program has no effect, but the expansions in its arguments can have one.
             for word in command.words.iter().filter(|it| it.contains(['$', '`', '('])) {
                 self.string(&mut state, word);
             }
             return vec![state];
         }
 
-        let input = state.input.clone();
-        let (mut state, made) = self.redirected(state, &command.redirects);
-        let assigned = command.words.iter().take_while(|it| is_assignment(it)).count();
-        let (before, rest) = command.words.split_at(assigned);
+        let outer_input = state.input.clone();
+        let (mut state, output_file) = self.redirected(state, &command.redirects);
+        let assignment_count = command.words.iter().take_while(|it| is_assignment(it)).count();
+        let (assignments, rest) = command.words.split_at(assignment_count);
 
         let mut states = match rest.first().map(String::as_str) {
             None => {
-                for it in before {
-                    self.assign(&mut state, it);
+                for assignment in assignments {
+                    self.assign(&mut state, assignment);
                 }
                 // `$(< FILE)` is the content of the file.
-                if before.is_empty() && made.is_none() {
+                if assignments.is_empty() && output_file.is_none() {
                     let content = Output::clone(&state.input);
                     self.deliver(&mut state, content, None);
                 }
@@ -41,12 +43,12 @@ impl Runner<'_, '_> {
             Some("export" | "declare" | "typeset" | "readonly" | "local") => {
                 self.declare(state, rest)
             }
-            Some(_) => self.invoke(&state, before, rest, made.as_deref()),
+            Some(_) => self.invoke(&state, assignments, rest, output_file.as_deref()),
         };
 
         if !command.redirects.is_empty() {
             for state in &mut states {
-                state.input.clone_from(&input);
+                state.input.clone_from(&outer_input);
             }
         }
         states
@@ -57,7 +59,7 @@ impl Runner<'_, '_> {
         let mut options = words.iter().filter(|it| it.starts_with('-'));
         // The value of a local variable ends with its function, and options such as `-i` change it.
         let is_exact = words[0] != "local"
-            && options.clone().all(|it| it.chars().all(|it| "-xrg".contains(it)));
+            && options.clone().all(|option| option.chars().all(|letter| "-xrg".contains(letter)));
 
         let mut states = if words[0] == "export" || options.any(|it| it.contains('x')) {
             self.export(state, &words[1..])
@@ -89,7 +91,7 @@ impl Runner<'_, '_> {
         made: Option<&str>,
     ) -> Vec<State> {
         let mut inner = state.clone();
-        let saved = std::mem::take(&mut inner.output);
+        let outer_output = std::mem::take(&mut inner.output);
         for word in assignments {
             if let Some(name) = self.assign(&mut inner, word) {
                 inner.give(&name);
@@ -99,34 +101,41 @@ impl Runner<'_, '_> {
         let (ways, command) = self.env(inner, words);
 
         self.captures += usize::from(made.is_some());
-        let mut after = Vec::new();
-        for mut way in ways {
-            if let [first, arguments @ ..] = command
-                && first == "eval"
-            {
-                after.extend(self.eval(way, arguments));
-            } else {
-                let words: Vec<_> =
-                    command.iter().flat_map(|it| self.fields(&mut way, it)).collect();
-                after.extend(self.program(way, &words));
-            }
-        }
+        let mut after = self.expand_and_run(ways, command);
         self.captures -= usize::from(made.is_some());
 
         // A function or a sourced file can set other variables for good.
         let is_in_shell = matches!(words[0].as_str(), "." | "source" | "eval")
             || self.functions.contains_key(&words[0]);
+        let has_own_environment = !assignments.is_empty() || command.len() < words.len();
         for outcome in &mut after {
-            let printed = std::mem::replace(&mut outcome.output, saved.clone());
+            let printed = std::mem::replace(&mut outcome.output, outer_output.clone());
             self.deliver(outcome, printed, made);
             if is_in_shell {
                 for (name, _) in assignments.iter().filter_map(|it| it.split_once('=')) {
                     outcome.restore_variable(name, state);
                 }
-            } else if !assignments.is_empty() || command.len() < words.len() {
+            } else if has_own_environment {
                 outcome.restore_environment(state);
             }
             outcome.input.clone_from(&state.input);
+        }
+        after
+    }
+
+    /// Expands the words of a command and runs it, in each of the `states`.
+    fn expand_and_run(&mut self, states: Vec<State>, command: &[String]) -> Vec<State> {
+        let mut after = Vec::new();
+        for mut state in states {
+            if let [first, arguments @ ..] = command
+                && first == "eval"
+            {
+                after.extend(self.eval(state, arguments));
+            } else {
+                let words: Vec<_> =
+                    command.iter().flat_map(|it| self.fields(&mut state, it)).collect();
+                after.extend(self.program(state, &words));
+            }
         }
         after
     }
@@ -171,7 +180,8 @@ impl Runner<'_, '_> {
         }
 
         // Of all wrappers, only `time` can start a function.
-        if let [name, arguments @ ..] = &words[usize::from(first == "time")..]
+        let untimed = if first == "time" { &words[1..] } else { words };
+        if let [name, arguments @ ..] = untimed
             && self.functions.contains_key(name)
         {
             return self.call(state, name, arguments);
@@ -208,6 +218,7 @@ impl Runner<'_, '_> {
             return self.within(state, before, &script);
         }
 
+        // A slow program gives an earlier `docker stack rm` time to finish.
         let is_object =
             |it: &String| matches!(it.as_str(), "stack" | "secret" | "config" | "network");
         if !is_instant(program) && !arguments.first().is_some_and(is_object) {
@@ -224,9 +235,12 @@ impl Runner<'_, '_> {
         words: &[String],
         command: &Unwrapped,
     ) -> Option<Vec<State>> {
+        /// The number of words at the start of a command that are searched for `$(…)` and its receiver.
+        const MAX_LEADING_WORDS: usize = 64;
+
         let is_loader = |it: &String| Action::of(path::name(it)) == Action::LoadsEnvFiles;
         let has_loader = words[command.start..].iter().take(2).any(is_loader);
-        let mut first_words = words.iter().take(64).enumerate();
+        let mut first_words = words.iter().take(MAX_LEADING_WORDS).enumerate();
         let output = first_words.find_map(|(at, it)| Some((at, self.output_in(state, it)?)));
         if !has_loader && output.is_none() {
             return None;
@@ -236,7 +250,7 @@ impl Runner<'_, '_> {
         // Env files can be arguments of a wrapper, as in `sudo $(xargs < .env) docker …`.
         if let Some((at, output)) = output
             && at < receiver
-            && receiver < 64
+            && receiver < MAX_LEADING_WORDS
         {
             let ways = self.export_output(state.clone(), &output);
             let mut words = words.to_vec();
@@ -251,11 +265,8 @@ impl Runner<'_, '_> {
         }
 
         if has_loader && receiver > command.start {
-            return Some(self.with_env_files(
-                state,
-                &words[command.start..receiver],
-                &words[receiver..],
-            ));
+            let loader = &words[command.start..receiver];
+            return Some(self.with_env_files(state, loader, &words[receiver..]));
         }
         state.others |= has_loader;
         None

@@ -67,28 +67,31 @@ impl Mentions {
 
     /// Adds the relevant variables of the script to `names`.
     pub(super) fn add_to(&self, names: &mut FxHashSet<String>) {
-        let add = |names: &mut FxHashSet<String>, name: &String| {
-            if !names.contains(name) {
-                names.insert(name.clone());
-            }
-        };
-        for name in &self.marked {
-            add(names, name);
-        }
+        /// The number of passes over the assignments, each of which follows a chain one step or more.
+        const MAX_PASSES: usize = 6;
+
+        add_missing(names, &self.marked);
 
         // A variable that is assigned to a relevant one is relevant too.
-        for _ in 0..6 {
+        for _ in 0..MAX_PASSES {
             let before = names.len();
             for (name, sources) in &self.assignments {
                 if names.contains(name) {
-                    for source in sources {
-                        add(names, source);
-                    }
+                    add_missing(names, sources);
                 }
             }
             if names.len() == before {
                 break;
             }
+        }
+    }
+}
+
+/// Extends `names`, and copies only the names that it lacks.
+fn add_missing<'a>(names: &mut FxHashSet<String>, more: impl IntoIterator<Item = &'a String>) {
+    for name in more {
+        if !names.contains(name) {
+            names.insert(name.clone());
         }
     }
 }

@@ -167,28 +167,7 @@ impl<'w, 't> Runner<'w, 't> {
                 break;
             }
 
-            let others = states.len().saturating_sub(1);
-            let mut next = Vec::with_capacity(states.len());
-            for state in states {
-                // Charge for `distinct`, which compares each state with the others.
-                let comparisons =
-                    others * (state.variables.len() + state.given.len() + state.literals.len());
-                if !self.facts.budget.spend(comparisons) || state.flow != Flow::On {
-                    next.push(state);
-                    continue;
-                }
-
-                if self.inner == 0
-                    && let Command::Simple(simple) = command
-                {
-                    self.at = simple.at;
-                }
-                let before = state.addresses();
-                for after in self.command(state, command) {
-                    self.facts.budget.spend(COMMAND + after.copied_size(before) / 4);
-                    next.push(after);
-                }
-            }
+            let next = self.run_in_each(states, command);
             states = self.continued(next);
         }
         self.nesting -= 1;
@@ -208,6 +187,41 @@ impl<'w, 't> Runner<'w, 't> {
         merged(states, |one, other| one.flow == other.flow)
     }
 
+    /// Runs one command in each state. A state that skips commands, as after `exit`, is passed on unchanged, and so is
+    /// every state once the budget is spent.
+    fn run_in_each(&mut self, states: Vec<State>, command: &Command) -> Vec<State> {
+        let other_states = states.len().saturating_sub(1);
+        let mut next = Vec::with_capacity(states.len());
+        for state in states {
+            // Charge for `distinct`, which compares each state with the others.
+            let entries = state.variables.len() + state.given.len() + state.literals.len();
+            let has_budget = self.facts.budget.spend(other_states * entries);
+            if !has_budget || state.flow != Flow::On {
+                next.push(state);
+                continue;
+            }
+
+            self.move_to(command);
+            // States share their tables, so a command is charged only for those that it had to copy.
+            let tables_before = state.addresses();
+            for after in self.command(state, command) {
+                self.facts.budget.spend(COMMAND + after.copied_size(tables_before) / 4);
+                next.push(after);
+            }
+        }
+        next
+    }
+
+    /// Makes a command the current position. An embedded script keeps the position of the command that contains it.
+    fn move_to(&mut self, command: &Command) {
+        if self.inner == 0
+            && let Command::Simple(simple) = command
+        {
+            self.at = simple.at;
+        }
+    }
+
+    /// Runs one command in one state, and returns a state for each path through it.
     fn command(&mut self, mut state: State, command: &Command) -> Vec<State> {
         match command {
             Command::Simple(it) => self.simple(state, it),
@@ -326,35 +340,30 @@ impl<'w, 't> Runner<'w, 't> {
     /// Runs a pipeline. Returns a state for each different output that it can have.
     fn pipe(&mut self, state: &State, stages: &[Command]) -> Vec<State> {
         let mut ways = vec![State { output: Output::default(), ..state.clone() }];
-        for (at, stage) in stages.iter().enumerate() {
-            if at > 0 {
-                for it in &mut ways {
-                    it.input = std::mem::take(&mut it.output).into();
+        for (index, stage) in stages.iter().enumerate() {
+            // A stage reads what the previous one printed.
+            if index > 0 {
+                for way in &mut ways {
+                    way.input = std::mem::take(&mut way.output).into();
                 }
             }
 
-            let is_piped = usize::from(at + 1 < stages.len());
-            self.captures += is_piped;
+            let is_piped = index + 1 < stages.len();
+            self.captures += usize::from(is_piped);
             ways = self.list(ways, std::slice::from_ref(stage));
-            self.captures -= is_piped;
+            self.captures -= usize::from(is_piped);
         }
 
         // Each stage runs in a subshell, so its variables do not survive.
         let mut state = state.clone();
         state.resume(&ways);
 
-        let mut outputs: Vec<Output> = Vec::new();
-        for it in ways {
-            if !outputs.contains(&it.output) {
-                outputs.push(it.output);
-            }
-        }
-        let all = outputs.into_iter().map(|printed| {
+        let with_output = |printed| {
             let mut state = state.clone();
             state.output.add(printed);
             state
-        });
-        all.collect()
+        };
+        distinct_outputs(ways).into_iter().map(with_output).collect()
     }
 
     /// Runs an `if`. Each of its `arms` has a condition and a body.
@@ -432,22 +441,14 @@ impl<'w, 't> Runner<'w, 't> {
                     return vec![state];
                 }
 
-                let is_decided =
-                    placeholder::is_known(&word) && (!has_glob(&pattern) || pattern == "*");
-                if is_decided && pattern != word && pattern != "*" {
-                    continue;
-                }
-
-                let mut way = state.clone();
-                if is_decided {
-                    has_matched = true;
-                } else if let [placeholder::Part::Variable(name, _)] =
-                    placeholder::parts(&word).as_slice()
-                    && !has_glob(&pattern)
-                {
-                    // Within the arm, the unknown variable has the value of the pattern.
-                    way = way.bound(&[((*name).to_owned(), pattern.clone())], &self.facts.budget);
-                }
+                let mut way = match matches_pattern(&word, &pattern) {
+                    Some(false) => continue,
+                    Some(true) => {
+                        has_matched = true;
+                        state.clone()
+                    }
+                    None => self.assuming_match(&state, &word, &pattern),
+                };
                 if !has_matched {
                     way.trail.take(condition, &pattern);
                 }
@@ -458,6 +459,7 @@ impl<'w, 't> Runner<'w, 't> {
             }
         }
 
+        // Add the path on which no arm matches.
         let has_default = arms.iter().flat_map(|(patterns, _)| patterns).any(|it| it == "*");
         if done.is_empty() || !has_default {
             state.trail.take(condition, "*");
@@ -485,17 +487,28 @@ impl<'w, 't> Runner<'w, 't> {
         vec![state]
     }
 
+    /// Returns the state within an arm of a `case`. If `word` is an unknown variable, it has the value of the pattern.
+    fn assuming_match(&self, state: &State, word: &str, pattern: &str) -> State {
+        match placeholder::parts(word).as_slice() {
+            [placeholder::Part::Variable(name, _)] if !has_glob(pattern) => {
+                state.bound(&[((*name).to_owned(), pattern.to_owned())], &self.facts.budget)
+            }
+            _ => state.clone(),
+        }
+    }
+
+    /// Runs the body of a function with `arguments` as `$1`, `$2`, … and `$@`, and then restores those of the caller.
     fn run_function(&mut self, state: State, body: &[Command], arguments: &[String]) -> Vec<State> {
         self.depth += 1;
-        let at = self.at;
+        let call_position = self.at;
         let outer = state.variables.clone();
 
         let mut inner = state;
-        let all = arguments.join(" ");
+        let joined = arguments.join(" ");
         let numbers: Vec<String> = (1..=arguments.len()).map(|it| it.to_string()).collect();
-        let own =
+        let numbered =
             numbers.iter().zip(arguments).map(|(name, value)| (name.as_str(), value.as_str()));
-        set_arguments(&mut inner.variables, &own.chain([("@", all.as_str())]).collect());
+        set_arguments(&mut inner.variables, &numbered.chain([("@", joined.as_str())]).collect());
         let mut states = self.list(vec![inner], body);
 
         let outer = self::arguments(&outer);
@@ -506,9 +519,31 @@ impl<'w, 't> Runner<'w, 't> {
             }
         }
         self.depth -= 1;
-        self.at = at;
+        self.at = call_position;
         states
     }
+}
+
+/// Whether a word matches a pattern of a `case`. Returns `None` for an unknown word, or a glob other than `*`.
+fn matches_pattern(word: &str, pattern: &str) -> Option<bool> {
+    if !placeholder::is_known(word) {
+        return None;
+    }
+    if pattern == "*" {
+        return Some(true);
+    }
+    if has_glob(pattern) { None } else { Some(pattern == word) }
+}
+
+/// Returns the different outputs of the states, in order.
+fn distinct_outputs(states: Vec<State>) -> Vec<Output> {
+    let mut outputs = Vec::new();
+    for state in states {
+        if !outputs.contains(&state.output) {
+            outputs.push(state.output);
+        }
+    }
+    outputs
 }
 
 /// Gives the final states of all branches the removals of each branch that continues.

@@ -17,6 +17,7 @@ pub(super) fn with_inputs(text: &str, inputs: Option<&Node>) -> String {
     };
     let header = yaml::parse(SourceId::default(), &text[..end]).root;
 
+    // Empty lines replace the header, so that the others keep their numbers.
     let mut result = text[..=end].matches('\n').collect::<String>();
     let mut rest = &text[end + "\n---".len()..];
     while let Some((before, after)) = rest.split_once("$[[")
@@ -29,8 +30,8 @@ pub(super) fn with_inputs(text: &str, inputs: Option<&Node>) -> String {
 
         // A string such as `1.10` must not become a number.
         let is_number = value.as_ref().is_some_and(|it| it.parse::<f64>().is_ok());
-        let quote =
-            if is_number && before.ends_with(": ") && after.starts_with('\n') { "'" } else { "" };
+        let is_whole_value = before.ends_with(": ") && after.starts_with('\n');
+        let quote = if is_number && is_whole_value { "'" } else { "" };
         result.extend([before, quote, value.as_deref().unwrap_or(UNKNOWN), quote]);
         rest = after;
     }

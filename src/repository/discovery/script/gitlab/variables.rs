@@ -77,6 +77,7 @@ pub(super) fn of_job(
     is_incomplete: bool,
     budget: &Budget,
 ) -> Vec<Variables> {
+    // Later sources override earlier ones: the pipeline, the job, its matrix, its rules. `None` is an unknown value.
     let mut base = Variables::default();
     base.set_all(Some(globals));
     base.values.retain(|name, _| inherits(job, "variables", name));
@@ -142,30 +143,34 @@ pub(super) fn below(own: &[Variables], trigger: &[Variables], budget: &Budget) -
 /// Returns the combinations of `parallel:matrix`, or one that is empty. If they are too many, the values are unknown.
 fn combinations(matrix: Option<&Node>) -> Vec<Vec<(&str, Option<String>)>> {
     let rows = flattened(matrix);
-    let mut all = Vec::new();
+    let mut found = Vec::new();
     for row in &rows {
-        let mut partial = vec![Vec::new()];
-        for Entry { key, node } in entries(Some(*row)) {
-            let values = one_or_more(Some(node));
-            let pairs = partial.iter().flat_map(|it| values.iter().map(move |value| (it, value)));
-            let longer = pairs.take(MAX_VARIANTS + 1).map(|(start, value): (&Vec<_>, _)| {
-                start.iter().cloned().chain([(key.text.as_str(), scalar(value))]).collect()
-            });
-            partial = longer.collect();
-        }
-
-        all.append(&mut partial);
-        if all.len() > MAX_VARIANTS {
-            all.clear();
+        found.extend(combinations_of_row(row));
+        if found.len() > MAX_VARIANTS {
+            found.clear();
             break;
         }
     }
 
-    if all.is_empty() {
+    if found.is_empty() {
         let keys = rows.into_iter().flat_map(|it| entries(Some(it)));
-        all.push(keys.map(|it| (it.key.text.as_str(), None)).collect());
+        found.push(keys.map(|it| (it.key.text.as_str(), None)).collect());
     }
-    all
+    found
+}
+
+/// Returns each way to choose one value for every key of a row, up to one more than [`MAX_VARIANTS`].
+fn combinations_of_row(row: &Node) -> Vec<Vec<(&str, Option<String>)>> {
+    let mut partial = vec![Vec::new()];
+    for Entry { key, node } in entries(Some(row)) {
+        let values = one_or_more(Some(node));
+        let pairs = partial.iter().flat_map(|start| values.iter().map(move |value| (start, value)));
+        let longer = pairs.take(MAX_VARIANTS + 1).map(|(start, value): (&Vec<_>, _)| {
+            start.iter().cloned().chain([(key.text.as_str(), scalar(value))]).collect()
+        });
+        partial = longer.collect();
+    }
+    partial
 }
 
 impl Variables {
@@ -197,20 +202,31 @@ impl Variables {
         }
         let Some(pattern) = VARIABLE.as_ref() else { return text.to_owned() };
 
-        let value = |found: &Captures| {
-            let Some(name) = found.get(1).or_else(|| found.get(2)) else { return "$".to_owned() };
-            let is_usable = |value: &&String| {
-                depth < MAX_CHAIN
-                    && !(must_be_certain && self.doubtful.contains(name.as_str()))
-                    && budget.spend(256 + 16 * value.len())
-            };
-            match self.values.get(name.as_str()).and_then(Option::as_ref).filter(is_usable) {
-                Some(value) => self.expand(value, must_be_certain, depth + 1, budget),
-                None if name.as_str() == "CI_PROJECT_DIR" && !must_be_certain => path::rooted(""),
-                None => placeholder::variable(name.as_str(), None),
-            }
+        // The groups have the names of `$NAME` and `${NAME}`. `$$` has neither.
+        let value = |found: &Captures| match found.get(1).or_else(|| found.get(2)) {
+            Some(name) => self.expand_variable(name.as_str(), must_be_certain, depth, budget),
+            None => "$".to_owned(),
         };
         pattern.replace_all(text, value).into_owned()
+    }
+
+    /// Returns what [`Self::expand`] puts in place of one variable.
+    fn expand_variable(
+        &self,
+        name: &str,
+        must_be_certain: bool,
+        depth: usize,
+        budget: &Budget,
+    ) -> String {
+        let is_too_doubtful = must_be_certain && self.doubtful.contains(name);
+        let is_usable = depth < MAX_CHAIN && !is_too_doubtful;
+        match self.values.get(name) {
+            Some(Some(value)) if is_usable && budget.spend(256 + 16 * value.len()) => {
+                self.expand(value, must_be_certain, depth + 1, budget)
+            }
+            _ if name == "CI_PROJECT_DIR" && !must_be_certain => path::rooted(""),
+            _ => placeholder::variable(name, None),
+        }
     }
 
     /// Gives a shell the variables, and the job's `environment`.

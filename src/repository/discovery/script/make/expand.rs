@@ -30,13 +30,15 @@ impl Scope<'_, '_> {
             let close = match first {
                 '(' => ')',
                 '{' => '}',
+                '$' => {
+                    done.push('$');
+                    rest = &rest[1..];
+                    continue;
+                }
                 // Without brackets, a name has one character.
                 _ => {
+                    done.push_str(&self.value(&first.to_string(), depth));
                     rest = &rest[first.len_utf8()..];
-                    match first {
-                        '$' => done.push('$'),
-                        _ => done.push_str(&self.value(&first.to_string(), depth)),
-                    }
                     continue;
                 }
             };
@@ -78,31 +80,27 @@ impl Scope<'_, '_> {
 
     /// Looks a variable up in Make's order: automatic ones, the Makefile, its env files, and the environment.
     pub(super) fn value(&mut self, name: &str, depth: usize) -> String {
-        if let Some(it) = self.automatic.get(name) {
-            self.budget.spend(64 + it.len());
-            return it.clone();
+        if let Some(value) = self.automatic.get(name) {
+            self.budget.spend(64 + value.len());
+            return value.clone();
         }
 
         let layer = self.layer_of(name);
-        self.is_exact &=
-            layer.is_none_or(|it| !it.conditional.contains(name)) && !self.lacks_include;
-        if let Some(it) = layer.and_then(|it| it.values.get(name)) {
-            return if depth > DEPTH { placeholder::unknown() } else { self.expand(it, depth + 1) };
+        let is_conditional = layer.is_some_and(|it| it.conditional.contains(name));
+        self.is_exact &= !is_conditional && !self.lacks_include;
+        if let Some(value) = layer.and_then(|it| it.values.get(name)) {
+            return self.expand_nested(value, depth);
         }
 
         if let Some(Included { value, is_exact, .. }) = self.included.get(name).cloned() {
             self.is_exact &= is_exact;
-            return if depth > DEPTH {
-                placeholder::unknown()
-            } else {
-                self.expand(&value, depth + 1)
-            };
+            return self.expand_nested(&value, depth);
         }
 
-        if let Some(it) = self.state.variables.get(name) {
-            self.budget.spend(it.len());
-            self.is_exact &= !it.contains(['$', '#']);
-            return it.to_owned();
+        if let Some(value) = self.state.variables.get(name) {
+            self.budget.spend(value.len());
+            self.is_exact &= !value.contains(['$', '#']);
+            return value.to_owned();
         }
 
         match name {
@@ -115,6 +113,11 @@ impl Scope<'_, '_> {
                 placeholder::variable(name, None)
             }
         }
+    }
+
+    /// Expands the value of a variable, unless references are nested too deeply.
+    fn expand_nested(&mut self, value: &str, depth: usize) -> String {
+        if depth > DEPTH { placeholder::unknown() } else { self.expand(value, depth + 1) }
     }
 
     /// Evaluates `$(function words)`. Only simple changes of text count as exact.
@@ -163,6 +166,7 @@ impl Scope<'_, '_> {
             }),
             ("sort" | "strip" | "abspath" | "realpath", _) => self.expand(words, depth),
             ("shell", _) => self.shell(words, depth),
+            // The first argument is assumed not to be empty.
             ("or", _) => part(0),
             ("if", _) => part(1),
             _ => placeholder::unknown(),

@@ -76,6 +76,7 @@ pub(in crate::repository::discovery) fn call(
     let mut arguments = Variables::default();
     let mut goals = Vec::new();
     for &word in &call.words {
+        // Make exports the variables of its command line, and no condition applies to them.
         let is_variable =
             word.contains('=') && arguments.define(&format!("export {word}"), false, None, &budget);
         if !is_variable {
@@ -129,6 +130,7 @@ struct Scope<'s, 't> {
 }
 
 impl<'s, 't> Scope<'s, 't> {
+    /// Prepares a run of a Makefile: reads the env files that it includes, and indexes its rules.
     fn new(
         world: &'s World<'t>,
         budget: &'s Rc<Budget>,
@@ -204,12 +206,13 @@ impl<'s, 't> Scope<'s, 't> {
 
     /// Follows the prerequisites of a target, and then its commands.
     fn build(&mut self, target: &str, depth: usize, facts: &mut ScriptFacts) {
+        // A target that had no effect is not followed again, unless its time counts after `docker stack rm`.
         let is_idle = self.idle.contains(target) && !self.base.trail.is_removing();
-        if is_idle
-            || depth > DEPTH
-            || !self.budget.spend(COMMAND)
-            || !self.built.insert(target.to_owned())
-        {
+        if is_idle || depth > DEPTH || !self.budget.spend(COMMAND) {
+            return;
+        }
+        // Make builds each target only once.
+        if !self.built.insert(target.to_owned()) {
             return;
         }
 
@@ -303,6 +306,7 @@ impl<'s, 't> Scope<'s, 't> {
         self.inputs.truncate(inputs);
     }
 
+    /// Reads the variables of an included env file, except those that the Makefile certainly assigns afterward.
     fn include_file(&mut self, path: &str, is_conditional: bool) {
         let Makefile { global, before_include, exports_all, .. } = self.make;
         let text = read_script(self.world.tree, path)
@@ -322,13 +326,12 @@ impl<'s, 't> Scope<'s, 't> {
 
             let value = value.trim_start().to_owned();
             let has_rival = self.included.get(name).is_some_and(|it| it.value != value);
-            let is_doubtful = has_rival && is_conditional
-                || left.ends_with(['?', '+', '!'])
-                || value.ends_with('\\');
+            let may_keep_other_value = has_rival && is_conditional;
+            let is_plain_assignment = !left.ends_with(['?', '+', '!']) && !value.ends_with('\\');
             let included = Included {
                 path: path.to_owned(),
                 value,
-                is_exact: !is_doubtful,
+                is_exact: is_plain_assignment && !may_keep_other_value,
                 is_exported: left.starts_with("export "),
             };
             self.included.insert(name.to_owned(), included);
@@ -390,29 +393,37 @@ impl<'s, 't> Scope<'s, 't> {
         }
         self.state.given.extend(defaulted);
 
-        let inputs = self.inputs.len();
+        // The undefined variables in exported values do not count as inputs.
+        let input_count = self.inputs.len();
         for name in exported {
-            let layer = self.layer_of(name);
-            let is_global = layer.is_some_and(|it| std::ptr::eq(it, &raw const self.make.global));
-
-            // The environment overrides a value that is set with `?=`.
-            let is_open = match layer {
-                Some(it) => it.conditional.contains(name) || it.defaulted.contains(name),
-                None => self.state.given.contains(name) || !self.included.contains_key(name),
-            };
-            if is_open || self.lacks_include && is_global {
-                self.state.given.insert(name);
-                continue;
-            }
-
-            self.is_exact = true;
-            let value = self.value(name, 0);
-            self.state.export(name, &value);
-            if !self.is_exact {
-                self.state.set_literal(name, None);
-            }
+            self.export_variable(name);
         }
-        self.inputs.truncate(inputs);
+        self.inputs.truncate(input_count);
+    }
+
+    /// Exports one variable, with its value unless that may be overridden.
+    fn export_variable(&mut self, name: &str) {
+        let layer = self.layer_of(name);
+        let is_global = layer.is_some_and(|it| std::ptr::eq(it, &raw const self.make.global));
+        let may_be_in_missing_file = self.lacks_include && is_global;
+
+        // The environment overrides a value that is set with `?=`.
+        let is_open = match layer {
+            Some(layer) => layer.conditional.contains(name) || layer.defaulted.contains(name),
+            None => self.state.given.contains(name) || !self.included.contains_key(name),
+        };
+        if is_open || may_be_in_missing_file {
+            self.state.given.insert(name);
+            return;
+        }
+
+        // The expansion clears this flag if it has to guess.
+        self.is_exact = true;
+        let value = self.value(name, 0);
+        self.state.export(name, &value);
+        if !self.is_exact {
+            self.state.set_literal(name, None);
+        }
     }
 }
 

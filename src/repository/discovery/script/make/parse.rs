@@ -97,15 +97,7 @@ fn read_into(
         match word {
             "include" | "-include" | "sinclude" => {
                 for file in text.split_whitespace().skip(1) {
-                    match included(file) {
-                        Some(text) if depth < MAX_INCLUDE_DEPTH && !is_conditional => {
-                            // Its rules are followed when the file itself is read.
-                            let rules = std::mem::take(&mut make.rules);
-                            read_into(make, &text, depth + 1, included, budget);
-                            make.rules = rules;
-                        }
-                        _ => make.note_env_file(file, is_conditional, budget),
-                    }
+                    read_include(make, file, is_conditional, depth, included, budget);
                 }
             }
             "ifeq" | "ifneq" | "ifdef" | "ifndef" => conditionals += 1,
@@ -123,6 +115,26 @@ fn read_into(
                 }
             }
         }
+    }
+}
+
+/// Reads the variables of an included Makefile. A file that cannot be followed is noted as an env file.
+fn read_include(
+    make: &mut Makefile,
+    file: &str,
+    is_conditional: bool,
+    depth: usize,
+    included: &dyn Fn(&str) -> Option<String>,
+    budget: &Budget,
+) {
+    match included(file) {
+        Some(text) if depth < MAX_INCLUDE_DEPTH && !is_conditional => {
+            // Its rules are followed when the file itself is read.
+            let rules = std::mem::take(&mut make.rules);
+            read_into(make, &text, depth + 1, included, budget);
+            make.rules = rules;
+        }
+        _ => make.note_env_file(file, is_conditional, budget),
     }
 }
 
@@ -179,6 +191,7 @@ impl Variables {
         }
 
         let old = self.values.get(name).or_else(|| outer?.values.get(name));
+        // The character before `=` tells the operators `?=`, `+=`, `!=` and `:=` apart.
         let value = match (left.chars().last(), old) {
             (Some('?'), Some(old)) if !is_conditional => old.clone(),
             (Some('+'), Some(old)) => format!("{old} {}", value.trim()),
