@@ -32,8 +32,10 @@ pub(super) fn adapt(specs: &mut Specs, facts: &mut SpecFacts, stack: &Stack, con
         keep_images(specs, running);
     }
 
-    // An unknown switch must not invent a restart.
-    if context.flags.resolve_image.is_some() || !context.method.tool().has_switches() {
+    // If a switch in the tool decides whether images are resolved, a guess could invent a restart.
+    let is_resolution_known =
+        context.flags.resolve_image.is_some() || !context.method.tool().has_switches();
+    if is_resolution_known {
         resolve_images(specs, stack, context.flags, running, facts);
     }
 }

@@ -73,28 +73,31 @@ pub(crate) fn join_routes(
     routes: &[RouteChange],
     is_cause: impl Fn(&Finding) -> bool,
 ) {
-    let mut open: Vec<_> =
+    let mut losses: Vec<_> =
         routes.iter().filter(|it| it.is_loss() && !it.is_explained).cloned().collect();
-    if open.is_empty() {
+    if losses.is_empty() {
         return;
     }
 
     for finding in findings.iter_mut().filter(|it| is_cause(it) && it.outages.is_empty()) {
-        finding.explain(stack, &mut open);
+        finding.explain(stack, &mut losses);
+    }
+    findings.retain(|finding| !reports_explained_loss(finding, stack, &losses));
+}
+
+/// Whether a finding reports only those `losses` of routes for which another finding gives the cause.
+fn reports_explained_loss(finding: &Finding, stack: &str, losses: &[RouteChange]) -> bool {
+    let is_about_loss = [id::ROUTE_REMOVED, id::ROUTE_LOSES_PROTECTION].contains(&finding.rule);
+    // The settings can make a loss an error, which its cause may not be.
+    if !is_about_loss || finding.severity == Severity::Error {
+        return false;
     }
 
-    findings.retain(|finding| {
-        let is_of_loss = [id::ROUTE_REMOVED, id::ROUTE_LOSES_PROTECTION].contains(&finding.rule);
-        let is_about = |route: &RouteChange| {
-            route.key_in(stack) == finding.service.as_deref()
-                && (route.change == RouteEvent::Goes) == (finding.rule == id::ROUTE_REMOVED)
-        };
-
-        // The settings can make a loss an error, which its cause may not be.
-        !is_of_loss
-            || finding.severity == Severity::Error
-            || open.iter().any(|it| !it.is_explained && is_about(it))
-    });
+    let is_about_removal = finding.rule == id::ROUTE_REMOVED;
+    !losses.iter().filter(|route| !route.is_explained).any(|route| {
+        let is_removal = route.change == RouteEvent::Goes;
+        route.key_in(stack) == finding.service.as_deref() && is_removal == is_about_removal
+    })
 }
 
 impl Finding {

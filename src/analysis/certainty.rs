@@ -63,7 +63,9 @@ impl<'a> Uncertainty<'a> {
         }
 
         let unknown = &self.stack.unknown;
-        if self.stack.given.is_empty() && !unknown.variables && unknown.partial.is_none() {
+        let are_inputs_known =
+            self.stack.given.is_empty() && !unknown.variables && unknown.partial.is_none();
+        if are_inputs_known {
             return;
         }
 

@@ -301,7 +301,8 @@ impl Rule {
                 min_available: policy.min_available.clone(),
                 ..Member::default()
             };
-            StackInSwarm::of(member, cluster, None, false)
+            let is_same_state = false;
+            StackInSwarm::of(member, cluster, None, is_same_state)
         });
 
         let view = in_swarm

@@ -36,7 +36,9 @@ pub(super) fn find(
         stack.files.iter().filter_map(|it| first_marker(it.source, sources)).collect();
     for (path, line) in lines {
         // The secrets of these files are not located, so a report gets only the marker.
-        let file = sources.add(path.to_string_lossy(), format!("{}{MARKER}\n", "\n".repeat(line)));
+        // Empty lines before it keep its line number, which is then also its offset.
+        let padded_marker = format!("{}{MARKER}\n", "\n".repeat(line));
+        let file = sources.add(path.to_string_lossy(), padded_marker);
         markers.push(Span::new(file, line, line + MARKER.len()));
     }
     markers

@@ -273,35 +273,35 @@ impl DeploySign {
 
 /// Returns the sign that a finding gives a deploy in which its service has this `fate`.
 fn sign_of_finding(finding: &Finding, fate: Fate) -> DeploySign {
-    let is_idle = fate == Fate::Stays;
+    if rules::is_doubt(finding.rule, finding.severity) {
+        return DeploySign::Unknown;
+    }
+    if finding.severity < Severity::Warning {
+        return DeploySign::Works;
+    }
+
     let entry = rules::find(finding.rule);
-    let is_of_nodes = entry.is_some_and(|it| it.rule.group == Group::Inventory);
+    let is_about_nodes = entry.is_some_and(|it| it.rule.group == Group::Inventory);
     // A stack that breaks `survive` or `min-available` fails in every command.
     let breaks_policy = entry.is_some_and(|it| it.traits.depends_on_capacity);
     let fails = finding.is_certain && finding.severity == Severity::Error;
+    let is_old_and_untouched = fate == Fate::Stays && !finding.is_new;
+    let adds_outage = finding.is_new && !finding.outages.is_empty();
 
     match finding.stops {
-        _ if rules::is_doubt(finding.rule, finding.severity) => DeploySign::Unknown,
-        _ if finding.severity < Severity::Warning => DeploySign::Works,
-
         // The deploy starts none of the tasks that have this problem.
-        Stops::Tasks if is_idle && !finding.is_new => {
-            if fails || breaks_policy || doubted_service(finding).is_some() {
-                DeploySign::Risk
-            } else {
-                DeploySign::Works
-            }
+        Stops::Tasks if is_old_and_untouched => {
+            let is_serious = fails || breaks_policy || doubted_service(finding).is_some();
+            if is_serious { DeploySign::Risk } else { DeploySign::Works }
         }
-        // If both stacks run, they are in different swarms.
-        Stops::Deploy if is_idle && !finding.is_new && !fails && finding.conflict().is_some() => {
+        // If both stacks of a conflict run, they are in different swarms.
+        Stops::Deploy if is_old_and_untouched && !fails && finding.conflict().is_some() => {
             DeploySign::Works
         }
         Stops::Deploy | Stops::Tasks => DeploySign::of_concern(fails),
 
-        Stops::Nothing if breaks_policy || finding.is_new && !finding.outages.is_empty() => {
-            DeploySign::of_concern(fails)
-        }
-        Stops::Nothing if finding.is_new && !is_of_nodes => DeploySign::Risk,
+        Stops::Nothing if breaks_policy || adds_outage => DeploySign::of_concern(fails),
+        Stops::Nothing if finding.is_new && !is_about_nodes => DeploySign::Risk,
         Stops::Nothing if finding.origin == Origin::Restart => DeploySign::Risk,
         Stops::Nothing if fate == Fate::Restarts && rules::traits(finding.rule).is_of_restart => {
             DeploySign::Risk

@@ -104,7 +104,8 @@ pub(crate) struct Prepared<'a> {
 pub(crate) fn prepare<'a>(sources: &mut Sources, context: Context<'a>) -> Prepared<'a> {
     let request = &context.request;
     let loaded = context.loaded.and_then(|it| it.lock().ok()?.take());
-    let mut stack = loaded.unwrap_or_else(|| crate::analysis::load(sources, request, true));
+    let interpolate = true;
+    let mut stack = loaded.unwrap_or_else(|| crate::analysis::load(sources, request, interpolate));
     stack.images.read_builds(&stack.services, &context.method.builds, request.disk);
 
     let mut facts = SpecFacts::default();

@@ -30,34 +30,51 @@ pub(super) fn lacks_file_object(problem: &Problem) -> bool {
 /// Drops problems that only follow from another one: those in a value that an earlier step has
 /// already refused, and syntax errors in a value whose interpolation failed.
 pub(super) fn drop_consequences(problems: &mut Vec<Problem>) {
-    let mut earliest: FxHashMap<Span, Step> = FxHashMap::default();
-    let mut incomplete = BTreeSet::new();
-    let mut refused = BTreeSet::new();
-    for problem in &*problems {
-        let Some(refusal) = &problem.refusal else { continue };
-        let first = earliest.entry(problem.span).or_insert(refusal.step);
-        *first = refusal.step.min(*first);
+    let refused = RefusedValues::of(problems);
+    problems.retain(|problem| !refused.explain(problem));
+}
 
-        if matches!(refusal.step, Step::File(_, FileStep::Interpolate)) {
-            incomplete.insert(problem.span);
+/// The places of the values that Docker refuses.
+#[derive(Default)]
+struct RefusedValues {
+    /// The first step that refuses each value.
+    first_steps: FxHashMap<Span, Step>,
+    by_interpolation: BTreeSet<Span>,
+    by_schema: BTreeSet<Span>,
+}
+
+impl RefusedValues {
+    fn of(problems: &[Problem]) -> Self {
+        let mut refused = Self::default();
+        for problem in problems {
+            let Some(refusal) = &problem.refusal else { continue };
+            let first = refused.first_steps.entry(problem.span).or_insert(refusal.step);
+            *first = refusal.step.min(*first);
+
+            if matches!(refusal.step, Step::File(_, FileStep::Interpolate)) {
+                refused.by_interpolation.insert(problem.span);
+            }
+            if is_schema_syntax_error(&problem.fact) {
+                refused.by_schema.insert(problem.span);
+            }
         }
-        if is_schema_syntax_error(&problem.fact) {
-            refused.insert(problem.span);
-        }
+        refused
     }
 
-    problems.retain(|problem| {
-        let Some(refusal) = &problem.refusal else { return true };
-        if earliest.get(&problem.span).is_some_and(|first| *first < refusal.step) {
-            return false;
+    /// Whether a problem only follows from one of these refusals.
+    fn explain(&self, problem: &Problem) -> bool {
+        let Some(refusal) = &problem.refusal else { return false };
+        if self.first_steps.get(&problem.span).is_some_and(|first| *first < refusal.step) {
+            return true;
         }
 
-        let is_of_value = is_value_syntax_error(&problem.fact);
-        let is_of_syntax = is_of_value || is_schema_syntax_error(&problem.fact);
-        let lacks_a_part = is_of_syntax && surrounds_one_of(problem.span, &incomplete);
-        let is_in_refused = is_of_value && is_inside_one_of(problem.span, &refused);
-        !lacks_a_part && !is_in_refused
-    });
+        let is_value_error = is_value_syntax_error(&problem.fact);
+        let is_syntax_error = is_value_error || is_schema_syntax_error(&problem.fact);
+        let lacks_a_part =
+            is_syntax_error && surrounds_one_of(problem.span, &self.by_interpolation);
+        let is_in_refused = is_value_error && is_inside_one_of(problem.span, &self.by_schema);
+        lacks_a_part || is_in_refused
+    }
 }
 
 fn surrounds_one_of(span: Span, parts: &BTreeSet<Span>) -> bool {

@@ -94,16 +94,20 @@ impl Likeness {
         later: &mut Vec<(usize, Entry<'a>)>,
         are_new: &mut [bool],
     ) {
+        let earlier_key = |entry: &Entry<'a>| self.key(entry, true);
+        let later_key = |entry: &Entry<'a>| self.key(entry, false);
+
         let mut candidates: FxHashMap<_, Vec<usize>> = FxHashMap::default();
-        for (at, entry) in earlier.iter().enumerate() {
-            if let Some(key) = self.key(entry, true) {
-                candidates.entry(key).or_default().push(at);
+        for (index, entry) in earlier.iter().enumerate() {
+            if let Some(key) = earlier_key(entry) {
+                candidates.entry(key).or_default().push(index);
             }
         }
 
+        // `earlier` is sorted by level, so the last candidate has the highest.
         let mut take_partner = |entry: &Entry<'a>| {
-            let alike = candidates.get_mut(&self.key(entry, false)?)?;
-            let position = alike.iter().rposition(|at| self.allows(&earlier[*at], entry))?;
+            let alike = candidates.get_mut(&later_key(entry)?)?;
+            let position = alike.iter().rposition(|index| self.allows(&earlier[*index], entry))?;
             Some(alike.remove(position))
         };
 
@@ -162,9 +166,11 @@ impl<'a> Tally<'a> {
     ) -> Matches<'a> {
         let mut are_new = Vec::new();
         let mut later = Vec::new();
-        for (at, (home, finding)) in findings.enumerate() {
+        let can_leave = true;
+        for (index, (home, finding)) in findings.enumerate() {
+            // A finding without an identity can match nothing.
             are_new.push(finding.identities.is_empty());
-            later.extend(entries(home, finding, true).into_iter().map(|it| (at, it)));
+            later.extend(entries(home, finding, can_leave).into_iter().map(|entry| (index, entry)));
         }
 
         // The highest levels of both states meet first.
@@ -180,8 +186,9 @@ impl<'a> Tally<'a> {
         let replaced: FxHashSet<_> = later.iter().map(|(_, entry)| place(entry)).collect();
         earlier.retain(|it| it.can_leave && !replaced.contains(&place(it)));
 
-        for (at, _) in later {
-            are_new[at] = true;
+        // The remaining entries have found no partner.
+        for (index, _) in later {
+            are_new[index] = true;
         }
         Matches { are_new, gone: earlier }
     }

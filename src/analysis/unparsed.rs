@@ -104,6 +104,7 @@ impl<'a> UnparsedLines<'a> {
         }
     }
 
+    /// Whether a finding might disappear if the parser could read these lines.
     fn might_explain(&self, rule: &Rule, finding: &Diagnostic, sources: &Sources) -> bool {
         let is_of_inventory = matches!(rule.check, Check::Inventory(_));
         if rule.group == Group::Yaml || is_of_inventory {

@@ -192,18 +192,19 @@ fn check_resolved(before: &Analysis, after: &Analysis, fixes: &[Candidate]) -> R
         count_by_key(all.filter(|(rule, _)| rules.contains(rule)), paths)
     };
 
-    let new = count(after, &mut Paths::without_texts(&after.stack.files));
-    if new.is_empty() {
+    let counts_after = count(after, &mut Paths::without_texts(&after.stack.files));
+    if counts_after.is_empty() {
         return Ok(());
     }
 
     let mut paths = Paths::without_texts(&before.stack.files);
-    let resolved = count_by_key(resolved, &mut paths);
-    let old = count(before, &mut paths);
+    let counts_resolved = count_by_key(resolved, &mut paths);
+    let counts_before = count(before, &mut paths);
 
-    for (key, resolved) in &resolved {
-        let earlier = old.get(key).copied().unwrap_or_default();
-        if new.get(key).is_some_and(|left| left + resolved > earlier) {
+    // Several findings can share a key, so their number must drop by as many as the fixes resolve.
+    for (key, resolved) in &counts_resolved {
+        let earlier = counts_before.get(key).copied().unwrap_or_default();
+        if counts_after.get(key).is_some_and(|remaining| remaining + resolved > earlier) {
             return Err("the finding would stay".to_owned());
         }
     }

@@ -73,12 +73,13 @@ pub(super) fn select(
     let mut chosen: BTreeMap<Vec<Edit>, Candidate> = BTreeMap::new();
     for (at, finding) in diagnostics.iter().enumerate() {
         let Some(fix) = &finding.fix else { continue };
-        let wanted = fix.safety == Safety::Safe || most == Safety::Unsafe;
-        let ours = fix.edits.iter().all(|it| files.contains(&it.span.source));
-        if !wanted || !ours || fix.edits.is_empty() {
+        let is_safe_enough = fix.safety == Safety::Safe || most == Safety::Unsafe;
+        let is_within_files = fix.edits.iter().all(|it| files.contains(&it.span.source));
+        if !is_safe_enough || !is_within_files || fix.edits.is_empty() {
             continue;
         }
 
+        // Findings whose fixes make the same edits share one candidate.
         let mut edits = fix.edits.clone();
         edits.sort();
         if let Some(other) = chosen.get_mut(&edits) {
@@ -164,19 +165,19 @@ pub(super) fn apply(texts: &Sources, files: &[SourceId], chosen: &[Candidate]) -
 
     let mut after = texts.clone();
     for &file in files {
-        let own = edits.iter().filter(|it| it.span.source == file);
         let text = &texts.get(file).text;
 
         let mut new = String::with_capacity(text.len());
-        let mut done = 0;
-        for it in own {
-            new.push_str(text.get(done..it.span.start()).unwrap_or_default());
-            new.push_str(&it.replacement);
-            done = it.span.end().max(done);
+        let mut consumed = 0;
+        for edit in edits.iter().filter(|it| it.span.source == file) {
+            new.push_str(text.get(consumed..edit.span.start()).unwrap_or_default());
+            new.push_str(&edit.replacement);
+            consumed = edit.span.end().max(consumed);
         }
 
-        if done > 0 || !new.is_empty() {
-            new.push_str(text.get(done..).unwrap_or_default());
+        let is_edited = consumed > 0 || !new.is_empty();
+        if is_edited {
+            new.push_str(text.get(consumed..).unwrap_or_default());
             after.replace(file, new);
         }
     }

@@ -71,13 +71,13 @@ pub(crate) fn declarations(text: &str) -> Result<Vec<Declaration>, PolicyError> 
     let mut found: Vec<Declaration> = Vec::new();
     for table in file.policies {
         let id = table.id.get_ref().as_str();
-        let is_valid = id.starts_with(|it: char| it.is_ascii_lowercase())
-            && id.bytes().all(|it| it.is_ascii_lowercase() || it.is_ascii_digit() || it == b'-');
-        if !is_valid {
+        if !is_valid_id(id) {
             let help = "use lower-case letters, digits and `-`, as in `memory-limit`";
             return Err(invalid(&table.id, "is not a valid id", help));
         }
-        if rules::find(id).is_some() || rules::is_gone(id) || found.iter().any(|it| it.id == id) {
+        let is_taken =
+            rules::find(id).is_some() || rules::is_gone(id) || found.iter().any(|it| it.id == id);
+        if is_taken {
             return Err(invalid(&table.id, "is the id of another rule", "choose another id"));
         }
 
@@ -91,6 +91,12 @@ pub(crate) fn declarations(text: &str) -> Result<Vec<Declaration>, PolicyError> 
         });
     }
     Ok(found)
+}
+
+/// Whether an id has only lower-case letters, digits and `-`, and starts with a letter.
+fn is_valid_id(id: &str) -> bool {
+    id.starts_with(|it: char| it.is_ascii_lowercase())
+        && id.bytes().all(|it| it.is_ascii_lowercase() || it.is_ascii_digit() || it == b'-')
 }
 
 fn level(written: &Spanned<String>) -> Result<Option<Severity>, PolicyError> {

@@ -30,32 +30,50 @@ pub(super) fn locate(
     let mut best_depth = 0;
 
     for file in &stack.files {
-        let Some(mut node) = file.tree().get("services").and_then(|it| it.get(&service.name.value))
-        else {
-            continue;
-        };
-
-        let mut merged = Some(&view.config);
-        for (depth, segment) in (1..).zip(path) {
-            merged = merged
-                .and_then(|it| it.get(segment).or_else(|| it.get(segment.parse::<usize>().ok()?)));
-            let Some((key, child)) = child(node, segment, merged, item) else { break };
-
-            if depth >= best_depth {
-                let is_scalar =
-                    !matches!(child.value, Value::List(_) | Value::Map(_) | Value::Null);
-                best = Located { key, value: if is_scalar { child.place } else { key } };
-                best_depth = depth;
-            }
-            node = child;
+        let written = file.tree().get("services").and_then(|it| it.get(&service.name.value));
+        if let Some(node) = written
+            && let Some((depth, located)) = descend(node, path, view, item)
+            && depth >= best_depth
+        {
+            best = located;
+            best_depth = depth;
         }
     }
 
+    // The second segment names the item, as in `environment.NAME`.
+    let is_item_written = best_depth >= 2;
     match item {
         // The variable comes from an env file.
-        Some(place) if best_depth < 2 => Located { key: place, value: place },
+        Some(place) if !is_item_written => Located { key: place, value: place },
         _ => best,
     }
+}
+
+/// Follows `path` from the `node` of a service as far as its file has it. Returns the number of segments
+/// found, and the place of the last one.
+fn descend(
+    mut node: &Node,
+    path: &[String],
+    view: &View,
+    item: Option<Place>,
+) -> Option<(usize, Located)> {
+    let mut deepest = None;
+    let mut merged = Some(&view.config);
+    for (depth, segment) in (1..).zip(path) {
+        merged = merged.and_then(|parent| member(parent, segment));
+        let Some((key, child)) = child(node, segment, merged, item) else { break };
+
+        let is_scalar = !matches!(child.value, Value::List(_) | Value::Map(_) | Value::Null);
+        let value = if is_scalar { child.place } else { key };
+        deepest = Some((depth, Located { key, value }));
+        node = child;
+    }
+    deepest
+}
+
+/// Returns the entry of an object, or the item of an array, that `segment` names.
+fn member<'a>(parent: &'a Json, segment: &str) -> Option<&'a Json> {
+    parent.get(segment).or_else(|| parent.get(segment.parse::<usize>().ok()?))
 }
 
 /// The place of the variable, port, mount, secret or config that a path leads into. The merge

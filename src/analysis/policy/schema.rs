@@ -160,14 +160,15 @@ impl Schema {
             return Err(Unusable::too_large(reason.to_owned()));
         }
 
-        if open.iter().any(|it| std::ptr::eq(*it, part)) {
+        let is_cycle = open.iter().any(|it| std::ptr::eq(*it, part));
+        if is_cycle {
             return Ok(());
         }
 
         open.push(part);
         for (keyword, value) in part.as_object().into_iter().flatten() {
             if REFERENCES.contains(&keyword.as_str()) {
-                if self.leaves_parts(value) {
+                if self.is_dangling(value) {
                     return Err(Unusable::unresolved());
                 }
                 self.resolve(value).try_for_each(|it| self.expand(it, open, count))?;
@@ -181,7 +182,8 @@ impl Schema {
         Ok(())
     }
 
-    fn leaves_parts(&self, reference: &Json) -> bool {
+    /// Whether a reference names no part of the schema.
+    fn is_dangling(&self, reference: &Json) -> bool {
         reference.is_string() && self.resolve(reference).next().is_none()
     }
 }
@@ -257,39 +259,62 @@ fn check_keywords(part: &Json, pointer: &str, draft: Draft) -> Result<(), Unusab
 /// Resolves the references in `parts`. If several parts have an `$id`, the result can have too many
 /// targets, which only makes the estimates of [`super::survey`] more careful.
 fn targets(parts: &[(String, &Json)]) -> FxHashMap<String, Vec<String>> {
-    let pointers: FxHashSet<&str> = parts.iter().map(|(it, _)| it.as_str()).collect();
+    let index = PartIndex::new(parts);
+    let references = parts.iter().flat_map(|(_, part)| REFERENCES.iter().map(|it| &part[*it]));
+    let references: FxHashSet<&str> = references.filter_map(Json::as_str).collect();
+    references.into_iter().map(|it| (it.to_owned(), index.resolve(it))).collect()
+}
 
-    // The parts from which a JSON pointer can start, each with its `$id`.
-    let mut resources = Vec::new();
-    let mut anchors: FxHashMap<&str, Vec<String>> = FxHashMap::default();
-    for (pointer, part) in parts {
-        let id = part["$id"].as_str().or(part["id"].as_str()).unwrap_or_default();
-        let (id, anchor) = id.split_once('#').map_or((id, None), |(id, it)| (id, Some(it)));
-        if pointer.is_empty() || !id.is_empty() {
-            resources.push((pointer.as_str(), id));
-        }
+/// The names by which a reference can find the parts of a schema.
+#[derive(Default)]
+struct PartIndex<'a> {
+    /// The JSON pointers of all parts.
+    pointers: FxHashSet<&'a str>,
+    /// The pointers of the parts from which the pointer in a reference can start, each with its `$id`.
+    resources: Vec<(&'a str, &'a str)>,
+    /// The pointers of the parts that have each anchor.
+    anchors: FxHashMap<&'a str, Vec<String>>,
+}
 
-        let names = [anchor, part["$anchor"].as_str(), part["$dynamicAnchor"].as_str()];
-        for name in names.into_iter().flatten() {
-            anchors.entry(name).or_default().push(pointer.clone());
+impl<'a> PartIndex<'a> {
+    fn new(parts: &'a [(String, &Json)]) -> Self {
+        let mut index = Self::default();
+        for (pointer, part) in parts {
+            index.pointers.insert(pointer.as_str());
+
+            let id = part["$id"].as_str().or(part["id"].as_str()).unwrap_or_default();
+            let (id, anchor) = id.split_once('#').map_or((id, None), |(id, it)| (id, Some(it)));
+            let is_root = pointer.is_empty();
+            if is_root || !id.is_empty() {
+                index.resources.push((pointer.as_str(), id));
+            }
+
+            let names = [anchor, part["$anchor"].as_str(), part["$dynamicAnchor"].as_str()];
+            for name in names.into_iter().flatten() {
+                index.anchors.entry(name).or_default().push(pointer.clone());
+            }
         }
+        index
     }
 
-    let file_name = |uri: &str| uri.rsplit('/').next().unwrap_or_default().to_owned();
-    let resolve = |reference: &str| {
+    /// Returns the pointers of the parts that a reference such as `#name` or `#/$defs/name` can mean.
+    fn resolve(&self, reference: &str) -> Vec<String> {
         let (uri, fragment) = reference.split_once('#').unwrap_or((reference, ""));
-        if !fragment.is_empty() && !fragment.starts_with('/') {
-            return anchors.get(fragment).cloned().unwrap_or_default();
+        let is_anchor = !fragment.is_empty() && !fragment.starts_with('/');
+        if is_anchor {
+            return self.anchors.get(fragment).cloned().unwrap_or_default();
         }
 
         let fragment = percent_encoding::percent_decode_str(fragment).decode_utf8_lossy();
-        let named =
-            resources.iter().filter(|(_, id)| uri.is_empty() || file_name(id) == file_name(uri));
-        let found = named.map(|(start, _)| format!("{start}{fragment}"));
-        found.filter(|it| pointers.contains(it.as_str())).collect()
-    };
+        self.resources
+            .iter()
+            .filter(|(_, id)| uri.is_empty() || file_name(id) == file_name(uri))
+            .map(|(start, _)| format!("{start}{fragment}"))
+            .filter(|pointer| self.pointers.contains(pointer.as_str()))
+            .collect()
+    }
+}
 
-    let references = parts.iter().flat_map(|(_, part)| REFERENCES.iter().map(|it| &part[*it]));
-    let references: FxHashSet<&str> = references.filter_map(Json::as_str).collect();
-    references.into_iter().map(|it| (it.to_owned(), resolve(it))).collect()
+fn file_name(uri: &str) -> &str {
+    uri.rsplit('/').next().unwrap_or_default()
 }

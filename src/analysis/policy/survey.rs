@@ -19,6 +19,9 @@ const STEPS_PER_VALUE: usize = 50;
 /// The steps that a pattern counts if it can backtrack.
 const STEPS_PER_LOOKAROUND: usize = 20;
 
+/// The keywords that apply the rest of their schema a second time.
+const UNEVALUATED: &[&str] = &["unevaluatedItems", "unevaluatedProperties"];
+
 /// The number of steps that are left for one stack. A step applies a keyword to a value.
 pub(super) struct Budget {
     left: usize,
@@ -47,6 +50,11 @@ impl Budget {
 pub(super) struct Doubts(FxHashSet<(String, String)>);
 
 impl Doubts {
+    /// Adds `keywords` of the schema at the evaluation `path`, for the value at a JSON `pointer`.
+    fn add(&mut self, pointer: &str, path: &str, keywords: &[&str]) {
+        self.0.extend(keywords.iter().map(|it| (pointer.to_owned(), format!("{path}/{it}"))));
+    }
+
     /// Whether a violation comes from such a keyword, or from a schema below it.
     pub(super) fn cover(&self, error: &ValidationError) -> bool {
         fn prefixes(pointer: &str) -> impl Iterator<Item = &str> {
@@ -90,57 +98,63 @@ struct Survey<'a> {
 }
 
 impl Survey<'_> {
-    /// Applies the `part` at the evaluation `path` to the `value` at the JSON pointer `at`. Returns whether
-    /// the result can depend on an unknown value.
+    /// Applies the `part` of the schema at the evaluation `path` to the `value` at a JSON `pointer`, and
+    /// records its doubts. Returns whether the result can depend on an unknown value.
     fn part(
         &mut self,
         part: &Json,
         path: &str,
         value: &Json,
-        at: &str,
+        pointer: &str,
     ) -> Result<bool, TooMuchWork> {
-        self.budget.spend(if self.depth > MAX_DEPTH { usize::MAX } else { 1 })?;
-        self.depth += 1;
+        self.enter_part()?;
 
-        // These keywords apply the rest of their schema a second time.
-        let repeats =
-            ["unevaluatedItems", "unevaluatedProperties"].iter().any(|it| part.get(it).is_some());
-        let passes = if repeats { 2 } else { 1 };
+        let has_unevaluated = UNEVALUATED.iter().any(|it| part.get(it).is_some());
+        let passes = if has_unevaluated { 2 } else { 1 };
 
-        let mut doubtful = Vec::new();
-        let mut depends = false;
+        let mut depends_on_gap = false;
         for _ in 0..passes {
-            for (keyword, argument) in part.as_object().into_iter().flatten() {
-                let keyword = keyword.as_str();
-                if !is_test(keyword) {
-                    continue;
-                }
-
-                self.budget.spend(cost(keyword, argument, value))?;
-                if self.tests_gap(keyword, argument, value, at) {
-                    doubtful.push(keyword);
-                }
-
-                if self.below(part, keyword, &format!("{path}/{keyword}"), value, at)? {
-                    depends = true;
-                    match keyword {
-                        "anyOf" | "not" | "oneOf" => doubtful.push(keyword),
-                        "contains" => doubtful.extend(["contains", "maxContains", "minContains"]),
-                        "if" => doubtful.extend(["else", "then"]),
-                        _ => {}
-                    }
-                }
-            }
+            depends_on_gap |= self.apply_keywords(part, path, value, pointer)?;
         }
-
-        depends |= !doubtful.is_empty();
-        if depends && repeats {
-            doubtful.extend(["unevaluatedItems", "unevaluatedProperties"]);
+        if depends_on_gap && has_unevaluated {
+            self.doubts.add(pointer, path, UNEVALUATED);
         }
-        self.doubts.0.extend(doubtful.iter().map(|it| (at.to_owned(), format!("{path}/{it}"))));
 
         self.depth -= 1;
-        Ok(depends)
+        Ok(depends_on_gap)
+    }
+
+    /// Takes one step down in the schema. Going too deep uses up the whole budget.
+    fn enter_part(&mut self) -> Result<(), TooMuchWork> {
+        self.budget.spend(if self.depth > MAX_DEPTH { usize::MAX } else { 1 })?;
+        self.depth += 1;
+        Ok(())
+    }
+
+    /// Applies each keyword of `part` once. The arguments and the result are those of [`Self::part`].
+    fn apply_keywords(
+        &mut self,
+        part: &Json,
+        path: &str,
+        value: &Json,
+        pointer: &str,
+    ) -> Result<bool, TooMuchWork> {
+        let keywords = part.as_object().into_iter().flatten();
+
+        let mut depends_on_gap = false;
+        for (keyword, argument) in keywords.filter(|(keyword, _)| is_test(keyword)) {
+            self.budget.spend(cost(keyword, argument, value))?;
+
+            if self.tests_gap(keyword, argument, value, pointer) {
+                depends_on_gap = true;
+                self.doubts.add(pointer, path, &[keyword.as_str()]);
+            }
+            if self.apply_subschemas(part, keyword, &format!("{path}/{keyword}"), value, pointer)? {
+                depends_on_gap = true;
+                self.doubts.add(pointer, path, decided_by_subschemas_of(keyword));
+            }
+        }
+        Ok(depends_on_gap)
     }
 
     /// Whether a keyword itself, and not a schema below it, reads something that is unknown.
@@ -165,41 +179,56 @@ impl Survey<'_> {
         }
     }
 
-    /// Applies the schemas of one keyword of `part`. `path` ends with the keyword.
-    fn below(
+    /// Applies the schemas of one keyword of `part`, such as the alternatives of `anyOf`. `path` ends with the
+    /// keyword. Returns whether one of the results can depend on an unknown value.
+    fn apply_subschemas(
         &mut self,
         part: &Json,
         keyword: &str,
         path: &str,
         value: &Json,
-        at: &str,
+        pointer: &str,
     ) -> Result<bool, TooMuchWork> {
         let argument = &part[keyword];
-        let mut depends = self.view.gap(at) == Some(Gap::Members) && is_for_members(keyword);
+        let has_unknown_members = self.view.gap(pointer) == Some(Gap::Members);
+        let mut depends_on_gap = has_unknown_members && is_for_members(keyword);
 
         if REFERENCES.contains(&keyword) {
             for target in self.schema.resolve(argument) {
-                depends |= self.part(target, path, value, at)?;
+                depends_on_gap |= self.part(target, path, value, pointer)?;
             }
         }
 
-        for (rest, child) in children(keyword, argument) {
-            let path = format!("{path}{rest}");
+        for (suffix, subschema) in children(keyword, argument) {
+            let path = format!("{path}{suffix}");
             if !is_for_members(keyword) {
-                depends |= self.part(child, &path, value, at)?;
+                depends_on_gap |= self.part(subschema, &path, value, pointer)?;
                 continue;
             }
 
-            for (key, member) in members(part, keyword, &rest, value) {
-                depends |= if keyword == "propertyNames" {
+            for (key, member) in members(part, keyword, &suffix, value) {
+                depends_on_gap |= if keyword == "propertyNames" {
                     // A key is always known, so it gets a pointer that no value has.
-                    self.part(child, &path, &key.into(), "key")?
+                    self.part(subschema, &path, &key.into(), "key")?
                 } else {
-                    self.part(child, &path, member, &format!("{at}{}", segment(&key)))?
+                    self.part(subschema, &path, member, &format!("{pointer}{}", segment(&key)))?
                 };
             }
         }
-        Ok(depends)
+        Ok(depends_on_gap)
+    }
+}
+
+/// Returns the keywords that are in doubt as a whole if a schema below `keyword` is. For example, an
+/// unknown result of `if` leaves open whether `then` or `else` applies.
+fn decided_by_subschemas_of(keyword: &str) -> &'static [&'static str] {
+    match keyword {
+        "anyOf" => &["anyOf"],
+        "not" => &["not"],
+        "oneOf" => &["oneOf"],
+        "contains" => &["contains", "maxContains", "minContains"],
+        "if" => &["else", "then"],
+        _ => &[],
     }
 }
 
@@ -226,13 +255,8 @@ fn is_for_entries(keyword: &str) -> bool {
 /// Returns the keys and members of `value` to which a schema of a keyword can apply. `rest` is the JSON
 /// pointer of that schema from the keyword.
 fn members<'v>(part: &Json, keyword: &str, rest: &str, value: &'v Json) -> Vec<(String, &'v Json)> {
-    let named = || {
-        let key = rest.get(1..).unwrap_or_default().replace("~1", "/").replace("~0", "~");
-        value.pointer(rest).map(|it| (key, it)).into_iter().collect()
-    };
-
     match value {
-        Json::Object(_) if keyword == "properties" => named(),
+        Json::Object(_) if keyword == "properties" => Vec::from_iter(member_at(value, rest)),
         Json::Object(entries) if is_for_entries(keyword) => {
             let is_listed = |key: &str| {
                 keyword == "additionalProperties" && part["properties"].get(key).is_some()
@@ -244,12 +268,19 @@ fn members<'v>(part: &Json, keyword: &str, rest: &str, value: &'v Json) -> Vec<(
                 .collect()
         }
         Json::Array(_) if is_for_entries(keyword) => Vec::new(),
-        Json::Array(_) if !rest.is_empty() => named(),
+        // The schema is one of a list, as in `prefixItems`, and applies to the item with its index.
+        Json::Array(_) if !rest.is_empty() => Vec::from_iter(member_at(value, rest)),
         Json::Array(items) => {
-            items.iter().enumerate().map(|(at, it)| (at.to_string(), it)).collect()
+            items.iter().enumerate().map(|(index, item)| (index.to_string(), item)).collect()
         }
         _ => Vec::new(),
     }
+}
+
+/// Returns the unescaped key and the member that a JSON pointer of one segment, such as `/image`, names.
+fn member_at<'v>(value: &'v Json, pointer: &str) -> Option<(String, &'v Json)> {
+    let key = pointer.get(1..).unwrap_or_default().replace("~1", "/").replace("~0", "~");
+    Some((key, value.pointer(pointer)?))
 }
 
 /// Returns the steps for applying one keyword, without the schemas below it.

@@ -79,14 +79,7 @@ impl Knowledge<'_> {
         }
 
         let mut view = View { config, gaps: BTreeMap::new(), items: BTreeMap::new() };
-        let mut paths = BTreeMap::new();
-        for entry in written.iter().filter_map(|it| it.as_map()).flat_map(|it| &it.entries) {
-            let key = entry.key.text.as_str();
-            if !matches!(key, "configs" | "environment" | "ports" | "secrets" | "volumes") {
-                self.find(&entry.node, &mut vec![key.to_owned()], written.len() > 1, &mut paths);
-            }
-        }
-        for (path, gap) in paths {
+        for (path, gap) in self.find_gaps(&written) {
             view.open(&path, gap);
         }
 
@@ -104,86 +97,47 @@ impl Knowledge<'_> {
         Some(view)
     }
 
-    /// Records the gaps in the `node` at `path`, and removes those of earlier files that it overrides.
-    /// `is_merged` is whether several files define the service, which reorders its lists.
-    fn find(
-        &self,
-        node: &Node,
-        path: &mut Vec<String>,
-        is_merged: bool,
-        gaps: &mut BTreeMap<Vec<String>, Gap>,
-    ) {
-        let key = path.last().cloned().unwrap_or_default();
-        let mut visit = |key: &str, child: &Node, gaps: &mut BTreeMap<_, _>| {
-            path.push(key.to_owned());
-            self.find(child, path, is_merged, gaps);
-            path.pop();
+    /// Returns the gaps in the definitions of a service, by path. Skips the keys that
+    /// [`Self::hide_variables`] and [`Self::hide_items`] handle.
+    fn find_gaps(&self, written: &[&Node]) -> BTreeMap<Vec<String>, Gap> {
+        let mut finder = GapFinder {
+            knowledge: self,
+            is_merged: written.len() > 1,
+            path: Vec::new(),
+            gaps: BTreeMap::new(),
         };
 
-        let is_all_unknown = match &node.value {
-            Value::Map(map) if key != "extra_hosts" => {
-                map.entries.iter().for_each(|it| visit(&it.key.text, &it.node, gaps));
-                false
+        for entry in written.iter().filter_map(|it| it.as_map()).flat_map(|it| &it.entries) {
+            let key = entry.key.text.as_str();
+            if !matches!(key, "configs" | "environment" | "ports" | "secrets" | "volumes") {
+                finder.visit(key, &entry.node);
             }
-
-            // Docker turns these lists of `NAME=value` into mappings.
-            Value::List(items) if matches!(key.as_str(), "args" | "labels" | "sysctls") => {
-                let mut has_unknown_name = false;
-                for item in items {
-                    let name =
-                        item.as_text().and_then(|it| it.split('=').next()).unwrap_or_default();
-                    if !self.has_gap(item) || self.knows_name(item.place, name) {
-                        visit(name, item, gaps);
-                    } else {
-                        has_unknown_name = true;
-                    }
-                }
-                has_unknown_name
-            }
-
-            // An index is reliable only in a list that keeps its order.
-            Value::List(items) if !is_merged && key != "networks" => {
-                items.iter().enumerate().for_each(|(at, it)| visit(&at.to_string(), it, gaps));
-                false
-            }
-            Value::List(_) | Value::Map(_) => self.has_gap(node),
-            _ => {
-                match self.gap(node.place, node.as_text().unwrap_or_default()) {
-                    Some(gap) => gaps.insert(path.clone(), gap),
-                    None => gaps.remove(path),
-                };
-                false
-            }
-        };
-
-        if is_all_unknown {
-            gaps.insert(path.clone(), Gap::Value);
         }
+        finder.gaps
     }
 
+    /// Hides the unknown and confidential values in `environment`. If a name is unknown too, the variable is
+    /// removed, and the mapping counts as incomplete.
     fn hide_variables(&self, service: &Service, view: &mut View) {
-        let stack = self.stack;
-        let path = |names: &[&str]| -> Vec<String> {
-            ["environment"].iter().chain(names).map(|it| (*it).to_owned()).collect()
-        };
-
-        let has_unseen_file = !stack.files_elsewhere.is_empty()
-            || stack.env_files.iter().any(|it| self.confidential.has_file(*it));
-        let mut is_open =
+        let has_unseen_file = !self.stack.files_elsewhere.is_empty()
+            || self.stack.env_files.iter().any(|it| self.confidential.has_file(*it));
+        let mut has_unknown_names =
             service.env_file.iter().any(|it| has_unseen_file || self.gap(it.place, it).is_some());
 
         for variable in service.environment.iter().filter(|it| self.hides(it)) {
             let name = &variable.name;
-            if self.gap(name.place, name).is_none() || self.knows_name(variable.place, name) {
-                view.open(&path(&[name.value.as_str()]), Gap::Value);
+            let is_name_known =
+                self.gap(name.place, name).is_none() || self.knows_name(variable.place, name);
+            if is_name_known {
+                view.open(&["environment", name.value.as_str()].map(str::to_owned), Gap::Value);
             } else if let Some(Json::Object(variables)) = view.config.get_mut("environment") {
                 variables.retain(|key, _| *key != name.value);
-                is_open = true;
+                has_unknown_names = true;
             }
         }
 
-        if is_open {
-            view.open(&path(&[]), Gap::Members);
+        if has_unknown_names {
+            view.open(&["environment".to_owned()], Gap::Members);
         }
     }
 
@@ -223,6 +177,73 @@ impl Knowledge<'_> {
     }
 }
 
+/// Walks the definitions of one service in the order of its files, and collects what is unknown.
+struct GapFinder<'a, 'k> {
+    knowledge: &'a Knowledge<'k>,
+    /// Whether several files define the service, which reorders its lists.
+    is_merged: bool,
+    /// The keys from the service to the current node.
+    path: Vec<String>,
+    gaps: BTreeMap<Vec<String>, Gap>,
+}
+
+impl GapFinder<'_, '_> {
+    /// Records the gaps in the `node` that the current node has under `key`.
+    fn visit(&mut self, key: &str, node: &Node) {
+        self.path.push(key.to_owned());
+        match &node.value {
+            // Docker turns a mapping of `extra_hosts` into a list, so its keys are lost.
+            Value::Map(map) if key != "extra_hosts" => {
+                for entry in &map.entries {
+                    self.visit(&entry.key.text, &entry.node);
+                }
+            }
+            Value::List(items) if matches!(key, "args" | "labels" | "sysctls") => {
+                self.visit_assignments(items);
+            }
+            // An index is reliable only in a list that keeps its order.
+            Value::List(items) if !self.is_merged && key != "networks" => {
+                for (index, item) in items.iter().enumerate() {
+                    self.visit(&index.to_string(), item);
+                }
+            }
+            // These members have no reliable path, so one gap hides them all.
+            Value::List(_) | Value::Map(_) => {
+                if self.knowledge.has_gap(node) {
+                    self.gaps.insert(self.path.clone(), Gap::Value);
+                }
+            }
+            _ => self.visit_scalar(node),
+        }
+        self.path.pop();
+    }
+
+    /// Visits a list of `NAME=value`, which Docker turns into a mapping. One unknown name hides all of it.
+    fn visit_assignments(&mut self, items: &[Node]) {
+        let mut has_unknown_name = false;
+        for item in items {
+            let name = item.as_text().and_then(|it| it.split('=').next()).unwrap_or_default();
+            if !self.knowledge.has_gap(item) || self.knowledge.knows_name(item.place, name) {
+                self.visit(name, item);
+            } else {
+                has_unknown_name = true;
+            }
+        }
+
+        if has_unknown_name {
+            self.gaps.insert(self.path.clone(), Gap::Value);
+        }
+    }
+
+    /// Records the gap of a scalar. A known value overrides the gap of an earlier file.
+    fn visit_scalar(&mut self, node: &Node) {
+        match self.knowledge.gap(node.place, node.as_text().unwrap_or_default()) {
+            Some(gap) => self.gaps.insert(self.path.clone(), gap),
+            None => self.gaps.remove(&self.path),
+        };
+    }
+}
+
 impl View {
     /// Returns what is unknown about the value at a JSON pointer.
     pub(super) fn gap(&self, pointer: &str) -> Option<Gap> {
@@ -240,7 +261,8 @@ impl View {
         let mut value = &mut self.config;
         let mut pointer = String::new();
         for key in path {
-            if self.gaps.get(&pointer) == Some(&Gap::Value) {
+            let is_parent_unknown = self.gaps.get(&pointer) == Some(&Gap::Value);
+            if is_parent_unknown {
                 return;
             }
             if value.is_null() {
@@ -251,6 +273,7 @@ impl View {
             value = match index {
                 Some(index) => &mut value[index],
                 None if value.is_object() => &mut value[key],
+                // The path cannot be followed further, so all of this value counts as unknown.
                 None => {
                     gap = Gap::Value;
                     break;

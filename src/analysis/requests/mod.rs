@@ -160,14 +160,15 @@ fn through_ports(spec: &ServiceSpec) -> Way {
     }
 }
 
-/// Returns the way through Traefik, if the labels give one. `reader` is the table that has the service, and the
-/// name of its stack.
+/// Returns how requests reach a service through Traefik, if its labels route any, with the edit that makes Traefik
+/// follow an update sooner. `reader` is the routing table that has the service, and the name of its stack.
 fn through_traefik(
     labels: &Labels,
     spec: &ServiceSpec,
     reader: Option<(&View, &str)>,
 ) -> Option<Way> {
-    if labels.is_off() || !labels.leads_to_tasks() && labels.balancers().next().is_none() {
+    let has_backend = || labels.leads_to_tasks() || labels.balancers().next().is_some();
+    if labels.is_off() || !has_backend() {
         return None;
     }
     if labels.virtual_address().is_some() {
@@ -175,26 +176,34 @@ fn through_traefik(
     }
 
     let proxy = reader.and_then(|(view, _)| view.proxy());
-    let name = reader.and_then(|(view, own)| {
-        let seen = view.seen.as_ref()?;
-        let stack = seen.stack.as_deref().unwrap_or(own).to_owned();
-        Some(ServiceId { stack, service: seen.proxy.service.name.value.clone() }.full_name())
-    });
+    let name = reader.and_then(|(view, stack_name)| proxy_name(view, stack_name));
 
-    let needs_tasks = spec.endpoint_spec.iter().any(|it| it.mode == "dnsrr")
+    let needs_task_addresses = spec.endpoint_spec.iter().any(|it| it.mode == "dnsrr")
         || labels.balancers().any(|it| it.node.has("loadbalancer.sticky"));
-    // Traefik drops a service with labels of both providers, and its older releases know only `docker`.
-    let provider = if labels.tree.has("swarm") { "swarm" } else { "docker" };
-    let edit = if name.is_some() || needs_tasks {
-        let path = match proxy.and_then(|it| it.version.major()) {
-            Some(2) => "providers.docker.swarmModeRefreshSeconds",
-            _ => "providers.swarm.refreshSeconds",
-        };
-        let form = proxy.map(|it| it.form).unwrap_or_default();
-        Edit::Refresh { proxy: name, option: form.option(path, "1") }
+    let edit = if name.is_some() || needs_task_addresses {
+        Edit::Refresh { proxy: name, option: fast_refresh_option(proxy) }
     } else {
+        // Traefik drops a service with labels of both providers, and its older releases know only `docker`.
+        let provider = if labels.tree.has("swarm") { "swarm" } else { "docker" };
         Edit::VirtualAddress { provider }
     };
 
     Some(Way::Traefik { refresh: proxy.and_then(Proxy::refresh).unwrap_or(REFRESH), edit })
+}
+
+/// Returns the full name of the Traefik service that the stack `stack_name` sees in `view`.
+fn proxy_name(view: &View, stack_name: &str) -> Option<String> {
+    let seen = view.seen.as_ref()?;
+    let stack = seen.stack.as_deref().unwrap_or(stack_name).to_owned();
+    Some(ServiceId { stack, service: seen.proxy.service.name.value.clone() }.full_name())
+}
+
+/// Returns the option that makes Traefik poll the swarm every second, in the form that `proxy` uses.
+fn fast_refresh_option(proxy: Option<&Proxy>) -> String {
+    let path = match proxy.and_then(|it| it.version.major()) {
+        Some(2) => "providers.docker.swarmModeRefreshSeconds",
+        _ => "providers.swarm.refreshSeconds",
+    };
+    let form = proxy.map(|it| it.form).unwrap_or_default();
+    form.option(path, "1")
 }

@@ -113,27 +113,14 @@ fn with_polling(lives: &[Life], period: u64) -> Outage {
 /// Adds up the times in which requests go to no task, or to one that does not answer. `noticed` returns when the
 /// balancer learns of an event.
 fn sweep(lives: &[Life], noticed: impl Fn(u64) -> u64) -> Outage {
-    // The changes in the numbers of tasks that get requests, and of those among them that answer.
-    let mut changes: BTreeMap<u64, [i64; 2]> = BTreeMap::from([(0, [0, 0])]);
-    for Life { listed, answers } in lives {
-        let used = noticed(listed.start)..noticed(listed.end);
-        let working = used.start.max(answers.start)..used.end.min(answers.end);
-        for (kind, range) in [used, working].into_iter().enumerate() {
-            if range.is_empty() {
-                continue;
-            }
-            changes.entry(range.start).or_default()[kind] += 1;
-            changes.entry(range.end).or_default()[kind] -= 1;
-        }
-    }
-    changes.remove(&NEVER);
+    let changes = count_changes(lives, noticed);
 
     let mut outage = Outage::default();
     let mut used = 0;
     let mut working = 0;
-    for ((from, [more_used, more_working]), until) in changes.iter().zip(changes.keys().skip(1)) {
-        used += more_used;
-        working += more_working;
+    for ((from, change), until) in changes.iter().zip(changes.keys().skip(1)) {
+        used += change.used;
+        working += change.working;
 
         if working == 0 {
             outage.all += until - from;
@@ -143,4 +130,34 @@ fn sweep(lives: &[Life], noticed: impl Fn(u64) -> u64) -> Outage {
         }
     }
     outage
+}
+
+/// How the numbers of tasks change at one moment.
+#[derive(Default)]
+struct CountChange {
+    /// The tasks that get requests.
+    used: i64,
+    /// Those among them that answer.
+    working: i64,
+}
+
+/// Returns the changes in the numbers of tasks by their time, starting at 0.
+fn count_changes(lives: &[Life], noticed: impl Fn(u64) -> u64) -> BTreeMap<u64, CountChange> {
+    let mut changes = BTreeMap::from([(0, CountChange::default())]);
+    for Life { listed, answers } in lives {
+        let used = noticed(listed.start)..noticed(listed.end);
+        if !used.is_empty() {
+            changes.entry(used.start).or_default().used += 1;
+            changes.entry(used.end).or_default().used -= 1;
+        }
+
+        let working = used.start.max(answers.start)..used.end.min(answers.end);
+        if !working.is_empty() {
+            changes.entry(working.start).or_default().working += 1;
+            changes.entry(working.end).or_default().working -= 1;
+        }
+    }
+
+    changes.remove(&NEVER);
+    changes
 }

@@ -43,16 +43,14 @@ impl Entrances {
         for spec in services.into_iter().filter(|it| !it.mode.is_job()) {
             let entrance = self.of(spec);
             let has_gap = stops_all_tasks(spec);
+            let lacks_only_health_check = entrance.has_health_check == Some(false) && !has_gap;
             let mut edits = match &entrance.way {
                 Way::Traefik { edit, .. } if entrance.lag().is_some() => vec![edit.clone()],
-                Way::Traefik { .. } | Way::VirtualAddress
-                    if entrance.has_health_check == Some(false) && !has_gap =>
-                {
-                    Vec::new()
-                }
+                Way::Traefik { .. } | Way::VirtualAddress if lacks_only_health_check => Vec::new(),
                 _ => continue,
             };
 
+            // Only `start-first` closes the gap, and it needs the old and the new task to run together.
             if has_gap && !can_overlap(spec) {
                 remedy.is_partial = true;
             } else {

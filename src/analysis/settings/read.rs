@@ -65,6 +65,7 @@ struct Reader {
 }
 
 impl Reader {
+    /// Reads the top-level keys. Those that [`Settings`] has no field for go into `self.deploys`.
     fn settings(&mut self, table: &DeTable) -> Settings {
         let known = [
             "fail-on",
@@ -173,6 +174,7 @@ impl Reader {
         is_pattern.then_some(text.value)
     }
 
+    /// Reads `[rules]`, whose keys are ids of rules or policies. Rules of earlier releases are skipped.
     fn rules(&mut self, value: &Value) -> Vec<RuleSetting> {
         let Some(table) = self.table(value) else { return Vec::new() };
         let mut found = Vec::new();
@@ -213,6 +215,7 @@ impl Reader {
         }
     }
 
+    /// Reads one of the `[[stacks]]`. A missing key is reported at `span`.
     fn stack(&mut self, table: &DeTable, span: Range<usize>) -> StackSetting {
         self.known_keys(
             table,

@@ -294,29 +294,42 @@ impl StackInSwarm {
     /// can take room from it. The flag says whether a failure in it is certain.
     pub(super) fn deployed_last(&self) -> Option<(Simulation, bool)> {
         let swarm = &self.swarm;
-        let own = self.index;
         let entry = self.entry();
         let needs_room = |member: &Member| member.specs.services.values().any(plan::reserves);
         if swarm.entries.len() < 2 || !needs_room(&entry.member) {
             return None;
         }
 
-        let is_earlier =
-            |at: &usize| *at < own || entry.run.is_none() || swarm.entries[*at].run != entry.run;
-        let earlier: Vec<usize> =
-            swarm.strong().filter(|at| *at != own).filter(is_earlier).collect();
+        let earlier: Vec<usize> = swarm.strong().filter(|index| self.can_follow(*index)).collect();
+        let is_contested = entry.is_weak || self.has_waiting_successor(&earlier);
+        if !is_contested {
+            return None;
+        }
 
-        // The order matters only if a stack that moves ahead of this one lacks room where it is now.
-        let moved = earlier.iter().filter(|at| **at > own);
-        let moved: FxHashSet<&str> =
-            moved.flat_map(|at| swarm.entries[*at].member.names()).collect();
-        let lacks_room =
-            |it: &Scheduled| moved.contains(it.name) && it.pending() > 0 && plan::reserves(it.spec);
-        let is_contested = entry.is_weak
-            || !moved.is_empty() && swarm.certain().schedule().services.iter().any(lacks_room);
+        // Only this stack is simulated whole, with its uncertain services.
+        let order = earlier.into_iter().chain([self.index]);
+        let simulation = swarm.simulate(order.map(|index| (index, index == self.index)));
+        Some((simulation, !entry.is_weak))
+    }
 
-        let parts = earlier.iter().map(|at| (*at, false)).chain([(own, true)]);
-        is_contested.then(|| (swarm.simulate(parts), !entry.is_weak))
+    /// Whether this stack can be deployed after the one with the index `other`. Only one run has a known order.
+    fn can_follow(&self, other: usize) -> bool {
+        let run = &self.entry().run;
+        let is_same_run = run.is_some() && self.swarm.entries[other].run == *run;
+        if is_same_run { other < self.index } else { other != self.index }
+    }
+
+    /// Whether one of these stacks is simulated after this one, and lacks room there. Only then does their
+    /// order matter.
+    fn has_waiting_successor(&self, indexes: &[usize]) -> bool {
+        let successors = indexes.iter().filter(|index| **index > self.index);
+        let services: FxHashSet<&str> =
+            successors.flat_map(|index| self.swarm.entries[*index].member.names()).collect();
+
+        let lacks_room = |it: &Scheduled| {
+            services.contains(it.name) && it.pending() > 0 && plan::reserves(it.spec)
+        };
+        !services.is_empty() && self.swarm.certain().schedule().services.iter().any(lacks_room)
     }
 
     /// Returns the rows of this stack in a plan of its swarm.
