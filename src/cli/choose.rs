@@ -64,28 +64,41 @@ pub(super) fn all(
     let (words, args) = &with_inventory(words, args, projects);
     let args = &with_stack_name(words, args)?;
 
-    let mut deploys = Vec::new();
-    if !args.files.is_empty() {
-        deploys.push(of_files(args, projects)?);
+    let mut deploys = if !args.files.is_empty() {
+        vec![of_files(args, projects)?]
     } else if words.is_empty() {
-        deploys = below_directory(&projects.here.clone(), args.name.as_deref(), projects)?;
+        below_directory(&projects.here.clone(), args.name.as_deref(), projects)?
     } else {
-        let (files, others): (Vec<_>, Vec<_>) = words.iter().partition(|it| is_file(it));
-        for file in files {
-            of_file(file, args, projects)?.into_iter().for_each(|it| push_new(&mut deploys, it));
-        }
-
-        let chosen: Vec<String> = deploys.iter().map(StackDeploy::stack_name).collect();
-        for word in others {
-            let found = of_name_or_directory(word, args, projects)?;
-            for deploy in found.into_iter().filter(|it| !chosen.contains(&it.stack_name())) {
-                push_new(&mut deploys, deploy);
-            }
-        }
-    }
+        of_words(words, args, projects)?
+    };
 
     for deploy in &mut deploys {
         with_options(deploy, args);
+    }
+    Ok(deploys)
+}
+
+/// Returns the stacks of some files, names and directories. The stack of a file hides others of the same name.
+fn of_words(
+    words: &[PathBuf],
+    args: &Stack,
+    projects: &mut Projects,
+) -> Result<Vec<StackDeploy>, Error> {
+    let (files, others): (Vec<_>, Vec<_>) = words.iter().partition(|it| is_file(it));
+
+    let mut deploys = Vec::new();
+    for file in files {
+        for deploy in of_file(file, args, projects)? {
+            push_new(&mut deploys, deploy);
+        }
+    }
+
+    let taken_names: Vec<String> = deploys.iter().map(StackDeploy::stack_name).collect();
+    for word in others {
+        let found = of_name_or_directory(word, args, projects)?;
+        for deploy in found.into_iter().filter(|it| !taken_names.contains(&it.stack_name())) {
+            push_new(&mut deploys, deploy);
+        }
     }
     Ok(deploys)
 }
@@ -147,19 +160,17 @@ pub(super) fn named(name: &Path, projects: &mut Projects) -> Result<Vec<StackDep
     let root = project.root.clone();
     let below = indexes_below(project, &here);
 
-    // The first test that some stack passes decides.
-    let tests: [&dyn Fn(usize) -> bool; 3] = [
-        &|at| name_of(&root, &project.stacks[at]).as_deref() == Some(word),
-        &|at| project.label(at) == word,
-        &|at| is_in_label(word, &project.label(at)) && !name.exists(),
-    ];
+    let stacks_where = |test: &dyn Fn(usize) -> bool| -> Vec<usize> {
+        below.iter().copied().filter(|index| test(*index)).collect()
+    };
 
-    let mut found = Vec::new();
-    for test in tests {
-        found = below.iter().copied().filter(|at| test(*at)).collect();
-        if !found.is_empty() {
-            break;
-        }
+    let mut found =
+        stacks_where(&|index| name_of(&root, &project.stacks[index]).as_deref() == Some(word));
+    if found.is_empty() {
+        found = stacks_where(&|index| project.label(index) == word);
+    }
+    if found.is_empty() {
+        found = stacks_where(&|index| is_in_label(word, &project.label(index)) && !name.exists());
     }
 
     found.into_iter().map(|it| projects.deploy_at(&root, it)).collect()

@@ -40,6 +40,7 @@ struct Row<'a> {
     other_rules: &'a [String],
 }
 
+/// Prints each explanation that matches the text, or the page of a rule. Fails if nothing matches.
 pub(super) fn run(
     args: &Arguments,
     global: &Global,
@@ -66,11 +67,11 @@ pub(super) fn run(
     match args.format {
         ListFormat::Json => json(&found, out)?,
         ListFormat::Human => {
-            for (at, it) in found.iter().enumerate() {
-                if at > 0 {
+            for (index, explanation) in found.iter().enumerate() {
+                if index > 0 {
                     writeln!(out)?;
                 }
-                print(it, width, out)?;
+                print(explanation, width, out)?;
             }
         }
     }
@@ -84,6 +85,7 @@ fn standard_input() -> Result<String, Error> {
     Ok(source::decode(bytes).unwrap_or_default())
 }
 
+/// Prints a message, what it means, its causes, what to do, and the rule that finds it.
 fn print(found: &Match, width: usize, out: &mut dyn WriteColor) -> io::Result<()> {
     let Explanation { text, means, why, todo, rule } = &found.explanation;
     terminal::bold(out, &escaped(text))?;
@@ -95,7 +97,8 @@ fn print(found: &Match, width: usize, out: &mut dyn WriteColor) -> io::Result<()
     } else {
         paragraph("Why", "The message does not show which of these is the cause:", width, out)?;
         for cause in &found.causes {
-            writeln!(out, "        - {}", wrap_to(&escaped(cause), 10, 10, width))?;
+            let indent = "        - ".len();
+            writeln!(out, "        - {}", wrap_to(&escaped(cause), indent, indent, width))?;
         }
     }
     paragraph("Do", &escaped(todo), width, out)?;

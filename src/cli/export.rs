@@ -32,6 +32,7 @@ pub(super) struct Arguments {
     pub engine: Engine,
 }
 
+/// Prints the file of one running stack, or with `--output` writes one for each stack.
 pub(super) fn run(
     args: &Arguments,
     global: &Global,

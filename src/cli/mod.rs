@@ -90,6 +90,7 @@ fn run(arguments: Arguments) -> ExitCode {
     }
 }
 
+/// Runs the chosen subcommand.
 fn dispatch(arguments: Arguments, terminal: &mut Terminal) -> Result<Outcome, Error> {
     let global = &arguments.global;
     match arguments.command {

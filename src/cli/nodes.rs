@@ -150,6 +150,7 @@ struct CheckedInventory {
     hidden: Hidden,
 }
 
+/// Runs `nodes check`: checks each inventory, and with `--live` compares it with the swarm.
 fn check(args: &NodesCheck, global: &Global, terminal: &mut Terminal) -> Result<Outcome, Error> {
     let mut projects = Projects::new(global)?;
     let folder = deploy::directory_of(args.file.as_deref())?;

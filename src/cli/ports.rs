@@ -108,6 +108,7 @@ impl From<Firewall> for output::Firewall {
     }
 }
 
+/// Lists the ports of each swarm, or with `--rules` writes the rules of a firewall.
 pub(super) fn run(
     args: &Arguments,
     global: &Global,

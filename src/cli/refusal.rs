@@ -73,27 +73,32 @@ pub(super) fn describe(inputs: &Inputs, refused: Refused, show_secrets: bool) ->
 
     // If only this program rejects the text, Docker has no error for it.
     let mut errors = stack.files.iter().flat_map(|it| &it.document.errors);
-    let own = errors.find(|it| it.docker().is_empty()).map(|it| it.message().clone());
-    let mut message = match own {
-        Some(own) if docker.is_empty() => own.to_string(),
+    let our_error = errors.find(|it| it.docker().is_empty()).map(|it| it.message().clone());
+    let mut message = match our_error {
+        Some(error) if docker.is_empty() => error.to_string(),
         _ => format!("Docker's error: {docker}"),
     };
 
     if !show_secrets {
-        for problem in &stack.problems {
-            // An unreadable line of an env file may hold a secret, whatever it looks like.
-            if let stack::Fact::EnvFileLine { reason, .. } = &problem.fact
-                && let Some(line) = reason.repeated()
-            {
-                message = message.replace(line, "***");
-            }
-        }
+        message = mask_env_lines(message, &stack.problems);
 
         let hidden = &inputs.secrets(&sources, &stack);
         message = output::masked(&Checked { hidden, ..Checked::new(&sources, &[]) }, &message);
     }
 
     format!("{}{}", location.unwrap_or_default(), message.trim_end())
+}
+
+/// Masks the unreadable lines of env files, which may hold a secret whatever they look like.
+fn mask_env_lines(mut message: String, problems: &[stack::Problem]) -> String {
+    for problem in problems {
+        if let stack::Fact::EnvFileLine { reason, .. } = &problem.fact
+            && let Some(line) = reason.repeated()
+        {
+            message = message.replace(line, "***");
+        }
+    }
+    message
 }
 
 /// Reports the mistakes of the inventory, and returns whether it can be used despite them.

@@ -55,6 +55,7 @@ impl<'a> Row<'a> {
     }
 }
 
+/// Prints the page of a rule or policy, or lists the rules: all, or those that match a word.
 pub(super) fn run(
     args: &Arguments,
     global: &Global,
@@ -63,8 +64,8 @@ pub(super) fn run(
     let query = args.id.as_deref();
     let exact = query.and_then(rules::find);
     let is_gone = query.is_some_and(rules::is_gone);
-    if exact.is_none()
-        && !is_gone
+    let is_rule_id = exact.is_some() || is_gone;
+    if !is_rule_id
         && let Some(id) = query
         && describe_policy(id, args.format, global, terminal)?
     {
@@ -76,7 +77,11 @@ pub(super) fn run(
         (None, _) => rules::ALL.iter().collect(),
         _ if is_gone => Vec::new(),
         (Some(query), _) => {
-            Some(search(query)).filter(|it| !it.is_empty()).ok_or_else(|| unknown(query))?
+            let matches = search(query);
+            if matches.is_empty() {
+                return Err(unknown(query));
+            }
+            matches
         }
     };
 

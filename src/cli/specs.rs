@@ -42,6 +42,7 @@ struct Printed<'a> {
     configs: BTreeMap<&'a str, &'a ConfigSpec>,
 }
 
+/// Prints the specs of one stack, or Docker's error if the client refuses it.
 pub(super) fn run(
     args: &Arguments,
     global: &Global,

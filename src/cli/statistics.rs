@@ -11,8 +11,8 @@ use crate::output::CheckView;
 /// Writes the statistics, starting with the rule that has the most findings.
 pub(super) fn write(report: CheckView, took: Duration, out: &mut dyn Write) -> io::Result<()> {
     let mut rules: BTreeMap<&str, usize> = BTreeMap::new();
-    for it in report.stacks.iter().flat_map(|it| it.diagnostics) {
-        *rules.entry(it.rule).or_default() += 1;
+    for finding in report.stacks.iter().flat_map(|it| it.diagnostics) {
+        *rules.entry(finding.rule).or_default() += 1;
     }
 
     let mut rules: Vec<_> = rules.into_iter().collect();
@@ -25,10 +25,11 @@ pub(super) fn write(report: CheckView, took: Duration, out: &mut dyn Write) -> i
     let mut files = 0_usize;
     let mut lines = 0_usize;
     let mut bytes = 0_usize;
-    for it in texts {
+    for source in texts {
+        let is_last_line_empty = source.text.is_empty() || source.text.ends_with('\n');
         files += 1;
-        lines += it.lines() - usize::from(it.text.is_empty() || it.text.ends_with('\n'));
-        bytes += it.text.len();
+        lines += source.lines() - usize::from(is_last_line_empty);
+        bytes += source.text.len();
     }
 
     let stacks = plural::count(report.stacks.len(), "stack");

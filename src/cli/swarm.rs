@@ -67,20 +67,20 @@ pub(super) fn group(
     }
 
     let mut swarms = neighbors::swarms(&mut chosen, &others, &workspace);
-    let is_alone = live.live || chosen.iter().any(|it| it.is_stray);
+    let omits_others = live.live || chosen.iter().any(|it| it.is_stray);
 
     // The indexes in `swarms` count the chosen stacks first, and then the others.
-    let count = chosen.len();
-    let is_chosen = |at: &usize| *at < count;
-    if count > 0 {
+    let chosen_count = chosen.len();
+    let is_chosen = |index: &usize| *index < chosen_count;
+    if chosen_count > 0 {
         swarms.retain(|swarm| swarm.iter().any(is_chosen));
     }
 
-    let all = [chosen, others].concat();
-    let strongest = all.iter().map(|it| it.evidence).max().unwrap_or_default();
+    let stacks = [chosen, others].concat();
+    let strongest = stacks.iter().map(|it| it.evidence).max().unwrap_or_default();
     let deploys = swarms.into_iter().map(|swarm| {
-        let members = swarm.iter().filter(|at| is_chosen(at) || !is_alone);
-        let all = members.map(|at| (all[*at].clone(), is_chosen(at))).collect();
+        let members = swarm.iter().filter(|index| is_chosen(index) || !omits_others);
+        let all = members.map(|index| (stacks[*index].clone(), is_chosen(index))).collect();
         Deploys { all, strongest, workspace: workspace.clone(), is_inventory_half_read: false }
     });
     deploys.collect()
@@ -134,15 +134,20 @@ pub(super) fn nodes(
         deploy.shared_paths.clone_from(&inputs.deploy.shared_paths);
     }
 
-    // An inventory may list only what exists. An empty one that the user passes is a start for `--add`.
-    let has_objects =
-        cluster.secrets.is_some() || cluster.configs.is_some() || cluster.networks.is_some();
-    let lacks_nodes = cluster.nodes.is_empty() && cluster.running.is_none();
-    if lacks_nodes && (has_objects || args.nodes.is_none()) {
+    if needs_assumed_nodes(&cluster, args) {
         return Ok(with_assumed_nodes(cluster, deploys));
     }
-
     Ok((cluster, NodeSource::File { path, is_whole }))
+}
+
+/// Whether an inventory leaves the nodes open, for example because it lists only secrets and networks.
+fn needs_assumed_nodes(inventory: &Cluster, args: &Stack) -> bool {
+    let lacks_nodes = inventory.nodes.is_empty() && inventory.running.is_none();
+    let has_objects =
+        inventory.secrets.is_some() || inventory.configs.is_some() || inventory.networks.is_some();
+    // An empty inventory that the user passes is a start for `--add`.
+    let is_empty_on_purpose = !has_objects && args.nodes.is_some();
+    lacks_nodes && !is_empty_on_purpose
 }
 
 /// Gives a swarm without nodes the fewest that can run the deploys.

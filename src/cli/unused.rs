@@ -26,6 +26,7 @@ pub(super) struct Arguments {
     pub format: ListFormat,
 }
 
+/// Prints the objects that neither the swarm nor the stack files use. Fails if the manager cannot be read.
 pub(super) fn run(
     args: &Arguments,
     global: &Global,
@@ -53,6 +54,8 @@ pub(super) fn run(
     let mut users = Users::new(&swarm, &nodes, &declared);
     let mut unused = removable(&swarm);
     UnusedReport::keep_harmless(&mut unused, &users);
+
+    // Cluster volumes can use secrets, so they are read only if a secret would be listed.
     if unused.iter().any(|it| it.object == Object::Secret) {
         users.volumes = session.cluster_volumes()?;
         UnusedReport::keep_harmless(&mut unused, &users);
@@ -115,17 +118,20 @@ fn declared(global: &Global) -> Result<(Declared, usize), Error> {
 
     // A file that is skipped or cannot be loaded can still name an object, so its text counts.
     let mut declared = Declared::default();
-    let texts = left_out.iter().filter_map(|it| Disk.read(it).ok());
-    texts.for_each(|it| declared.add_text(String::from_utf8_lossy(&it).into_owned()));
+    for bytes in left_out.iter().filter_map(|it| Disk.read(it).ok()) {
+        declared.add_text(String::from_utf8_lossy(&bytes).into_owned());
+    }
 
-    for it in &stacks {
-        let deploy = projects.deploy(&root, it)?;
+    for deployment in &stacks {
+        let deploy = projects.deploy(&root, deployment)?;
         let mut inputs = deploy.without_nodes().with_unknown_variables().read()?;
         let stack = inputs.load();
         declared.add(&inputs.name, &stack, &inputs.sources, &inputs.environment);
-        if verdict(&stack.problems).is_some_and(|it| it.step <= Step::Read) {
-            for (_, it) in inputs.sources.all() {
-                declared.add_text(it.text.clone());
+
+        let fails_to_load = verdict(&stack.problems).is_some_and(|it| it.step <= Step::Read);
+        if fails_to_load {
+            for (_, source) in inputs.sources.all() {
+                declared.add_text(source.text.clone());
             }
         }
     }

@@ -126,9 +126,11 @@ fn with_tips(mut error: clap::Error, words: &[OsString], command: &clap::Command
 
     let Some(typed) = unknown_word(&error).map(str::to_owned) else { return error };
     let is_command = error.kind() == ErrorKind::InvalidSubcommand;
-    let position = |word: &str| words.iter().position(|it| it == word);
     drop_distant_suggestions(&mut error, &typed);
-    if is_command && chosen.is_some_and(|it| it != "help" && position(it) < position(&typed)) {
+
+    let position = |word: &str| words.iter().position(|it| it == word);
+    let follows_command = chosen.is_some_and(|it| it != "help" && position(it) < position(&typed));
+    if is_command && follows_command {
         // The word is meant as a part of that command, as in `nodes ls`.
         return error;
     }

@@ -166,10 +166,10 @@ struct Signals {
     pending: Arc<AtomicUsize>,
 }
 
-/// Runs `work`, and delays the signals that end the process until it is done. Files are written by one thread.
-fn uninterrupted<T>(work: impl FnOnce() -> T) -> T {
-    static SIGNALS: LazyLock<Signals> = LazyLock::new(|| {
-        let signals = Signals { is_idle: Arc::new(AtomicBool::new(true)), pending: Arc::default() };
+impl Signals {
+    /// Installs handlers that end the process while it is idle, and otherwise only record the signal.
+    fn register() -> Self {
+        let signals = Self { is_idle: Arc::new(AtomicBool::new(true)), pending: Arc::default() };
         let endings = [
             SIGINT,
             SIGTERM,
@@ -178,16 +178,21 @@ fn uninterrupted<T>(work: impl FnOnce() -> T) -> T {
         ];
         for signal in endings {
             // Without the handlers, a write is still atomic.
-            let _ = flag::register_conditional_default(signal, signals.is_idle.clone()).and_then(
-                |_| flag::register_usize(signal, signals.pending.clone(), signal as usize),
-            );
+            if flag::register_conditional_default(signal, signals.is_idle.clone()).is_ok() {
+                let _ = flag::register_usize(signal, signals.pending.clone(), signal as usize);
+            }
         }
 
         // With a handler, a write over the file size limit fails instead of ending the process.
         #[cfg(unix)]
         let _ = flag::register(signal_hook::consts::SIGXFSZ, Arc::default());
         signals
-    });
+    }
+}
+
+/// Runs `work`, and delays the signals that end the process until it is done. Files are written by one thread.
+fn uninterrupted<T>(work: impl FnOnce() -> T) -> T {
+    static SIGNALS: LazyLock<Signals> = LazyLock::new(Signals::register);
 
     SIGNALS.is_idle.store(false, Ordering::SeqCst);
     let result = work();

@@ -121,7 +121,8 @@ impl Fixer {
         if args.new.is_some()
             && let Some(change) = change.as_deref_mut()
         {
-            before = report_of(stacks, Some(change), args, true);
+            let is_quiet = true;
+            before = report_of(stacks, Some(change), args, is_quiet);
             change.compare(stacks, &mut before, least);
         } else {
             neighbors::link(&mut stacks.chosen, &stacks.others, &stacks.workspace);

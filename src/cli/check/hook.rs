@@ -46,7 +46,7 @@ pub(in crate::cli) fn enter(mut args: Arguments) -> Result<Option<Arguments>, Er
 
     let run = if args.changed && is_run_by_pre_commit() { Run::of_parent() } else { None };
     match run.and_then(|it| it.batch(&root, &args.paths)) {
-        Some(Batch::First(all)) => args.paths = all,
+        Some(Batch::First(all_paths)) => args.paths = all_paths,
         Some(Batch::Later) => return Ok(None),
         None => {}
     }
@@ -60,13 +60,16 @@ pub(in crate::cli) fn enter(mut args: Arguments) -> Result<Option<Arguments>, Er
         let Some(pushed) = hook.read(&root) else { return Ok(None) };
         push = Some(pushed);
         // With `"$@"`, these are the name and the address of the remote.
-        if args.changed && matches!(&args.paths[..], [remote, _] if !remote.is_file()) {
+        let paths_name_remote =
+            args.changed && matches!(&args.paths[..], [remote, _] if !remote.is_file());
+        if paths_name_remote {
             args.paths.clear();
         }
     }
 
     // Fixes are for the files that the user edits.
-    if (is_commit || push.is_some()) && !args.makes_fixes() {
+    let is_git_hook = is_commit || push.is_some();
+    if is_git_hook && !args.makes_fixes() {
         args.judged.checkout = stored_tree(&root, push.as_ref())?;
     }
 

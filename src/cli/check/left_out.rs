@@ -89,12 +89,8 @@ pub(super) fn no_stacks_message(
     let given_up = projects.given_up(&projects.here.clone()).unwrap_or_default();
     let unfollowed: Vec<_> = given_up.iter().flat_map(|(_, gaps)| gaps).collect();
     for Gap { name, reason, .. } in unfollowed.iter().take(MAX_LISTED_FILES) {
-        let _ = write!(
-            text,
-            "\n  not checked: {}: {}",
-            escaped(name),
-            reason.as_deref().unwrap_or_default()
-        );
+        let reason = reason.as_deref().unwrap_or_default();
+        let _ = write!(text, "\n  not checked: {}: {reason}", escaped(name));
     }
 
     if !unfollowed.is_empty() {
@@ -103,22 +99,26 @@ pub(super) fn no_stacks_message(
         text.push_str("\n`swarm-plan convert` writes a stack file for a Compose project.");
     }
 
-    if let Ok(project) = projects.around(&projects.here.clone(), Reach::Whole) {
-        let files: BTreeSet<_> = project.stacks.iter().filter_map(|it| it.files.first()).collect();
-        if !files.is_empty() {
-            let _ = write!(
-                text,
-                "\nThe repository has {}; run the command at its root.",
-                few(&Vec::from_iter(files))
-            );
-        }
-    }
+    text.extend(stacks_elsewhere(projects));
 
     if text.contains('\n') {
         format!("{text}\nTo check a file anyway, pass it: {usage}")
     } else {
         format!("{text}; pass a file: {usage}")
     }
+}
+
+/// Returns a further line for the message, if the repository has stacks in other directories.
+fn stacks_elsewhere(projects: &mut Projects) -> Option<String> {
+    let project = projects.around(&projects.here.clone(), Reach::Whole).ok()?;
+    let files: BTreeSet<_> = project.stacks.iter().filter_map(|it| it.files.first()).collect();
+    if files.is_empty() {
+        return None;
+    }
+    Some(format!(
+        "\nThe repository has {}; run the command at its root.",
+        few(&Vec::from_iter(files))
+    ))
 }
 
 fn describe_skipped(file: &SkippedFile) -> String {

@@ -1,6 +1,7 @@
 //! For `--changed` and `--new`: opens the change, and reduces a report to what it adds.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::path::Path;
 use std::sync::Arc;
 
 use crate::analysis::not_checked::NotChecked;
@@ -24,7 +25,7 @@ use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::Stops;
 
-/// Opens the change to `today`'s stacks.
+/// Finds the base of the change, and which of `today`'s stacks the change touches.
 ///
 /// # Errors
 ///
@@ -38,15 +39,14 @@ pub(super) fn open(
 ) -> Result<Change, Error> {
     let has_paths = !args.paths.is_empty() || !args.stack.files.is_empty();
     let names_stacks = has_paths && !args.changed;
-    let first =
+    let stack_directory =
         if names_stacks { today.chosen.first().and_then(|it| it.directory().ok()) } else { None };
-    let directory = first.unwrap_or_else(|| projects.here.clone());
+    let directory = stack_directory.unwrap_or_else(|| projects.here.clone());
     let root = root_of(&directory, &Disk);
 
     let bases = hook::bases(args, &root)?;
     let given = hook::given(args, &root, &bases);
-    let is_staged = |it: &String| !args.judged.checkout.since(&root, it).changed.is_empty();
-    let is_commit = given.is_some() || args.changed && bases.first().is_some_and(is_staged);
+    let is_commit = given.is_some() || has_staged_changes(args, &root, &bases);
     let searched_directory = if args.changed { &root } else { &directory };
     let mut request = Request {
         is_commit,
@@ -69,15 +69,24 @@ pub(super) fn open(
     };
 
     // A base that the user did not name is optional: without it, all findings count.
-    match args.new {
-        Some(Some(_)) => return Err(error),
-        Some(None) if !global.quiet && !history::is_unborn(&root) => terminal::complain(&format!(
-            "cannot compare with the last commit, so all findings count: {error}"
-        )),
-        _ => {}
+    let is_base_named = matches!(args.new, Some(Some(_)));
+    if is_base_named {
+        return Err(error);
     }
+    if args.new.is_some() && !global.quiet && !history::is_unborn(&root) {
+        terminal::complain(&format!(
+            "cannot compare with the last commit, so all findings count: {error}"
+        ));
+    }
+
     request.bases.clear();
     Ok(Change::open(&request, today, project)?)
+}
+
+/// Whether `--changed` judges a tree that differs from the first of the `bases`.
+fn has_staged_changes(args: &Arguments, root: &Path, bases: &[String]) -> bool {
+    let Some(base) = bases.first() else { return false };
+    args.changed && !args.judged.checkout.since(root, base).changed.is_empty()
 }
 
 /// Marks the findings that the change adds, and adds those about the change itself. Drops the bystanders to which it
@@ -107,6 +116,7 @@ pub(super) fn mark(
         change.add_consequences(today, report, &difference.facts)
     };
 
+    // Of what was not checked, `--new` lists only the part that the base did not have.
     for stack in &mut report.stacks {
         if args.new.is_some()
             && let Some(gaps) = difference.old_gaps.get(&stack.index)
@@ -119,9 +129,7 @@ pub(super) fn mark(
     }
     reduce_bystanders(report, change);
 
-    let is_named = |it: &StackReport| change.relations[it.index] == Relation::Named;
-    let counts_all = !report.stacks.is_empty() && report.stacks.iter().all(is_named);
-    if args.new.is_none() || !change.has_base() || counts_all || args.lists_old_findings() {
+    if counts_all_findings(report, change, args) {
         return None;
     }
 
@@ -132,6 +140,13 @@ pub(super) fn mark(
         repaired: difference.repaired,
         unnamed_harms: unnamed_harms(report),
     })
+}
+
+/// Whether old findings count too: because the user asks for them or names every stack, or for lack of a base.
+fn counts_all_findings(report: &Report, change: &Change, args: &Arguments) -> bool {
+    let is_named = |it: &StackReport| change.relations[it.index] == Relation::Named;
+    let are_all_named = !report.stacks.is_empty() && report.stacks.iter().all(is_named);
+    args.new.is_none() || !change.has_base() || are_all_named || args.lists_old_findings()
 }
 
 /// Keeps only the new findings of bystanders, and drops the bystanders that have none.

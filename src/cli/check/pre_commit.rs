@@ -44,13 +44,32 @@ impl Run {
         }
     }
 
-    /// Returns `None` unless the `names` certainly are a batch, and the first batch can know the whole list.
+    /// Tells whether the `names` are the first or a later batch of a longer list. Returns `None` unless they
+    /// certainly are a batch, and the first batch can know the whole list.
     pub(super) fn batch(self, root: &Path, names: &[PathBuf]) -> Option<Batch> {
         if names.len() < MIN_BATCH || !passes_every_file(root) {
             return None;
         }
 
-        let all = match self {
+        let files = self.files(root)?;
+
+        // If pre-commit does not pass the first file by this name, no run takes its batch for the first.
+        let first = files.first().filter(|it| !it.to_string_lossy().starts_with('-'))?;
+        if !root.join(first).symlink_metadata().ok()?.is_file() {
+            return None;
+        }
+        if names.contains(first) {
+            return Some(Batch::First(files));
+        }
+
+        let start = files.iter().position(|it| it.as_os_str() == names[0].as_os_str())?;
+        let continues_list = files[start..].starts_with(&names[..MIN_BATCH]);
+        continues_list.then_some(Batch::Later)
+    }
+
+    /// Returns the files of all batches together, or `None` during a merge or if Git fails.
+    fn files(self, root: &Path) -> Option<Vec<PathBuf>> {
+        let names = match self {
             Self::AllFiles => regular_files(root),
             Self::Commit if history::parents(root).len() > 1 => return None,
             Self::Commit => {
@@ -58,19 +77,7 @@ impl Run {
                 ask_git(root, &args)?.split_terminator('\0').map(str::to_owned).collect()
             }
         };
-        let all: Vec<_> = all.into_iter().map(PathBuf::from).collect();
-
-        // If pre-commit does not pass the first file by this name, no run takes its batch for the first.
-        let first = all.first().filter(|it| !it.to_string_lossy().starts_with('-'))?;
-        if !root.join(first).symlink_metadata().ok()?.is_file() {
-            return None;
-        }
-
-        if names.contains(first) {
-            return Some(Batch::First(all));
-        }
-        let start = all.iter().position(|it| it.as_os_str() == names[0].as_os_str())?;
-        all[start..].starts_with(&names[..MIN_BATCH]).then_some(Batch::Later)
+        Some(names.into_iter().map(PathBuf::from).collect())
     }
 }
 

@@ -97,6 +97,7 @@ pub(super) fn select(args: &Arguments, global: &Global) -> Result<Selected, Erro
         return Err(Error::usage(left_out::no_stacks_message(&left_out, usage, &mut projects)));
     }
 
+    // For a change, the report names only the skipped files that it edits.
     let mut skipped = given_up;
     if let Some(change) = &change
         && (args.changed || change.has_base())
@@ -223,6 +224,7 @@ fn search(
         return Err(Error::Told);
     }
 
+    // Without stack files, `--live` checks the stacks that run.
     let only_reads = !args.changed && args.paths.is_empty() && !args.makes_fixes();
     if selection.deploys.is_empty() && args.live.live && only_reads {
         selection.deploys = running_stacks::deploys(name, &args.live.engine, projects, global)?;

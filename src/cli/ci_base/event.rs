@@ -35,6 +35,7 @@ fn commit(text: Option<String>) -> Option<String> {
 }
 
 impl Event {
+    /// Reads the variables of the job, and the JSON file in which GitHub describes the event.
     pub(super) fn of_github() -> Self {
         let bytes = variable("GITHUB_EVENT_PATH").and_then(|it| fs::read(it).ok());
         let json: Value = serde_json::from_slice(&bytes.unwrap_or_default()).unwrap_or_default();

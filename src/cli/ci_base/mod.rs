@@ -48,8 +48,9 @@ pub(super) fn run(args: &Arguments, terminal: &mut Terminal) -> Result<Outcome, 
     };
     let checkout = JobClone::at(root_of(&deploy::directory_of(None)?, &Disk));
 
-    let has = |commit: &String| *commit == checkout.head || checkout.parents.contains(commit);
-    if event.checks_out_target && !event.head.as_ref().is_some_and(has) {
+    let is_checked_out =
+        |commit: &String| *commit == checkout.head || checkout.parents.contains(commit);
+    if event.checks_out_target && !event.head.as_ref().is_some_and(is_checked_out) {
         return Err(Error::usage(
             "the pull request was not checked, because `pull_request_target` checks out the base branch; \
              use `on: pull_request`, or check out the head of the pull request",
@@ -98,14 +99,7 @@ impl JobClone {
     /// Returns the commit that the change of an event starts from, and describes it.
     fn base(&self, event: &Event) -> (Option<String>, &'static str) {
         if let Some(target) = &event.target {
-            let is_of_system = event.commit.as_ref() == Some(&self.head)
-                && event.head.as_ref().is_some_and(|it| *it != self.head);
-            let target = match &self.parents[..] {
-                // A trial merge can have a newer tip of the target than the event names.
-                [tip, merged] if is_of_system || event.head.as_ref() == Some(merged) => tip,
-                _ => target,
-            };
-            return (self.shared_with(target), "the base of the merge");
+            return (self.shared_with(self.merge_target(event, target)), "the base of the merge");
         }
 
         // After a forced push, that commit is no ancestor, but it is still what runs.
@@ -114,21 +108,38 @@ impl JobClone {
         };
         let is_default = event.branch.is_some() && event.branch == event.default_branch;
         let is_long_lived = is_default || event.is_protected;
-        if is_default && event.is_push || is_long_lived && event.before.is_some() {
+        let is_push_to_default = is_default && event.is_push;
+        let moves_long_lived = is_long_lived && event.before.is_some();
+        if is_push_to_default || moves_long_lived {
             return before_push();
         }
 
         let fork = if is_default { Some(self.head.clone()) } else { self.fork(event) };
-        let tree =
-            |commit: &str| ask_git(&self.root, &["rev-parse", &format!("{commit}^{{tree}}")]);
         // A branch that only follows the default branch has no change of its own.
-        if event.before.is_some() && fork.as_ref().is_none_or(|it| tree(it) == tree(&self.head)) {
+        if event.before.is_some() && fork.as_ref().is_none_or(|it| self.has_same_files_as(it)) {
             before_push()
         } else if fork.as_ref() == Some(&self.head) {
             (fork, "this commit itself: the default branch has it, so nothing is new")
         } else {
             (fork, "the last commit shared with the default branch")
         }
+    }
+
+    /// Returns the commit that a pull request is merged into. A trial merge can have a newer tip of the target
+    /// than the one `named` in the event.
+    fn merge_target<'a>(&'a self, event: &Event, named: &'a String) -> &'a String {
+        let [tip, merged] = &self.parents[..] else { return named };
+        let is_made_by_ci = event.commit.as_ref() == Some(&self.head)
+            && event.head.as_ref().is_some_and(|it| *it != self.head);
+        let is_trial_merge = is_made_by_ci || event.head.as_ref() == Some(merged);
+        if is_trial_merge { tip } else { named }
+    }
+
+    /// Whether the checked-out commit has the same tree as `other`.
+    fn has_same_files_as(&self, other: &str) -> bool {
+        let tree =
+            |commit: &str| ask_git(&self.root, &["rev-parse", &format!("{commit}^{{tree}}")]);
+        tree(other) == tree(&self.head)
     }
 
     /// Returns the commit at which the checkout left the default branch.

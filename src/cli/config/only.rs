@@ -44,20 +44,23 @@ pub(super) fn run(
         return Ok(Outcome::Findings);
     }
 
-    if io::stdout().is_terminal() && !args.stack.show_secrets {
-        let hidden = inputs.secrets(&sources, &whole.stack);
-        if !hidden.spans.is_empty()
-            || stream::would_hide(&text.replace("$$", "$"))
-            || hidden.values.iter().any(|it| text.contains(&it.replace('$', "$$")))
-        {
-            return Err(Error::usage(
-                "the stack may contain secrets; pipe it into the deploy, or add `--show-secrets`",
-            ));
-        }
+    let must_hide_secrets = io::stdout().is_terminal() && !args.stack.show_secrets;
+    if must_hide_secrets && may_contain_secrets(&text, inputs, &sources, &whole.stack) {
+        return Err(Error::usage(
+            "the stack may contain secrets; pipe it into the deploy, or add `--show-secrets`",
+        ));
     }
 
     write!(terminal.out(), "{text}")?;
     Ok(Outcome::Clean)
+}
+
+/// Whether the deployable `text` of a stack may show a secret. In that text, each `$` is escaped as `$$`.
+fn may_contain_secrets(text: &str, inputs: &Inputs, sources: &Sources, stack: &Stack) -> bool {
+    let hidden = inputs.secrets(sources, stack);
+    !hidden.spans.is_empty()
+        || stream::would_hide(&text.replace("$$", "$"))
+        || hidden.values.iter().any(|it| text.contains(&it.replace('$', "$$")))
 }
 
 /// Returns the key of a service, given that key or its name in the swarm.

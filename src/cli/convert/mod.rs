@@ -49,6 +49,7 @@ pub(super) struct Arguments {
     pub command: Vec<OsString>,
 }
 
+/// Converts the project, writes the new files and prints the report. If a command is given, runs that instead.
 pub(super) fn run(
     args: &Arguments,
     global: &Global,

@@ -76,10 +76,12 @@ pub(super) fn compare<T>(
         show(&Reviewed { review: &review, ..*reviewed }).map(Compared::Shown)
     };
 
-    if let Old::Revision { name, .. } = &old
+    // A stack that the change does not touch can often be reviewed without reading its old side.
+    let may_skip_old_side = if_same != IfSame::Compare || args.changed;
+    if may_skip_old_side
+        && let Old::Revision { name, .. } = &old
         && let Some(effect) = &effect
         && !effect.is_touched
-        && (if_same != IfSame::Compare || args.changed)
     {
         let stack = Untouched { inputs: &inputs, workspace: &workspace, old_name: name, effect };
         if let Some(compared) = stack.review(if_same, options, args, global, &mut show) {

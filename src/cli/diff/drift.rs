@@ -139,12 +139,11 @@ fn compared(
         return Ok(Drifted::No);
     }
 
-    let swarm = StackDeploy { live: deploy.live.clone(), ..deploy.without_nodes() }
-        .read()?
-        .cluster
-        .unwrap_or_default();
-    let origins =
-        revisions.search(deploy, &swarm, &now.keys().map(String::as_str).collect::<Vec<_>>());
+    // The history of the files tells which revision each differing service runs.
+    let on_swarm = StackDeploy { live: deploy.live.clone(), ..deploy.without_nodes() };
+    let swarm = on_swarm.read()?.cluster.unwrap_or_default();
+    let differing: Vec<_> = now.keys().map(String::as_str).collect();
+    let origins = revisions.search(deploy, &swarm, &differing);
 
     let service = |(name, keys): (String, Vec<String>)| {
         let origin = origins.get(&name).map(|it| it.origin.clone()).unwrap_or_default();
@@ -159,22 +158,24 @@ fn differences(outcome: &Reviewed, extras: &mut DriftExtras) -> Differences {
     let review = outcome.review;
     let mut differences = drift::differences(diff);
 
-    let before = extras.troubles.len();
+    let earlier_troubles = extras.troubles.len();
     add_image_troubles(outcome, &mut differences, extras);
     add_ended_servers(outcome, extras);
     for name in drift::undeclared(diff) {
         extras.troubles.push((name, "runs, but is not in the stack file".to_owned()));
     }
 
+    let is_in_stack = |name: &String| diff.changes().any(|it| it.name == *name);
+    let is_explained = !differences.is_empty()
+        || extras.troubles.len() > earlier_troubles
+        || extras.troubles.iter().any(|(name, _)| is_in_stack(name));
+    let depends_on_variables = diff.changes().any(|it| !it.depends_on.is_empty());
+
     // A failure always gets a line. A lesser verdict gets one only if nothing else explains it.
     let sign = outcome.sign();
-    let is_own = |name: &String| diff.changes().any(|it| it.name == *name);
-    let is_told = !differences.is_empty()
-        || extras.troubles.len() > before
-        || extras.troubles.iter().any(|(name, _)| is_own(name));
-    let is_open = diff.changes().any(|it| !it.depends_on.is_empty());
     let fails = sign == DeploySign::Fails || review.adds_too_much.is_some();
-    if fails || sign > DeploySign::Works && !is_told && !is_open {
+    let has_unexplained_risk = sign > DeploySign::Works && !is_explained && !depends_on_variables;
+    if fails || has_unexplained_risk {
         extras.troubles.push((diff.name.to_owned(), format!("next deploy: {}", outcome.verdict())));
     }
 

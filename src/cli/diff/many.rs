@@ -22,6 +22,7 @@ use crate::output::{
 };
 use crate::repository::phase::Phase;
 
+/// Prints an overview of the changes to all stacks. For a whole swarm, the short form shows only its drift.
 pub(super) fn run(
     pairs: Vec<Pair>,
     rest: &Remainder,
@@ -122,6 +123,7 @@ struct Comparer<'a> {
 }
 
 impl Comparer<'_> {
+    /// Returns the entry of one stack in the overview: removed, changed, the same, or refused.
     fn compare(&mut self, pair: Pair) -> Result<StackChange, Error> {
         let deploy = pair.new.as_ref().or(old_deploy(&pair));
         let about = deploy.map(StackDeploy::about).unwrap_or_default();

@@ -76,8 +76,9 @@ pub(super) fn for_gate(
     report.has_edit = sides.rest.gaps.iter().next().is_some()
         || sides.pairs.iter().any(|pair| pair.effect.as_ref().is_none_or(|it| it.is_touched));
 
+    let colors = false;
     let changes =
-        many::compare_all(sides.pairs, &sides.rest, &args, global, View::default(), false)?;
+        many::compare_all(sides.pairs, &sides.rest, &args, global, View::default(), colors)?;
     report.stacks = changes.stacks;
     report.fails = !changes.clean;
     Ok(())

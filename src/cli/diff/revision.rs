@@ -119,22 +119,24 @@ fn judge_and_pair(
 
     let mut reports = report.stacks.into_iter().peekable();
     let mut pairs = Vec::new();
-    for (at, new) in today.chosen.into_iter().enumerate() {
-        let stack = reports.next_if(|it| it.index == at);
-        let before = change.before(at, &new);
+    for (index, new) in today.chosen.into_iter().enumerate() {
+        // The reports are in the order of the stacks, but an unreadable stack has none.
+        let stack = reports.next_if(|it| it.index == index);
+        let before = change.before(index, &new);
+
         let mut assumed = NotChecked::default();
         if let Some((stack, before)) = stack.as_ref().zip(before.as_ref()) {
             assumed.add(Kind::EarlierValues, stack.assumed_values(&new, before, &*files));
         }
 
         let effect = stack.map(|stack| Effect {
-            history: change.history(at),
-            is_touched: change.relations[at] >= Relation::Touched
-                || difference.facts.get(&at).is_some_and(ChangeFacts::has_harm)
+            history: change.history(index),
+            is_touched: change.relations[index] >= Relation::Touched
+                || difference.facts.get(&index).is_some_and(ChangeFacts::has_harm)
                 || stack.findings.iter().any(|it| it.is_new && it.severity >= least),
             findings: stack.findings,
-            old_gaps: difference.old_gaps.remove(&at).unwrap_or_default(),
-            facts: difference.facts.remove(&at).unwrap_or_default(),
+            old_gaps: difference.old_gaps.remove(&index).unwrap_or_default(),
+            facts: difference.facts.remove(&index).unwrap_or_default(),
         });
         let workspace = today.workspace.clone();
         pairs.push(Pair { workspace, effect, assumed, ..Pair::new(old(before), Some(new)) });

@@ -93,6 +93,7 @@ fn stacks_by_name(document: &Value) -> BTreeMap<String, &Value> {
     stacks.map(|it| (format!("{} {}", it["name"], it["files"]), it)).collect()
 }
 
+/// Says how the JSON diff of a stack differs from the saved one: in the versions of services, or else in its steps.
 fn differences_of_stack(saved: &Value, now: &Value) -> Vec<String> {
     let mut messages = Vec::new();
     let names = |diff: &Value| -> BTreeSet<String> {

@@ -49,7 +49,7 @@ pub(super) fn sides(
     }
 
     let others = projects.others(&deploys, args.stack.nodes.as_ref());
-    let is_named = !(words.is_empty() && args.stack.files.is_empty() && args.stack.name.is_none());
+    let is_named = !words.is_empty() || !args.stack.files.is_empty() || args.stack.name.is_some();
     if args.has_old_tree() {
         // `check` reports a baseline that cannot be read.
         let baselines = Baseline::all(args.baseline.as_deref(), &deploys, &projects.texts.checkout)

@@ -118,6 +118,7 @@ fn take_sides(
             args.git = Some(range.clone());
             args.sides.push(stack.clone());
         }
+        // A word that names no stack can be a mistyped revision, if the repository has commits.
         [Word::Name(name)]
         | [Word::Revision(_), Word::Name(name)]
         | [Word::Name(name), Word::Revision(_)]
@@ -213,8 +214,9 @@ impl Word {
             )));
         }
 
+        let is_range = name.contains("..") && !name.contains("../");
         let is_revision = name.starts_with("HEAD")
-            || name.contains("..") && !name.contains("../")
+            || is_range
             || is_known(&name)
             || is_known(&format!("refs/remotes/origin/{name}"));
         if is_revision && choose::named(word, projects)?.is_empty() {

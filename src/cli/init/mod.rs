@@ -39,11 +39,13 @@ const NODES: &str = include_str!("nodes.yml");
 /// The most swarms that the output names.
 const MAX_SWARMS: usize = 8;
 
+/// Creates the settings and the inventory unless they exist, and says what to do next.
 pub(super) fn run(
     args: &Arguments,
     global: &Global,
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
+    // `directory_of` takes the path of a file, so any name in the folder serves.
     let folder = deploy::directory_of(Some(&args.folder.join("-")))?;
     let mut projects = Projects::new(global)?;
     let mut deploys = choose::below_directory(&folder, None, &mut projects).unwrap_or_default();
@@ -119,27 +121,33 @@ fn swarms_without_inventory(deploys: &mut [StackDeploy], workspace: &Workspace) 
     if groups.len() < 2 {
         return Vec::new();
     }
-    groups.retain(|group| group.iter().all(|at| deploys[*at].nodes.is_none()));
+    groups.retain(|group| group.iter().all(|index| deploys[*index].nodes.is_none()));
 
-    let mut names = BTreeSet::new();
-    let swarms = groups.iter().map(|group| {
-        let all = || group.iter().map(|at| &deploys[*at]);
-        let name = all().find_map(|it| it.qualifier.clone());
-        let name = name.or_else(|| all().next().map(StackDeploy::stack_name)).unwrap_or_default();
+    let mut taken_names = BTreeSet::new();
+    let mut swarms = Vec::new();
+    for group in &groups {
+        let members = || group.iter().map(|index| &deploys[*index]);
+        let qualifier = members().find_map(|it| it.qualifier.clone());
+        let title = qualifier.or_else(|| members().next().map(StackDeploy::stack_name));
+        let name = unique_file_name(&title.unwrap_or_default(), &mut taken_names);
 
-        let words: Vec<_> =
-            name.split(|it: char| !it.is_alphanumeric()).filter(|it| !it.is_empty()).collect();
-        let mut name = words.join("-");
-        while !names.insert(name.clone()) {
-            name = format!("{name}-{}", names.len() + 1);
-        }
-
-        Swarm {
+        swarms.push(Swarm {
             inventory: format!("{name}-nodes.yml"),
-            labels: all().map(StackDeploy::label).collect(),
-        }
-    });
-    swarms.collect()
+            labels: members().map(StackDeploy::label).collect(),
+        });
+    }
+    swarms
+}
+
+/// Joins the words of `title` with `-`, and appends a number if that name is `taken`.
+fn unique_file_name(title: &str, taken: &mut BTreeSet<String>) -> String {
+    let words: Vec<_> =
+        title.split(|it: char| !it.is_alphanumeric()).filter(|it| !it.is_empty()).collect();
+    let mut name = words.join("-");
+    while !taken.insert(name.clone()) {
+        name = format!("{name}-{}", taken.len() + 1);
+    }
+    name
 }
 
 /// Returns the variables that the stacks need and that no env file sets, as a comment.

@@ -176,6 +176,7 @@ struct Verdict {
 }
 
 impl Verdict {
+    /// Judges a plan. A failure is certain only if the nodes are known, and not only doubted services fail.
     fn new(plan: &Plan, is_simulation_certain: bool, prepared: &Prepared) -> Self {
         let Prepared { planned, refused, source, .. } = prepared;
 
@@ -203,7 +204,8 @@ impl Verdict {
 
         let has_closed_ports = planned.closed_ports().is_some();
         if has_closed_ports {
-            sign = sign.max(DeploySign::of_concern(false));
+            let fails = false;
+            sign = sign.max(DeploySign::of_concern(fails));
         }
 
         Self { sign, is_certain, unknown, recovery_varies, concerns, has_closed_ports }

@@ -22,7 +22,7 @@ pub(super) struct DeployCommand {
 }
 
 impl DeployCommand {
-    /// Returns `None` for any other command, such as a script.
+    /// Reads `docker [OPTIONS] stack deploy [OPTIONS] NAME`. Returns `None` for any other command, such as a script.
     pub(super) fn read(words: &[String]) -> Option<Self> {
         let is_docker = |word: &String| {
             let name = word.rsplit(['/', '\\']).next().unwrap_or_default();
@@ -49,8 +49,8 @@ impl DeployCommand {
         }
         command.apply_variables(&words[..program]);
 
-        // The same short option can mean something else after `deploy`.
-        while !matches!(arguments.next()?, "deploy" | "up") {}
+        // Skip to `deploy` or its alias. After it, `-c` names a file instead of a context.
+        arguments.find(|word| matches!(*word, "deploy" | "up"))?;
         while let Some((name, value)) = option(&mut arguments) {
             match name {
                 "-c" | "--compose-file" => {

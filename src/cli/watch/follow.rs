@@ -80,7 +80,9 @@ pub(super) fn follow(
 
                 let has_failure = latest.iter().any(|it| it.state.is_bad());
                 failed_at = if has_failure { failed_at.or(Some(now)) } else { None };
-                if failed_at.is_some_and(|it| is_late || now.saturating_sub(it) >= grace(&latest)) {
+                let is_failure_final = failed_at
+                    .is_some_and(|since| is_late || now.saturating_sub(since) >= grace(&latest));
+                if is_failure_final {
                     return Ok((WatchEnd::Failed(latest), now));
                 }
 

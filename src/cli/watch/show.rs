@@ -77,12 +77,14 @@ impl ProgressPrinter {
 
             let text = self.view.timed_line(millis, progress, Some(details));
             let line = format!("{service:width$}  {}", abbreviated(&text, progress));
-            if let Some((all, bars)) = &mut self.bars {
-                let bar = bars.entry(service.clone()).or_insert_with(|| all.add(line_of_text()));
+            if let Some((display, bars)) = &mut self.bars {
+                let bar =
+                    bars.entry(service.clone()).or_insert_with(|| display.add(line_of_text()));
                 bar.set_message(escaped(&line).into_owned());
                 continue;
             }
-            if !self.record(progress, details) {
+            let has_changed = self.record(progress, details);
+            if !has_changed {
                 continue;
             }
 
@@ -143,8 +145,8 @@ impl ProgressPrinter {
         terminal: &mut Terminal,
     ) -> Result<(), Error> {
         let _phase = Phase::start("printing");
-        if let Some((all, _)) = self.bars.take() {
-            all.clear()?;
+        if let Some((display, _)) = self.bars.take() {
+            display.clear()?;
         }
 
         let millis = elapsed.as_millis() as u64;
