@@ -29,6 +29,7 @@ pub(crate) fn reasons(prepared: &Prepared, running: &Running) -> BTreeMap<String
     reasons.collect()
 }
 
+/// Says why the running service (`old`) and its new spec differ in their image, or returns `None` if nothing explains it.
 fn reason(
     old: &ServiceSpec,
     new: &ServiceSpec,

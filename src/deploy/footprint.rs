@@ -29,15 +29,25 @@ pub(crate) struct Created {
 }
 
 impl Created {
-    /// Returns the objects of a stack called `name` that are external, or else those that it creates.
-    pub(super) fn of(stack: &Stack, name: &str, external: bool) -> Self {
-        let real = |key: &str, own: Option<&Text>| match text(own) {
+    /// Returns the objects that a deploy of the stack called `name` creates.
+    fn by_stack(stack: &Stack, name: &str) -> Self {
+        Self::of(stack, name, false)
+    }
+
+    /// Returns the external objects of the stack called `name`, which something else must create.
+    fn needed_by(stack: &Stack, name: &str) -> Self {
+        Self::of(stack, name, true)
+    }
+
+    /// Returns either the `external` objects of a stack called `name`, or all its other objects.
+    fn of(stack: &Stack, name: &str, external: bool) -> Self {
+        let name_in_swarm = |key: &str, explicit: Option<&Text>| match text(explicit) {
             "" => format!("{name}_{key}"),
-            own => own.to_owned(),
+            explicit => explicit.to_owned(),
         };
-        let objects = |all: &[Named<FileObject>]| {
-            let all = all.iter().filter(|it| is_true(&it.external) == external);
-            all.map(|it| real(&it.name, it.value.name.as_ref())).collect()
+        let objects = |declared: &[Named<FileObject>]| {
+            let wanted = declared.iter().filter(|it| is_true(&it.external) == external);
+            wanted.map(|it| name_in_swarm(&it.name, it.value.name.as_ref())).collect()
         };
 
         // Docker creates only the networks that services use.
@@ -50,7 +60,7 @@ impl Created {
             let declared =
                 stack.networks.iter().find(|it| it.name.value == key).map(|it| &it.value);
             let is_wanted = declared.is_some_and(|it| is_true(&it.external)) == external;
-            is_wanted.then(|| real(key, declared.and_then(|it| it.name.as_ref())))
+            is_wanted.then(|| name_in_swarm(key, declared.and_then(|it| it.name.as_ref())))
         });
 
         Self {
@@ -170,28 +180,31 @@ impl Footprint {
         purpose: Purpose,
         workspace: &Workspace,
     ) -> (Self, Option<Loaded>) {
-        // Stacks can share their first file.
-        let Some(last) = deploy.files.last() else { return Default::default() };
+        // Stacks can share their first file, so the last one stands for the stack.
+        let Some(last_file) = deploy.files.last() else { return Default::default() };
         if !deploy.is_repeatable() {
             return Default::default();
         }
 
         // If the inventory cannot be read here, the neighbors still get the stack without it.
-        let is_whole = purpose != Purpose::None && deploy.can_load_ahead();
-        let whole = if is_whole { Loaded::read(deploy.clone(), workspace).ok() } else { None };
-        let purpose = if whole.is_some() { purpose } else { Purpose::None };
-        let Some(loaded) = whole.or_else(|| Loaded::read(deploy.without_nodes(), workspace).ok())
-        else {
+        let wants_nodes = purpose != Purpose::None && deploy.can_load_ahead();
+        let with_nodes =
+            if wants_nodes { Loaded::read(deploy.clone(), workspace).ok() } else { None };
+        let purpose = if with_nodes.is_some() { purpose } else { Purpose::None };
+        let without_nodes = || Loaded::read(deploy.without_nodes(), workspace).ok();
+        let Some(loaded) = with_nodes.or_else(without_nodes) else {
             return Default::default();
         };
 
         let Loaded { inputs, stack, .. } = &loaded;
         // An editor has absolute paths, which are too long for a message.
-        let file = match last.file_name() {
+        let file = match last_file.file_name() {
             Some(name) if inputs.in_editor => name,
-            _ => last.as_os_str(),
+            _ => last_file.as_os_str(),
         };
-        let [created, needed] = [false, true].map(|it| Created::of(stack, &inputs.name, it));
+
+        let created = Created::by_stack(stack, &inputs.name);
+        let needed = Created::needed_by(stack, &inputs.name);
         let routing = traefik::read(stack, &inputs.deploy.method.builds, inputs.tree());
         let is_small = inputs.size() < MAX_KEPT_BYTES;
         let stack = Arc::new(of_stack(stack, &inputs.name, &file.to_string_lossy()));

@@ -41,6 +41,20 @@ pub(crate) struct Provenance {
     other_keys: Option<Vec<String>>,
 }
 
+impl Provenance {
+    /// Takes a revision that differs in `other_keys`, if it is closer than all so far. One without a difference is the
+    /// origin.
+    fn keep_closest(&mut self, other_keys: Vec<String>, id: &str, day: &str) {
+        if self.other_keys.as_ref().is_some_and(|best| best.len() <= other_keys.len()) {
+            return;
+        }
+        if other_keys.is_empty() {
+            self.origin = Origin::Revision { id: id.to_owned(), day: day.to_owned() };
+        }
+        self.other_keys = Some(other_keys);
+    }
+}
+
 /// Searches the history of repositories, and keeps the revisions that it has opened.
 #[derive(Default)]
 pub(crate) struct Revisions {
@@ -78,15 +92,10 @@ impl Revisions {
                 continue;
             };
 
-            for (name, keys) in compared {
-                let Some(best) = found.get_mut(&name) else { continue };
-                if best.other_keys.as_ref().is_some_and(|it| it.len() <= keys.len()) {
-                    continue;
+            for (name, other_keys) in compared {
+                if let Some(provenance) = found.get_mut(&name) {
+                    provenance.keep_closest(other_keys, &id, &day);
                 }
-                if keys.is_empty() {
-                    best.origin = Origin::Revision { id: id.clone(), day: day.clone() };
-                }
-                best.other_keys = Some(keys);
             }
         }
         found
@@ -145,6 +154,8 @@ struct Candidates {
 }
 
 impl Candidates {
+    /// Lists the recent revisions to try: first those that change the stack files and env files, then those that change
+    /// another input of the deploy, then any.
     #[expect(clippy::disallowed_methods, reason = "paths are relative to where the user is")]
     fn of(deploy: &StackDeploy, root: &Path) -> Self {
         let changing = |files: &[PathBuf]| recent(root, files, MAX_REVISIONS).unwrap_or_default();
@@ -166,10 +177,11 @@ impl Candidates {
         let of_inputs = changing(&files);
         let of_repository = changing(&[]);
 
+        let covers_repository = of_repository.len() < MAX_REVISIONS;
         // A script can take its variables from any file.
-        let has_all = of_repository.len() < MAX_REVISIONS
-            || (1..MAX_REVISIONS).contains(&of_inputs.len()) && deploy.method.variables.is_empty();
-        let unmatched = if !has_all {
+        let covers_inputs =
+            (1..MAX_REVISIONS).contains(&of_inputs.len()) && deploy.method.variables.is_empty();
+        let unmatched = if !covers_repository && !covers_inputs {
             Origin::NotIn(MAX_REVISIONS)
         } else if is_shallow(root) {
             Origin::Unknown

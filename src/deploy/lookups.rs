@@ -80,15 +80,10 @@ impl Inputs {
     pub(crate) fn with_images(mut self) -> Self {
         let flags = self.deploy.flags();
         let lookups = &self.deploy.lookups;
-        let logins = self.deploy.method.logins.iter().map(|login| {
-            let address =
-                login.registry.as_deref().unwrap_or_default().trim_start_matches("https://");
-            let host = address.split('/').next().unwrap_or_default().trim_start_matches("index.");
-            ScriptLogin {
-                registry: host.to_owned(),
-                user: login.user.clone(),
-                expiry: login.expiry.clone(),
-            }
+        let logins = self.deploy.method.logins.iter().map(|login| ScriptLogin {
+            registry: registry_host(login.registry.as_deref().unwrap_or_default()).to_owned(),
+            user: login.user.clone(),
+            expiry: login.expiry.clone(),
         });
 
         // Without a script, the command line of `--live` stands for that of the deploy.
@@ -118,6 +113,12 @@ impl Inputs {
         self.environment = self.environment.with_images(known);
         self
     }
+}
+
+/// Returns the registry in the address of a `docker login`: `docker.io` for `https://index.docker.io/v1/`.
+fn registry_host(address: &str) -> &str {
+    let host = address.trim_start_matches("https://").split('/').next().unwrap_or_default();
+    host.trim_start_matches("index.")
 }
 
 /// Returns the images whose lookup failed, as the stack file spells them, each with the reason.

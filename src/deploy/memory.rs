@@ -89,20 +89,22 @@ impl Memory {
     pub(crate) fn load(&self, inputs: &Inputs) -> (Sources, Stack) {
         let load = || {
             let mut sources = inputs.sources.clone();
-            let stack = analysis::load(&mut sources, &inputs.request(), true);
+            let interpolate = true;
+            let stack = analysis::load(&mut sources, &inputs.request(), interpolate);
             (sources, stack)
         };
+
         let deploy = &inputs.deploy;
         let is_kept =
             inputs.size() < MAX_KEPT_BYTES && deploy.lookups.are_off() && deploy.exported.is_none();
-        let all = match &self.loaded {
-            Some(all) if is_kept => all,
+        let cache = match &self.loaded {
+            Some(cache) if is_kept => cache,
             _ => return load(),
         };
 
-        let all = || all.lock().unwrap_or_else(PoisonError::into_inner);
+        let lock_cache = || cache.lock().unwrap_or_else(PoisonError::into_inner);
         let key = key_of(deploy);
-        let known = all().get(&key).cloned();
+        let known = lock_cache().get(&key).cloned();
         if let Some(known) = known
             && known.deploy.loads_like(deploy)
             && known.stack.release == inputs.environment.release()
@@ -112,7 +114,7 @@ impl Memory {
 
         let (sources, stack) = load();
         let loaded = Arc::new(WholeStack { deploy: deploy.clone(), sources, stack });
-        all().insert(key, Arc::clone(&loaded));
+        lock_cache().insert(key, Arc::clone(&loaded));
         (loaded.sources.clone(), loaded.stack.clone())
     }
 

@@ -195,6 +195,7 @@ impl StackDeploy {
             deploy.is_declared = is_listed && project.declarations.are_complete_at(file);
         }
 
+        // The stack's entry in the settings wins over what the search has found.
         if let Some(entry) = facts.entry {
             let method = &mut deploy.method;
             let listed = entry.deploy;

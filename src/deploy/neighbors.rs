@@ -26,31 +26,39 @@ pub(crate) fn link(
         return BTreeMap::new();
     }
 
-    let Related { footprints, mut loaded, swarms } = relate(deploys, others, false, workspace);
-    for (at, it) in &mut loaded {
-        it.update_neighbors(&deploys[*at]);
+    let needs_swarms = false;
+    let Related { footprints, mut loaded, swarms } =
+        relate(deploys, others, needs_swarms, workspace);
+    for (index, stack) in &mut loaded {
+        stack.update_neighbors(&deploys[*index]);
     }
 
-    let all: Vec<&StackDeploy> = deploys.iter().chain(others).collect();
-    let strongest = all.iter().map(|it| it.evidence).max().unwrap_or_default();
+    // A swarm is a list of indexes into `candidates`, where the chosen deploys come first.
+    let candidates: Vec<&StackDeploy> = deploys.iter().chain(others).collect();
+    let is_chosen = |index: usize| index < deploys.len();
+    let known_member = |index: usize| {
+        let of_other = footprints.get(&index).and_then(|it| it.member.clone());
+        of_other.or_else(|| loaded.get(&index).map(|it| Arc::new(it.member())))
+    };
+    let strongest = candidates.iter().map(|it| it.evidence).max().unwrap_or_default();
+
     let mut places = Vec::new();
     for swarm in swarms {
-        let members: Vec<_> = swarm.iter().map(|at| (all[*at], *at < deploys.len())).collect();
-        let known = |index: usize| {
-            let of_other = footprints.get(&swarm[index]).and_then(|it| it.member.clone());
-            of_other.or_else(|| loaded.get(&swarm[index]).map(|it| Arc::new(it.member())))
-        };
+        let members: Vec<_> =
+            swarm.iter().map(|&index| (candidates[index], is_chosen(index))).collect();
+        let known = |position: usize| known_member(swarm[position]);
         let joined = together::join_swarm(&members, &known, strongest, workspace);
         places.extend(swarm.iter().copied().zip(joined));
     }
 
-    for (at, in_swarm) in places {
-        if let Some(deploy) = deploys.get_mut(at) {
+    for (index, in_swarm) in places {
+        if let Some(deploy) = deploys.get_mut(index) {
             deploy.in_swarm = in_swarm;
         }
     }
-    for (at, it) in &mut loaded {
-        it.inputs.deploy.in_swarm.clone_from(&deploys[*at].in_swarm);
+    // A loaded stack has its own copy of its deploy.
+    for (index, stack) in &mut loaded {
+        stack.inputs.deploy.in_swarm.clone_from(&deploys[*index].in_swarm);
     }
     loaded
 }
@@ -83,32 +91,29 @@ fn relate(
     needs_swarms: bool,
     workspace: &Workspace,
 ) -> Related {
-    let all: Vec<&StackDeploy> = deploys.iter().chain(others).collect();
+    let candidates: Vec<&StackDeploy> = deploys.iter().chain(others).collect();
     let is_live = deploys.iter().any(|it| it.live.is_some());
-    let members = members(&all, is_live, workspace);
+    let members = members(&candidates, is_live, workspace);
 
+    // A chosen stack is loaded for its own check, and another on the same nodes for the simulation.
     let inventories: BTreeSet<_> = deploys.iter().filter_map(|it| it.nodes.as_ref()).collect();
-    let load = |deploy: &StackDeploy, at: usize| {
-        let purpose = match &deploy.nodes {
-            _ if needs_swarms => Purpose::None,
-            _ if at < deploys.len() && workspace.editor.is_none() => Purpose::Check,
-            Some(nodes) if !is_live && inventories.contains(nodes) => Purpose::Simulation,
-            _ => Purpose::None,
-        };
-        if workspace.editor.is_some() {
-            return (workspace.kept_footprint(deploy, purpose), None);
-        }
-        let (footprint, loaded) = Footprint::load(deploy, purpose, workspace);
-        (Arc::new(footprint), loaded)
+    let is_chosen = |index: usize| index < deploys.len();
+    let purpose_of = |index: usize| match &candidates[index].nodes {
+        _ if needs_swarms => Purpose::None,
+        _ if is_chosen(index) && workspace.editor.is_none() => Purpose::Check,
+        Some(nodes) if !is_live && inventories.contains(nodes) => Purpose::Simulation,
+        _ => Purpose::None,
     };
+    let load = |index: usize| load_footprint(candidates[index], purpose_of(index), workspace);
 
+    // The search asks for the stacks that it needs, and only those are loaded.
     let mut footprints = BTreeMap::new();
     let mut loaded = BTreeMap::new();
-    let related = related_stacks(Arc::clone(&members), deploys.len(), needs_swarms, |indices| {
-        let results = in_parallel(indices.to_vec(), |at| load(all[at], at));
-        for (at, (footprint, own)) in indices.iter().zip(results) {
-            footprints.insert(*at, footprint);
-            loaded.extend(own.map(|it| (*at, it)));
+    let related = related_stacks(Arc::clone(&members), deploys.len(), needs_swarms, |needed| {
+        let results = in_parallel(needed.to_vec(), load);
+        for (&index, (footprint, stack)) in needed.iter().zip(results) {
+            footprints.insert(index, footprint);
+            loaded.extend(stack.map(|stack| (index, stack)));
         }
         footprints.values().map(|it: &Arc<Footprint>| Arc::clone(&it.stack)).collect()
     });
@@ -116,19 +121,33 @@ fn relate(
     let objects = Objects::new(&members, &footprints);
     // Docker may refuse a service only for lack of an object that an earlier deploy creates.
     let refused = objects.created_for_refused();
-    let reloaded = in_parallel(refused, |(at, created)| {
-        let deploy = StackDeploy { created_earlier: Arc::new(created), ..all[at].clone() };
-        let (footprint, _) = load(&deploy, at);
-        (at, footprint)
+    let reloaded = in_parallel(refused, |(index, created)| {
+        let deploy =
+            StackDeploy { created_earlier: Arc::new(created), ..candidates[index].clone() };
+        let (footprint, _) = load_footprint(&deploy, purpose_of(index), workspace);
+        (index, footprint)
     });
 
-    for (at, (deploy, neighbors)) in deploys.iter_mut().zip(related.neighbors).enumerate() {
-        deploy.created_earlier = Arc::new(objects.created(at));
-        neighbors.set_routing(footprints.iter().map(|(at, it)| (*at, it.routing.clone())));
+    for (index, (deploy, neighbors)) in deploys.iter_mut().zip(related.neighbors).enumerate() {
+        deploy.created_earlier = Arc::new(objects.created(index));
+        neighbors.set_routing(footprints.iter().map(|(other, it)| (*other, it.routing.clone())));
         deploy.neighbors = neighbors;
     }
     footprints.extend(reloaded);
     Related { footprints, loaded, swarms: related.swarms }
+}
+
+/// Like [`Footprint::load`], but an editor reuses the footprints that it has kept.
+fn load_footprint(
+    deploy: &StackDeploy,
+    purpose: Purpose,
+    workspace: &Workspace,
+) -> (Arc<Footprint>, Option<Loaded>) {
+    if workspace.editor.is_some() {
+        return (workspace.kept_footprint(deploy, purpose), None);
+    }
+    let (footprint, loaded) = Footprint::load(deploy, purpose, workspace);
+    (Arc::new(footprint), loaded)
 }
 
 /// Describes the deploys for the search for their swarms, without loading them.

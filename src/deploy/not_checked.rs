@@ -151,8 +151,9 @@ impl Inputs {
         credentials.fold(relative(path).display().to_string(), |text, it| text.replace(it, "***"))
     }
 
+    /// Adds the external networks, secrets and configs of which nothing shows whether they exist.
     fn add_external_objects(&self, stack: &Stack, gaps: &mut NotChecked) {
-        let is_open = |key: &str, name: &str| {
+        let may_be_missing = |key: &str, name: &str| {
             let name = if name.is_empty() { key } else { name };
             !self.deploy.created_earlier.contains(name)
         };
@@ -162,14 +163,14 @@ impl Inputs {
                 let key = network.name.value.as_str();
                 let name = text(network.value.name.as_ref());
                 let is_predefined = PREDEFINED_NETWORKS.iter().any(|it| [key, name].contains(it));
-                is_true(&network.external) && !is_predefined && is_open(key, name)
+                is_true(&network.external) && !is_predefined && may_be_missing(key, name)
             });
             gaps.add(Kind::ExternalNetworks, external.map(|it| &it.name.value));
         }
 
         let is_external = |object: &&Named<FileObject>| {
             is_true(&object.external)
-                && is_open(&object.name.value, text(object.value.name.as_ref()))
+                && may_be_missing(&object.name.value, text(object.value.name.as_ref()))
         };
         for (kind, known, objects) in [
             (Kind::ExternalSecrets, &self.existing.secrets, &stack.secrets),

@@ -9,7 +9,8 @@ use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::{Finding, Origin};
 
-/// Adds the harms of those edits to `findings`, as warnings. Does nothing if Docker accepts the old version.
+/// If Docker refuses the old files, judges the change as if they had been deployed, and adds its harms to `findings`
+/// as warnings.
 pub(super) fn add_harms(inputs: &Inputs, old: &OldState, findings: &mut Vec<Finding>) {
     let Some(stack) = old.stack.as_ref().filter(|it| it.is_refused) else { return };
     let assumed = stack.as_if_accepted(&old.running.name);

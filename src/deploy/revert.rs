@@ -68,6 +68,9 @@ impl Failure {
 /// Finds the reverts among the failures in the `outcome` of deploying `new` after `old`. Without a failure, no further
 /// commit is read.
 pub(super) fn find(new: &Inputs, old: &OldState, outcome: &Judgment) -> Option<Reverts> {
+    /// The index of `new` in the timeline, which runs backward.
+    const NEWEST: usize = 0;
+
     let history = old.effect.as_ref()?.history.as_ref()?;
     let diff = outcome.diff.as_ref()?;
     // The hook reports as a warning what fails in `diff`.
@@ -83,7 +86,7 @@ pub(super) fn find(new: &Inputs, old: &OldState, outcome: &Judgment) -> Option<R
     let mut warnings = Vec::new();
     for finding in failing {
         let Some((failure, change)) = Failure::of(finding, diff) else { continue };
-        let Some(restored) = timeline.restored_by(0, &failure) else { continue };
+        let Some(restored) = timeline.restored_by(NEWEST, &failure) else { continue };
 
         let version = &timeline.versions[restored];
         warnings.push(warning(finding, &version.replaced_by));

@@ -36,6 +36,7 @@ struct Exports {
 }
 
 impl Exports {
+    /// Exports the services before and after a deploy as stack files, checks both, and compares their findings.
     fn of(diff: &Diff, inputs: &Inputs) -> Self {
         // A snapshot has hashes of values. Those that stay the same must give the same findings.
         let mut before = diff.running.clone();
@@ -52,13 +53,20 @@ impl Exports {
         let mut exports = Self::default();
         let findings = new.report.findings.into_iter();
         for finding in findings.filter(|it| it.highest_level() >= Severity::Warning) {
-            *exports.grows.entry((finding.rule, finding.service.clone())).or_default() |=
-                finding.is_new;
+            let grows = exports.grows.entry((finding.rule, finding.service.clone())).or_default();
+            *grows |= finding.is_new;
             if !finding.is_new {
                 exports.kept.extend(finding.subjects.iter().map(|it| (finding.rule, it.clone())));
             }
         }
         exports
+    }
+
+    /// Whether the deploy adds this finding, or `None` if the exports have none of its rule and service.
+    fn is_added(&self, finding: &Finding) -> Option<bool> {
+        let grows = *self.grows.get(&(finding.rule, finding.service.clone()))?;
+        let is_kept = |subject: &Subject| self.kept.contains(&(finding.rule, subject.clone()));
+        Some(grows && !finding.subjects.iter().any(is_kept))
     }
 }
 
@@ -86,14 +94,16 @@ pub(super) fn mark_new(
     let reported = old.effect.iter().flat_map(|it| &it.findings);
     let reported: FxHashSet<_> = reported.map(|it| (it.rule, it.span)).collect();
     // Some findings need the tasks that already run, so no report has them.
-    let is_open = |it: &Finding| {
+    let is_unreported = |it: &Finding| {
         matches!(it.origin, Origin::State | Origin::OtherSide)
             && !reported.contains(&(it.rule, it.span))
     };
-    if findings.iter().any(|it| matters(it) && is_open(it)) {
-        let are_new = stack.findings().matches(findings.iter().map(|it| (0, it))).are_new;
+    if findings.iter().any(|it| matters(it) && is_unreported(it)) {
+        // All are of one stack, so they have the same home.
+        let home = 0;
+        let are_new = stack.findings().matches(findings.iter().map(|it| (home, it))).are_new;
         for (finding, is_new) in findings.iter_mut().zip(are_new) {
-            if is_open(finding) {
+            if is_unreported(finding) {
                 finding.set_new(is_new);
             }
         }
@@ -173,10 +183,9 @@ fn caused_by<'a>(
 
         // A snapshot has hashes instead of secrets, so only the new export shows any.
         if !has_check(finding, |it| matches!(it, Check::Exposure(_))) {
-            let Exports { kept, grows } = exports.get_or_insert_with(|| Exports::of(diff, inputs));
-            if let Some(grows) = grows.get(&(finding.rule, finding.service.clone())) {
-                let is_kept = |it: &Subject| kept.contains(&(finding.rule, it.clone()));
-                return *grows && !finding.subjects.iter().any(is_kept);
+            let exports = exports.get_or_insert_with(|| Exports::of(diff, inputs));
+            if let Some(is_added) = exports.is_added(finding) {
+                return is_added;
             }
         }
 

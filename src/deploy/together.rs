@@ -58,9 +58,11 @@ pub(super) fn member_of(prepared: &Prepared, sources: &Sources, are_assumed: boo
     member
 }
 
-/// Adds the deploys to one swarm that has an inventory, and returns each in it. A deploy comes with whether the
-/// user has chosen it. A running swarm shows what the others do, so they are left out there. `known` takes the
-/// index of a deploy, and returns what it brings if its files need not be read for that.
+/// Puts the deploys on the nodes of the first chosen one, and returns the place of each in that swarm. All places are
+/// `None` if the nodes are unknown.
+///
+/// Each deploy comes with whether the user has chosen it. A running swarm already shows the others, so they are left
+/// out there. `known` takes the index of a deploy, and returns its member if that is already loaded.
 pub(super) fn join_swarm(
     deploys: &[(&StackDeploy, bool)],
     known: &(dyn Fn(usize) -> Option<Arc<Member>> + Sync),
@@ -90,19 +92,21 @@ pub(super) fn join_swarm(
         if first.live.is_some() { &first.shared_paths } else { &inputs.deploy.shared_paths };
 
     let joining = deploys.iter().enumerate().filter(|(_, (_, is_chosen))| *is_chosen || !is_live);
-    let joined: Vec<usize> = joining.map(|(at, _)| at).collect();
-    let entries = in_parallel(joined.clone(), |at| {
-        let (deploy, _) = deploys[at];
-        if let Some(member) = known(at) {
+    let joined: Vec<usize> = joining.map(|(index, _)| index).collect();
+    let nodes_are_assumed = false;
+    let entries = in_parallel(joined.clone(), |index| {
+        let (deploy, _) = deploys[index];
+        if let Some(member) = known(index) {
             return deploy.entry(member, strongest);
         }
         let deploy = StackDeploy { shared_paths: shared_paths.clone(), ..deploy.clone() };
-        deploy.entry(deploy.member(&cluster, false, workspace).unwrap_or_default(), strongest)
+        let member = deploy.member(&cluster, nodes_are_assumed, workspace).unwrap_or_default();
+        deploy.entry(member, strongest)
     });
 
     let swarm = Swarm::new(entries, cluster);
-    for (index, at) in joined.into_iter().enumerate() {
-        places[at] = Some(StackInSwarm::new(&swarm, index));
+    for (position, index) in joined.into_iter().enumerate() {
+        places[index] = Some(StackInSwarm::new(&swarm, position));
     }
     places
 }

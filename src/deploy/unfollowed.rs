@@ -43,8 +43,8 @@ impl Inputs {
         mounted.map(|it| self.shown_path(it)).chain(self.hidden_changes(stack, old)).collect()
     }
 
-    /// Sorts the same files into those that a service keeps in their old form, and those whose effect is not known.
-    /// An edit that needs no restart is in neither list.
+    /// Sorts the edited files that services mount into two lists of `facts`: those that a service keeps in their old
+    /// form, and those whose effect is not known. An edit that needs no restart is in neither list.
     pub(crate) fn add_unfollowed(
         &self,
         stack: &Stack,
@@ -52,6 +52,7 @@ impl Inputs {
         diff: &Diff,
         facts: &mut ChangeFacts,
     ) {
+        // A service whose tasks are replaced reads its files again.
         let replaced =
             diff.changes().filter(|it| it.object == Object::Service && it.outcome > Outcome::Scale);
         let replaced: BTreeSet<_> = replaced.filter_map(|it| it.key.as_ref()).collect();
@@ -59,31 +60,28 @@ impl Inputs {
         let new = self.tree();
         let mut unknown = IndexSet::new();
         let mut edits = BTreeMap::new();
-        for service in stack.services.iter().filter(|it| !replaced.contains(&it.name.value)) {
-            for mount in &service.volumes {
-                let Some(source) = self.source_of(mount, Some(old)) else { continue };
-                let edited =
-                    edits.entry(source.clone()).or_insert_with(|| edits_below(&source, old, new));
-                for path in &*edited {
-                    let file = MountedFile {
-                        service,
-                        target: target_of(path, &source, mount),
-                        is_alone: *path == source,
-                    };
-                    if file.is_config() && differs_only_in_comments(path, old, new) {
-                        continue;
-                    }
+        let kept = stack.services.iter().filter(|it| !replaced.contains(&it.name.value));
+        let mounts =
+            kept.flat_map(|service| service.volumes.iter().map(move |mount| (service, mount)));
+        for (service, mount) in mounts {
+            let Some(source) = self.source_of(mount, Some(old)) else { continue };
+            let edited =
+                edits.entry(source.clone()).or_insert_with(|| edits_below(&source, old, new));
+            for path in &*edited {
+                let target = target_of(path, &source, mount);
+                let file = MountedFile { service, target, is_alone: *path == source };
+                if file.is_config() && differs_only_in_comments(path, old, new) {
+                    continue;
+                }
 
-                    let shown = self.shown_path(path.clone());
-                    match file.uptake(stack) {
-                        Uptake::Applied => {}
-                        Uptake::Stale => facts
-                            .stale_configs
-                            .entry(service.name.value.clone())
-                            .or_default()
-                            .push(shown),
-                        Uptake::Unknown => _ = unknown.insert(shown),
+                let shown = self.shown_path(path.clone());
+                match file.uptake(stack) {
+                    Uptake::Applied => {}
+                    Uptake::Stale => {
+                        let name = service.name.value.clone();
+                        facts.stale_configs.entry(name).or_default().push(shown);
                     }
+                    Uptake::Unknown => _ = unknown.insert(shown),
                 }
             }
         }
@@ -124,12 +122,12 @@ impl Inputs {
         let steps = stack.unknown.steps.clone();
         let products = self.unseen_products(stack, !variables.is_empty());
         let service_files = &self.object_files(stack) | &self.service_env_files(stack);
-        if variables.is_empty()
+        let has_nothing_to_trace = variables.is_empty()
             && service_files.is_empty()
             && placeholders.is_empty()
             && steps.is_empty()
-            && products.is_empty()
-        {
+            && products.is_empty();
+        if has_nothing_to_trace {
             return Vec::new();
         }
 
@@ -141,6 +139,7 @@ impl Inputs {
             placeholders.retain(|it| text.contains(it));
         }
 
+        // Only a command that really deploys the stack is traced.
         let mut place = None;
         let mut routes = [].as_slice();
         if deploy.evidence == Evidence::Deployed {

@@ -41,13 +41,7 @@ pub(super) fn of_deploy(
 
     let misread = misread_files(deploy, &environment, &*workspace.files);
     if misread.iter().any(|it| !it.cut_secrets.is_empty()) {
-        // No report may show the start of a password, so it counts as unknown.
-        let is_cut = |name: &String| {
-            misread.iter().any(|it| it.cut_secrets.contains(name))
-                && !workspace.variables.contains_key(name)
-        };
-        let whole = environment.iter().filter(|(name, _)| !is_cut(name));
-        environment = whole.map(|(name, value)| (name.clone(), value.clone())).collect();
+        environment = without_cut_secrets(&environment, &misread, workspace);
     }
 
     // No deploy command was found, so nothing says that the `.env` next to the stack is read.
@@ -65,6 +59,20 @@ pub(super) fn of_deploy(
     environment = environment.with_unknown(unknown);
     let environment = environment.with(deploy.given.clone());
     Ok((deploy.method.environment(misread, environment, &deploy.root, name), given_up))
+}
+
+/// Leaves out the passwords of which a shell reads only the start. No report may show that, so they count as unknown.
+fn without_cut_secrets(
+    environment: &Environment,
+    misread: &[MisreadFile],
+    workspace: &Workspace,
+) -> Environment {
+    let is_cut = |name: &String| {
+        misread.iter().any(|file| file.cut_secrets.contains(name))
+            && !workspace.variables.contains_key(name)
+    };
+    let whole = environment.iter().filter(|(name, _)| !is_cut(name));
+    whole.map(|(name, value)| (name.clone(), value.clone())).collect()
 }
 
 /// Adds the placeholders and the program that the settings name for the stack `files`.
@@ -195,6 +203,7 @@ fn merged(
     for path in &ignored {
         reader.read(path, Some(given_up))?;
     }
+    // A file that Git ignores may have secrets, so its values are masked in the output.
     reader.variables.values().for_each(|it| stream::add_ignored_value(it));
 
     for path in sourced {
@@ -265,7 +274,8 @@ impl Reader<'_> {
         Ok(())
     }
 
-    /// Adds the variables of a file. Any other line is an error, unless there is a list to record it in.
+    /// Adds the variables of an env file. The first line that cannot be read is recorded in `given_up`, or is an error
+    /// without that list.
     fn read(&mut self, path: &Path, given_up: Option<&mut Vec<GivenUp>>) -> Result<(), Error> {
         let Self { deploy, workspace, .. } = *self;
         let text = match text(path, &*workspace.files) {
@@ -290,8 +300,13 @@ impl Reader<'_> {
                 line: Some(it.line),
                 reason,
             }));
-        } else if let Some(it) = file.given_up.first() {
-            return Err(Error::Invalid(format!("{}:{}: {}", shown(path), it.line, it.reason)));
+        } else if let Some(unread) = file.given_up.first() {
+            return Err(Error::Invalid(format!(
+                "{}:{}: {}",
+                shown(path),
+                unread.line,
+                unread.reason
+            )));
         }
 
         let values = file.values(|name, earlier| self.value_of(name, earlier));
@@ -335,6 +350,7 @@ impl Reader<'_> {
             if let Some(line) = file.unread_line {
                 report(line, "this command may set any variable");
             }
+
             if let Some(lost) = lost_to_encoding(file, &path, &*self.workspace.files) {
                 if lost.is_empty() {
                     report(
@@ -342,9 +358,10 @@ impl Reader<'_> {
                         "a shell takes its byte order mark for a command; save it as plain UTF-8",
                     );
                 }
-                self.variables
-                    .retain(|name, _| !(lost.contains(name) && comes_from(file, name, deploy)));
+                let is_lost = |name: &String| lost.contains(name) && comes_from(file, name, deploy);
+                self.variables.retain(|name, _| !is_lost(name));
             }
+
             if let Some(line) = self.append_carriage_returns(file, &path) {
                 report(line, "the shell keeps the CR at the end of the value");
             }
@@ -355,18 +372,18 @@ impl Reader<'_> {
     fn add_loaded_values(&mut self) {
         let Self { deploy, workspace, .. } = *self;
         let mut known = BTreeMap::new();
-        let mut open = Vec::new();
+        let mut pending = Vec::new();
         for (name, (_, formula)) in &deploy.method.loaded.values {
             if let Some(value) = formula.value() {
                 known.insert(name.clone(), value);
             } else {
-                open.push((name, formula));
+                pending.push((name, formula));
             }
         }
 
         // Each round can use the values that the one before has found.
         for _ in 0..MAX_CHAIN {
-            open.retain(|(name, formula)| {
+            pending.retain(|(name, formula)| {
                 let outer = |name: &str| {
                     workspace.variables.get(name).or_else(|| self.variables.get(name)).cloned()
                 };
@@ -382,7 +399,8 @@ impl Reader<'_> {
         if !deploy.unknown.variables {
             let or_empty =
                 |name: &str| Some(workspace.variables.get(name).cloned().unwrap_or_default());
-            for (name, formula) in open.into_iter().filter(|(name, _)| !deploy.given.holds(name)) {
+            for (name, formula) in pending.into_iter().filter(|(name, _)| !deploy.given.holds(name))
+            {
                 if let Some(value) = formula.with(&or_empty).and_then(|it| it.value()) {
                     known.insert(name.clone(), value);
                 }

@@ -31,18 +31,17 @@ pub(crate) struct ShellScript<'a> {
     pub is_first: bool,
 }
 
+/// Whether a word looks like an executable file: `start.sh`, or an absolute path without an ending.
+fn is_script(word: &Text) -> bool {
+    if let Some((_, ending)) = word.value.rsplit_once('.') {
+        return matches!(ending, "sh" | "bash" | "py");
+    }
+    let is_data = word.starts_with("/etc/") || word.starts_with("/run/");
+    !is_shell(&word.value) && word.starts_with('/') && !is_data
+}
+
 /// Returns the files that the container of a service executes when it starts.
 pub(crate) fn programs(service: &Service) -> Vec<Program<'_>> {
-    let is_script = |it: &Text| match it.value.rsplit_once('.') {
-        Some((_, ending)) => matches!(ending, "sh" | "bash" | "py"),
-        None => {
-            !is_shell(&it.value)
-                && it.starts_with('/')
-                && !it.starts_with("/etc/")
-                && !it.starts_with("/run/")
-        }
-    };
-
     let command = service.command.iter().flatten().next();
     if service.entrypoint.is_none() {
         // Docker's official images execute a script that they get. Any other file may be their configuration.
@@ -54,8 +53,8 @@ pub(crate) fn programs(service: &Service) -> Vec<Program<'_>> {
 
     let first = executed(service);
     // A start script usually ends with `exec "$@"`.
-    let passed = command
-        .filter(|it| is_script(it) && first.is_some_and(|it| is_script(it) && it.contains('.')));
+    let has_start_script = first.is_some_and(|it| is_script(it) && it.contains('.'));
+    let passed = command.filter(|it| has_start_script && is_script(it));
     let first = first.map(|word| Program { word, is_certain: true });
     first.into_iter().chain(passed.map(|word| Program { word, is_certain: false })).collect()
 }

@@ -66,6 +66,7 @@ impl Base {
         // A stack that exists today must not count as missing, even if it is not chosen.
         earlier.pair(&today.others);
 
+        // A stack without a match is either hidden from today's search, or gone.
         let mut missing = Vec::new();
         for index in request.directory.iter().flat_map(|it| earlier.unmatched_below(it)) {
             if let Some(mut kept) = project.as_mut().and_then(|it| kept(&olds[index], today, it)) {
@@ -77,6 +78,7 @@ impl Base {
             }
         }
 
+        // A missing stack counts as removed unless another certainly takes its place.
         let mut removed = Vec::new();
         if let Some(project) = project {
             for &index in &missing {
@@ -195,7 +197,7 @@ fn stacks_of_commit(
         }
     }
 
-    // A commit can add the file that its base has named in vain.
+    // A file of nodes that this commit names but lacks is no error: the change may add it.
     for deploy in chosen.iter_mut().chain(&mut others).filter(|it| it.can_load_ahead()) {
         deploy.nodes.take_if(|path| files.size(&full_path(path)).is_err());
     }

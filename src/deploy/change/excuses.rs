@@ -29,50 +29,58 @@ pub(super) fn keep_swarms(base: &mut Base, today: &mut Stacks, relations: &[Rela
 /// Returns the stacks that gain a port, and those that publish it and had no port in common with them. The indexes
 /// count today's chosen stacks, and then the others.
 fn stacks_with_disputed_ports(base: &Base, today: &Stacks, relations: &[Relation]) -> Vec<usize> {
-    let all: Vec<_> = today.chosen.iter().chain(&today.others).collect();
+    let deploys: Vec<_> = today.chosen.iter().chain(&today.others).collect();
     let have_one_script =
-        all.iter().all(|it| it.script().is_some() && it.script() == all[0].script());
-    if all.len() < 2 || have_one_script {
+        deploys.iter().all(|it| it.script().is_some() && it.script() == deploys[0].script());
+    if deploys.len() < 2 || have_one_script {
         return Vec::new();
     }
 
-    let ports = |deploy: &StackDeploy, workspace: &Workspace| {
+    let published_ports = |deploy: &StackDeploy, workspace: &Workspace| {
         let (footprint, ..) = Footprint::load(deploy, Purpose::None, workspace);
         ingress_ports(&footprint.stack)
     };
-    let touched = (0..relations.len()).filter(|at| relations[*at] == Relation::Touched);
-    let gains = in_parallel(touched.collect(), |at| {
-        let new = ports(all[at], &today.workspace);
+    let touched = (0..relations.len()).filter(|index| relations[*index] == Relation::Touched);
+    let gains = in_parallel(touched.collect(), |index| {
+        let new = published_ports(deploys[index], &today.workspace);
         if new.is_empty() {
             return None;
         }
-        let old = ports(base.version(at)?, &base.stacks.workspace);
-        (!new.is_subset(&old)).then_some((at, old, new))
+        let old = published_ports(base.version(index)?, &base.stacks.workspace);
+        let gains_port = !new.is_subset(&old);
+        gains_port.then_some((index, old, new))
     });
     if gains.iter().all(Option::is_none) {
         return Vec::new();
     }
 
-    let published = in_parallel(all, |deploy| ports(deploy, &today.workspace));
+    let published = in_parallel(deploys, |deploy| published_ports(deploy, &today.workspace));
     let mut disputed = Vec::new();
-    for (at, old, new) in gains.into_iter().flatten() {
+    for (gainer, old, new) in gains.into_iter().flatten() {
         for (owner, owned) in published.iter().enumerate() {
-            if owner != at && owned.is_disjoint(&old) && !owned.is_disjoint(&new) {
-                disputed.extend([at, owner]);
+            let is_newly_shared = owned.is_disjoint(&old) && !owned.is_disjoint(&new);
+            if owner != gainer && is_newly_shared {
+                disputed.extend([gainer, owner]);
             }
         }
     }
     disputed
 }
 
-/// Makes the refusals errors that a change adds to a file that Docker accepted as it stood. The steps of its deploy had
-/// nothing to repair, so they are unlikely to repair these.
-pub(super) fn confirm_refusals(base: &Base, today: &Stacks, earlier: &Report, report: &mut Report) {
-    let is_of_step = |it: &Assumption| matches!(it, Assumption::NotRepairedBy(_));
-    let is_refusal = |it: &Finding| {
-        it.stops == Stops::Deploy && it.is_certain || it.assumptions.iter().any(is_of_step)
-    };
+/// Whether the assumption is that a step of the deploy does not repair the file before Docker gets it.
+fn is_about_repair(assumption: &Assumption) -> bool {
+    matches!(assumption, Assumption::NotRepairedBy(_))
+}
 
+/// Whether Docker refuses the file as it is written.
+fn is_refusal(finding: &Finding) -> bool {
+    let stops_deploy = finding.stops == Stops::Deploy && finding.is_certain;
+    stops_deploy || finding.assumptions.iter().any(is_about_repair)
+}
+
+/// Turns new refusals into errors if Docker accepted the earlier file as it stood. The steps of its deploy had nothing
+/// to repair then, so they are unlikely to repair these.
+pub(super) fn confirm_refusals(base: &Base, today: &Stacks, earlier: &Report, report: &mut Report) {
     for stack in &mut report.stacks {
         let Past::Own(old) = base.pasts[stack.index] else { continue };
         let deploy = &today.chosen[stack.index];
@@ -88,7 +96,8 @@ pub(super) fn confirm_refusals(base: &Base, today: &Stacks, earlier: &Report, re
         }
 
         for finding in &mut stack.findings {
-            if finding.is_new && matches!(&finding.assumptions[..], [only] if is_of_step(only)) {
+            let is_only_doubt = matches!(&finding.assumptions[..], [only] if is_about_repair(only));
+            if finding.is_new && is_only_doubt {
                 finding.assumptions.clear();
                 finding.severity = Severity::Error;
                 finding.is_certain = true;

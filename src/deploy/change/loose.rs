@@ -129,7 +129,8 @@ impl Draft {
         Self { diagnostic, stack: stack.clone(), file: script.into(), line: *line }
     }
 
-    /// Applies the settings and the comments of its file.
+    /// Places the finding on its line, and applies the settings and ignore comments of its file. Returns `None` if
+    /// they silence it.
     fn decide(mut self, request: &Request, project: &mut Project) -> Option<LooseFinding> {
         let name = self.file.display().to_string();
         let path = full_path(&self.file);
@@ -137,6 +138,7 @@ impl Draft {
         let files = &request.searched.checkout;
         let text = files.read(&path).ok().and_then(|it| decode(it).ok()).unwrap_or_default();
 
+        // The file belongs to no stack, so a deploy of just this file provides the levels of the rules.
         let bare =
             StackDeploy { files: vec![path], name: Some(label.clone()), ..StackDeploy::default() };
         let mut deploy =
@@ -153,9 +155,10 @@ impl Draft {
 
         // The secrets of such a file are not located, so a report gets only the words of the deploy command.
         let (before, command) = split_command(&source.text[range]);
-        let start = "\n".repeat(line) + &" ".repeat(before.chars().count());
-        finding.span = Span::new(id, start.len(), start.len() + command.len());
-        let text = format!("{start}{command}\n");
+        // Padding keeps the command at its line and column.
+        let padding = "\n".repeat(line) + &" ".repeat(before.chars().count());
+        finding.span = Span::new(id, padding.len(), padding.len() + command.len());
+        let text = format!("{padding}{command}\n");
         sources.replace(id, text);
 
         Some(LooseFinding {

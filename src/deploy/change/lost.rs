@@ -92,6 +92,7 @@ fn broken_command(
     base: &Revision,
     today: &Project,
 ) -> Option<BrokenCommand> {
+    // Either the change removes the file of a stack, or it makes the command name a file that does not exist.
     let removed = before.stacks.iter().enumerate().find_map(|(index, stack)| {
         let file = stack.files.iter().find(|it| command.is(it))?;
         Some((index, file))
@@ -111,9 +112,10 @@ fn broken_command(
     }
 
     let renamed = base.staged().renamed.iter().find(|(_, old)| *old == file);
+    let is_relative = !command.path().starts_with(['/', '~']);
     let is_certain = stack.is_some()
         && command.is_needed
-        && !command.path().starts_with(['/', '~'])
+        && is_relative
         && is_required(file, &command.script, &today.root, base, base.later());
 
     Some(BrokenCommand {
@@ -217,6 +219,7 @@ pub(super) fn inputs(
 }
 
 /// Returns the files that the deploy still refers to, and that are missing since the change.
+/// A deploy that only `is_described` in a document need not show all its env files.
 fn lost_files(
     old: Version,
     new: Version,

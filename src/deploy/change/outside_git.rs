@@ -64,12 +64,13 @@ impl Inputs {
         const OF_MACHINE: [&str; 3] = ["HOME", "PWD", "USER"];
 
         let shell = variables::of_process();
-        let is_given = |name: &&String| {
-            shell.contains_key(*name)
-                || self.deploy.given.names.contains(*name) && !self.environment.contains_key(*name)
+        let is_set_by_deploy = |name: &String| {
+            self.deploy.given.names.contains(name) && !self.environment.contains_key(name)
         };
+        let is_given = |name: &&String| shell.contains_key(*name) || is_set_by_deploy(name);
 
         let passed = self.passed_variables(stack);
+        // An entry of `environment` without a value takes that of the variable with its name.
         let bare =
             stack.services.iter().flat_map(|it| &it.environment).filter(|it| it.value.is_none());
         let used = stack
@@ -87,8 +88,8 @@ impl Inputs {
             .collect()
     }
 
-    /// Returns a use of each variable whose value or default was edited since `old`, to no effect, because the caller
-    /// sets it.
+    /// Finds the edits since `old` that have no effect: the repository has a new value or default for a variable, but
+    /// the caller overrides it. Returns the first use of each such variable.
     pub(crate) fn overridden_edits(&self, stack: &Stack, old: &Self) -> Vec<VariableUse> {
         let shell = variables::of_process();
         let may_be_overridden = |used: &&VariableUse| {
@@ -135,8 +136,8 @@ impl Inputs {
             && olds.all(|it| default(&old.sources, it.span) != default(&self.sources, new.span))
     }
 
-    /// Renames the configs and secrets in the `running` state of this revision whose content `new` edits, if a value
-    /// from outside Git names them. Such a value is there to differ between deploys.
+    /// Gives another name to each config and secret in `running` whose content `new` edits, if its name has a value
+    /// from outside Git. In `config-${VERSION}`, the variable is there to differ between deploys.
     pub(in crate::deploy) fn rename_earlier_versions(&self, running: &mut Running, new: &Self) {
         let has_objects = !running.configs.is_empty() || !running.secrets.is_empty();
         let is_committed = |it: &PathBuf| !self.tree().committed(&full_path(it)).is_empty();
@@ -288,17 +289,20 @@ impl StackReport {
         }
 
         let has_hidden_stack = deploy.files.iter().any(|it| hidden.contains(&&full_path(it)));
-        let may_rest_on_them = |span: Span| {
+        let may_rest_on_hidden = |span: Span| {
             let source = self.sources.get(span.source);
             let line = source.text.lines().nth(source.line_of(span.start())).unwrap_or_default();
-            let mut names = hidden.iter().filter_map(|it| it.file_name()?.to_str());
-            hidden.contains(&&full_path(Path::new(&source.name)))
-                || has_hidden_values && line.contains('$')
-                || names.any(|it| line.contains(it))
+            let is_in_hidden_file = hidden.contains(&&full_path(Path::new(&source.name)));
+            let may_use_hidden_value = has_hidden_values && line.contains('$');
+            let mut hidden_names = hidden.iter().filter_map(|path| path.file_name()?.to_str());
+            is_in_hidden_file
+                || may_use_hidden_value
+                || hidden_names.any(|name| line.contains(name))
         };
-        self.findings.retain(|it| {
-            let mut places = it.related.iter().map(|it| it.span).chain([it.span]);
-            !has_hidden_stack && !places.any(may_rest_on_them)
+
+        self.findings.retain(|finding| {
+            let mut spans = finding.related.iter().map(|label| label.span).chain([finding.span]);
+            !has_hidden_stack && !spans.any(may_rest_on_hidden)
         });
     }
 }

@@ -62,6 +62,7 @@ fn is_prose_edit(path: &Path, root: &Path, base: &Revision) -> bool {
 }
 
 impl ChangedPaths {
+    /// Takes the paths of the request, adds the staged ones that pre-commit leaves out, and notes which only edit prose.
     pub(super) fn new(request: &Request, root: &Path, base: Option<Arc<Revision>>) -> Self {
         let mut given = request.given.clone();
         let is_merge = request.bases.len() > 1;
@@ -175,28 +176,32 @@ impl ChangedPaths {
 
     /// Returns the relation that follows from the paths that a stack reads.
     pub(super) fn relation(&self, deploy: &StackDeploy, workspace: &Workspace) -> Relation {
-        let mut files = deploy.files.iter().filter(|it| self.has(it)).peekable();
-        let is_script = match &deploy.from {
+        let relation = self.closest_relation(deploy, workspace);
+        match self.base {
+            Some(_) => relation,
+            // With nothing to compare, either all findings of a stack count or none.
+            None if relation > Relation::Bystander => Relation::Named,
+            None => Relation::Apart,
+        }
+    }
+
+    /// Looks for a changed path among the stack files and the script, and then among the other inputs of a deploy.
+    fn closest_relation(&self, deploy: &StackDeploy, workspace: &Workspace) -> Relation {
+        let mut stack_files = deploy.files.iter().filter(|it| self.has(it)).peekable();
+        let has_script = match &deploy.from {
             Some(Origin::Deployed { path, .. }) if self.counts_scripts => {
                 self.has(&deploy.root.join(path))
             }
             _ => false,
         };
-
-        let relation = if files.peek().is_some() || is_script || !deploy.is_repeatable() {
-            let is_named = !self.is_merge && files.any(|it| !self.differs(it));
-            if is_named { Relation::Named } else { Relation::Touched }
-        } else {
-            let is_reconfigured = deploy.configuration_files().any(|it| self.has(&it));
-            let own = self.of_reads(&Reads::of(deploy, workspace));
-            if is_reconfigured { own.max(Relation::Reconfigured) } else { own }
-        };
-
-        match self.base {
-            Some(_) => relation,
-            None if relation > Relation::Bystander => Relation::Named,
-            None => Relation::Apart,
+        if stack_files.peek().is_some() || has_script || !deploy.is_repeatable() {
+            let names_unchanged_file = !self.is_merge && stack_files.any(|it| !self.differs(it));
+            return if names_unchanged_file { Relation::Named } else { Relation::Touched };
         }
+
+        let is_reconfigured = deploy.configuration_files().any(|it| self.has(&it));
+        let by_reads = self.of_reads(&Reads::of(deploy, workspace));
+        if is_reconfigured { by_reads.max(Relation::Reconfigured) } else { by_reads }
     }
 
     fn of_reads(&self, reads: &Reads) -> Relation {

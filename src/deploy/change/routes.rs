@@ -128,6 +128,7 @@ impl Base {
         let is_pruned =
             |name: &str| stacks.get(name).is_some_and(|it| it.deploy.removes_left_services());
 
+        // Each change is reported by the stack that causes it, or else by the one that owns the route.
         for mut change in route_change::between(&old, new, &is_pruned) {
             let cause = change.cause.as_ref().map_or(&stack.name, |it| &it.stack);
             let owner = change.route.owner.as_ref().and_then(|it| stacks.get(it.stack.as_str()));
@@ -142,6 +143,7 @@ impl Base {
                 (None, _) => continue,
             };
 
+            // A lost route comes from the earlier files, so it can contain their secrets.
             if change.is_loss() {
                 for earlier in owner.into_iter().chain([holder]).filter_map(|it| it.earlier) {
                     change.hide(earlier.hidden());
@@ -157,28 +159,37 @@ fn take_covered<'a>(
     open: &mut Vec<Edited<'a>>,
     name: &str,
     side: &Side,
-    Neighbors(neighbors): &Neighbors,
+    neighbors: &Neighbors,
 ) -> Vec<Edited<'a>> {
     let proxy_stacks: BTreeSet<String> = side.proxy_ids().into_iter().map(|it| it.stack).collect();
 
-    let mut namesakes: BTreeMap<&str, usize> = BTreeMap::new();
-    for neighbor in neighbors {
-        // A copy with other variables has only the names of its services here.
-        if neighbor.stack.services.iter().any(|it| it.service.image.is_some()) {
-            *namesakes.entry(&neighbor.stack.name).or_default() += 1;
-        }
-    }
-
+    let namesakes = count_names(neighbors);
     let has_same_table = |other: &mut Edited| {
-        let its_neighbors = &other.deploy.neighbors;
         let is_unique_neighbor = other.name != name
             && namesakes.get(other.name.as_str()) == Some(&1)
             && other.deploy.qualifier.is_none();
-        is_unique_neighbor
-            && its_neighbors
-                .services(Proxy::Traefik)
-                .all(|it| proxy_stacks.contains(&it.stack.name))
-            && (other.report.routing.is_some() || its_neighbors.all().0.len() <= neighbors.len())
+        if !is_unique_neighbor {
+            return false;
+        }
+
+        let its_neighbors = &other.deploy.neighbors;
+        let has_same_proxies = its_neighbors
+            .services(Proxy::Traefik)
+            .all(|proxy| proxy_stacks.contains(&proxy.stack.name));
+        let sees_more_stacks = || its_neighbors.all().0.len() > neighbors.0.len();
+        has_same_proxies && (other.report.routing.is_some() || !sees_more_stacks())
     };
     open.extract_if(.., has_same_table).collect()
+}
+
+/// Counts how many of the neighboring stacks have each name.
+fn count_names(Neighbors(neighbors): &Neighbors) -> BTreeMap<&str, usize> {
+    let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
+    for neighbor in neighbors {
+        // A copy with other variables has only the names of its services here.
+        if neighbor.stack.services.iter().any(|it| it.service.image.is_some()) {
+            *counts.entry(&neighbor.stack.name).or_default() += 1;
+        }
+    }
+    counts
 }

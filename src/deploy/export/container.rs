@@ -142,6 +142,7 @@ impl<'w> ServiceWriter<'w, '_> {
         long.into_item()
     }
 
+    /// Returns an item of `volumes`, in the short syntax if possible. Also declares the named volume that it uses.
     fn mount(&mut self, mount: &Mount) -> Item {
         // The Engine treats a mount without a type as a bind mount.
         let kind = if mount.kind.is_empty() { "bind" } else { &mount.kind };

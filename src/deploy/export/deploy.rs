@@ -15,6 +15,7 @@ use crate::deploy::export::service::ServiceWriter;
 use crate::deploy::export::value::{self, Mapping, literal, number};
 
 impl ServiceWriter<'_, '_> {
+    /// Returns the `deploy` section of the service.
     pub(super) fn deploy(&mut self) -> Item {
         let spec = self.spec;
         let task = &self.spec.task_template;

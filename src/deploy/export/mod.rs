@@ -120,6 +120,7 @@ impl Exporter {
             draft = self.draft(stack, &services, &mut variables);
         }
 
+        // Loading the draft again shows where it differs from what runs.
         let plain = draft.print(&BTreeMap::new());
         let environment = variables.environment().with_release(self.release);
         let differences = verify::differences(&plain, stack, &environment, &self.running);
@@ -133,6 +134,7 @@ impl Exporter {
             );
         }
 
+        // Each service gets its notes, and then its differences, as comments.
         let mut comments = differences.unwrap_or_default();
         for name in draft.services.keys() {
             let notes = self.notes.get(name).into_iter().flatten().cloned();
@@ -163,10 +165,12 @@ impl Exporter {
         Draft { services: written, objects: objects.into_sections() }
     }
 
+    /// Returns the comments at the top of the file: how to deploy it, and what it lacks.
     fn header(&self, stack: &str, variables: &Variables) -> String {
         let deploy = Command::local("docker stack deploy --resolve-image changed -c FILE")
             .argument(stack)
             .to_string();
+        // A line break in the name of the stack would end the comment.
         let deploy = escaped(&deploy).replace(['\n', '\u{2028}', '\u{2029}'], " ");
         let deploy = stream::for_log(&deploy);
         let mut text = format!(

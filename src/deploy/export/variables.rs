@@ -133,11 +133,13 @@ impl Variables {
         let mut done = 0;
         let mut ranges = ranges.into_iter().peekable();
         while let Some(mut range) = ranges.next() {
+            // Passwords that overlap become one variable.
             while let Some(next) = ranges.next_if(|it| it.start < range.end) {
                 range.end = range.end.max(next.end);
             }
 
             let suggestion = match name {
+                // Neither a word of a command nor the `test` of a health check has a useful name.
                 "" | "test" => format!("{}_PASSWORD", self.service),
                 _ if range.len() == value.len() => name.to_owned(),
                 _ => format!("{name}_PASSWORD"),

@@ -46,15 +46,23 @@ pub(super) fn differences(
         disk: &NoFiles,
         read_data: false,
     });
-    if stack::verdict(stack.problems.iter().chain(&problems))
-        .is_some_and(|it| it.step <= Step::Services)
-    {
+    let verdict = stack::verdict(stack.problems.iter().chain(&problems));
+    let is_refused = verdict.is_some_and(|it| it.step <= Step::Services);
+    if is_refused {
         return None;
     }
 
     let request =
         diff::Request { name, stack: &stack, specs: &specs, running, prune: false, cluster: None };
-    let diff = diff::diff(&request);
+    Some(comments_by_service(&diff::diff(&request), name, running))
+}
+
+/// Describes what the deploy in `diff` would change in each running service of the stack called `name`.
+fn comments_by_service(
+    diff: &diff::Diff,
+    name: &str,
+    running: &Running,
+) -> BTreeMap<String, Vec<String>> {
     let changes: BTreeMap<&str, &Change> = diff
         .changes()
         .filter(|it| it.object == Object::Service)
@@ -68,7 +76,7 @@ pub(super) fn differences(
         );
         (service.to_owned(), comment.into_iter().collect())
     });
-    Some(comments.collect())
+    comments.collect()
 }
 
 fn describe(change: &Change) -> Option<String> {

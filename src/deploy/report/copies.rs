@@ -24,29 +24,40 @@ struct Occurrence {
 /// Lists each finding in the first stack that has it, with the labels of all that do. Returns each other copy,
 /// with the listed finding that stands for it.
 pub(super) fn list_once(stacks: &mut [StackReport]) -> Vec<(Position, Position)> {
-    let mut users: FxHashMap<String, usize> = FxHashMap::default();
-    for (_, source) in stacks.iter().flat_map(|it| it.sources.all()) {
-        *users.entry(source.name.clone()).or_default() += 1;
-    }
+    let users = count_users(stacks);
     keep_used_comments(stacks, &users);
 
-    let all = occurrences(stacks);
-    let holders =
-        first_holders(all.iter().map(|it| (it.position.stack, &it.copies, it.is_other_side)));
+    let occurrences = occurrences(stacks);
+    let holders = first_holders(
+        occurrences.iter().map(|it| (it.position.stack, &it.copies, it.is_other_side)),
+    );
+
     // A listed finding holds itself and its copies. The group of a copy stays empty.
-    let mut groups = vec![Vec::new(); all.len()];
-    for (occurrence, holder) in all.iter().zip(&holders) {
+    let mut groups = vec![Vec::new(); occurrences.len()];
+    for (occurrence, holder) in occurrences.iter().zip(&holders) {
         groups[*holder].push(occurrence.position);
     }
 
-    for (Occurrence { position, copies, .. }, group) in all.iter().zip(groups) {
+    for (Occurrence { position, copies, .. }, group) in occurrences.iter().zip(groups) {
+        // Only some of the stacks that use the file have the finding.
         let is_partial = group.len() < users[&copies.in_file.file] && copies.conflict.is_none();
         stacks[position.stack].findings[position.finding].listing =
             listing(&group, is_partial, stacks);
     }
 
-    let copies = holders.into_iter().enumerate().filter(|(at, holder)| at != holder);
-    copies.map(|(at, holder)| (all[at].position, all[holder].position)).collect()
+    let copies = holders.into_iter().enumerate().filter(|(index, holder)| index != holder);
+    copies
+        .map(|(copy, holder)| (occurrences[copy].position, occurrences[holder].position))
+        .collect()
+}
+
+/// Counts the stacks that use each file.
+fn count_users(stacks: &[StackReport]) -> FxHashMap<String, usize> {
+    let mut users: FxHashMap<String, usize> = FxHashMap::default();
+    for (_, source) in stacks.iter().flat_map(|it| it.sources.all()) {
+        *users.entry(source.name.clone()).or_default() += 1;
+    }
+    users
 }
 
 /// Returns the findings of all stacks, in order.
@@ -76,13 +87,14 @@ fn listing(group: &[Position], is_partial: bool, stacks: &[StackReport]) -> Opti
     Some(Listing { labels, is_partial, is_new })
 }
 
-/// Drops the findings about unused comments that another of the `users` of their file needs.
+/// Keeps a finding about an unused ignore comment only if all `users` of its file report it.
 fn keep_used_comments(stacks: &mut [StackReport], users: &FxHashMap<String, usize>) {
     let is_unused = |it: &Finding| it.rule == rules::id::UNUSED_IGNORE;
     let mut counts: FxHashMap<_, usize> = FxHashMap::default();
     for stack in &*stacks {
-        for it in stack.findings.iter().filter(|it| is_unused(it)) {
-            *counts.entry((stack.file_of(it.span).to_owned(), it.span.start())).or_default() += 1;
+        for finding in stack.findings.iter().filter(|it| is_unused(it)) {
+            let comment = (stack.file_of(finding.span).to_owned(), finding.span.start());
+            *counts.entry(comment).or_default() += 1;
         }
     }
 

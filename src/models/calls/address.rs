@@ -176,28 +176,24 @@ impl Scanner<'_> {
         }
     }
 
-    /// Adds the addresses of a list without URLs.
+    /// Adds the addresses of a list without URLs, such as `db1:5432,db2:5432` or `host=db port=5432`.
     fn list(&mut self, list: &str, expect: Expect) {
         // The password before `@` can contain any character, including another `@`.
         let has_user = list.split_once('@').is_some_and(|(user, _)| user.contains(':'));
         let hosts = if has_user { list.rsplit('@').next().unwrap_or(list) } else { list };
         let is_settings = list.contains('=');
+        let expects_hosts = expect != Expect::Anything && !is_settings && !has_user;
 
         for item in hosts.split(SEPARATORS).filter(|it| !it.is_empty()) {
-            let (key, value) = item.rsplit_once('=').unwrap_or(("", item));
-            let address = value.rsplit('@').next().unwrap_or(value);
-            let authority = address.split('/').next().unwrap_or(address);
-            let mut parts = authority.split(':');
-            let host = parts.next().unwrap_or(authority);
-            let port = parts.next();
+            let ListItem { key, host, port, has_prefix, is_bare } = ListItem::parse(item);
             let number = port.and_then(|it| it.parse().ok());
 
-            let is_plain = !has_user && authority.len() == item.len() && parts.next().is_none();
+            // Without a port number, the context must say that a word is a host.
             let has_host_key = HOST_KEYS.iter().any(|it| it.eq_ignore_ascii_case(key));
-            let is_expected =
-                expect != Expect::Anything && !is_settings && !has_user && address == value;
-            let may_be_host = (has_host_key || host.starts_with(TASKS) || is_expected)
-                && !SWITCHES.iter().any(|it| it.eq_ignore_ascii_case(host));
+            let is_expected = expects_hosts && !has_prefix;
+            let is_announced = has_host_key || host.starts_with(TASKS) || is_expected;
+            let may_be_host =
+                is_announced && !SWITCHES.iter().any(|it| it.eq_ignore_ascii_case(host));
 
             let is_guess = if number.is_some() {
                 expect == Expect::Anything
@@ -206,8 +202,36 @@ impl Scanner<'_> {
             } else {
                 continue;
             };
-            self.add(&host[..0], host, number, is_guess || !is_plain);
+
+            // Even an empty scheme must be a slice of the text.
+            let no_scheme = &host[..0];
+            let is_plain = is_bare && !has_user;
+            self.add(no_scheme, host, number, is_guess || !is_plain);
         }
+    }
+}
+
+/// An item of a list of addresses: `[key=][prefix@]host[:port][/path]`.
+struct ListItem<'a> {
+    key: &'a str,
+    host: &'a str,
+    port: Option<&'a str>,
+    has_prefix: bool,
+    /// Whether it is only `host` or `host:port`.
+    is_bare: bool,
+}
+
+impl<'a> ListItem<'a> {
+    fn parse(item: &'a str) -> Self {
+        let (key, value) = item.rsplit_once('=').unwrap_or(("", item));
+        let address = value.rsplit('@').next().unwrap_or(value);
+        let authority = address.split('/').next().unwrap_or(address);
+
+        let mut parts = authority.split(':');
+        let host = parts.next().unwrap_or(authority);
+        let port = parts.next();
+        let is_bare = authority.len() == item.len() && parts.next().is_none();
+        Self { key, host, port, has_prefix: address != value, is_bare }
     }
 }
 

@@ -312,23 +312,25 @@ impl<'a> Dns<'a> {
             return Vec::new();
         }
 
-        let names = networks.iter().filter_map(|it| it.name.as_deref()).chain([""]);
-        let keys = names.map(|it| DnsName::On(it.to_owned(), name.to_owned()));
-        let mut all =
+        // The empty name finds the services on networks whose names are unknown.
+        let network_names = networks.iter().filter_map(|it| it.name.as_deref()).chain([""]);
+        let keys = network_names.map(|network| DnsName::On(network.to_owned(), name.to_owned()));
+        let mut found =
             others.services_with_any(keys.chain([DnsName::Full(name.to_owned())]).collect());
 
         // One is enough to show that a network with an unknown name may have an answer.
         if networks.iter().any(|it| it.name.is_none()) {
             let mut anywhere = others.services(DnsName::Anywhere(name.to_owned()));
-            all.extend(anywhere.find(|it| !Member::from(*it).is_in_stack_of(caller)));
+            found.extend(anywhere.find(|it| !Member::from(*it).is_in_stack_of(caller)));
         }
 
-        let mut all: Vec<_> = all.into_iter().map(Member::from).collect();
+        // A caller in another stack gets all services of that stack, each once.
+        let mut members: Vec<_> = found.into_iter().map(Member::from).collect();
         if let Home::Neighbor(stack, _) = caller.home {
-            all.retain(|it| !it.is_in_stack_of(caller));
-            all.extend(stack.services.iter().map(|it| Member::neighbor(stack, it)));
+            members.retain(|it| !it.is_in_stack_of(caller));
+            members.extend(stack.services.iter().map(|it| Member::neighbor(stack, it)));
         }
-        all
+        members
     }
 
     fn index(&self) -> &Index<'a> {
@@ -374,7 +376,11 @@ impl<'a> Dns<'a> {
                 None if is_on_host => Resolution::Unknown,
                 None => self.look_up(caller, &networks, &Query::parse(&host, &networks)),
             };
-            call.is_guess &= !is_local && !matches!(call.resolution, Resolution::Service(_));
+
+            // A word that resolves to a known place was really meant as a host.
+            if is_local || matches!(call.resolution, Resolution::Service(_)) {
+                call.is_guess = false;
+            }
         }
     }
 
@@ -436,32 +442,42 @@ impl<'a> Dns<'a> {
 
     /// Resolves a name that is neither a domain nor the name of a known service.
     fn without_service(&self, caller: Member<'a>, query: &Query) -> Resolution {
-        let stack = self.stack;
         let hostnames = self.open_hostnames(query).into_iter();
         let (of_nodes, others): (Vec<_>, Vec<_>) =
             hostnames.partition(|it| it.replace(' ', "") == "{{.Node.Hostname}}");
-        let has_full_name = |it: &Named<Service>| has_key(query.name, &it.name);
-        if !others.is_empty()
-            || caller.service.dns_search.is_some()
-            || stack.unknown.name && stack.services.iter().any(has_full_name)
-            || self.in_stack("").any(|it| has_full_name(it.service))
-        {
-            return Resolution::Unknown;
-        }
+        let has_search_domains = caller.service.dns_search.is_some();
 
+        if !others.is_empty() || has_search_domains || self.may_be_full_name(query) {
+            Resolution::Unknown
+        } else if of_nodes.is_empty() && self.sees_all_answers(caller, query) {
+            Resolution::Missing
+        } else {
+            Resolution::Unseen
+        }
+    }
+
+    /// Whether a query can be `STACK_SERVICE` for a service in a stack whose name is unknown.
+    fn may_be_full_name(&self, query: &Query) -> bool {
+        let fits = |service: &Named<Service>| has_key(query.name, &service.name);
+        let fits_own = self.stack.unknown.name && self.stack.services.iter().any(fits);
+        fits_own || self.in_stack("").any(|it| fits(it.service))
+    }
+
+    /// Whether nothing but the known services of this stack can answer the query of a caller.
+    fn sees_all_answers(&self, caller: Member<'a>, query: &Query) -> bool {
+        let stack = self.stack;
         let is_in_other_stack = || {
-            let keys = [DnsName::Anywhere, DnsName::Full].map(|it| it(query.name.to_owned()));
-            keys.into_iter().any(|it| stack.neighborhood().services(it).next().is_some())
+            let keys = [DnsName::Anywhere, DnsName::Full].map(|key| key(query.name.to_owned()));
+            keys.into_iter().any(|key| stack.neighborhood().services(key).next().is_some())
         };
-        let is_closed = matches!(caller.home, Home::Own(_))
-            && is_isolated(caller.service, stack)
-            && !stack.tool.adds_networks
-            && stack.unknown.partial.is_none()
-            && caller.service.dns.is_none()
-            && of_nodes.is_empty()
-            // Under the real name of the stack, another may have joined one of its networks.
-            && !(stack.unknown.name && is_in_other_stack());
-        if is_closed { Resolution::Missing } else { Resolution::Unseen }
+
+        matches!(caller.home, Home::Own(_))
+&& is_isolated(caller.service, stack)
+&& !stack.tool.adds_networks
+&& stack.unknown.partial.is_none()
+&& caller.service.dns.is_none()
+// Under the real name of the stack, another may have joined one of its networks.
+&& !(stack.unknown.name && is_in_other_stack())
     }
 }
 
@@ -496,17 +512,22 @@ impl Candidate {
             return None;
         }
 
-        let theirs = member.networks((name == NameKind::Alias).then_some(query.name));
-        let turn = networks.iter().position(|own| {
-            query.network.is_none_or(|it| own.name.as_deref() == Some(it))
-                && theirs.iter().any(|it| own.is(it))
+        // An alias exists only on the networks that declare it.
+        let alias = (name == NameKind::Alias).then_some(query.name);
+        let theirs = member.networks(alias);
+
+        // The member answers on the first of the caller's networks that both have joined.
+        let turn = networks.iter().position(|network| {
+            let is_asked = query.network.is_none_or(|asked| network.name.as_deref() == Some(asked));
+            is_asked && theirs.iter().any(|their| network.is(their))
         });
 
         // The default network of another stack can be any network.
         let is_vague =
             |it: Member| matches!(it.home, Home::Neighbor(..)) && it.service.networks.is_empty();
-        let has_unknown_network = networks.iter().chain(&theirs).any(|it| it.name.is_none())
-            || name == NameKind::Full && (is_vague(caller) || is_vague(member));
+        let may_meet_on_default = name == NameKind::Full && (is_vague(caller) || is_vague(member));
+        let has_unknown_network =
+            networks.iter().chain(&theirs).any(|it| it.name.is_none()) || may_meet_on_default;
         let shares_network = match turn {
             Some(_) => Some(true),
             None if has_unknown_network => None,

@@ -22,19 +22,21 @@ pub(super) fn span(
         return Some(verbatim);
     }
 
+    // Escapes or variables have shifted the host, so it is searched for.
     let written =
         file.get(place.span.range()).filter(|it| it.len().max(value.len()) <= MAX_SEARCHED)?;
     let mut in_file = occurrences(written, name);
     let in_value = occurrences(value, name);
     let start = if in_file.len() == in_value.len() {
-        in_file[in_value.iter().position(|it| *it == host.start)?]
+        let nth = in_value.iter().position(|it| *it == host.start)?;
+        in_file[nth]
     } else {
-        // The words of a command that is one string share its place.
+        // The words of a command that is one string share its place. The characters around the host tell them apart.
         let before = value[..host.start].chars().last();
         let after = value[host.end..].chars().next();
-        in_file.retain(|at| {
-            before.is_none_or(|it| written[..*at].ends_with(it))
-                && after.is_none_or(|it| written[at + name.len()..].starts_with(it))
+        in_file.retain(|&offset| {
+            before.is_none_or(|it| written[..offset].ends_with(it))
+                && after.is_none_or(|it| written[offset + name.len()..].starts_with(it))
         });
         let [only] = in_file[..] else { return None };
         only

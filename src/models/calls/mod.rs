@@ -63,12 +63,17 @@ impl Calls {
             settings::read(caller, Some(sources), &mut table.calls);
             settings::read_image(caller, stack, &mut table.calls);
             config::read(caller, stack, &mut table.calls);
-            if start < table.calls.len() {
-                table.calls[start..].iter_mut().for_each(|it| hidden.apply(it));
-                dns.resolve_all(caller, &mut table.calls[start..]);
-                settings::doubt_shared(service, &shared, &mut table.calls[start..]);
-                table.by_service.insert(service.name.value.clone(), start..table.calls.len());
+
+            let added = &mut table.calls[start..];
+            if added.is_empty() {
+                continue;
             }
+            for call in &mut *added {
+                hidden.apply(call);
+            }
+            dns.resolve_all(caller, added);
+            settings::doubt_shared(service, &shared, added);
+            table.by_service.insert(service.name.value.clone(), start..table.calls.len());
         }
         table
     }

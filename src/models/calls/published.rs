@@ -98,21 +98,27 @@ fn engine_calls(service: &Service) -> impl Iterator<Item = (Purpose, &str, Optio
 impl PublishedPort<'_> {
     /// Returns its users in a stack with these `calls`, and in the other stacks of the swarm.
     pub(crate) fn users(self, stack: &Stack, calls: &[Call]) -> BTreeSet<PortUser> {
-        let key = |has_domain| CalledPort { number: self.published, has_domain };
+        let mut keys = vec![CalledPort { number: self.published, has_domain: true }];
         // A host without a domain can only be a node that is known.
-        let keys =
-            if self.nodes.is_empty() { vec![key(true)] } else { vec![key(true), key(false)] };
+        if !self.nodes.is_empty() {
+            keys.push(CalledPort { number: self.published, has_domain: false });
+        }
         let others = stack.neighborhood().services_with_any(keys).into_iter().map(Member::from);
 
+        let mut calls_of_others = Vec::new();
+        for member in others.clone() {
+            settings::read(member, None, &mut calls_of_others);
+        }
+
+        // The Engine can call the port on behalf of a service.
         let mut users = BTreeSet::new();
-        let mut outside = Vec::new();
-        others.clone().for_each(|it| settings::read(it, None, &mut outside));
         for member in stack.services.iter().map(|it| Member::own(it, stack)).chain(others) {
             let purpose = self.use_by_engine(member.service);
             users.extend(purpose.map(|purpose| PortUser { purpose, service: member.id() }));
         }
 
-        for call in calls.iter().chain(&outside).filter(|it| it.role == Role::Connect) {
+        // A call that reaches no service by its name can mean the port on a node.
+        for call in calls.iter().chain(&calls_of_others).filter(|it| it.role == Role::Connect) {
             let is_on_node =
                 || call.caller.find(stack).is_some_and(|it| networks(it).contains(&"host"));
             if call.target().is_none() && self.is_at(&call.host, call.port, is_on_node) {

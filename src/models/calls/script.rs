@@ -42,28 +42,22 @@ pub(super) struct Script<'a> {
     is_text: bool,
 }
 
+/// Cuts a line before its trailing comment.
+fn without_comment(line: &str) -> &str {
+    memmem::find(line.as_bytes(), b" #").map_or(line, |start| &line[..start])
+}
+
 impl<'a> Script<'a> {
     /// Returns the addresses in the next part of the command, each with the option that it follows.
     pub(super) fn read(&mut self, text: &'a str) -> Vec<(&'a str, Address)> {
         let mut found = Vec::new();
-        let lines = text.lines().filter(|it| !it.starts_with('#'));
-        let lines = lines.map(|it| memmem::find(it.as_bytes(), b" #").map_or(it, |at| &it[..at]));
-        for command in lines.flat_map(|it| it.split([';', '|', '&', '(', '`'])) {
+        let lines = text.lines().filter(|line| !line.starts_with('#')).map(without_comment);
+        for command in lines.flat_map(|line| line.split([';', '|', '&', '(', '`'])) {
             // Only the first command of a part continues the one before it.
             if range_in(text, command).start > 0 {
                 *self = Self::default();
             }
-            let words = command
-                .split(|it: char| it.is_whitespace() || matches!(it, '"' | '\'' | ')' | '<' | '>'));
-            for word in words.filter(|it| !it.is_empty()) {
-                let (option, value) = self.word(word);
-                let start = range_in(text, value).start;
-                for mut address in self.addresses(option, value) {
-                    address.host = address.host.start + start..address.host.end + start;
-                    address.scheme = address.scheme.start + start..address.scheme.end + start;
-                    found.push((option, address));
-                }
-            }
+            self.read_command(command, text, &mut found);
         }
 
         // A password can contain the operators of a shell.
@@ -76,21 +70,36 @@ impl<'a> Script<'a> {
         found
     }
 
+    /// Adds the addresses of one `command` in `text`, with their ranges in that text.
+    fn read_command(&mut self, command: &'a str, text: &str, found: &mut Vec<(&'a str, Address)>) {
+        let ends_word = |it: char| it.is_whitespace() || matches!(it, '"' | '\'' | ')' | '<' | '>');
+        for word in command.split(ends_word).filter(|it| !it.is_empty()) {
+            let (option, value) = self.word(word);
+            let start = range_in(text, value).start;
+            for mut address in self.addresses(option, value) {
+                address.host = address.host.start + start..address.host.end + start;
+                address.scheme = address.scheme.start + start..address.scheme.end + start;
+                found.push((option, address));
+            }
+        }
+    }
+
     /// Advances by one word. Returns the option that has a value in it, and that value, which is empty if
     /// it cannot be an address.
     fn word(&mut self, word: &'a str) -> (&'a str, &'a str) {
         let previous = std::mem::replace(&mut self.previous, word);
         let program = word.rsplit('/').next().unwrap_or(word);
         self.is_text |= TEXT_TOOLS.contains(&word);
+        // Even an empty value must be a slice of the text.
+        let no_value = &word[..0];
 
         // `ping` is also a command of many clients.
         let is_program = program != "ping" || matches!(previous, "" | "!" | "until" | "while");
-        if is_program
-            && !word.contains(':')
-            && (CLIENTS.contains(&program) || program.starts_with("wait") && program != "wait")
-        {
+        let is_wait_script = program.starts_with("wait") && program != "wait";
+        let is_client = CLIENTS.contains(&program) || is_wait_script;
+        if is_program && is_client && !word.contains(':') {
             self.is_client = true;
-            return ("", &word[..0]);
+            return ("", no_value);
         }
 
         let (option, value) = match word.split_once('=') {
@@ -100,7 +109,7 @@ impl<'a> Script<'a> {
         };
         // A word that ends with a colon is the name of a header.
         let is_other = OTHER_VALUES.contains(&option) || previous.ends_with(':');
-        (option, if is_other { &word[..0] } else { value })
+        (option, if is_other { no_value } else { value })
     }
 
     fn addresses(&self, option: &str, value: &str) -> Vec<Address> {

@@ -80,6 +80,7 @@ pub(super) fn compare(before: &[Route], after: &[Route]) -> Vec<RouteChange> {
     // The addresses and services of the routes that carry on an old one.
     let mut continued = BTreeSet::new();
     for (address, before) in &old {
+        // Its requests now go to the same address, to another spelling of it, or to a shorter path.
         let respelled = || added.iter().copied().find(|it| may_be_respelled(before, it));
         let after = new.get(address).or_else(respelled).or_else(|| fallback(address, &new));
         let after = after.filter(|it| still_answer(before, it)).map_or(&[][..], Vec::as_slice);
@@ -98,6 +99,7 @@ pub(super) fn compare(before: &[Route], after: &[Route]) -> Vec<RouteChange> {
         changes.extend(losses(before, after));
     }
 
+    // Any other route may open a way around a login.
     let further =
         new.values().flatten().filter(|it| !continued.contains(&(&it.address, &it.target)));
     add_bypassed_logins(before, further.copied(), &mut changes);

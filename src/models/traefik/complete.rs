@@ -31,16 +31,13 @@ pub(super) fn check_ports(entry: &Entry, version: Version, stack: &Stack) -> Opt
 fn check_server(service: Object, entry: &Entry, version: Version, stack: &Stack) -> Option<Fault> {
     let key = |name| service.node.get("loadbalancer.server")?.filled(name);
     let port = key("port");
+    // Older releases have no `url` in labels.
     let url = if version.is_before([3, 0, 1]) { None } else { key("url") };
 
     if port.is_none() && url.is_none() {
         let lacking = format!("the port of its service {}", code(service.name()));
-        let fault = no_port(service.node, entry, "", &lacking).help(port_help(
-            service.protocol,
-            service.name(),
-            entry,
-            stack,
-        ));
+        let help = port_help(service.protocol, service.name(), entry, stack);
+        let fault = no_port(service.node, entry, "", &lacking).help(help);
         return Some(fault.only_if(key("url").is_some(), Certainty::ForThisProxy));
     }
 

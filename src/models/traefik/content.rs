@@ -105,40 +105,50 @@ impl<'a> Container<'a> {
     /// Lists the files of routes at any depth below a directory of the container.
     pub(super) fn list(&self, directory: &str) -> Listing {
         let mut listing = Listing { paths: BTreeSet::new(), is_open: self.has_unknown_target };
-        let is_wanted =
-            |path: &str| ENDINGS.iter().any(|it| path.to_ascii_lowercase().ends_with(it));
 
+        // The search starts at the directory, and at each directory that is mounted below it.
         let mut tops = BTreeSet::from([directory.to_owned()]);
         for mount in self.mounts.all.iter().filter(|it| holds(directory, &it.target)) {
-            if is_wanted(&mount.target) {
+            if has_known_ending(&mount.target) {
                 listing.paths.insert(mount.target.clone());
             } else if !mount.is_file {
                 tops.insert(mount.target.clone());
             }
         }
 
+        self.add_files_below(&tops, &mut listing);
+        listing
+    }
+
+    /// Adds the files of routes at any depth below the directories `tops`. Marks the listing as open if there may be more.
+    fn add_files_below(&self, tops: &BTreeSet<String>, listing: &mut Listing) {
         let mut pending = tops.clone();
         for _ in 0..MAX_DIRECTORIES {
             let Some(directory) = pending.pop_first() else { break };
             let Some(mount) = self.mounts.holder(&directory) else { continue };
             let source = mount.source_of(&directory);
             let names = source.map(|it| self.disk.file_names(Path::new(&it))).unwrap_or_default();
+
             // Something else must fill a mount that has no routes.
-            listing.is_open |= tops.contains(&directory)
-                && !names.iter().any(|it| is_wanted(it) || it.ends_with('/'));
+            let may_have_routes = names.iter().any(|it| has_known_ending(it) || it.ends_with('/'));
+            listing.is_open |= tops.contains(&directory) && !may_have_routes;
 
             for name in names {
                 if let Some(name) = name.strip_suffix('/') {
                     pending.insert(format!("{directory}/{name}"));
-                } else if is_wanted(&name) {
+                } else if has_known_ending(&name) {
                     listing.paths.insert(format!("{directory}/{name}"));
                 }
             }
         }
 
         listing.is_open |= !pending.is_empty();
-        listing
     }
+}
+
+/// Whether Traefik reads a file with the ending of this path.
+fn has_known_ending(path: &str) -> bool {
+    ENDINGS.iter().any(|ending| path.to_ascii_lowercase().ends_with(ending))
 }
 
 /// Decides what Traefik makes of one file.
@@ -167,26 +177,17 @@ impl Reader<'_> {
         }
     }
 
+    /// Parses the text of a file. It counts as refused only if nothing can repair it before Traefik parses it.
     fn read(&self, text: &str) -> Content {
         // Findings quote pieces of a file, which the masks for a file outside the repository would miss.
         if is_outside(text) || SIGNS_OF_TOOLS.iter().any(|it| text.contains(it)) {
             return Content::Unknown;
         }
 
-        if self.source.is_template {
-            match template::check(text) {
-                Err(Mistake { offset, problem }) if !self.is_rendered => {
-                    let help = "write a variable as `{{ env \"NAME\" }}`; the file is a Go template, also in its comments";
-                    return self.refuse(text.as_bytes(), offset, &format!("has {problem}"), help);
-                }
-                // Another program has other functions, so the check may have ended before a block.
-                Err(_) if text.contains("end }}") || text.contains("end}}") => {
-                    return Content::Unknown;
-                }
-                Ok(Reach::Structure) => return Content::Unknown,
-                _ if text.lines().any(is_action) => return Content::Unknown,
-                _ => {}
-            }
+        if self.source.is_template
+            && let Some(content) = self.check_template(text)
+        {
+            return content;
         }
 
         let parsed = file::parse(text, self.source);
@@ -195,10 +196,7 @@ impl Reader<'_> {
         };
 
         let line = text.lines().nth(line_of(text.as_bytes(), offset) - 1).unwrap_or_default();
-        let may_be_repaired = self.source.is_template && line.contains("{{")
-            || !self.source.is_final
-                && (text.contains(['$', '%', '@']) || parsed.tree.children.is_empty());
-        if may_be_repaired || parsed.is_beyond_limits {
+        if self.may_be_repaired(text, line, &parsed) || parsed.is_beyond_limits {
             return Content::Unknown;
         }
 
@@ -210,11 +208,38 @@ impl Reader<'_> {
         self.refuse(text.as_bytes(), offset, &problem, help)
     }
 
+    /// Returns what becomes of a template that has a mistake, or whose actions can change its structure. Returns `None`
+    /// if it can be parsed as it is written.
+    fn check_template(&self, text: &str) -> Option<Content> {
+        match template::check(text) {
+            Err(Mistake { offset, problem }) if !self.is_rendered => {
+                let help = "write a variable as `{{ env \"NAME\" }}`; the file is a Go template, also in its comments";
+                Some(self.refuse(text.as_bytes(), offset, &format!("has {problem}"), help))
+            }
+            // Another program has other functions, so the check may have ended before a block.
+            Err(_) if text.contains("end }}") || text.contains("end}}") => Some(Content::Unknown),
+            Ok(Reach::Structure) => Some(Content::Unknown),
+            _ if text.lines().any(is_action) => Some(Content::Unknown),
+            _ => None,
+        }
+    }
+
+    /// Whether a template or another program may remove the problem on this `line` of `text`.
+    fn may_be_repaired(&self, text: &str, line: &str, parsed: &Parsed) -> bool {
+        if self.source.is_template && line.contains("{{") {
+            return true;
+        }
+        let may_have_placeholders = text.contains(['$', '%', '@']);
+        !self.source.is_final && (may_have_placeholders || parsed.tree.children.is_empty())
+    }
+
     /// Returns why Traefik refuses a file before it looks at its keys: a byte offset, a clause and the help.
     fn problem(&self, parsed: &Parsed) -> Option<(usize, String, &'static str)> {
         let Node { value, children, .. } = &parsed.tree;
         let is_option =
             |it: &Node| it.value != Value::Null && Key::options().child(&it.name).is_some();
+        let is_scalar = !matches!(value, Value::None | Value::Null);
+        let is_list = children.iter().any(|it| it.is("[0]"));
 
         let (offset, problem, help) = if let Some(offset) = parsed.error {
             let help = if self.source.is_toml {
@@ -233,9 +258,7 @@ impl Reader<'_> {
             (offset, "has an empty item in a list", "remove the item")
         } else if let Some(offset) = parsed.date {
             (offset, "has a date without quotes", "put the value in quotes")
-        } else if !matches!(value, Value::None | Value::Null)
-            || children.iter().any(|it| it.is("[0]"))
-        {
+        } else if is_scalar || is_list {
             (0, "has no sections", "start each section with `NAME:`")
         } else if self.input == Input::Options && !children.iter().any(is_option) {
             (0, "has no options", "write Traefik's options there, or do not mount the file")

@@ -186,9 +186,12 @@ impl Decoder {
         true
     }
 
+    /// Reports a section that has no keys below it.
     fn lone_section(&mut self, node: &Node, key: &Key) {
+        // The key `*` stands for a name that the user chooses.
         let is_ignored = key.name == "*";
-        if key.is_open || node.is_unknown() || is_ignored && self.input != Input::Labels {
+        let is_harmless = is_ignored && self.input != Input::Labels;
+        if key.is_open || node.is_unknown() || is_harmless {
             return;
         }
 
@@ -216,8 +219,9 @@ impl Decoder {
 
     /// Checks that the value of a node has the type of its key.
     fn value(&mut self, node: &Node, key: &Key) {
-        let is_late = key.is_text_in_2 && !self.version.is_since([3, 0, 0]);
-        let effect = if is_late { Effect::Other("") } else { self.input.effect() };
+        // Traefik 2 decodes any text for some keys, so a wrong value does not make it refuse the whole input.
+        let is_parsed_later = key.is_text_in_2 && !self.version.is_since([3, 0, 0]);
+        let effect = if is_parsed_later { Effect::Other("") } else { self.input.effect() };
         if key.kind != Type::Text
             && let Some(fault) = placeholder::check(node, effect)
         {
@@ -225,7 +229,8 @@ impl Decoder {
         }
 
         let Some(text) = node.text() else { return };
-        let needs_unit = is_late && self.version.major() == Some(2) && key.name != "flushinterval";
+        let needs_unit =
+            is_parsed_later && self.version.major() == Some(2) && key.name != "flushinterval";
         let fits = match key.kind {
             Type::Boolean => boolean(text).is_some(),
             Type::Integer => text.parse::<i64>().is_ok(),
@@ -286,11 +291,10 @@ impl Decoder {
         let names = self.valid_names(parent);
         let meant = meant(node, parent, &names);
         let takes_no_keys = matches!(names[..], [] | ["*"]);
-        let is_rest_of_name = self.path.last() == Some(&"*")
-            && node
-                .all()
-                .iter()
-                .any(|it| it.children.is_empty() && parent.child(&it.name).is_some());
+        // In `routers.my.app.rule`, Traefik takes `app` for a key of the router `my`.
+        let follows_name = self.path.last() == Some(&"*");
+        let is_last_key = |it: &Node| it.children.is_empty() && parent.child(&it.name).is_some();
+        let is_rest_of_name = follows_name && node.all().into_iter().any(is_last_key);
 
         let help = if takes_no_keys {
             "remove this part of the key".to_owned()
@@ -305,7 +309,8 @@ impl Decoder {
         let is_misspelled = meant.is_some() || is_rest_of_name || takes_no_keys;
         let is_slip = is_misspelled || resembles_a_key(node, &names);
         // A later release does not add a key that looks like a slip.
-        if self.version.is_known() && (is_misspelled || is_slip && !self.version.is_newer_patch()) {
+        let is_certain_slip = if self.version.is_newer_patch() { is_misspelled } else { is_slip };
+        if self.version.is_known() && is_certain_slip {
             return fault;
         }
         self.allow_for_later_releases(fault, node, is_slip)
@@ -334,7 +339,9 @@ impl Decoder {
     fn other_release(&self, node: &Node, key: &Key) -> Fault {
         let path = self.path_to(node);
         let form = Form::of(&node.name_at);
-        let next = key.releases.iter().map(|it| it[0]).find(|it| self.version.is_before(*it));
+        let next =
+            key.releases.iter().map(|&[first, _]| first).find(|it| self.version.is_before(*it));
+
         let refuses =
             format!("Traefik {} does not start with {path}", self.version.major().unwrap_or(3));
         let lacks = format!("this version of Traefik does not have the option {path} yet");
@@ -368,7 +375,7 @@ impl Decoder {
                 (lacks, format!("update Traefik to {} or newer, or remove the option", shown(next)))
             }
             (_, None) => {
-                let last = key.releases.last().map(|it| shown(it[1])).unwrap_or_default();
+                let last = key.releases.last().map(|&[_, last]| shown(last)).unwrap_or_default();
                 (
                     format!("Traefik has the option {path} only up to version {last}"),
                     "remove the option; Traefik's migration guide names its replacement".to_owned(),

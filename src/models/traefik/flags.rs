@@ -106,6 +106,7 @@ impl Written {
             return 0;
         }
 
+        // Without `=`, the value is the next word. `needs_value` is `None` for an unknown option.
         let needs_value =
             Key::options().find(flag).map(|it| it.is_value() && it.kind != Type::Boolean);
         let next = after.first().filter(|(next, _)| !next.starts_with("--"));
@@ -172,7 +173,7 @@ impl Written {
         let is_open = has_unknown_variable(service)
             || service.environment.len() > MAX_SETTINGS
             || service.environment.iter().any(|it| could_start_with(&it.name, "TRAEFIK_"));
-        let mut own = Self { is_open, ..Self::default() };
+        let mut written = Self { is_open, ..Self::default() };
 
         for variable in service.environment.iter().take(MAX_SETTINGS) {
             let Some(name) = variable.name.strip_prefix("TRAEFIK_") else { continue };
@@ -183,13 +184,13 @@ impl Written {
                 && Key::options().names.iter().any(is_section)
             {
                 let name_at = Location::at(variable.name.place);
-                own.set(&option_path(name), &name_at, value, &Location::at(value.place));
+                written.set(&option_path(name), &name_at, value, &Location::at(value.place));
             } else {
                 // Whether Traefik reads a name in mixed case, or one that the shell may set, is not known.
                 let first = name.split('_').next().unwrap_or(name);
-                own.is_open |= Key::options().child(first).is_some();
+                written.is_open |= Key::options().child(first).is_some();
             }
         }
-        own
+        written
     }
 }

@@ -47,7 +47,7 @@ impl Form {
             Self::Flag => format!("the flag `{name}={plain}`"),
             Self::Variable => format!("the variable `{name}={plain}`"),
             Self::Yaml => {
-                // Traefik does not split a key of YAML at its dots.
+                // Traefik does not split a key of YAML at its dots, so `a.b` becomes `a: {b: value}`.
                 let value = if value.is_empty() { "{}" } else { value };
                 let ends = "}".repeat(path.matches('.').count());
                 let quote = if value.starts_with(':') { "\"" } else { "" };

@@ -58,18 +58,18 @@ fn of_view(view: &View, stack: &Stack) -> (Vec<Fault>, Vec<Fault>) {
         view.routers().flat_map(|it| view.parts(it).known).map(key).collect::<FxHashSet<_>>()
     });
     for definition in view.definitions() {
+        // What other stacks define is reported there.
         let (faults, service) = match (definition.entry, own_proxy) {
             (Some(entry), _) if entry.stack.is_none() => (&mut of_labels, &entry.service),
             (None, Some(proxy)) => (&mut of_proxy, &proxy.service.name.value),
             _ => continue,
         };
-        let conflict = merge::check(definition, view, stack, true);
+
+        let is_report = true;
+        let conflict = merge::check(definition, view, stack, is_report);
         for mut fault in check(definition, view, stack).into_iter().chain(conflict) {
-            // Traefik builds only what a router uses.
             if fault.effect == Effect::DisablesRouter && !used.contains(&key(definition)) {
-                let is_service = definition.object.section == Section::Services;
-                fault.effect = Effect::Other("Traefik disables each router that uses it.");
-                fault = fault.only_if(is_service, Certainty::Possible);
+                fault = of_unused(fault, definition);
             }
             faults.push(fault.of(service));
         }
@@ -110,34 +110,46 @@ fn limit_certainty(fault: Fault, view: &View, is_proxy_sure: bool) -> Fault {
     fault.only_if(!is_read || !holds, Certainty::Likely).only_if(may_be_off, Certainty::Possible)
 }
 
+/// Softens the fault of a definition that no router uses. Traefik does not build such a definition.
+fn of_unused(mut fault: Fault, definition: Definition) -> Fault {
+    let is_service = definition.object.section == Section::Services;
+    fault.effect = Effect::Other("Traefik disables each router that uses it.");
+    fault.only_if(is_service, Certainty::Possible)
+}
+
 /// Returns the faults of a stack. One in labels counts only if each proxy that reads them has it, because labels
 /// can be meant for just one of several proxies.
 pub(super) fn faults(views: &[View], stack: &Stack) -> Vec<Fault> {
     let (of_labels, of_proxies): (Vec<_>, Vec<_>) =
         views.iter().map(|it| of_view(it, stack)).unzip();
-    let id = |it: &Fault| (it.topic, it.at.place.span, it.service.clone());
-    let index = |faults: &Vec<Fault>| faults.iter().map(|it| (id(it), it.is_outage())).collect();
-    let is_outage_in: Vec<FxHashMap<_, _>> = of_labels.iter().map(index).collect();
 
-    let mut all: Vec<Fault> = of_proxies.into_iter().flatten().collect();
-    for (at, faults) in of_labels.into_iter().enumerate() {
+    // For each view, the faults that it finds in labels, and whether each is an outage there.
+    let id = |it: &Fault| (it.topic, it.at.place.span, it.service.clone());
+    let by_id = |faults: &Vec<Fault>| faults.iter().map(|it| (id(it), it.is_outage())).collect();
+    let is_outage_in: Vec<FxHashMap<_, _>> = of_labels.iter().map(by_id).collect();
+
+    let mut reported: Vec<Fault> = of_proxies.into_iter().flatten().collect();
+    for (view, faults) in of_labels.into_iter().enumerate() {
         for fault in faults {
-            let reads = |view: &View| {
-                view.entry(&fault.service).is_some_and(|it| it.selection.may_be_read())
-            };
-            let mut readers = (0..views.len()).filter(|it| reads(&views[*it]));
+            let mut readers = (0..views.len()).filter(|it| may_read(&views[*it], &fault.service));
             // The first proxy that reads the labels reports for all.
-            if readers.next().unwrap_or(0) != at {
+            let first_reader = readers.next().unwrap_or(0);
+            if first_reader != view {
                 continue;
             }
 
-            let in_others = readers.map(|it| is_outage_in[it].get(&id(&fault)).copied());
-            if let Some(outages) = in_others.collect::<Option<Vec<_>>>() {
-                all.push(fault.only_if(outages.contains(&false), Certainty::Likely));
-            }
+            let in_others = readers.map(|other| is_outage_in[other].get(&id(&fault)).copied());
+            let Some(outages) = in_others.collect::<Option<Vec<_>>>() else { continue };
+            let is_milder_elsewhere = outages.contains(&false);
+            reported.push(fault.only_if(is_milder_elsewhere, Certainty::Likely));
         }
     }
-    with_repeats_marked(all)
+    with_repeats_marked(reported)
+}
+
+/// Whether the proxy of a view may read the labels of a service.
+fn may_read(view: &View, service: &str) -> bool {
+    view.entry(service).is_some_and(|entry| entry.selection.may_be_read())
 }
 
 /// Leaves one fault to report for a missing entry point, and one for a block of labels that was copied from another stack.

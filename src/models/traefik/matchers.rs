@@ -171,7 +171,9 @@ pub(super) fn check(router: Object, proxy: Option<&Proxy>) -> Option<Fault> {
     };
 
     let faults = expression.calls().into_iter().filter_map(|it| judge.call(it));
-    let Some(fault) = faults.min_by_key(|it| !it.is_outage()) else {
+    let worst = faults.min_by_key(|it| !it.is_outage());
+    let Some(fault) = worst else {
+        // Valid matchers can still exclude each other.
         if !router.requests().is_empty() {
             return None;
         }
@@ -267,10 +269,12 @@ impl<'a> Judge<'a> {
         }
 
         // The first of two values is the name of a header or a parameter.
-        let values = values.iter().skip(usize::from(most == 2 && name != "Query"));
+        let starts_with_name = most == 2 && name != "Query";
+        let values = values.iter().skip(usize::from(starts_with_name));
         values.filter(|it| !has_unknown_part(it)).find_map(|it| self.value(name, it))
     }
 
+    /// Returns the fault in one value of the matcher `name`. It either disables the router, or makes it miss requests.
     fn value(&self, name: &str, value: &str) -> Option<Fault> {
         let has_pattern = has_named_pattern(value) && !name.starts_with("Header");
         let shown = || code(value);
@@ -305,6 +309,7 @@ impl<'a> Judge<'a> {
         Some(fault)
     }
 
+    /// Returns the fault of a host that Traefik refuses, or that no request can have.
     fn host(&self, host: &str) -> Option<Fault> {
         let is_tcp = self.router.protocol == Protocol::Tcp;
         if !host.is_ascii() {

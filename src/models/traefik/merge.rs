@@ -99,6 +99,7 @@ fn is_mix(one: &Entry, other: &Entry, name: &str) -> bool {
 pub(super) fn check(own: Definition, view: &View, stack: &Stack, is_report: bool) -> Option<Fault> {
     let entry = own.entry?;
     let object = own.object;
+    // Only a definition that is complete, in effect and under a fixed name can be shown to conflict.
     let counts = |Definition { object, entry }: Definition| {
         !object.is_open
             && entry.is_some_and(|it| it.is_active() && it.is_fixed(&object.node.name_at, stack))
@@ -114,12 +115,15 @@ pub(super) fn check(own: Definition, view: &View, stack: &Stack, is_report: bool
             is_later = true;
             continue;
         }
-        let reports_itself =
-            is_report && is_later && other.entry.is_some_and(|it| it.stack.is_none());
+
+        let is_in_own_stack = other.entry.is_some_and(|it| it.stack.is_none());
+        let reports_itself = is_report && is_later && is_in_own_stack;
         if !reports_itself && counts(other) && counts(own) {
             conflicts.extend(conflict(own, entry, other, stack));
         }
     }
+
+    // An outage comes before a milder conflict.
     conflicts.into_iter().min_by_key(|it| !it.is_outage())
 }
 

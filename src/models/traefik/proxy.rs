@@ -159,7 +159,8 @@ impl Proxy {
         // Without any option, they must come from the image.
         let has_variables = !variables.tree.children.is_empty();
         let is_empty = flags.tree.children.is_empty() && !has_variables;
-        self.is_open |= flags.is_open || is_empty && !self.is_stock;
+        let may_be_in_image = is_empty && !self.is_stock;
+        self.is_open |= flags.is_open || may_be_in_image;
         self.form = if has_flags || !has_variables { Form::Flag } else { Form::Variable };
 
         if has_flags {
@@ -203,7 +204,8 @@ impl Proxy {
         Written { tree, ..Written::default() }
     }
 
-    /// Returns the path of the file of options, and its tree if it was read.
+    /// Looks for the file of options at the path that `--configFile` has `named`, and then at the usual ones. Returns
+    /// its path, and its tree if it was read.
     fn find_file(
         &mut self,
         named: Option<&Node>,
@@ -223,11 +225,12 @@ impl Proxy {
                     self.faults.push(*fault);
                     None
                 }
-                Content::Absent if !is_named || self.is_stock && !has_unknown_part(&path) => {
-                    continue;
-                }
+                Content::Absent if !is_named => continue,
+                // Only the public image certainly lacks a named file that is not mounted.
+                Content::Absent if self.is_stock && !has_unknown_part(&path) => continue,
                 Content::Possible if !is_named => {
-                    possible.get_or_insert(path.replace(ENDINGS[0], ENDINGS[2]));
+                    let [toml, _, yml] = ENDINGS;
+                    possible.get_or_insert(path.replace(toml, yml));
                     continue;
                 }
                 _ => {

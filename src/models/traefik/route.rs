@@ -78,7 +78,7 @@ impl Routing {
         table
     }
 
-    /// Adds the routers of one proxy.
+    /// Adds the routes of one proxy, and the faults that may explain why a route is missing.
     pub(super) fn add(&mut self, view: &View, name: &str, stack: &Stack) {
         for entry in &view.entries {
             let skipped = select::check(entry, view);
@@ -87,30 +87,36 @@ impl Routing {
         }
 
         for router in view.routers() {
-            let parts = view.parts(router);
-            let faults = view.faults_of(router, &parts, stack);
-            let routes = view.routes_of(router, &parts, name);
+            self.add_router(router, view, name, stack);
+        }
+    }
 
-            let owner = router.entry.map(|it| it.id(name));
-            let mut extents = vec![Extent::Router(owner.clone(), router.object.name().to_owned())];
-            if !faults.is_empty() {
-                extents.extend(routes.iter().map(|it| Extent::Address(it.address.clone())));
-            }
-            // Without an address, it may be any former router under a new name.
-            if routes.is_empty() {
-                extents.extend(owner.map(Extent::FormerRouters));
-            }
-            for extent in extents {
-                self.disabled.add(extent, faults.iter().map(Fault::id));
-            }
+    /// Records the faults of a router, and adds its routes unless one of them disables it.
+    fn add_router(&mut self, router: Definition, view: &View, name: &str, stack: &Stack) {
+        let parts = view.parts(router);
+        let faults = view.faults_of(router, &parts, stack);
+        let served = view.routes_of(router, &parts, name);
 
-            let is_disabled = match view.proxy() {
-                Some(_) => faults.iter().any(Fault::is_outage),
-                None => matchers::check(router.object, None).is_some_and(|it| it.is_outage()),
-            };
-            if !is_disabled {
-                self.routes.extend(routes);
-            }
+        // A lost route finds these faults by the name of its router, or by its address.
+        let owner = router.entry.map(|it| it.id(name));
+        let mut extents = vec![Extent::Router(owner.clone(), router.object.name().to_owned())];
+        if !faults.is_empty() {
+            extents.extend(served.iter().map(|it| Extent::Address(it.address.clone())));
+        }
+        // Without an address, it may be any former router under a new name.
+        if served.is_empty() {
+            extents.extend(owner.map(Extent::FormerRouters));
+        }
+        for extent in extents {
+            self.disabled.add(extent, faults.iter().map(Fault::id));
+        }
+
+        let is_disabled = match view.proxy() {
+            Some(_) => faults.iter().any(Fault::is_outage),
+            None => matchers::check(router.object, None).is_some_and(|it| it.is_outage()),
+        };
+        if !is_disabled {
+            self.routes.extend(served);
         }
     }
 }
@@ -148,41 +154,49 @@ impl View {
 
     /// Returns the faults that may disable a router with these parts.
     fn faults_of(&self, router: Definition, parts: &Parts, stack: &Stack) -> Vec<Fault> {
+        let is_report = false;
+        let may_affect_part = |it: &&Fault| it.effect == Effect::DropsService || !it.is_outage();
+
         let mut faults = Vec::new();
         for part in &parts.known {
             faults.extend(judge::check(*part, self, stack));
-            faults.extend(merge::check(*part, self, stack, false));
+            faults.extend(merge::check(*part, self, stack, is_report));
             let of_labels = part.entry.iter().flat_map(|it| &it.labels.faults);
-            faults.extend(
-                of_labels
-                    .filter(|it| it.effect == Effect::DropsService || !it.is_outage())
-                    .cloned(),
-            );
+            faults.extend(of_labels.filter(may_affect_part).cloned());
         }
-
-        if let Some(proxy) = self.proxy() {
-            let needs_labels = parts.known.iter().any(|it| it.entry.is_some());
-            let needs_file = parts.known.iter().any(|it| it.entry.is_none())
-                || parts.unknown.iter().any(|it| it.name.ends_with("@file"));
-            let of_proxy = proxy.faults.iter().filter(|it| match it.effect {
-                Effect::DropsAll => needs_labels,
-                Effect::DropsFile => needs_file,
-                _ => false,
-            });
-            faults.extend(of_proxy.cloned());
-
-            if router.object.protocol == Protocol::Http && !parts.unknown.is_empty() {
-                let resolver = Resolver { view: self, stack, user: None };
-                for options in
-                    proxy.entry_points_of(router.object).iter().filter_map(|it| it.options)
-                {
-                    faults.extend(resolver.check(options));
-                }
-            }
-        }
+        self.add_faults_of_proxy(router, parts, stack, &mut faults);
 
         faults.retain(Fault::may_disable);
         faults
+    }
+
+    /// Adds the faults in the proxy's own options and files that concern a router with these parts.
+    fn add_faults_of_proxy(
+        &self,
+        router: Definition,
+        parts: &Parts,
+        stack: &Stack,
+        faults: &mut Vec<Fault>,
+    ) {
+        let Some(proxy) = self.proxy() else { return };
+
+        let needs_labels = parts.known.iter().any(|it| it.entry.is_some());
+        let needs_file = parts.known.iter().any(|it| it.entry.is_none())
+            || parts.unknown.iter().any(|it| it.name.ends_with("@file"));
+        let of_proxy = proxy.faults.iter().filter(|it| match it.effect {
+            Effect::DropsAll => needs_labels,
+            Effect::DropsFile => needs_file,
+            _ => false,
+        });
+        faults.extend(of_proxy.cloned());
+
+        // An unknown part can be a middleware that an entry point adds to its routers.
+        if router.object.protocol == Protocol::Http && !parts.unknown.is_empty() {
+            let resolver = Resolver { view: self, stack, user: None };
+            for options in proxy.entry_points_of(router.object).iter().filter_map(|it| it.options) {
+                faults.extend(resolver.check(options));
+            }
+        }
     }
 
     /// Returns the routes that a router has if it works. `name` is that of the own stack.
@@ -222,6 +236,7 @@ impl View {
         };
 
         let has_tls = object.node.has("tls") || points.iter().any(|it| point_has(it, "http.tls"));
+        // Options that were not read can turn on TLS, but hardly for an entry point with such a name.
         let may_have_tls = self.proxy().is_none_or(|it| it.is_open)
             && !matches!(listed_entry_points(object), "web" | "http");
 
@@ -230,6 +245,10 @@ impl View {
             has_unknown_redirect || parts.middlewares().any(|it| it.is("redirectscheme"));
         let is_redirected =
             !points.is_empty() && points.iter().all(|it| point_has(it, "http.redirections"));
+        let leads_to_https = !has_tls && (redirects || is_redirected);
+
+        let is_read = entry.is_none_or(|it| it.selection == Selection::Read);
+        let filter_in_rule = if requests.has_client_filter { Presence::Yes } else { Presence::No };
 
         Route {
             rule: object.node.child("rule").map_or("", Node::written).to_owned(),
@@ -237,10 +256,10 @@ impl View {
             target: self
                 .target_of(router, service, name)
                 .map_or_else(|| service.to_owned(), |it| it.full_name()),
-            is_redirection: service == "noop@internal" || !has_tls && (redirects || is_redirected),
-            presence: Presence::of(entry.is_none_or(|it| it.selection == Selection::Read), true),
+            is_redirection: service == "noop@internal" || leads_to_https,
+            presence: if is_read { Presence::Yes } else { Presence::Maybe },
             login: has_guard(parts, LOGIN),
-            filter: has_guard(parts, FILTER).max(Presence::of(requests.has_client_filter, false)),
+            filter: has_guard(parts, FILTER).max(filter_in_rule),
             tls: Presence::of(has_tls, may_have_tls),
             requests,
             has_unknown_rule: false,

@@ -71,16 +71,11 @@ pub(crate) fn of_deploy(
     others: Option<&OtherStacks>,
     stack: &Stack,
 ) -> Vec<RouteChange> {
-    let services = || diff.changes().filter(|it| it.object == Object::Service);
-    let is_read = |path: &str| path.starts_with("Labels[") || path.starts_with("Mode");
-    let matters = services().any(|service| {
-        matches!(service.outcome, Outcome::Create | Outcome::Delete)
-            || service.fields.iter().any(|it| is_read(&it.path))
-    });
-    if !matters && !stack.services.iter().any(|it| is_traefik(it)) {
+    if !may_change_routes(diff, stack) {
         return Vec::new();
     }
 
+    // If the other stacks have changed too, the old side is built among their earlier versions.
     let neighbors = stack.neighborhood().all();
     let in_old_swarm = others.map(|it| &it.earlier).map(|neighbors| {
         let mut stack = stack.clone();
@@ -93,23 +88,37 @@ pub(crate) fn of_deploy(
         old = Side::of_files(stack, diff.name, neighbors).before(diff, earlier);
     }
 
-    let prunes = services().any(|it| it.outcome == Outcome::Delete);
+    let prunes =
+        diff.changes().any(|it| it.object == Object::Service && it.outcome == Outcome::Delete);
     let is_pruned = |name: &str| {
         if name == diff.name { prunes } else { others.is_some_and(|it| it.pruned.contains(name)) }
     };
     let mut changes = between(&old, new, &is_pruned);
     if others.is_some() {
-        changes.retain(|it| it.cause.as_ref().is_none_or(|it| it.stack == diff.name));
+        changes.retain(|change| change.cause.as_ref().is_none_or(|cause| cause.stack == diff.name));
     }
 
     // A mistake in a service can hide its labels, or all of it.
-    let is_whole = |key: &str| {
-        let mut refusals = stack.problems.iter().filter(|it| it.refusal.is_some());
-        diff.specs.services.contains_key(key)
-            && !refusals.any(|it| it.service.as_deref() == Some(key))
-    };
+    let is_whole = |key: &str| is_accepted(key, diff, stack);
     changes.retain(|it| diff.succeeds() || it.key_in(diff.name).is_some_and(is_whole));
     changes
+}
+
+/// Whether a deploy adds or removes a service, edits its labels or its mode, or includes Traefik itself.
+fn may_change_routes(diff: &Diff, stack: &Stack) -> bool {
+    let is_read = |path: &str| path.starts_with("Labels[") || path.starts_with("Mode");
+    let mut services = diff.changes().filter(|it| it.object == Object::Service);
+    let changes_service = services.any(|service| {
+        matches!(service.outcome, Outcome::Create | Outcome::Delete)
+            || service.fields.iter().any(|field| is_read(&field.path))
+    });
+    changes_service || stack.services.iter().any(|it| is_traefik(it))
+}
+
+/// Whether the service with this key has a spec, and nothing that Docker refuses.
+fn is_accepted(key: &str, diff: &Diff, stack: &Stack) -> bool {
+    let mut refusals = stack.problems.iter().filter(|it| it.refusal.is_some());
+    diff.specs.services.contains_key(key) && !refusals.any(|it| it.service.as_deref() == Some(key))
 }
 
 /// Compares the routing tables of two states of a swarm, and returns the losses first. `is_pruned` says for the name
@@ -183,18 +192,18 @@ impl<'s, 'a> Comparison<'s, 'a> {
     /// Sets the cause of a change, and the faults behind a loss. Returns false if the route is only out of sight.
     fn explain(&self, change: &mut RouteChange) -> bool {
         let Route { owner, suppliers, proxy, uses_file, .. } = &change.route;
+
+        // The cause is the first edited service that has a part in the address, or else the proxy.
         let routes = self.after.routes.iter().chain(&self.before.routes);
         let owners = routes.filter(|it| it.address == change.address).flat_map(|it| &it.owner);
-        let edited = owner
-            .iter()
-            .chain(suppliers)
-            .chain(owners)
-            .find(|it| is_edited(it, self.old, self.new));
+        let mut involved = owner.iter().chain(suppliers).chain(owners);
+        let edited = involved.find(|it| is_edited(it, self.old, self.new));
         change.cause = edited.or(proxy.as_ref()).or(owner.as_ref()).cloned();
         if !change.is_loss() {
             return true;
         }
 
+        // Only a new fault explains a loss.
         let faults = self.after.disabled.faults_of(&change.route, edited.is_some());
         change.faults = &faults - &self.before.disabled.faults_of(&change.route, edited.is_some());
         if proxy.is_none()
@@ -205,11 +214,12 @@ impl<'s, 'a> Comparison<'s, 'a> {
         }
 
         // What can no longer be read has not gone away.
-        let is_out_of_sight =
-            edited.is_none() && (*uses_file || !change.certain) && self.has_unread_proxy();
+        let may_depend_on_proxy = *uses_file || !change.certain;
+        let is_out_of_sight = edited.is_none() && may_depend_on_proxy && self.has_unread_proxy();
         let is_disabled =
             faults.iter().any(|it| !self.was_replaced || *it != RouteFault::NoProvider);
-        !is_out_of_sight || change.change == RouteEvent::Goes && is_disabled
+        let goes_by_fault = change.change == RouteEvent::Goes && is_disabled;
+        !is_out_of_sight || goes_by_fault
     }
 
     /// Whether a proxy may have routes after the change that its table lacks.
@@ -230,6 +240,7 @@ impl<'s, 'a> Comparison<'s, 'a> {
         }
 
         for route in &self.before.routes {
+            // Either the proxy stops publishing the port, or the router leaves it.
             let (port, cause) = if let Some(port) = closed_port(route, old, new) {
                 (port, route.proxy.as_ref())
             } else if let Some(after) = answering.get(route.address.as_str())

@@ -171,6 +171,7 @@ impl<'a> Parser<'a> {
         Ok(Call { name, values })
     }
 
+    /// Parses a string between backticks or double quotes. Only the latter can have escapes.
     fn value(&mut self) -> Result<String, Error> {
         let mut characters = self.rest.char_indices();
         let quote = match characters.next() {

@@ -87,9 +87,10 @@ fn satisfies(labels: &[Named<Text>], expression: &Expression) -> Option<bool> {
         Expression::Call(Call { name, values }) => {
             let [key, wanted] = &values[..] else { return None };
             let label = labels.iter().find(|it| may_be_equal(&it.name, key));
-            let (own, value) = label.map_or(("", ""), |it| (it.name.as_str(), it.value.as_str()));
+            let (written_key, value) =
+                label.map_or(("", ""), |it| (it.name.as_str(), it.value.as_str()));
             match *name {
-                _ if [own, value, key, wanted].into_iter().any(has_unknown_part) => None,
+                _ if [written_key, value, key, wanted].into_iter().any(has_unknown_part) => None,
                 "Label" => Some(value == wanted),
                 "LabelRegex" => Some(Regex::new(wanted).ok()?.is_match(value)),
                 _ => None,

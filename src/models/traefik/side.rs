@@ -51,6 +51,7 @@ pub(crate) struct Resident<'a> {
 }
 
 impl<'a> Resident<'a> {
+    /// Takes from a service of a stack file what its routes depend on. Only a service of another stack has a `tie`.
     fn of(service: &'a Service, tie: Option<Tie>) -> Self {
         let ports = service.ports.iter().filter(|it| it.published.is_some()).map(|port| {
             match (Field::of(&port.published), Field::of(&port.target)) {
@@ -60,7 +61,7 @@ impl<'a> Resident<'a> {
                 _ => None,
             }
         });
-        let is_open = service.ports.iter().any(|it| it.place.is_unset())
+        let may_have_other_ports = service.ports.iter().any(|it| it.place.is_unset())
             || networks(service).iter().any(|it| it.contains("host"));
 
         Self {
@@ -72,7 +73,7 @@ impl<'a> Resident<'a> {
                 .iter()
                 .flat_map(|it| &it.replicas)
                 .any(|it| it.place.is_unset()),
-            ports: if is_open { None } else { ports.collect() },
+            ports: if may_have_other_ports { None } else { ports.collect() },
             is_tied: tie != Some(Tie::Named),
             is_own: tie.is_none(),
         }
@@ -223,6 +224,8 @@ impl<'a> Side<'a> {
                 table.add(&View::new(Some(seen.clone()), &[], self.stack), self.name, self.stack);
             }
         }
+
+        // These faults can explain why a route of the other side is missing here.
         if !self.has_reader() {
             table.disabled.add(Extent::Labels, [RouteFault::NoProvider]);
         }
@@ -231,6 +234,7 @@ impl<'a> Side<'a> {
             table.disabled.add(Extent::FormerRouters(id.clone()), [fault]);
         }
 
+        // A route answers only while both its service and its proxy run.
         let broken = self.proxies.iter().filter(|it| !it.proxy.starts());
         let broken: Vec<_> = broken.map(|it| self.id_of(it)).collect();
         let runs = |id: &ServiceId| {

@@ -67,12 +67,12 @@ impl Proxy {
                 address: Address::parse(address),
                 options: None,
             };
-            let has_own = written.iter().any(|it| it.name == TRAEFIK);
-            let has_others = written.len() > usize::from(has_own);
+            let has_internal = written.iter().any(|it| it.name == TRAEFIK);
+            let has_others = written.len() > usize::from(has_internal);
             if !has_others {
                 all.push(added("http", ":80"));
             }
-            if !has_own && self.needs_own_entry_point() {
+            if !has_internal && self.needs_own_entry_point() {
                 all.push(added(TRAEFIK, ":8080"));
             }
         }
@@ -198,7 +198,7 @@ fn missing_address(point: &EntryPoint, proxy: &Proxy) -> Option<Fault> {
     Some(fault.help("set its `address`, or use the name of another entry point"))
 }
 
-/// Finds the options that Traefik 3 has only for containers, although it reads services.
+/// Finds the options that are set under `providers.docker`, but missing under `providers.swarm`.
 fn check_providers(proxy: &Proxy, faults: &mut Vec<Fault>) {
     let providers = proxy.container_provider().zip(proxy.options.get("providers.swarm"));
     let Some((docker, swarm)) = providers else { return };
@@ -208,8 +208,9 @@ fn check_providers(proxy: &Proxy, faults: &mut Vec<Fault>) {
 
     for name in OF_BOTH.into_iter().filter(|it| !swarm.has(it)) {
         let Some(option) = docker.child(name) else { continue };
-        if option.written().eq_ignore_ascii_case("true") || option.written().starts_with("unix://")
-        {
+        let value = option.written();
+        let is_like_default = value.eq_ignore_ascii_case("true") || value.starts_with("unix://");
+        if is_like_default {
             continue;
         }
 

@@ -126,22 +126,23 @@ pub(crate) fn options(service: &Named<Service>, stack: &Stack) -> Vec<(String, T
         return arguments(service).collect();
     };
 
-    let all = proxy.options.paths().into_iter();
-    let set = all.filter(|(_, node)| node.value != Value::None || node.children.is_empty());
-    let option = |(path, node): (String, &Node)| {
-        let value = if matches!(node.value, Value::None | Value::Null) {
-            "true".to_owned()
-        } else {
-            node.items().join(",")
-        };
-        let word = if let Origin::Flag(word) = &node.value_at.origin {
-            word.to_string()
-        } else {
-            String::new()
-        };
-        (format!("{path}={}", value.to_ascii_lowercase()), Spanned::new(word, node.value_at.place))
+    let nodes = proxy.options.paths().into_iter();
+    let set = nodes.filter(|(_, node)| node.value != Value::None || node.children.is_empty());
+    set.map(|(path, node)| as_option(&path, node)).collect()
+}
+
+/// Returns `path=value` for a node, and the flag that sets it. That text is empty if no flag does.
+fn as_option(path: &str, node: &Node) -> (String, Text) {
+    let value = match node.value {
+        Value::None | Value::Null => "true".to_owned(),
+        _ => node.items().join(","),
     };
-    set.map(option).collect()
+    let word = if let Origin::Flag(word) = &node.value_at.origin {
+        word.to_string()
+    } else {
+        String::new()
+    };
+    (format!("{path}={}", value.to_ascii_lowercase()), Spanned::new(word, node.value_at.place))
 }
 
 /// Returns the proxies that [`read`] has found in some version of a stack, followed by those of its neighbors.

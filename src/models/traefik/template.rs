@@ -38,6 +38,7 @@ pub(super) struct Mistake {
 /// Returns the first certain mistake. Of the types and numbers of arguments, only those of `env` are checked.
 pub(super) fn check(content: &str) -> Result<Reach, Mistake> {
     let mut reach = Reach::Values;
+    // The offsets of the blocks, such as `if` and `range`, that are still open.
     let mut blocks = Vec::new();
     let mut rest = content;
     let has_variables = content.contains(":=");
@@ -50,7 +51,8 @@ pub(super) fn check(content: &str) -> Result<Reach, Mistake> {
 
         let code = action.trim_matches('-').trim();
         let first = code.split(|it: char| !it.is_alphanumeric() && it != '_').next().unwrap_or("");
-        if let Some(problem) = check_words(code, blocks.is_empty(), has_variables) {
+        let always_runs = blocks.is_empty();
+        if let Some(problem) = check_words(code, always_runs, has_variables) {
             return Err(mistake(problem));
         }
 
@@ -67,14 +69,17 @@ pub(super) fn check(content: &str) -> Result<Reach, Mistake> {
             _ => {}
         }
 
-        if !blocks.is_empty() || action.contains('\n') || code.contains("indent") {
+        let may_change_lines =
+            !blocks.is_empty() || action.contains('\n') || code.contains("indent");
+        if may_change_lines {
             reach = Reach::Structure;
         }
     }
 
-    blocks
-        .pop()
-        .map_or(Ok(reach), |offset| Err(Mistake { offset, problem: "a block without `{{ end }}`" }))
+    match blocks.pop() {
+        Some(offset) => Err(Mistake { offset, problem: "a block without `{{ end }}`" }),
+        None => Ok(reach),
+    }
 }
 
 /// Whether the `first` word of an action stands alone in its command, although it needs arguments.
@@ -108,11 +113,14 @@ fn check_words(code: &str, runs: bool, has_variables: bool) -> Option<&'static s
             .strip_prefix('.')
             .is_some_and(|it| it.starts_with(char::is_alphabetic));
         let is_variable = name.starts_with('$') && name.len() > 1;
-        if is_field && runs || is_variable && !has_variables {
+        let is_missing_field = is_field && runs;
+        let is_undeclared = is_variable && !has_variables;
+        if is_missing_field || is_undeclared {
             return Some("an unknown field or variable in `{{ }}`");
         }
     }
 
+    // A string is only its opening quote here, so these are `env "A" "B"` and `env 1`.
     let has_wrong_arguments = match words[..] {
         ["env", "\"", "\"", ..] => true,
         ["env", argument, ..] => argument.starts_with(|it: char| it.is_ascii_digit()),
@@ -129,11 +137,7 @@ fn words(code: &str) -> Vec<&str> {
     while let Some((start, first)) = characters.next() {
         let mut end = start + first.len_utf8();
         if matches!(first, '"' | '\'' | '`') {
-            while let Some((_, next)) = characters.next().filter(|(_, it)| *it != first) {
-                if next == '\\' && first != '`' {
-                    characters.next();
-                }
-            }
+            skip_string(characters.by_ref().map(|(_, character)| character), first);
         } else if is_in_word(first) || first == ')' {
             while let Some((at, next)) = characters.next_if(|(_, it)| is_in_word(*it)) {
                 end = at + next.len_utf8();
@@ -147,6 +151,15 @@ fn words(code: &str) -> Vec<&str> {
     words
 }
 
+/// Consumes the rest of a string, with its closing `quote`.
+fn skip_string(mut characters: impl Iterator<Item = char>, quote: char) {
+    while let Some(next) = characters.next().filter(|it| *it != quote) {
+        if next == '\\' && quote != '`' {
+            characters.next();
+        }
+    }
+}
+
 /// Splits the text after `{{` into the action and what follows its `}}`.
 fn split_action(text: &str) -> Result<(&str, &str), &'static str> {
     const UNCLOSED: &str = "a `{{` without `}}`";
@@ -156,17 +169,21 @@ fn split_action(text: &str) -> Result<(&str, &str), &'static str> {
     let mut quote = None;
     loop {
         match (quote, text.as_bytes().get(at..).unwrap_or_default()) {
+            // Outside a string.
             (None, [b'}', b'}', ..]) => return Ok((&text[..at], &text[at + "}}".len()..])),
             (None, [] | [b'{' | b'}', ..]) => return Err(UNCLOSED),
             (None, [b'\\', ..]) => return Err("a backslash in `{{ }}`"),
             (None, [sign @ (b'"' | b'\'' | b'`'), ..]) => quote = Some((*sign, at)),
+
+            // Inside a string. One between backticks can span lines, and has no escapes.
             (Some(_), []) | (Some((b'"' | b'\'', _)), [b'\n', ..]) => {
                 return Err("an unclosed quote in `{{ }}`");
             }
             (Some((b'"' | b'\'', _)), [b'\\', ..]) => at += 1,
-            (Some((sign, start)), [own, ..]) if sign == *own => {
+            (Some((sign, start)), [next, ..]) if sign == *next => {
                 let inner = &text[start + 1..at];
-                if sign == b'\'' && inner.chars().count() != 1 && !inner.starts_with('\\') {
+                let is_one_character = inner.chars().count() == 1 || inner.starts_with('\\');
+                if sign == b'\'' && !is_one_character {
                     return Err("a text in single quotes in `{{ }}`");
                 }
                 quote = None;

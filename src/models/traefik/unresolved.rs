@@ -45,9 +45,11 @@ impl Resolver<'_> {
     fn entry_points(&self, node: &Node, proxy: &Proxy) -> Vec<Fault> {
         let points = EntryPointNames::new(proxy, self.protocol() == Protocol::Udp);
         let items = node.items();
-        // A redirection can also name a port.
+        let is_redirection = node.is("to");
         let exists = |name: &str| {
-            name.starts_with(':') && node.is("to")
+            // A redirection can also name a port.
+            let is_port = is_redirection && name.starts_with(':');
+            is_port
                 || has_unknown_part(name)
                 || points.usable.iter().any(|it| may_be_equal(it, name))
         };
@@ -57,22 +59,25 @@ impl Resolver<'_> {
                 Effect::Other("The router listens only on its other entry points.")
             }
             Some(_) => Effect::DisablesRouter,
-            None if node.is("to") => Effect::Other("Requests get 404 in place of the redirection."),
+            None if is_redirection => {
+                Effect::Other("Requests get 404 in place of the redirection.")
+            }
             None => Effect::Other("Traefik starts, but does not answer these requests."),
         };
         let only_choice = match (&items[..], &points.usable[..]) {
             ([_], [only]) => Some(*only),
             _ => None,
         };
-        let holder = self.view.seen.as_ref().and_then(|it| it.stack.as_deref());
-        let holder = holder.unwrap_or(&self.stack.surroundings.stack_name);
+        let proxy_stack = self.view.seen.as_ref().and_then(|it| it.stack.as_deref());
+        let proxy_stack = proxy_stack.unwrap_or(&self.stack.surroundings.stack_name);
 
         let fault = |name: &&str| {
             let mut fault =
                 Fault::new(Topic::EntryPoint, effect, &node.value_at, points.message(name));
+            // All uses of one missing entry point have the same subject.
             let claim = format!("entry point {:x}", step(0, name));
             fault.shared_name = Some((*name).to_owned());
-            fault.subject = Some(Subject::shared(claim, [holder]));
+            fault.subject = Some(Subject::shared(claim, [proxy_stack]));
 
             let near = nearest(name, points.usable.iter().copied());
             let help = points.help(name, near.is_some());
@@ -115,6 +120,7 @@ impl Resolver<'_> {
             );
         }
 
+        // Missing TLS options are a certain fault only in an HTTP router, and since Traefik 2.11.
         let is_lenient = self.protocol() == Protocol::Tcp
             || !self.view.proxy().is_some_and(|it| it.version.is_since([2, 11, 0]));
         let may_be_tolerated =
@@ -122,6 +128,7 @@ impl Resolver<'_> {
         let fault = fault(format!("Traefik has no {} {}", section.noun(), code(name)))
             .only_if(may_be_tolerated, Certainty::Likely);
 
+        // The provider decides where the name must be defined, and whether the fault stands.
         let fault = match name.split_once('@').map(|(_, provider)| provider) {
             Some("internal") => self.internal(reference, fault),
             Some("file") => self.in_files(reference, fault),
@@ -190,7 +197,8 @@ impl Resolver<'_> {
         Some(fault.help(help).meant(name, nearest(name, names.take(MAX_VISITED))))
     }
 
-    /// Like [`Self::internal`], for a provider whose definitions are not in the table.
+    /// Completes the fault of a name whose provider is not in the table, such as `auth@consul`. Drops it if that
+    /// provider may be on and define the name.
     fn of_other_provider(
         &self,
         reference: Reference,
@@ -224,7 +232,7 @@ impl Resolver<'_> {
         Some(fault.help(help).only(Certainty::ForThisProxy))
     }
 
-    /// Like [`Self::internal`], for a name that labels must define.
+    /// Completes the fault of a name that labels must define, or drops it if labels that we do not see may define it.
     fn in_labels(&self, reference: Reference, mut fault: Fault) -> Option<Fault> {
         let section = reference.section;
         let name = reference.bare_name();
@@ -236,20 +244,20 @@ impl Resolver<'_> {
         }
 
         // A view of services does not have the labels of containers.
-        let reads_containers = self.view.level == Level::Service
-            && self
-                .view
-                .proxy()
-                .is_some_and(|it| it.provider().is_none() && it.container_provider().is_some());
+        let has_only_containers =
+            |it: &Proxy| it.provider().is_none() && it.container_provider().is_some();
+        let reads_containers =
+            self.view.level == Level::Service && self.view.proxy().is_some_and(has_only_containers);
         if reads_containers || self.may_be_defined(section, name) {
             return None;
         }
 
         // A stack that we do not see may define the name.
         fault = fault.only(Certainty::Likely);
-        let hidden =
+
+        let ignored_definition =
             self.view.named(protocol, section, name).find_map(|it| Some((it.object, it.entry?)));
-        if let Some((object, entry)) = hidden {
+        if let Some((object, entry)) = ignored_definition {
             let text = format!("Traefik ignores the labels of {}", code(&entry.service));
             fault.related = entry.stack.is_none().then_some((object.at().place.span, text));
             return Some(

@@ -29,6 +29,7 @@ pub(super) fn regex_problem(text: &str) -> Option<&'static str> {
     let mut is_at_start = true;
     while let [first, after @ ..] = rest {
         rest = match (first, after) {
+            // `\Q` starts literal text, which is not followed here.
             (b'\\', [b'Q', ..]) => return None,
             (b'\\', []) => return Some("ends with a backslash"),
             (b'\\', [b'1'..=b'9', next @ ..]) if !next.first().is_some_and(u8::is_ascii_digit) => {
@@ -37,6 +38,7 @@ pub(super) fn regex_problem(text: &str) -> Option<&'static str> {
             (b'(', [b'?', b'=' | b'!', ..] | [b'?', b'<', b'=' | b'!', ..]) => {
                 return Some("looks ahead or behind");
             }
+            // An escaped character and the `?` of `(?` are no operators.
             (b'\\', [_, next @ ..]) | (b'(', [b'?', next @ ..]) => next,
             (b'*' | b'+' | b'?', _) if is_at_start => return Some("repeats nothing"),
             (b'*' | b'+', [b'*' | b'+', ..]) => return Some("repeats a repetition"),
@@ -47,7 +49,12 @@ pub(super) fn regex_problem(text: &str) -> Option<&'static str> {
             },
             _ => after,
         };
-        depth = depth + usize::from(*first == b'(') - usize::from(*first == b')');
+
+        match first {
+            b'(' => depth += 1,
+            b')' => depth -= 1,
+            _ => {}
+        }
         is_at_start = matches!(first, b'(' | b'|');
     }
     (depth > 0).then_some("lacks a `)`")
@@ -219,6 +226,7 @@ fn broken_middleware(middleware: Object, node: &Node, problem: &str) -> Fault {
     Fault::new(Topic::Value, Effect::DisablesRouter, &node.name_at, message)
 }
 
+/// Checks that the `users` of a login have the right form, and that its `usersfile` exists.
 fn check_users(login: &Node, proxy: Option<&Proxy>) -> Option<Fault> {
     let form = if login.is("basicauth") { "NAME:HASH" } else { "NAME:REALM:HASH" };
     let is_wrong =
@@ -235,6 +243,7 @@ fn check_users(login: &Node, proxy: Option<&Proxy>) -> Option<Fault> {
 
     let file = login.filled("usersfile")?;
     let proxy = proxy.filter(|it| it.is_stock)?;
+    // `/var/run` is a link to `/run`, so the file can be mounted under either.
     let path = proxy.absolute(file.text()?).replace("/var/run/", "/run/");
     if may_exist(&proxy.service, &path) || may_exist(&proxy.service, &format!("/var{path}")) {
         return None;

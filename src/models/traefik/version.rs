@@ -43,6 +43,7 @@ impl Version {
             [] => Self::default(),
             // A digest keeps the release that the tag once had.
             _ if image.contains('@') => Self { low: release(&numbers, 0), high },
+            // 2.11 is the last minor release of Traefik 2.
             [2] => Self { low: [2, 11, LAST], high: [2, 11, LAST] },
             [major] if major == NEWEST[0] => Self { low: NEWEST, high },
             _ => Self { low: high, high },

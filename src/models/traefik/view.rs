@@ -199,6 +199,13 @@ pub(crate) struct View {
     pub(super) has_child_routers: bool,
 }
 
+/// Returns the names that identify a service of another stack. A stack without a name is told apart by its file.
+fn stack_and_service(other: Resident<'_>) -> (&str, &str) {
+    let name = other.stack.name.as_str();
+    let stack = if name.is_empty() { other.stack.file.as_str() } else { name };
+    (stack, other.service.service.name.as_str())
+}
+
 impl View {
     /// Builds the table for some services of a swarm. It also gets the services of other stacks that matter to them.
     pub(super) fn new(seen: Option<Seen>, members: &[Member], stack: &Stack) -> Self {
@@ -236,22 +243,16 @@ impl View {
             members.iter().filter_map(|it| Some((it.stack?, it.service))).collect();
         let mut asked = FxHashSet::default();
 
+        // Each link is looked up once, and each service is added once.
         while let Some(link) = links.pop() {
             for link in link.counterparts().into_iter().filter(|it| asked.insert(it.clone())) {
                 // Any user of a name is enough.
                 let most = if matches!(link, Link::Uses(..)) { 1 } else { MAX_HOLDERS };
-                for other in stack.neighborhood().services(link).take(most) {
-                    let name = other.stack.name.as_str();
-                    // A stack without a name is told apart by its file.
-                    let id = if name.is_empty() { other.stack.file.as_str() } else { name };
-                    if !taken.insert((id, other.service.service.name.as_str())) {
-                        continue;
-                    }
-
+                let linked = stack.neighborhood().services(link).take(most);
+                for other in linked.filter(|it| taken.insert(stack_and_service(*it))) {
                     self.add_neighbor(other, stack);
-                    if let Some(added) = self.entries.last() {
-                        links.extend(Link::uses(&added.labels.tree));
-                    }
+                    let added = self.entries.last().into_iter();
+                    links.extend(added.flat_map(|it| Link::uses(&it.labels.tree)));
                 }
             }
         }
@@ -295,12 +296,14 @@ impl View {
         self.add_decoded(member, Arc::new(Labels::read(member.labels, self.version())), stack);
     }
 
+    /// Adds a service with its decoded `labels` to the table, unless it certainly has none for Traefik.
     fn add_decoded(&mut self, member: &Member, labels: Arc<Labels>, stack: &Stack) {
         if labels.is_empty() && !labels.is_open {
             return;
         }
 
-        self.index(&labels.tree, false, self.entries.len());
+        let is_in_file = false;
+        self.index(&labels.tree, is_in_file, self.entries.len());
         let mut entry = Entry {
             service: member.service.to_owned(),
             stack: member.stack.map(str::to_owned),

@@ -56,7 +56,8 @@ pub(crate) fn word(loss: &str, stack: &str) -> String {
     own.replace(|it: char| it.is_whitespace() || it.is_control() || ",[]`".contains(it), "_")
 }
 
-/// Removes and returns the findings of which each loss is in a comment that applies to their line.
+/// Removes and returns the findings that comments accept. The comments that apply to the line of a finding must name
+/// all of its losses.
 pub(crate) fn accept(
     directives: &mut [Directive],
     stack: &str,
@@ -64,18 +65,19 @@ pub(crate) fn accept(
     findings: &mut Vec<Finding>,
 ) -> Vec<Silenced> {
     let places = places_of_losses(directives, stack);
+    // Finds the name in a comment that accepts one loss of a finding.
+    let accepting_name = |finding: &Finding, loss: &String| {
+        let candidates = places.get(&(finding.span.source, finding.rule, loss.clone()))?;
+        let applies =
+            |it: &NameIndex| directives[it.directive].lines.contains(&line_of(finding.span));
+        candidates.iter().copied().find(applies)
+    };
 
     let mut accepted = Vec::new();
     let mut used = Vec::new();
     findings.retain(|finding| {
-        let place_of = |loss: &String| {
-            let candidates = places.get(&(finding.span.source, finding.rule, loss.clone()))?;
-            let applies =
-                |it: &NameIndex| directives[it.directive].lines.contains(&line_of(finding.span));
-            candidates.iter().copied().find(applies)
-        };
-        let found: Vec<_> =
-            finding.losses.iter().map(place_of).collect::<Option<_>>().unwrap_or_default();
+        let names = finding.losses.iter().map(|loss| accepting_name(finding, loss));
+        let Some(found) = names.collect::<Option<Vec<_>>>() else { return true };
         let Some(first) = found.first() else { return true };
 
         accepted.push(Silenced {

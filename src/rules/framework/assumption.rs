@@ -192,6 +192,7 @@ pub(crate) fn decide(
     let stops = if finding.severity < usual { Stops::Nothing } else { traits.stops };
     finding.stops = finding.stated_stops.unwrap_or(stops);
 
+    // Each assumption either limits the level or hides the finding.
     let mut is_hidden = false;
     for assumption in std::mem::take(&mut finding.assumptions) {
         let Some(limit) = assumption.limit(finding, rule) else {
@@ -206,6 +207,7 @@ pub(crate) fn decide(
         assumption.apply(limit, finding);
     }
 
+    // Such a finding has its full level only in the change that adds it.
     if finding.level_if_added.is_some() {
         finding.level_if_added = configured(usual, finding.severity);
         finding.at_most(Severity::Info);

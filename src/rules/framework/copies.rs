@@ -37,28 +37,30 @@ pub(crate) struct InFile {
 pub(crate) fn first_holders<'a>(
     findings: impl Iterator<Item = (usize, &'a Copies, bool)>,
 ) -> Vec<usize> {
+    // The other sides come last, so that they hold a finding only if nothing else does.
     let mut findings: Vec<_> = findings.enumerate().collect();
     findings.sort_by_key(|(_, (_, _, is_other_side))| *is_other_side);
 
     let mut holders = vec![0; findings.len()];
     let mut counts = FxHashMap::default();
-    let mut in_file = FxHashMap::default();
-    let mut conflicts = FxHashMap::default();
-    for (at, (stack, copies, _)) in findings {
+    let mut first_in_file = FxHashMap::default();
+    let mut first_of_conflict = FxHashMap::default();
+    for (index, (stack, copies, _)) in findings {
         // The second equal finding of a stack is a copy of the second in another.
         let count: &mut usize = counts.entry((stack, &copies.in_file)).or_default();
         *count += 1;
-        let first = *in_file.entry((&copies.in_file, *count)).or_insert(at);
-        if first != at {
-            holders[at] = holders[first];
+        let first = *first_in_file.entry((&copies.in_file, *count)).or_insert(index);
+        if first != index {
+            holders[index] = holders[first];
             continue;
         }
 
-        holders[at] = at;
+        // A finding holds itself, unless another stack has already reported its conflict.
+        holders[index] = index;
         if let Some(conflict) = &copies.conflict {
-            let (reporter, first) = *conflicts.entry(conflict).or_insert((stack, at));
+            let (reporter, first) = *first_of_conflict.entry(conflict).or_insert((stack, index));
             if reporter != stack {
-                holders[at] = first;
+                holders[index] = first;
             }
         }
     }

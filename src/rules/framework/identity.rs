@@ -53,7 +53,7 @@ pub(crate) struct Marked {
 }
 
 impl Identity {
-    /// Returns the identity of a finding about `subject`.
+    /// Returns the identity of a finding about `subject`. Its parts are hashes, and [`step`] adds a text to a hash.
     pub(crate) fn of(subject: &Subject, marked: Marked) -> Self {
         // A name can be a part of a password that Docker takes for a variable.
         let of_name = if marked.is_secret { Privacy::All } else { Privacy::None };
@@ -67,6 +67,7 @@ impl Identity {
 
         match subject {
             Subject::Key { service, path } => {
+                // The content mixes the path with the text. That of a secret is the same under any key.
                 let place = if marked.is_secret { 0 } else { *path };
                 Self {
                     subject: step(*path, service.as_deref().unwrap_or_default()),

@@ -229,8 +229,10 @@ impl<'a> Ways<'a> {
 }
 
 impl<'a> Outline<'a> {
-    /// Takes a service with its `key`, or the root of a file. Only a part in which a span starts can contain it, so
-    /// the others are left out if the `wanted` starts are known.
+    /// Lists the keys and values below `root`, each with its span and the hash of its path. `root` is a service with
+    /// its `key`, or the root of a file.
+    ///
+    /// If the starts of the `wanted` spans are known, the parts that contain none of them are left out.
     fn of(root: &'a Node, key: Option<Span>, texts: &Texts<'a>, wanted: Option<&[usize]>) -> Self {
         let mut parts = Vec::new();
         let mut ways = Ways(Vec::new());
@@ -243,8 +245,9 @@ impl<'a> Outline<'a> {
             add(&mut ways, None, span, None, Kind::Other);
         }
 
-        let mut open = vec![(root, Kind::Other, None)];
-        while let Some((node, kind, way)) = open.pop() {
+        // A `way` is the index in `ways` of the path to a node. The root has none.
+        let mut pending = vec![(root, Kind::Other, None)];
+        while let Some((node, kind, way)) = pending.pop() {
             add(&mut ways, way, node.span(), Some(node), kind);
             match &node.value {
                 // The outline of the file has each anchor once, where it is written.
@@ -253,7 +256,7 @@ impl<'a> Outline<'a> {
                     for entry in &map.entries {
                         let way = Some(ways.add(way, Step::Key(&entry.key.text, entry.key.span)));
                         add(&mut ways, way, entry.key.span, None, Kind::Other);
-                        open.push((&entry.node, Kind::of(&entry.key.text), way));
+                        pending.push((&entry.node, Kind::of(&entry.key.text), way));
                     }
                 }
                 Value::List(items) => {
@@ -263,7 +266,7 @@ impl<'a> Outline<'a> {
                         if matches!(kind, Kind::Mount | Kind::Port | Kind::Reference) {
                             add(&mut ways, way, item.span(), Some(item), kind);
                         } else {
-                            open.push((item, kind, way));
+                            pending.push((item, kind, way));
                         }
                     }
                 }
@@ -320,12 +323,14 @@ impl Part<'_> {
     /// and whole commands change while their fault stays, so they are no such values.
     fn value<'t>(&self, node: &'t Node, marked: &'t str) -> Option<Cow<'t, str>> {
         let value = match (self.kind, node.as_text()) {
+            // `app` in `registry/app:1.2`.
             (Kind::Image, Some(image)) => image.rsplit('/').next()?.split([':', '@']).next()?,
             (Kind::Mount, Some(mount)) => {
                 let (source, _) = mount.split_once(':')?;
                 source.trim_end_matches('/')
             }
             (Kind::Mount, None) => node.get("source")?.as_text()?.trim_end_matches('/'),
+            // The published port: `8080` in `8080:80`.
             (Kind::Port, Some(port)) => port.rsplit(':').nth(1)?,
             (Kind::Port, None) => return scalar(node.get("published")?),
             (Kind::Constraint, Some(text)) => return Some(text.replace(' ', "").into()),

@@ -83,7 +83,7 @@ pub fn directives(id: SourceId, source: &Source, comments: &[Comment]) -> Vec<Di
     found
 }
 
-/// Parses the `text` after `swarm-plan:`, which starts at the offset `at` of its file.
+/// Parses the `text` after `swarm-plan:`, such as `ignore[rule] reason`. It starts at the offset `at` of its file.
 fn directive(
     id: SourceId,
     layout: &mut Layout,
@@ -182,8 +182,10 @@ impl<'a> Layout<'a> {
         let is_key = !is_item(text);
         let mut end = self.next[first + 1];
         while end < self.source.lines() {
-            let (deep, text) = self.indentation(end);
-            if deep < indent || (deep == indent && !(is_key && is_item(text))) {
+            let (line_indent, text) = self.indentation(end);
+            let is_own_item = line_indent == indent && is_key && is_item(text);
+            let is_nested = line_indent > indent || is_own_item;
+            if !is_nested {
                 break;
             }
             end = self.next[end + 1];

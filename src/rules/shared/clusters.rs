@@ -37,26 +37,34 @@ pub(crate) fn clusters(stack: &Stack) -> Vec<Members<'_>> {
             groups.entry(Family::of(service)).or_default().push(service);
         }
 
-        for (family, mut members) in groups {
-            let is_cluster = match family {
-                Family::ReplicaSet(_) => true,
-                Family::Numbered { .. } => {
-                    members.iter().any(|it| is_clustered_program(it))
-                        || mentions.lists_several(&members)
-                        || !mentions.mutual(&members).is_empty()
-                }
-                Family::Other => {
-                    members.retain(|it| store(it).is_some());
-                    members = mentions.mutual(&members);
-                    true
-                }
-            };
-            if is_cluster && members.len() > 1 {
-                found.push(members);
-            }
-        }
+        let candidates = groups
+            .into_iter()
+            .map(|(family, services)| cluster_among(services, &family, &mentions));
+        found.extend(candidates.filter(|members| members.len() > 1));
     }
     found
+}
+
+/// Returns those `services` of one image and family that form a cluster.
+fn cluster_among<'a>(
+    mut services: Members<'a>,
+    family: &Family,
+    mentions: &Mentions<'a>,
+) -> Members<'a> {
+    match family {
+        Family::ReplicaSet(_) => services,
+        Family::Numbered { .. } => {
+            let is_cluster = services.iter().any(|it| is_clustered_program(it))
+                || mentions.lists_several(&services)
+                || !mentions.mutual(&services).is_empty();
+            if is_cluster { services } else { Vec::new() }
+        }
+        // Without similar names, only stores that name each other count.
+        Family::Other => {
+            services.retain(|it| store(it).is_some());
+            mentions.mutual(&services)
+        }
+    }
 }
 
 /// What the members of a cluster have in common besides their image.
@@ -137,6 +145,7 @@ struct Mentions<'a> {
 }
 
 impl<'a> Mentions<'a> {
+    /// Searches all settings for words that name a service: its key or host name, with or without the stack's prefix.
     fn of(stack: &'a Stack) -> Self {
         let mut keys: FxHashMap<&str, &str> = FxHashMap::default();
         for service in &stack.services {
@@ -147,9 +156,12 @@ impl<'a> Mentions<'a> {
         let key =
             |word: &str| keys.get(word).or_else(|| keys.get(word.strip_prefix(&prefix)?)).copied();
 
-        let all = stack.services.iter().flat_map(|it| settings(it).map(move |text| (it, text)));
+        let texts = stack
+            .services
+            .iter()
+            .flat_map(|service| settings(service).map(move |text| (service, text)));
         let mut found = Self::default();
-        for (number, (service, text)) in all.enumerate() {
+        for (number, (service, text)) in texts.enumerate() {
             let is_list = text.contains(',');
             for named in words(text).filter_map(key) {
                 if named != service.name.value {

@@ -60,8 +60,8 @@ pub(crate) fn labels_to_deploy(
         _ => return None,
     };
 
-    let single = meant.iter().all(Site::is_single) && !labels.as_written().contains('#');
-    if !single || meant.len() > MOST_LABELS {
+    let can_move = meant.iter().all(Site::is_single) && !labels.as_written().contains('#');
+    if !can_move || meant.len() > MOST_LABELS {
         return None;
     }
 
@@ -75,8 +75,8 @@ pub(crate) fn labels_to_deploy(
     let removed = if meant.len() == count {
         labels.remove()?
     } else {
-        let patches = meant.iter().map(Site::remove);
-        patches.reduce(|all, it| all?.and(it?))??
+        let (first, rest) = meant.split_first()?;
+        rest.iter().try_fold(first.remove()?, |patch, label| patch.and(label.remove()?))?
     };
     removed.and(labels.up()?.insert(&["deploy", "labels"], new)?)
 }

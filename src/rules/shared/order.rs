@@ -44,6 +44,7 @@ impl Dependencies {
             }
         }
 
+        // The members of a cluster are ordered as one unit, under the name of the first.
         for members in clusters(stack) {
             let first = full_name(&members[0].name, stack);
             found
@@ -179,14 +180,17 @@ impl Dependencies {
     pub(crate) fn steps<'a>(&self, updated: &BTreeSet<&'a str>) -> Vec<Vec<&'a str>> {
         let mut graph = Graph::default();
         let nodes: Vec<usize> = updated.iter().map(|it| graph.node(self.unit(it))).collect();
-        let counted = graph.needs.len();
+        // The updated services were added first, so they have the lowest indexes.
+        let updated_nodes = 0..graph.needs.len();
         self.add_edges(&mut graph);
 
         // The number of steps until a node and all that it needs are updated.
         let mut depths = vec![0; graph.needs.len()];
         for circle in graph.circles() {
-            let below = circle.iter().flat_map(|it| &graph.needs[*it]).map(|it| depths[*it]).max();
-            let depth = below.unwrap_or(0) + usize::from(circle.iter().any(|it| *it < counted));
+            let needed = circle.iter().flat_map(|node| &graph.needs[*node]);
+            let steps_before = needed.map(|node| depths[*node]).max().unwrap_or(0);
+            let takes_step = circle.iter().any(|node| updated_nodes.contains(node));
+            let depth = steps_before + usize::from(takes_step);
             for node in circle {
                 depths[node] = depth;
             }

@@ -98,16 +98,18 @@ pub(crate) fn word(word: &Text, found: &Findings) -> Place {
     }
 }
 
+/// Calls `each` for every key and string below `node`, with the path to it. Skips what comes from an alias.
 fn walk<'a>(node: &'a Node, path: &mut Vec<&'a str>, each: &mut dyn FnMut(&[&'a str], Item<'a>)) {
     if node.place.via.is_some() || path.len() > DEPTH {
         return;
     }
+
     match &node.value {
         Value::Text(text) => each(path, Item::Text(text, node)),
         Value::List(items) => {
             path.push("[]");
-            for it in items {
-                walk(it, path, each);
+            for item in items {
+                walk(item, path, each);
             }
             path.pop();
         }

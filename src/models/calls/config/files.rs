@@ -50,6 +50,7 @@ fn find(service: &Service, stack: &Stack, list: &dyn Fn(&str) -> Vec<String>) ->
         return found;
     }
 
+    // Adds the file that the container sees at `target`, if a known program reads it.
     let mut add = |target: &str| {
         let Some(program) = Program::of(target, service) else { return };
         let Some(mount) = mounts.holder(target) else { return };
@@ -65,6 +66,7 @@ fn find(service: &Service, stack: &Stack, list: &dyn Fn(&str) -> Vec<String>) ->
     let named = stack.surroundings.config_targets.iter().map(String::as_str);
     mounted.chain(USUAL_PATHS.iter().copied()).chain(named).for_each(&mut add);
 
+    // nginx also includes all files with a certain ending from some directories.
     for (directory, ending) in OF_NGINX {
         let source = mounts.holder(directory).and_then(|it| it.source_of(directory));
         let files = source.map(|it| list(&it)).unwrap_or_default();
@@ -97,22 +99,20 @@ pub(crate) fn contents(stack: &Stack, disk: &dyn Files) -> (Contents, Vec<String
     let mut marked = Vec::new();
     for service in &stack.services {
         for Mounted { path, .. } in find(service, stack, &|it| disk.file_names(Path::new(it))) {
-            if found.contains_key(&path)
-                || unread.contains(&path)
-                || disk.size(Path::new(&path)).is_err()
-            {
+            let is_seen = found.contains_key(&path) || unread.contains(&path);
+            let exists = || disk.size(Path::new(&path)).is_ok();
+            if is_seen || !exists() {
                 continue;
             }
 
-            match read_bytes(&path, disk) {
-                Some(bytes) => {
-                    if bytes.starts_with("\u{feff}".as_bytes()) {
-                        marked.push(path.clone());
-                    }
-                    found.insert(path, decode(&bytes));
-                }
-                None => unread.push(path),
+            let Some(bytes) = read_bytes(&path, disk) else {
+                unread.push(path);
+                continue;
+            };
+            if bytes.starts_with("\u{feff}".as_bytes()) {
+                marked.push(path.clone());
             }
+            found.insert(path, decode(&bytes));
         }
     }
     (found, unread, marked)

@@ -3,6 +3,7 @@
 use crate::models::calls::config::Reading;
 use crate::models::calls::config::tokens::{Syntax, directives};
 
+/// Reads the addresses of the servers, and marks those whose section keeps a client on one server.
 pub(super) fn read(content: &str) -> Reading<'_> {
     let mut reading = Reading::default();
     // The first server of the current section, and whether that is sticky.
@@ -10,7 +11,7 @@ pub(super) fn read(content: &str) -> Reading<'_> {
     let mut is_sticky = false;
     let lines = directives(content, Syntax::HaProxy, &mut reading).into_iter().map(|it| it.words);
 
-    // A further section ends the last one.
+    // A section is completed when the next starts, so an empty one is added at the end.
     for words in lines.chain([vec!["backend"]]) {
         match words[..] {
             ["backend" | "defaults" | "frontend" | "listen" | "peers", ..] => {

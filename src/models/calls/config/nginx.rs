@@ -25,6 +25,7 @@ pub(super) fn read<'a>(content: &'a str, groups: &FxHashSet<String>) -> Reading<
     let mut reading = Reading::default();
     let directives = directives(content, Syntax::Nginx, &mut reading);
 
+    // In `set $app web; proxy_pass http://$app;`, the address is taken from `set`.
     let is_pass = |name: &str| name.ends_with("_pass");
     let passed = variables_after(&directives, is_pass);
     let set = variables_after(&directives, |name| name == "set");
@@ -33,6 +34,7 @@ pub(super) fn read<'a>(content: &'a str, groups: &FxHashSet<String>) -> Reading<
     };
     let is_set = |address: &str| host(address).strip_prefix('$').is_some_and(|it| set.contains(it));
 
+    // The current block: its first upstream, whether it keeps a client on one server, and whether it only has data.
     let mut block_start = 0;
     let mut is_sticky = false;
     let mut is_table = false;

@@ -6,6 +6,7 @@ use swarm_plan_core::yaml::{self, Node};
 use crate::models::calls::call::Balancing;
 use crate::models::calls::config::Reading;
 
+/// Reads the addresses that a `prometheus.yml` names.
 pub(super) fn read(content: &str) -> Reading<'_> {
     let yaml::Document { root, errors, .. } = yaml::parse(SourceId::default(), content);
     let mut reading = Reading::default();
@@ -13,42 +14,61 @@ pub(super) fn read(content: &str) -> Reading<'_> {
         reading.given_up.push(content.get(error.span.start()..).unwrap_or(content));
     }
 
-    let mut add = |setting, node: &Node, balancing| {
-        let start = reading.upstreams.len();
-        if node.as_text().is_some()
-            && let Some(address) = content.get(node.span().range())
-        {
-            reading.add(setting, address);
-        }
-        reading.upstreams[start..].iter_mut().for_each(|it| it.balancing = balancing);
-    };
-
     for job in items(&root, "scrape_configs") {
-        let sets_address = |it: &&Node| text(it, "target_label") == Some("__address__");
-        // Prometheus then asks an exporter about each target.
-        if let Some(rule) = items(job, "relabel_configs").iter().find(sets_address) {
-            // A replacement with a group of the pattern is made from the target.
-            if let Some(address) = rule.get("replacement")
-                && address.as_text().is_some_and(|it| !it.contains('$'))
-            {
-                add("replacement", address, Balancing::Any);
-            }
-            continue;
-        }
-
-        // The replicas of a Prometheus have the same series.
-        let is_federation = text(job, "metrics_path") == Some("/federate");
-        let balancing = if is_federation { Balancing::Any } else { Balancing::Scrape };
-        targets(job).for_each(|(key, it)| add(key, it, balancing));
+        add_job(&mut reading, content, job);
     }
 
-    for manager in root.get("alerting").into_iter().flat_map(|it| items(it, "alertmanagers")) {
-        targets(manager).for_each(|(key, it)| add(key, it, Balancing::Any));
+    let managers = root.get("alerting").into_iter().flat_map(|it| items(it, "alertmanagers"));
+    for (key, target) in managers.flat_map(targets) {
+        add_address(&mut reading, content, key, target, Balancing::Any);
     }
-    for store in items(&root, "remote_write").iter().chain(items(&root, "remote_read")) {
-        store.get("url").into_iter().for_each(|it| add("url", it, Balancing::Any));
+
+    let stores = items(&root, "remote_write").iter().chain(items(&root, "remote_read"));
+    for url in stores.filter_map(|store| store.get("url")) {
+        add_address(&mut reading, content, "url", url, Balancing::Any);
     }
     reading
+}
+
+/// Adds the addresses that a job scrapes.
+fn add_job<'a>(reading: &mut Reading<'a>, content: &'a str, job: &Node) {
+    // If a rule replaces the address, Prometheus asks an exporter about each target.
+    let sets_address = |rule: &&Node| text(rule, "target_label") == Some("__address__");
+    if let Some(rule) = items(job, "relabel_configs").iter().find(sets_address) {
+        // A replacement with a group of the pattern is made from the target.
+        if let Some(address) = rule.get("replacement")
+            && address.as_text().is_some_and(|it| !it.contains('$'))
+        {
+            add_address(reading, content, "replacement", address, Balancing::Any);
+        }
+        return;
+    }
+
+    // The replicas of a Prometheus have the same series.
+    let is_federation = text(job, "metrics_path") == Some("/federate");
+    let balancing = if is_federation { Balancing::Any } else { Balancing::Scrape };
+    for (key, target) in targets(job) {
+        add_address(reading, content, key, target, balancing);
+    }
+}
+
+/// Adds the address in `node`, as it is written in `content`.
+fn add_address<'a>(
+    reading: &mut Reading<'a>,
+    content: &'a str,
+    setting: &'a str,
+    node: &Node,
+    balancing: Balancing,
+) {
+    let start = reading.upstreams.len();
+    if node.as_text().is_some()
+        && let Some(address) = content.get(node.span().range())
+    {
+        reading.add(setting, address);
+    }
+    for added in &mut reading.upstreams[start..] {
+        added.balancing = balancing;
+    }
 }
 
 fn text<'a>(node: &'a Node, key: &str) -> Option<&'a str> {

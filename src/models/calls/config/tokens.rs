@@ -39,7 +39,13 @@ pub(super) fn directives<'a>(
     let mut rest = content.trim_start_matches('\u{feff}');
     while let Some(first) = rest.bytes().next() {
         let stands_alone = rest.as_bytes().get(1).is_none_or(u8::is_ascii_whitespace);
-        let has_blocks = syntax == Syntax::Nginx || syntax == Syntax::Caddy && stands_alone;
+        let has_blocks = match syntax {
+            Syntax::Nginx => true,
+            Syntax::Caddy => stands_alone,
+            Syntax::HaProxy => false,
+        };
+
+        // The length of the next token, and how it ends the directive, if it does.
         let (length, end) = match first {
             b'\n' | b'\r' if syntax != Syntax::Nginx => (1, Some(End::Plain)),
             b';' if syntax == Syntax::Nginx => (1, Some(End::Plain)),
@@ -60,6 +66,7 @@ pub(super) fn directives<'a>(
             }
         };
 
+        // A brace counts even without words, but an empty line does not.
         if let Some(end) = end.filter(|it| *it != End::Plain || !words.is_empty()) {
             found.push(Directive { words: std::mem::take(&mut words), end });
         }
@@ -74,16 +81,36 @@ pub(super) fn directives<'a>(
 
 /// Returns the word at the start of `text` and its length with quotes, or `None` if it has no end.
 fn word(text: &str, syntax: Syntax) -> Option<(&str, usize)> {
-    let bytes = text.as_bytes();
     let quotes: &[u8] = if syntax == Syntax::Caddy { b"\"`" } else { b"\"'" };
-    if let Some(quote) = bytes.first().filter(|it| quotes.contains(it)) {
-        let mut at = 1;
-        while bytes.get(at)? != quote {
-            at += if bytes[at] == b'\\' && *quote != b'`' { 2 } else { 1 };
-        }
-        return Some((&text[1..at], at + 1));
+    if let Some(quote) = text.bytes().next().filter(|it| quotes.contains(it)) {
+        return quoted_word(text, quote);
     }
 
+    let (word, rest) = text.split_at(unquoted_length(text.as_bytes(), syntax));
+    // A heredoc of Caddy ends where its marker is repeated.
+    if syntax == Syntax::Caddy
+        && let Some(marker) = word.strip_prefix("<<")
+        && !marker.is_empty()
+    {
+        let (body, _) = rest.split_once(marker)?;
+        return Some((body, word.len() + body.len() + marker.len()));
+    }
+    Some((word, word.len()))
+}
+
+/// Like [`word`], for a text that starts with `quote`.
+fn quoted_word(text: &str, quote: u8) -> Option<(&str, usize)> {
+    let bytes = text.as_bytes();
+    let mut end = 1;
+    while *bytes.get(end)? != quote {
+        let is_escape = bytes[end] == b'\\' && quote != b'`';
+        end += if is_escape { 2 } else { 1 };
+    }
+    Some((&text[1..end], end + 1))
+}
+
+/// Returns the length of the word without quotes at the start of `bytes`.
+fn unquoted_length(bytes: &[u8], syntax: Syntax) -> usize {
     let mut at = 0;
     while let Some(&byte) = bytes.get(at).filter(|it| !it.is_ascii_whitespace()) {
         match (syntax, byte) {
@@ -97,16 +124,7 @@ fn word(text: &str, syntax: Syntax) -> Option<(&str, usize)> {
         }
         at += 1;
     }
-
-    // A heredoc of Caddy ends where its marker is repeated.
-    if syntax == Syntax::Caddy
-        && let Some(marker) = text[..at].strip_prefix("<<")
-        && !marker.is_empty()
-    {
-        let length = text[at..].find(marker)?;
-        return Some((&text[at..at + length], at + length + marker.len()));
-    }
-    Some((&text[..at], at))
+    at
 }
 
 #[cfg(test)]

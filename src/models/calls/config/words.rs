@@ -43,6 +43,7 @@ pub(crate) fn config_files<'a>(service: &Service, stack: &'a Stack) -> Vec<Confi
     files.collect()
 }
 
+/// Splits the configuration file of a program into directives, each with its words and its line.
 fn directives(content: &str, program: Program) -> Vec<Directive<'_>> {
     let syntax = match program {
         Program::Caddy => Syntax::Caddy,

@@ -48,6 +48,7 @@ impl Site<'_> {
             return None;
         }
 
+        // The new value goes after the colon, and the lines of the old one are removed.
         let column = layout::before(self.text, key.start()).len();
         let lines = layout::lines_below(self.text, below, node.span().end(), column);
         let value = Patch::edit(self.span(colon_end, colon_end), format!(" {yaml}"));
@@ -93,6 +94,7 @@ impl Site<'_> {
         };
         replace(key.start(), key.start(), "- ");
 
+        // The value must be entirely on the line of its key, or entirely below it.
         let end = written(&entry.node).end().max(colon_end);
         if end <= layout::line_end(self.text, key.end()) {
             replace(key.end(), end, "");

@@ -13,12 +13,14 @@ impl Site<'_> {
     /// are in block style.
     pub(crate) fn adopt(&self, entries: &[Entry]) -> Option<Patch> {
         let parent = self.node();
-        let is_open = self.as_written().is_empty()
+        let is_block_map =
             || parent.as_map().is_some() && parent.place.via.is_none() && !self.is_flow(parent);
-        if self.is_in_flow() || !is_open {
+        let can_take_children = self.as_written().is_empty() || is_block_map();
+        if self.is_in_flow() || !can_take_children {
             return None;
         }
 
+        // An existing child shows how far the file indents.
         let first = entries.first()?;
         let column = layout::before(self.text, first.key.span.start()).len();
         let child = own_entries(parent).iter().chain(own_entries(&first.node)).next();
@@ -30,19 +32,30 @@ impl Site<'_> {
         }
 
         let last_key = entries.last()?.key.span.start();
-        let mut start = layout::line_start(self.text, first.key.span.start());
+        let first_line = layout::line_start(self.text, first.key.span.start());
+        for start in self.lines_of_entries(first_line, last_key, column) {
+            patch.edits.extend(Patch::edit(self.span(start, start), " ".repeat(step)).edits);
+        }
+        Some(patch)
+    }
+
+    /// Returns the offsets of the lines with content, from `start` to the end of the entry whose key is at `last_key`.
+    /// The keys are in this `column`.
+    fn lines_of_entries(&self, mut start: usize, last_key: usize, column: usize) -> Vec<usize> {
+        let mut lines = Vec::new();
         while start < self.text.len() {
             let (indent, content) = layout::line(self.text, start);
+            // A list can have the same indentation as its key.
             let is_item = indent == column && (content == "-" || content.starts_with("- "));
             let is_inside = start <= last_key || indent > column || is_item;
             if is_inside && !content.is_empty() {
-                patch.edits.extend(Patch::edit(self.span(start, start), " ".repeat(step)).edits);
+                lines.push(start);
             } else if !content.is_empty() && !content.starts_with('#') {
                 break;
             }
             start = layout::next_line(self.text, start);
         }
-        Some(patch)
+        lines
     }
 
     /// Returns by how many spaces the line of an entry is indented beyond `column`, if by any.

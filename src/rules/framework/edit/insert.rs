@@ -47,8 +47,9 @@ impl New {
             Self::Inline(it) => lines.push(format!("{pad}{it}")),
             Self::List(items) => {
                 for item in items {
+                    // The item leaves room for its dash, which then goes into its first line.
                     let first = lines.len();
-                    item.block(indent + 2, step, lines);
+                    item.block(indent + "- ".len(), step, lines);
                     if let Some(line) = lines.get_mut(first) {
                         line.replace_range(indent..=indent, "-");
                     }
@@ -141,11 +142,13 @@ impl Site<'_> {
             Value::Map(_) => {
                 let column = self.key_column(node.span().start())?;
                 let mut lines = self.lines(&entry, column);
+                // If blank lines separate the top-level sections, the new one gets one too.
                 if self.depth() == 0 && self.has_gaps() {
                     lines.insert(0, String::new());
                 }
                 Some(self.insert_below(node.span().end(), &lines).adding(node.span(), key))
             }
+            // A key with nothing after its colon gets its first entry.
             Value::Null if node.span().start() == node.span().end() && !self.is_in_flow() => {
                 let column = self.key_column(self.key()?.span.start())?;
                 if !layout::is_rest_of_line_blank(self.text, node.span().end()) {

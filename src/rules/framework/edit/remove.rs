@@ -90,23 +90,25 @@ impl Site<'_> {
         let spaces = after.len() - after.trim_start().len();
         match after[spaces..].chars().next()? {
             ',' => {
-                let comma_end = end + spaces + 1;
-                let rest_of_line =
-                    self.text.get(comma_end..layout::line_end(self.text, comma_end))?;
-                let has_own_line =
-                    before[lead.len()..].contains('\n') && rest_of_line.trim().is_empty();
-                if has_own_line {
-                    let first = layout::line_start(self.text, start);
-                    return Some(self.span(first, layout::next_line(self.text, comma_end)));
-                }
-
-                let gap = rest_of_line.len() - rest_of_line.trim_start_matches(' ').len();
-                Some(self.span(start, comma_end + gap))
+                let starts_line = before[lead.len()..].contains('\n');
+                self.through_comma(start, end + spaces + ",".len(), starts_line)
             }
             // The last element takes the comma before it.
             '}' | ']' => Some(self.span(lead.strip_suffix(',').map_or(start, str::len), end)),
             _ => None,
         }
+    }
+
+    /// Returns the span from `start` past a comma and the spaces after it, or the whole lines if nothing else is on them.
+    fn through_comma(&self, start: usize, comma_end: usize, starts_line: bool) -> Option<Span> {
+        let rest_of_line = self.text.get(comma_end..layout::line_end(self.text, comma_end))?;
+        if starts_line && rest_of_line.trim().is_empty() {
+            let first = layout::line_start(self.text, start);
+            return Some(self.span(first, layout::next_line(self.text, comma_end)));
+        }
+
+        let gap = rest_of_line.len() - rest_of_line.trim_start_matches(' ').len();
+        Some(self.span(start, comma_end + gap))
     }
 
     /// Returns the span to remove from a block collection.

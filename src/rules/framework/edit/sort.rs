@@ -27,23 +27,24 @@ impl Site<'_> {
         }
 
         let mut blocks = self.blocks(entries)?;
-        let all = blocks.first()?.lines.start..blocks.last()?.lines.end;
+        let whole = blocks.first()?.lines.start..blocks.last()?.lines.end;
         // Blank lines between entries keep their positions.
         let gaps: Vec<&str> = blocks
             .windows(2)
             .map(|pair| &self.text[pair[0].lines.end..pair[1].lines.start])
             .collect();
-        if gaps.iter().any(|it| !it.trim().is_empty()) || !self.text[all.clone()].ends_with('\n') {
+        let has_text_in_gap = gaps.iter().any(|it| !it.trim().is_empty());
+        if has_text_in_gap || !self.text[whole.clone()].ends_with('\n') {
             return None;
         }
 
         blocks.sort_by_key(|it| it.key);
-        let mut sorted = String::with_capacity(all.len());
-        for (at, block) in blocks.iter().enumerate() {
+        let mut sorted = String::with_capacity(whole.len());
+        for (index, block) in blocks.iter().enumerate() {
             sorted.push_str(&self.text[block.lines.clone()]);
-            sorted.push_str(gaps.get(at).copied().unwrap_or_default());
+            sorted.push_str(gaps.get(index).copied().unwrap_or_default());
         }
-        let edit = Edit { span: self.span(all.start, all.end), replacement: sorted };
+        let edit = Edit { span: self.span(whole.start, whole.end), replacement: sorted };
         Some(Patch { edits: vec![edit], changes: Vec::new() })
     }
 

@@ -39,10 +39,9 @@ impl Finding {
         if self.rule == routed_without_login::RULE.id {
             return self.explain_logins(stack, routes);
         }
-        if self.route_faults.is_empty()
-            || self.severity < Severity::Warning
-            || self.rule == route_removed::RULE.id
-        {
+
+        let can_explain = !self.route_faults.is_empty() && self.severity >= Severity::Warning;
+        if !can_explain || self.rule == route_removed::RULE.id {
             return;
         }
 

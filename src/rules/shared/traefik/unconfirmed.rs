@@ -117,15 +117,18 @@ pub(crate) fn report(diff: &Diff, stack: &Stack, found: &mut Findings) {
         return;
     }
 
+    // The names in other stacks are candidates for what was meant.
     let others = neighbors.all();
     known.extend(
         others.services().take(MAX_SEARCHED).flat_map(|it| Name::all_in(&Labels::of(&it.service))),
     );
-    let all = new.iter().take(MAX_SEARCHED).filter_map(|(name, uses)| {
-        let old = earlier.get(format!("{}_{}", diff.name, uses[0].entry.service).as_str());
+
+    let unconfirmed = new.iter().take(MAX_SEARCHED).filter_map(|(name, uses)| {
+        let first_user = format!("{}_{}", diff.name, uses[0].entry.service);
+        let old = earlier.get(first_user.as_str());
         check(name, uses, old.map_or(&[], |it| &it[..]), &known, stack)
     });
-    report_among(&all.collect::<Vec<_>>(), Topic::Unconfirmed, stack, found);
+    report_among(&unconfirmed.collect::<Vec<_>>(), Topic::Unconfirmed, stack, found);
 }
 
 /// Returns the names in the labels of a stack of which no table knows whether Traefik has them, with their uses.
@@ -187,6 +190,7 @@ fn check(
         return None;
     }
 
+    // The name that was meant is one that this label had before, or a known one that is spelled alike.
     let replaced = replaced(first, old);
     let mut others = known.iter().filter(|it| it.kind == name.kind).map(|it| it.text.as_str());
     let meant = if replaced.is_empty() {
@@ -194,8 +198,11 @@ fn check(
     } else {
         nearest(text, replaced.iter().map(|it| it.text.as_str())).or_else(|| nearest(text, others))
     };
+
     let is_intended = match meant {
+        // A change to a customary name is a repair.
         Some(meant) => CUSTOMARY.contains(&text) && !CUSTOMARY.contains(&meant),
+        // A name that resembles none is suspect only if it replaces another, and in just one place.
         None => {
             replaced.is_empty()
                 || uses.iter().any(|it| it.node.value_at.place.span != at.place.span)
@@ -205,6 +212,12 @@ fn check(
         return None;
     }
 
+    Some(unconfirmed_fault(name, first, meant))
+}
+
+/// Returns the fault for the `first` use of a name that Traefik might not have.
+fn unconfirmed_fault(name: &Name, first: &NewUse, meant: Option<&str>) -> Fault {
+    let text = name.text.as_str();
     let (noun, effect) = match name.kind {
         Kind::EntryPoint => ("entry point", "If it does not, requests for this router get 404."),
         Kind::Middleware => {
@@ -217,7 +230,8 @@ fn check(
     };
     let message =
         format!("Traefik might not have the {noun} {}, which nothing has used so far", code(text));
-    let fault = Fault::new(Topic::Unconfirmed, Effect::Other(effect), at, message);
+    let fault =
+        Fault::new(Topic::Unconfirmed, Effect::Other(effect), &first.node.value_at, message);
     let fault = fault.help("check that Traefik has it before you deploy").meant(text, meant);
-    Some(fault.in_known_part().of(&first.entry.service))
+    fault.in_known_part().of(&first.entry.service)
 }
