@@ -28,8 +28,9 @@ impl NodeChange<'_> {
         cluster: &Cluster,
         services: &[&ServiceSpec],
     ) -> Option<Loss> {
-        let all = cluster.nodes.iter().zip(0..).filter(|(node, _)| node.is_ready());
-        let (chosen, others): (Vec<_>, Vec<_>) = all.partition(|(_, index)| nodes.contains(index));
+        let ready = cluster.nodes.iter().zip(0..).filter(|(node, _)| node.is_ready());
+        let (chosen, others): (Vec<_>, Vec<_>) =
+            ready.partition(|(_, index)| nodes.contains(index));
         let changed: Vec<_> =
             chosen.iter().map(|(node, _)| (&node.value, self.applied_to(node))).collect();
 
@@ -77,6 +78,7 @@ pub(crate) struct Drain<'a> {
 }
 
 impl Drain<'_> {
+    /// Returns what draining the nodes costs one service.
     pub(super) fn losses(self) -> Vec<Loss> {
         let Self { plan, hit, moves, restored, dependents } = self;
         let mut losses = Vec::new();
@@ -95,7 +97,8 @@ impl Drain<'_> {
         }
         losses.extend(moves.iter().flat_map(|it| plan.moved_ports(it)).map(Loss::Address));
 
-        if hit.at_once == 0 {
+        let goes_down = hit.at_once == 0;
+        if goes_down {
             let Affected { callers, routes } = dependents.of(plan.services[hit.service].name);
             if !callers.is_empty() || !routes.is_empty() {
                 losses.push(Loss::Dependents {

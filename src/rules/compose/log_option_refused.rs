@@ -392,14 +392,14 @@ fn check_together(name: &Text, options: &[Named<Text>], driver: &Driver, found: 
 
     let compress = option("compress");
     let is_on = matches!(value("compress"), "1" | "t" | "T" | "true" | "True" | "TRUE");
+    let lacks_rotation = value("max-size").is_empty() || matches!(value("max-file"), "" | "1");
+    let is_on_or_unset = is_on || compress.is_none();
     match (driver.name, compress, option("max-file")) {
-        ("json-file", Some(compress), _)
-            if is_on && (value("max-size").is_empty() || matches!(value("max-file"), "" | "1")) =>
-        {
+        ("json-file", Some(compress), _) if is_on && lacks_rotation => {
             let what = "`max-size` and a `max-file` of at least 2 for `compress`";
             report(&compress.name, what, "set both options, or remove `compress`");
         }
-        ("local", _, Some(files)) if files.value.value == "1" && (is_on || compress.is_none()) => {
+        ("local", _, Some(files)) if files.value.value == "1" && is_on_or_unset => {
             let help = "keep more files, or set `compress: \"false\"`";
             report(&files.value, "a `max-file` of at least 2 to compress logs", help);
         }

@@ -55,11 +55,8 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         return;
     }
 
-    let name = image.path.strip_prefix("library/");
-    let Some((name, successor)) = name.and_then(|it| program(it)?.without_latest.get_key_value(it))
-    else {
-        return;
-    };
+    let Some(name) = image.path.strip_prefix("library/") else { return };
+    let Some(successor) = program(name).and_then(|it| it.without_latest.get(name)) else { return };
     let tag = image.tag.as_ref();
     if image.digest.is_some() || tag.is_some_and(|it| it.text != "latest") {
         return;

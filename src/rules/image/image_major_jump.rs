@@ -52,7 +52,7 @@
 
 use swarm_plan_core::image;
 use swarm_plan_core::image::upgrade::Jump;
-use swarm_plan_core::plan::diff::{Diff, Object};
+use swarm_plan_core::plan::diff::{Change, Diff, Object};
 use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::field::has_unknown;
 use swarm_plan_core::stack::model::text;
@@ -80,38 +80,43 @@ pub(crate) const TRAITS: Traits = Traits { can_be_planned: true, ..Traits::STOPS
 
 fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     for change in diff.changes().filter(|it| it.object == Object::Service) {
-        let Some(service) = change.key.as_ref().and_then(|it| deployment.stack.service(it)) else {
-            continue;
-        };
-        let Some(known) = services::known(service) else { continue };
-        let Some(data) = data_mount(service, &known) else { continue };
-        let Some((image, new)) = services::image(service).zip(deployment.spec(service)) else {
-            continue;
-        };
+        check_change(change, diff, deployment, found);
+    }
+}
 
-        let field = change.fields.iter().find(|it| it.path == "TaskTemplate.ContainerSpec.Image");
-        let running = diff.running.services.get(&change.name);
-        if running.is_some() && field.is_none() {
-            continue;
-        }
+/// Reports a service whose new image cannot read the data that an old image wrote.
+fn check_change(change: &Change, diff: &Diff, deployment: &Deployment, found: &mut Findings) {
+    let Some(service) = change.key.as_ref().and_then(|it| deployment.stack.service(it)) else {
+        return;
+    };
+    let Some(known) = services::known(service) else { return };
+    let Some(data) = data_mount(service, &known) else { return };
+    let Some(image) = services::image(service) else { return };
+    let Some(new) = deployment.spec(service) else { return };
+
+    let image_change =
+        change.fields.iter().find(|it| it.path == "TaskTemplate.ContainerSpec.Image");
+    let predecessors = match diff.running.services.get(&change.name) {
+        Some(_) if image_change.is_none() => return,
+        Some(running) => vec![&running.spec],
         // Under a new name, it can get the data of a service that has left.
-        let writers = running.map_or_else(|| removed_services(diff), |own| vec![&own.spec]);
+        None => removed_services(diff),
+    };
 
-        // The specs lack a mount with an unknown source, but the fields show whether it changes.
-        let path = format!("Mounts[{}]", text(data.target.as_ref()));
-        let keeps_unknown_mount = field.is_some()
-            && has_unknown(&data.source)
-            && !change.fields.iter().any(|it| it.path.contains(&path));
-        let mut writers = writers
-            .into_iter()
-            .filter(|old| (keeps_unknown_mount || gets_same_data(old, new)) && can_start(old));
+    // The specs lack a mount with an unknown source, but the fields show whether it changes.
+    let path = format!("Mounts[{}]", text(data.target.as_ref()));
+    let keeps_unknown_mount = image_change.is_some()
+        && has_unknown(&data.source)
+        && !change.fields.iter().any(|it| it.path.contains(&path));
+    let mut writers = predecessors
+        .into_iter()
+        .filter(|old| keeps_unknown_mount || gets_same_data(old, new))
+        .filter(|old| can_start(old));
 
-        if let Some(jump) =
-            writers.find_map(|old| jump(&old.task_template.container_spec.image, image))
-        {
-            let span = field.and_then(|it| it.span).unwrap_or(image.span());
-            report(span, &known, &jump, found).service.clone_from(&change.key);
-        }
+    if let Some(jump) = writers.find_map(|old| jump(&old.task_template.container_spec.image, image))
+    {
+        let span = image_change.and_then(|it| it.span).unwrap_or(image.span());
+        report(span, &known, &jump, found).service.clone_from(&change.key);
     }
 }
 

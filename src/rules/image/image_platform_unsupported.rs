@@ -86,7 +86,8 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
     let Some(mismatch) = mismatch(service, deployment) else { return };
     let Mismatch { facts, platforms, is_total, is_avoided } = mismatch;
     let may_be_avoided = is_avoided || has_unknown_constraint(service);
-    if (may_be_avoided && !is_total) || replicas(service) == Some(0) {
+    let may_use_other_nodes = may_be_avoided && !is_total;
+    if may_use_other_nodes || replicas(service) == Some(0) {
         return;
     }
 
@@ -130,10 +131,12 @@ pub(in crate::rules) fn excludes_all_nodes(
     mismatch(service, deployment).is_some_and(|it| it.is_total && it.is_avoided)
 }
 
+/// Compares the platforms of the image with those of its nodes. Returns `None` if all fit.
 fn mismatch<'a>(service: &Named<Service>, deployment: &Deployment<'a>) -> Option<Mismatch<'a>> {
     let known = &deployment.stack.images;
     let facts = known.facts(service).filter(|it| !it.platforms.is_empty())?;
     let sent = images::platforms(facts);
+    // Swarm avoids unfit nodes only if the deploy tells it the architectures of the image.
     let is_avoided = !known.deploy.never_resolves
         && !sent.is_empty()
         && sent.iter().all(|it| !it.architecture.is_empty());

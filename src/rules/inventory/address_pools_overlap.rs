@@ -66,12 +66,11 @@ fn check(deployment: &Deployment, found: &mut Findings) {
     let help = "use address pools that only the swarm uses";
 
     for (one, other) in overlaps(&subnets) {
-        let (at, _) = known[one.max(other)];
-        let (with, _) = known[one.min(other)];
-        found
-            .report(at, format!("address pool {} overlaps {}", code(&at.value), code(&with.value)))
-            .related(with.place.span, "the other pool")
-            .help(help);
+        let (later, _) = known[one.max(other)];
+        let (earlier, _) = known[one.min(other)];
+        let message =
+            format!("address pool {} overlaps {}", code(&later.value), code(&earlier.value));
+        found.report(later, message).related(earlier.place.span, "the other pool").help(help);
     }
 
     if pools.iter().all(|it| it.value == DEFAULT_POOL) {
@@ -98,6 +97,8 @@ fn check_default_pool(deployment: &Deployment, found: &mut Findings) {
         return;
     }
 
+    // `10.0.0.0/24` is for the ingress network, and the next ones for the networks of the stack.
+    // A network with its own subnet takes none.
     let ingress = cluster.networks.iter().flatten().find(|it| it.name.value == "ingress");
     let first = usize::from(ingress.is_some_and(|it| it.subnet.is_some()));
     let with_own_subnet =

@@ -76,12 +76,12 @@ fn help(kind: &Kind) -> Option<Sentence> {
             if let Some(meant) = did_you_mean(word, known.clone()) {
                 return Some(meant);
             }
-            let own = if matches!(kind, Kind::UnknownKey { .. }) {
+            let custom_key = if matches!(kind, Kind::UnknownKey { .. }) {
                 "; start a key of your own with `x-`"
             } else {
                 ""
             };
-            format!("use one of {}{own}", listed(known))
+            format!("use one of {}{custom_key}", listed(known))
         }
         Kind::WrongType { wanted, .. } => format!("use {wanted}"),
         Kind::BadValue { .. } => {

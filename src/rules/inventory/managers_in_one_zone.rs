@@ -60,18 +60,19 @@ pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::STOPS_NO
 fn check(deployment: &Deployment, found: &mut Findings) {
     let nodes = &deployment.cluster.nodes;
     let quorum = Quorum::of(deployment.cluster);
-    let all = quorum.managers.len();
+    let total = quorum.managers.len();
 
     for WeakSpot { domain, name, managers } in quorum.weak_spots() {
         // It decides only because another manager is down, which has its own finding.
-        if managers.len() <= tolerated(all) {
+        if managers.len() <= tolerated(total) {
             continue;
         }
-        let Some(at) = domain.of(&nodes[managers[0] as usize]) else { continue };
+        let first_manager = &nodes[managers[0] as usize];
+        let Some(written) = domain.of(first_manager) else { continue };
 
-        let has_all = managers.len() == all;
+        let has_all = managers.len() == total;
         let who =
-            if has_all { format!("all {all}") } else { format!("{} of {all}", managers.len()) };
+            if has_all { format!("all {total}") } else { format!("{} of {total}", managers.len()) };
         let message = format!(
             "{who} managers are {} {}, so they lose their quorum if it fails",
             domain.phrase(),
@@ -90,7 +91,7 @@ fn check(deployment: &Deployment, found: &mut Findings) {
         found
             .draft()
             .milder_if(places.len() < needed, Severity::Info)
-            .report(at, message)
+            .report(written, message)
             .help(help);
     }
 }

@@ -98,11 +98,9 @@ fn check_public_rule(rule: &Allow, inner: &[Ports], found: &mut Findings) {
         };
 
         // No node needs the API of another.
-        let doubt = if ports.value.covers(&Ports::Of(Transport::Tcp, 2375..=2375)) {
-            Assumption::Likely
-        } else {
-            Assumption::Possible
-        };
+        let docker_api = Ports::Of(Transport::Tcp, 2375..=2375);
+        let doubt =
+            if ports.value.covers(&docker_api) { Assumption::Likely } else { Assumption::Possible };
         found
             .draft()
             .assuming_if(lacks_source, doubt)

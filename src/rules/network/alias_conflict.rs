@@ -46,11 +46,13 @@
 //! `Sandbox.ResolveName` and `Endpoint.Less` in libnetwork. Docker asks internal networks last and
 //! the others in the order of their names, and returns all services that have the name on the first.
 
+use std::cell::LazyCell;
 use std::collections::BTreeSet;
 
 use indexmap::IndexMap;
 use rustc_hash::FxHashMap;
 use swarm_plan_core::source::{Named, Span};
+use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::neighborhood::Key;
 use swarm_plan_core::stack::neighbors::names;
 use swarm_plan_core::stack::neighbors::{NeighborService, NeighborStack};
@@ -152,7 +154,8 @@ fn report_calls(
         None => format!("{host} is the name of {reached}, so calls reach any of them"),
     };
 
-    let subject = (!is_in_one_stack && target.passed_over.is_none()).then(|| claim(name, target));
+    let is_shared_by_stacks = !is_in_one_stack && target.passed_over.is_none();
+    let subject = is_shared_by_stacks.then(|| claim(name, target));
     let finding = found.draft().about(subject).report_call(calls[0], message);
     if !is_in_one_stack && let Some(network) = &target.network {
         finding.note(format!(
@@ -165,9 +168,9 @@ fn report_calls(
     let help = if is_in_one_stack {
         "use a different name for each service".to_owned()
     } else {
-        let own = (target.passed_over.iter().chain(owners.iter().copied()))
-            .find(|it| it.stack == stack.surroundings.stack_name);
-        let name = example_name(own.map(|it| it.service.as_str()), stack);
+        let mut candidates = target.passed_over.iter().chain(owners.iter().copied());
+        let in_this_stack = candidates.find(|it| it.stack == stack.surroundings.stack_name);
+        let name = example_name(in_this_stack.map(|it| it.service.as_str()), stack);
         format!("call the full name, {name}, or keep the other service off this network")
     };
     finding.help(for_call(calls[0], stack, help));
@@ -189,6 +192,7 @@ fn point_at_other_calls(finding: &mut Diagnostic, calls: &[&Call]) {
 
 /// Reports the aliases that are also a name of another service of the stack, and that nothing calls.
 fn in_stack(stack: &Stack, found: &mut Findings) {
+    // The first service that has each name, by network and name.
     let mut names: FxHashMap<(&str, &str), (&Named<Service>, Span)> = FxHashMap::default();
     for service in &stack.services {
         for network in networks(service) {
@@ -196,34 +200,38 @@ fn in_stack(stack: &Stack, found: &mut Findings) {
         }
     }
 
-    let mut called = None;
+    let calls = found.calls();
+    let called = LazyCell::new(|| called_names(calls));
     for service in &stack.services {
-        for network in &service.networks {
-            let aliases = network.value.iter().flat_map(|it| &it.aliases);
-            for alias in aliases.filter(|it| !it.place.is_unset()) {
-                let key = (network.name.value.as_str(), alias.value.as_str());
-                let (other, span) = *names.entry(key).or_insert((service, alias.span()));
-                if other.name.value == service.name.value
-                    || called
-                        .get_or_insert_with(|| called_names(found.calls()))
-                        .contains(&alias.to_ascii_lowercase())
-                {
-                    continue;
-                }
-
-                let message = format!(
-                    "{} and {} are both called {} on this network",
-                    code(&other.name.value),
-                    code(&service.name.value),
-                    code(&alias.value)
-                );
-                found
-                    .report(alias, message)
-                    .related(span, "the other name")
-                    .help("use a different name for each service");
+        for (network, alias) in known_aliases(service) {
+            let key = (network, alias.value.as_str());
+            let (other, span) = *names.entry(key).or_insert((service, alias.span()));
+            if other.name.value == service.name.value
+                || called.contains(&alias.to_ascii_lowercase())
+            {
+                continue;
             }
+
+            let message = format!(
+                "{} and {} are both called {} on this network",
+                code(&other.name.value),
+                code(&service.name.value),
+                code(&alias.value)
+            );
+            found
+                .report(alias, message)
+                .related(span, "the other name")
+                .help("use a different name for each service");
         }
     }
+}
+
+/// Returns each alias whose text is known, after the key of its network.
+fn known_aliases(service: &Service) -> impl Iterator<Item = (&str, &Text)> {
+    service.networks.iter().flat_map(|network| {
+        let aliases = network.value.iter().flat_map(|it| &it.aliases);
+        aliases.filter(|it| !it.place.is_unset()).map(|alias| (network.name.value.as_str(), alias))
+    })
 }
 
 /// A network, and a name that a service has on it.
@@ -242,7 +250,8 @@ fn elsewhere(stack: &Stack, found: &mut Findings) {
         return;
     }
 
-    let mut called = None;
+    let calls = found.calls();
+    let called = LazyCell::new(|| called_names(calls));
     for service in &stack.services {
         for (network, name) in
             names(service, stack).into_iter().filter(|(network, _)| !network.is_empty())
@@ -251,11 +260,7 @@ fn elsewhere(stack: &Stack, found: &mut Findings) {
             let others = stack.neighborhood().services(key).map(|it| it.stack);
             let mut stacks: Vec<&str> =
                 others.map(|it| if it.name.is_empty() { &*it.file } else { &*it.name }).collect();
-            if stacks.is_empty()
-                || called
-                    .get_or_insert_with(|| called_names(found.calls()))
-                    .contains(&name.to_ascii_lowercase())
-            {
+            if stacks.is_empty() || called.contains(&name.to_ascii_lowercase()) {
                 continue;
             }
 
@@ -285,7 +290,7 @@ fn report_shared_name(
     let is_alias = name != service.name.value;
     let aliases = service.networks.iter().filter_map(|it| it.value.as_ref());
     let alias = aliases.flat_map(|it| &it.aliases).find(|it| it.value == name);
-    let at = if is_alias { alias.unwrap_or(&service.name) } else { &service.name };
+    let written = if is_alias { alias.unwrap_or(&service.name) } else { &service.name };
     let message = format!(
         "services of {} have the name {} on the network {}",
         together(stacks.iter().copied()),
@@ -295,12 +300,19 @@ fn report_shared_name(
 
     let finding = if let Some((call, target)) = call.as_ref().zip(target) {
         let source = code(&call.caller.full_name());
-        (found.draft().about(claim(name, target)).on_other_side().report(at, message))
+        found
+            .draft()
+            .about(claim(name, target))
+            .on_other_side()
+            .report(written, message)
             .note(format!("{source} calls this name, and reaches any of them."))
             .at_least(Severity::Warning)
     } else {
         let subject = Subject::shared(format!("{name} on {network}"), stacks);
-        (found.draft().about(subject).report(at, message))
+        found
+            .draft()
+            .about(subject)
+            .report(written, message)
             .note("No known service calls this name. A call would reach any of them.")
     };
     finding.service = Some(service.name.value.clone());

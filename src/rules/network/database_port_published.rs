@@ -66,8 +66,9 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     for port in &service.ports {
         let Some(target) = &port.target else { continue };
         let product = match known(service) {
-            Some(it) if it.product.ports.contains(&target.value) => Some(it.product),
+            Some(known) if known.product.ports.contains(&target.value) => Some(known.product),
             Some(_) => None,
+            // For an unknown image, the port suggests the product.
             None => image::serving(target.value),
         };
         let Some(product) = product.filter(|it| it.kind != Kind::Proxy) else { continue };
@@ -76,8 +77,8 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         let mut place = published_at(port);
         if Field::of(&port.published).is_unknown() {
             let number = target.value.to_string();
-            let Some(at) = found.text(target.span()).rfind(&number) else { continue };
-            place = Place { span: target.span().part(at, at + number.len()), ..target.place };
+            let Some(start) = found.text(target.span()).rfind(&number) else { continue };
+            place = Place { span: target.span().part(start, start + number.len()), ..target.place };
         }
 
         let node = if host_port(port).is_some() { "its node" } else { "a node" };

@@ -46,7 +46,7 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::calls::NameKind;
+use crate::models::calls::{Call, NameKind, Target};
 use crate::models::words::code;
 use crate::rules::advice::Action;
 use crate::rules::framework::assumption::Assumption;
@@ -70,43 +70,50 @@ pub(crate) const TRAITS: Traits =
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     for call in found.calls_of(service).iter().filter(|it| it.is_connection()) {
-        let Some(target) = call.target().filter(|it| it.shares_network == Some(false)) else {
-            continue;
-        };
-
-        let name = code(&service.name.value);
-        let host = code(&call.host);
-        let reason = if target.name == NameKind::Alias {
-            "that is an alias on another network"
-        } else {
-            "they do not share a network"
-        };
-        let finding = found
-            .draft()
-            .assuming_if(stack.tool.adds_networks, Assumption::Possible)
-            .report_call(call, format!("{name} cannot connect to {host}, because {reason}"));
-        if !target.is_in_other_stack
-            && let Some(other) = stack.service(&target.service.service)
-        {
-            finding.related(other.name.span(), "the other service");
+        if let Some(target) = call.target().filter(|it| it.shares_network == Some(false)) {
+            report(service, call, target, stack, found);
         }
+    }
+}
 
-        let help = if target.name == NameKind::Alias {
-            format!("add {name} to the network that has this alias")
-        } else {
-            "add both services to the same network".to_owned()
-        };
-        let external = if target.is_in_other_stack {
-            ", with `external: true` in the stack that does not create it"
-        } else {
-            ""
-        };
-        finding
-            .help(Action::JoinNetwork { service, call: Some(call), stack }.advise(help + external));
+/// Reports a call whose `target` is on no network of the service.
+fn report(
+    service: &Named<Service>,
+    call: &Call,
+    target: &Target,
+    stack: &Stack,
+    found: &mut Findings,
+) {
+    let name = code(&service.name.value);
+    let host = code(&call.host);
+    let reason = if target.name == NameKind::Alias {
+        "that is an alias on another network"
+    } else {
+        "they do not share a network"
+    };
+    let finding = found
+        .draft()
+        .assuming_if(stack.tool.adds_networks, Assumption::Possible)
+        .report_call(call, format!("{name} cannot connect to {host}, because {reason}"));
+    if !target.is_in_other_stack
+        && let Some(other) = stack.service(&target.service.service)
+    {
+        finding.related(other.name.span(), "the other service");
+    }
 
-        if stack.tool.adds_networks {
-            finding
-                .note("The deploy tool can add a network, for example to a service with a domain.");
-        }
+    let help = if target.name == NameKind::Alias {
+        format!("add {name} to the network that has this alias")
+    } else {
+        "add both services to the same network".to_owned()
+    };
+    let external = if target.is_in_other_stack {
+        ", with `external: true` in the stack that does not create it"
+    } else {
+        ""
+    };
+    finding.help(Action::JoinNetwork { service, call: Some(call), stack }.advise(help + external));
+
+    if stack.tool.adds_networks {
+        finding.note("The deploy tool can add a network, for example to a service with a domain.");
     }
 }

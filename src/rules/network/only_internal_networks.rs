@@ -117,33 +117,42 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 
 /// Whether the service itself connects to a public address.
 fn needs_gateway(call: &Call, service: &Service) -> bool {
-    let is_public = match call.host.parse::<Ipv4Addr>() {
-        Ok(address) => !address.is_private() && !address.is_link_local(),
-        Err(_) => call.host.rsplit_once('.').is_some_and(|(_, last)| {
-            last.chars().all(char::is_alphabetic) && !PRIVATE_DOMAINS.contains(&last)
-        }),
-    };
+    call.is_connection()
+        && call.resolution == Resolution::Outside
+        && is_public(&call.host)
+        && is_made_by(call, service)
+        && !has_detour(call, service)
+}
 
-    let is_web = matches!(&*call.scheme, "http" | "https" | "ws" | "wss");
-    let is_called = match call.source {
+/// Whether a host name or an IPv4 address belongs to the internet.
+fn is_public(host: &str) -> bool {
+    if let Ok(address) = host.parse::<Ipv4Addr>() {
+        return !address.is_private() && !address.is_link_local();
+    }
+    let Some((_, top_domain)) = host.rsplit_once('.') else { return false };
+    top_domain.chars().all(char::is_alphabetic) && !PRIVATE_DOMAINS.contains(&top_domain)
+}
+
+/// Whether the service connects to the address, and does not just mention it.
+fn is_made_by(call: &Call, service: &Service) -> bool {
+    let downloads = || command_line(service).any(|it| it.contains("curl") || it.contains("wget"));
+    let has_other_scheme = !is_web(call) && !call.scheme.is_empty();
+    match call.source {
         Source::Config(_) | Source::HealthCheck | Source::ImageHealthCheck => true,
-        Source::Command | Source::Script
-            if command_line(service).any(|it| it.contains("curl") || it.contains("wget")) =>
-        {
-            true
-        }
-        _ => call.setting_has(CALLED) || !is_web && !call.scheme.is_empty(),
-    };
+        Source::Command | Source::Script if downloads() => true,
+        _ => call.setting_has(CALLED) || has_other_scheme,
+    }
+}
 
+/// Whether an HTTP proxy or an item of `extra_hosts` takes the call elsewhere.
+fn has_detour(call: &Call, service: &Service) -> bool {
     let is_proxy = |name: &str| {
         ["all_proxy", "http_proxy", "https_proxy"].iter().any(|it| name.eq_ignore_ascii_case(it))
     };
-    let has_detour = is_web && service.environment.iter().any(|it| is_proxy(&it.name))
-        || service.extra_hosts.iter().any(|it| it.starts_with(&call.host));
+    let uses_proxy = is_web(call) && service.environment.iter().any(|it| is_proxy(&it.name));
+    uses_proxy || service.extra_hosts.iter().any(|it| it.starts_with(&call.host))
+}
 
-    call.is_connection()
-        && call.resolution == Resolution::Outside
-        && is_public
-        && is_called
-        && !has_detour
+fn is_web(call: &Call) -> bool {
+    matches!(&*call.scheme, "http" | "https" | "ws" | "wss")
 }

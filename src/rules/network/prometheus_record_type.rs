@@ -60,22 +60,23 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
 fn check(stack: &Stack, found: &mut Findings) {
-    let mut types = BTreeMap::new();
+    let mut types_by_file = BTreeMap::new();
     for call in found.calls().iter().filter(|it| it.source == Source::Config(Program::Prometheus)) {
-        let is_of_swarm = call.target().is_some()
-            || call.host.starts_with(TASKS) && call.resolution != Resolution::Outside;
+        let asks_for_tasks = call.host.starts_with(TASKS) && call.resolution != Resolution::Outside;
+        let is_of_swarm = call.target().is_some() || asks_for_tasks;
         if !is_of_swarm || call.is_guess {
             continue;
         }
 
         let Some(file) = &call.file else { continue };
         let Some(content) = stack.surroundings.config_contents.get(&file.path) else { continue };
-        let all = types.entry(&file.path).or_insert_with(|| record_types(content));
-        let Some((_, kind)) = all.iter().find(|(range, _)| range.contains(&file.range.start))
+        let types = types_by_file.entry(&file.path).or_insert_with(|| record_types(content));
+        let Some((_, kind)) = types.iter().find(|(range, _)| range.contains(&file.range.start))
         else {
             continue;
         };
 
+        // `SRV` is the default of Prometheus.
         if kind.as_ref().is_none_or(|it| it.eq_ignore_ascii_case("SRV")) {
             let caller = code(&call.caller.service);
             let host = code(&call.host);

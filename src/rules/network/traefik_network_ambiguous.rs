@@ -78,7 +78,8 @@ pub(crate) const TRAITS: Traits =
 fn check(stack: &Stack, found: &mut Findings) {
     let may_have_default = |proxy: &Proxy| {
         let providers = proxy.options.below("providers");
-        providers.iter().any(|it| it.has("network")) || proxy.is_open && !providers.is_empty()
+        let may_have_more_options = proxy.is_open && !providers.is_empty();
+        providers.iter().any(|it| it.has("network")) || may_have_more_options
     };
     if table(stack).proxies().any(may_have_default) {
         return;
@@ -92,7 +93,8 @@ fn check(stack: &Stack, found: &mut Findings) {
             continue;
         };
         let Some(first) = labels.router() else { continue };
-        if labels.setting("network").is_some() || labels.is_open || networks(service).len() < 2 {
+        let may_name_network = labels.setting("network").is_some() || labels.is_open;
+        if may_name_network || networks(service).len() < 2 {
             continue;
         }
 

@@ -91,20 +91,23 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         );
         let finding = found.draft().milder_if(is_harmless, Severity::Info).report(place, message);
         node.value_at.explain(finding);
+        finding.help(node.value_at.advise(help(service, wanted, &keys, stack), stack));
+    }
+}
 
-        let meant = keys.iter().filter(|key| **key == wanted || has_key(wanted, key));
-        let help = if let Some(key) = meant.max_by_key(|key| key.len()) {
-            format!("use {}, its name in the swarm", code(&full_name(key, stack)))
-        } else if is_traefik(service) {
-            let names: Vec<_> = keys.iter().map(|it| full_name(it, stack)).collect();
-            format!(
-                "use the network that Traefik shares with its services: {}",
-                listed(names.iter().map(String::as_str))
-            )
-        } else {
-            "use the full name of a network that both Traefik and this service are on".to_owned()
-        };
-        finding.help(node.value_at.advise(help, stack));
+/// Says which name to use instead of `wanted`. The service is on the networks with these `keys`.
+fn help(service: &Service, wanted: &str, keys: &[&str], stack: &Stack) -> String {
+    let meant = keys.iter().filter(|key| **key == wanted || has_key(wanted, key));
+    if let Some(key) = meant.max_by_key(|key| key.len()) {
+        format!("use {}, its name in the swarm", code(&full_name(key, stack)))
+    } else if is_traefik(service) {
+        let names: Vec<_> = keys.iter().map(|it| full_name(it, stack)).collect();
+        format!(
+            "use the network that Traefik shares with its services: {}",
+            listed(names.iter().map(String::as_str))
+        )
+    } else {
+        "use the full name of a network that both Traefik and this service are on".to_owned()
     }
 }
 
@@ -118,13 +121,11 @@ fn has_no_choice(service: &Service, wanted: &str, stack: &Stack) -> bool {
     let [key] = networks(service)[..] else { return false };
     if is_traefik(service) {
         // Without such services, the option is for those of other stacks.
+        let has_router = |other| labels_of(other, stack).is_some_and(|it| it.router().is_some());
         let mut routed = stack
             .services
             .iter()
-            .filter(|other| {
-                labels_of(other, stack).is_some_and(|it| it.router().is_some())
-                    && !is_traefik(other)
-            })
+            .filter(|&other| has_router(other) && !is_traefik(other))
             .peekable();
         return routed.peek().is_some() && routed.all(|it| has_one(it));
     }

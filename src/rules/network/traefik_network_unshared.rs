@@ -101,15 +101,11 @@ fn check(stack: &Stack, found: &mut Findings) {
             .iter()
             .filter(|view| view.entry(&service.name).is_some_and(|it| it.selection.may_be_read()));
         let is_read = readers.clone().all(|view| view.reads(&service.name));
+        let fault_with =
+            |view| fault(peer_of(view, &peers)?, view.proxy()?.provider()?, service, labels, stack);
         // One proxy that can connect is enough.
-        let faults: Option<Vec<_>> = readers
-            .map(|view| {
-                fault(peer_of(view, &peers)?, view.proxy()?.provider()?, service, labels, stack)
-            })
-            .collect();
-        let Some(Fault { place, message, help, is_certain }) =
-            faults.and_then(|it| it.into_iter().next())
-        else {
+        let Some(faults) = readers.map(fault_with).collect::<Option<Vec<_>>>() else { continue };
+        let Some(Fault { place, message, help, is_certain }) = faults.into_iter().next() else {
             continue;
         };
 
@@ -198,14 +194,12 @@ fn join_help(
     }
 
     let name = named(service);
-    let help = match choices {
-        names if names.is_empty() => {
-            format!("add {name} and Traefik to the same external network")
-        }
-        names if matches!(proxy, Peer::Neighbor(_)) => {
-            format!("add {name} to a network of Traefik, with `external: true`: {}", listed(names))
-        }
-        names => format!("add {name} to a network of Traefik: {}", listed(names)),
+    let help = if choices.is_empty() {
+        format!("add {name} and Traefik to the same external network")
+    } else if matches!(proxy, Peer::Neighbor(_)) {
+        format!("add {name} to a network of Traefik, with `external: true`: {}", listed(choices))
+    } else {
+        format!("add {name} to a network of Traefik: {}", listed(choices))
     };
     let help = if labels.setting("network").is_some() || provider.has("network") {
         help

@@ -72,8 +72,8 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     for balancer in objects(Section::Services) {
         let Some(port) = balancer.node.get("loadbalancer.server.port") else { continue };
         let Ok(number) = port.written().parse() else { continue };
-        let guessed = || program(serving(number)?.names.first()?);
-        let Some(row) = known.map(|it| it.program()).or_else(guessed) else { continue };
+        let guess_by_port = || program(serving(number)?.names.first()?);
+        let Some(server) = known.map(|it| it.program()).or_else(guess_by_port) else { continue };
 
         let target = format!("port {number} of {}", named(service));
         let scheme = balancer.node.text_at("loadbalancer.server.scheme");
@@ -81,23 +81,20 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         let is_default = known.is_some_and(|it| !it.is_copy()) && !may_name_port(service, number);
         let label = format!("traefik.http.services.{}.loadbalancer.server.scheme", balancer.name());
 
-        let (message, help) = match row.protocol(number) {
+        let speaks_only_http = || is_default && !may_use_tls(service, server);
+        let (message, help) = match server.protocol(number) {
             Some(Protocol::Native) => (
-                format!("Traefik sends HTTP to {target}, which speaks {}", row.speaks),
+                format!("Traefik sends HTTP to {target}, which speaks {}", server.speaks),
                 "remove the router, or use a TCP router: `traefik.tcp.routers.NAME`".to_owned(),
             ),
             Some(Protocol::Https) if is_plain && is_default => (
                 format!("Traefik sends plain HTTP to {target}, which speaks only TLS"),
-                tls_help(row, &label),
+                tls_help(server, &label),
             ),
-            Some(Protocol::Http)
-                if scheme == Some("https") && is_default && !may_use_tls(service, row) =>
-            {
-                (
-                    format!("Traefik uses TLS for {target}, which speaks plain HTTP"),
-                    format!("remove the label `{label}`"),
-                )
-            }
+            Some(Protocol::Http) if scheme == Some("https") && speaks_only_http() => (
+                format!("Traefik uses TLS for {target}, which speaks plain HTTP"),
+                format!("remove the label `{label}`"),
+            ),
             _ => continue,
         };
         found.report(port.value_at.place, message).help(help);

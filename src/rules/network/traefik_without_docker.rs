@@ -117,15 +117,15 @@ fn check_socket(
         return;
     }
 
-    let at = provider.filled("endpoint").map_or(&provider.name_at, |it| &it.value_at);
-    let place = at.narrowed(found);
+    let written = provider.filled("endpoint").map_or(&provider.name_at, |it| &it.value_at);
+    let place = written.narrowed(found);
     let finding = found
         .draft()
         .assuming_if(proxy.is_doubtful, Assumption::Likely)
         .report(place, "Traefik finds no services, because it cannot connect to Docker");
 
     let option = proxy.form.name(&format!("providers.{}.endpoint", provider.name));
-    at.explain(finding).help(if socket == SOCKET {
+    written.explain(finding).help(if socket == SOCKET {
         format!("mount `{SOCKET}`, or set {option}")
     } else {
         format!("mount `{SOCKET}` at the path that {option} names")
@@ -158,20 +158,23 @@ fn is_plain_socket_proxy(service: &Service) -> bool {
         })
 }
 
+/// Returns the socket proxy that the `endpoint` of Traefik leads to.
+fn socket_proxy_at<'a>(
+    endpoint: &Node,
+    proxy: &Proxy,
+    stack: &'a Stack,
+    found: &Findings,
+) -> Option<&'a Named<Service>> {
+    let (_, address) = endpoint.written().split_once("://")?;
+    let host = address.split([':', '/']).next()?;
+    let call = found.calls_of(&proxy.service).iter().find(|it| it.host == host)?;
+    let target = call.target().filter(|it| it.others.is_empty())?;
+    target.service.find(stack).filter(|it| is_plain_socket_proxy(it))
+}
+
+/// Reports a socket proxy that denies parts of Docker's API which Traefik needs.
 fn check_socket_proxy(proxy: &Proxy, endpoint: &Node, stack: &Stack, found: &mut Findings) {
-    let host = endpoint
-        .written()
-        .split_once("://")
-        .and_then(|(_, address)| address.split([':', '/']).next());
-    let call = found.calls_of(&proxy.service).iter().find(|it| Some(it.host.as_str()) == host);
-    let Some(target) = call.and_then(|it| it.target()).filter(|it| it.others.is_empty()) else {
-        return;
-    };
-
-    let Some(guard) = target.service.find(stack).filter(|it| is_plain_socket_proxy(it)) else {
-        return;
-    };
-
+    let Some(guard) = socket_proxy_at(endpoint, proxy, stack, found) else { return };
     let denied: Vec<_> = needs(proxy).iter().copied().filter(|it| denies(guard, it)).collect();
     if denied.is_empty() {
         return;

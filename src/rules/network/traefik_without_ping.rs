@@ -65,12 +65,13 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         return;
     }
 
-    let is_own = command.program() == Some("traefik") && command.runs("healthcheck");
+    let is_built_in = command.program() == Some("traefik") && command.runs("healthcheck");
     let call = health_calls(service, found).find(|it| it.is_loopback());
     let asks_page = call.is_some() && command.words().any(|it| it.ends_with("/ping"));
-    let lacks_flag = is_own && proxy.form == Form::Flag && !may_get_ping(&command, service);
+    let needs_ping = is_built_in || asks_page;
+    let lacks_flag = is_built_in && proxy.form == Form::Flag && !may_get_ping(&command, service);
 
-    let (reason, help) = if (is_own || asks_page) && !proxy.options.has("ping") {
+    let (reason, help) = if needs_ping && !proxy.options.has("ping") {
         let also = if lacks_flag { ", and add `--ping` to the health check" } else { "" };
         ("the option `ping` is off", format!("give Traefik {}{also}", proxy.option("ping", "")))
     } else if lacks_flag {
@@ -83,9 +84,10 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     };
 
     // A router can answer on another port, and only `wget` is known to fail for a 404.
-    let is_certain = is_own
-        || command.program() == Some("wget") && call.is_some_and(|it| it.port == Some(OWN_PORT));
-    let place = command.place_of(if is_own { "healthcheck" } else { "/ping" });
+    let fails_with_404 =
+        command.program() == Some("wget") && call.is_some_and(|it| it.port == Some(OWN_PORT));
+    let is_certain = is_built_in || fails_with_404;
+    let place = command.place_of(if is_built_in { "healthcheck" } else { "/ping" });
     found
         .draft()
         .assuming_if(!is_certain || !proxy.is_known(), Assumption::Likely)

@@ -76,12 +76,14 @@ fn check(stack: &Stack, found: &mut Findings) {
     }
 }
 
+/// Reports a Traefik that ignores `deploy.labels`, although services have routes there.
 fn check_proxy(proxy: &Proxy, stack: &Stack, found: &mut Findings) {
     let mut services = stack.services.iter().filter(|it| !has_container_labels(it));
     let label = services.find_map(|it| labels_of(it, stack)?.place());
     let tie = closest_routed_stack(stack);
 
-    let has_user = tie > Some(Tie::Named)
+    let serves_other_stack = tie > Some(Tie::Named);
+    let has_user = serves_other_stack
         || stack.services.iter().any(|it| is_routed(it) && labels_of(it, stack).is_some());
     let is_certain = has_user
         && proxy.is_known()

@@ -75,6 +75,7 @@ fn check(deployment: &Deployment, found: &mut Findings) {
     }
 }
 
+/// Reports the services that fall below `min-available` in the plan.
 fn report(plan: &Plan, deployment: &Deployment, found: &mut Findings) {
     for breach in &plan.breaches {
         let (Breach::Available { service: index, wanted, least, .. }

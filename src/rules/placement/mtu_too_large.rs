@@ -85,14 +85,13 @@ fn check(deployment: &Deployment, found: &mut Findings) {
             continue;
         };
         if assumed > least.value {
-            let at = option.map_or(network.name.place, |it| it.value.place);
-            add_advice(
-                found.report(at, message(&network.name, assumed, &node, least.value)),
-                least,
-            );
+            let place = option.map_or(network.name.place, |it| it.value.place);
+            let finding = found.report(place, message(&network.name, assumed, &node, least.value));
+            add_advice(finding, least);
         }
     }
 
+    // The deploy can also create a default network that the file does not declare.
     let name = format!("{}_default", deployment.name);
     let is_implicit = overlays().all(|it| it.name.value != "default")
         && deployment.specs.networks.contains_key(&name);

@@ -76,19 +76,20 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
     let has_unparsed = |it: &Named<Service>| parsed_constraints(it).len() < it.constraints().len();
     let [proxy] = Peer::find(deployment.stack, Proxy::Nginx)[..] else { return };
     let proxy = proxy.service();
-    if Proxy::Nginx.runs_in(service)
-        || service.replicas().may_be(|it| *it == 0)
-        || has_unparsed(service)
-        || has_unparsed(proxy)
-    {
+    let is_served = !Proxy::Nginx.runs_in(service) && !service.replicas().may_be(|it| *it == 0);
+    if !is_served || has_unparsed(service) || has_unparsed(proxy) {
         return;
     }
 
     let nodes = eligible(service, deployment.cluster);
+    if nodes.is_empty() {
+        return;
+    }
+
     let is_on_all = nodes.len() == 1 || service.mode().may_be(|it| it == "global");
-    let has_task = |name: &str| is_on_all && nodes.iter().any(|it| it.name.value == name);
-    let mut of_proxy = eligible(proxy, deployment.cluster).into_iter();
-    if let Some(node) = of_proxy.find(|it| !nodes.is_empty() && !has_task(&it.name.value)) {
+    let surely_has_task = |name: &str| is_on_all && nodes.iter().any(|it| it.name.value == name);
+    let proxy_nodes = eligible(proxy, deployment.cluster);
+    if let Some(node) = proxy_nodes.iter().find(|it| !surely_has_task(&it.name.value)) {
         let node = code(&node.name.value);
         let name = named(service);
         let message = format!("nginx-proxy on node {node} does not see {name} on other nodes");

@@ -71,6 +71,7 @@ fn check(deployment: &Deployment, found: &mut Findings) {
     }
 }
 
+/// Reports the services with a task that no other node can take when its node fails.
 fn report(plan: &Plan, deployment: &Deployment, found: &mut Findings) {
     // Report each service once, for the first failure that affects it.
     let mut reported: FxHashSet<usize> = FxHashSet::default();

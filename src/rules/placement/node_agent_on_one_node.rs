@@ -79,20 +79,23 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     }
 
     let name = code(&service.name.value);
+    found
+        .given(moves)
+        .report(image, format!("{name} only sees its own node, and does not run on every node"))
+        .help(help(service));
+}
+
+/// Says how to run the agent on every node.
+fn help(service: &Named<Service>) -> String {
     let mode = if service.deploy.iter().any(|it| it.replicas.is_some()) {
         "replace `replicas` with `mode: global`"
     } else {
         "add `mode: global` under `deploy`"
     };
-    let help = if service.ports.iter().all(|it| host_port(it).is_some()) {
+    if service.ports.iter().all(|it| host_port(it).is_some()) {
         Action::RunEverywhere(service).advise(mode)
     } else {
         Action::UseHostPorts(service)
             .advise(format!("{mode}, and publish its ports with `mode: host`"))
-    };
-
-    found
-        .given(moves)
-        .report(image, format!("{name} only sees its own node, and does not run on every node"))
-        .help(help);
+    }
 }

@@ -90,12 +90,12 @@ fn check(deployment: &Deployment, found: &mut Findings) {
     }
 
     let tasks: usize = schedule.services.iter().map(|it| it.tasks.len()).sum();
+    let is_too_large = tasks + deployment.cluster.nodes.len() > MAX_NODES_AND_TASKS;
     // With a single service, the order cannot matter, and `unplaceable-task` reports its pending
     // tasks.
     let waits = schedule.services.iter().any(|it| it.pending() > 0);
-    if waits && deployment.specs.services.len() < 2
-        || tasks + deployment.cluster.nodes.len() > MAX_NODES_AND_TASKS
-    {
+    let waits_alone = waits && deployment.specs.services.len() < 2;
+    if waits_alone || is_too_large {
         return;
     }
 
@@ -105,8 +105,9 @@ fn check(deployment: &Deployment, found: &mut Findings) {
     }
 
     let keys: Vec<&str> = deployment.specs.services.keys().map(String::as_str).collect();
-    let names =
-        |them: &[usize]| them.iter().map(|&it| code(keys[it])).collect::<Vec<_>>().join(", ");
+    let names = |order: &[usize]| {
+        order.iter().map(|&index| code(keys[index])).collect::<Vec<_>>().join(", ")
+    };
     let Some(&last) = order.worse.last() else { return };
     let service = deployment.stack.services.iter().find(|it| it.name.value == keys[last]);
     let Some(service) = service else { return };

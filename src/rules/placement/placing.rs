@@ -265,21 +265,24 @@ pub(super) fn oversized_reservation<'a>(
         });
     }
 
-    declared?.generic.iter().find_map(|resource| {
-        let (Field::Known(kind), Field::Known(amount)) =
-            (Field::of(&resource.kind), Field::of(&resource.value))
-        else {
-            return None;
-        };
-        let (capacity, node) =
-            largest_if_too_small(nodes, amount.value, |node| generic_capacity(node, kind))?;
-        let with_unit = |count: i64| format!("{count} of {}", code(&kind.value));
-        Some(OversizedReservation {
-            place: Some(amount.place),
-            reserved: with_unit(amount.value),
-            capacity: with_unit(capacity),
-            node,
-        })
+    declared?.generic.iter().find_map(|resource| oversized_generic(resource, nodes))
+}
+
+/// Returns the reservation of a generic resource if none of `nodes` has that much of it.
+fn oversized_generic<'a>(
+    resource: &GenericResource,
+    nodes: &[&'a Named<Node>],
+) -> Option<OversizedReservation<'a>> {
+    let Field::Known(kind) = Field::of(&resource.kind) else { return None };
+    let Field::Known(amount) = Field::of(&resource.value) else { return None };
+    let (capacity, node) =
+        largest_if_too_small(nodes, amount.value, |node| generic_capacity(node, kind))?;
+    let with_unit = |count: i64| format!("{count} of {}", code(&kind.value));
+    Some(OversizedReservation {
+        place: Some(amount.place),
+        reserved: with_unit(amount.value),
+        capacity: with_unit(capacity),
+        node,
     })
 }
 

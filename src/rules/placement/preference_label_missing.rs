@@ -41,6 +41,7 @@
 
 use swarm_plan_core::cluster::Node;
 use swarm_plan_core::scheduler::Preference;
+use swarm_plan_core::sentence::Sentence;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::field::known_items;
@@ -73,31 +74,40 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
             continue;
         }
 
-        let (name, is_engine) = match preference {
-            Preference::NodeLabel(name) => (name, false),
-            Preference::EngineLabel(name) => (name, true),
-        };
-        let keys =
-            |it: &'_ Node| if is_engine { it.engine_labels.clone() } else { it.labels.clone() };
-        let known: Vec<String> = nodes.iter().flat_map(|it| keys(it).into_keys()).collect();
-        let help = match label_in_other_case(name, is_engine, deployment.cluster) {
-            Some(label) => {
-                let whose = text.value.strip_suffix(name).unwrap_or_default();
-                let label = code(&format!("{whose}{label}"));
-                format!("use {label}; label names are case-sensitive").into()
-            }
-            None => did_you_mean(name, known.iter().map(String::as_str)).unwrap_or_else(|| {
-                let update = Command::docker(&found.swarm(), "node update")
-                    .option("--label-add", &format!("{name}=VALUE"));
-                format!("run `{update} NODE` for each node").into()
-            }),
-        };
-
+        let (Preference::NodeLabel(name) | Preference::EngineLabel(name)) = preference;
+        let help = help(&text.value, preference, deployment, found);
         found
             .report(text, format!("no node has the label {}", code(name)))
             .note("Without this label the preference has no effect.")
             .help(help);
     }
+}
+
+/// Suggests a similar label of the nodes, or else the command that adds the missing one.
+fn help(
+    written: &str,
+    preference: Preference,
+    deployment: &Deployment,
+    found: &Findings,
+) -> Sentence {
+    let (Preference::NodeLabel(name) | Preference::EngineLabel(name)) = preference;
+    let is_engine = matches!(preference, Preference::EngineLabel(_));
+    if let Some(label) = label_in_other_case(name, is_engine, deployment.cluster) {
+        let prefix = written.strip_suffix(name).unwrap_or_default();
+        let label = code(&format!("{prefix}{label}"));
+        return format!("use {label}; label names are case-sensitive").into();
+    }
+
+    let nodes = deployment.cluster.nodes.iter();
+    let known =
+        nodes.flat_map(|it| if is_engine { it.engine_labels.keys() } else { it.labels.keys() });
+    if let Some(guess) = did_you_mean(name, known.map(String::as_str)) {
+        return guess;
+    }
+
+    let update = Command::docker(&found.swarm(), "node update")
+        .option("--label-add", &format!("{name}=VALUE"));
+    format!("run `{update} NODE` for each node").into()
 }
 
 /// Returns whether a node has the label that a preference spreads over.

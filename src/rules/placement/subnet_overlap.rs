@@ -155,29 +155,40 @@ impl Key for Created {
 }
 
 /// Returns the overlaps with the subnets of other stacks on the same nodes.
-fn with_other_stacks(deployment: &Deployment, all: &[DeclaredSubnet]) -> Conflicts {
+fn with_other_stacks(deployment: &Deployment, declared: &[DeclaredSubnet]) -> Conflicts {
     let mut conflicts = Conflicts::new();
-    for (at, own) in all.iter().enumerate().filter(|(_, own)| own.is_new) {
-        let keys =
-            own.subnet.enclosing().map(Created::Exactly).chain([Created::Within(own.subnet)]);
-        let stacks = keys.flat_map(|it| deployment.stack.neighborhood().stacks(it));
-        let mut seen = BTreeSet::new();
-        for (stack, tie) in stacks {
-            if tie != Tie::Nodes || !seen.insert(&raw const *stack) {
-                continue;
-            }
-
-            for (network, subnet) in &stack.subnets {
-                if Subnet::read(subnet).is_some_and(|it| it.overlaps(own.subnet))
-                    && all.iter().all(|it| it.network != *network)
-                {
-                    let name = format!("{} of {}", code(network), code(&stack.file));
-                    conflicts.entry(at).or_default().push((name, None));
-                }
-            }
+    for (index, new) in declared.iter().enumerate().filter(|(_, subnet)| subnet.is_new) {
+        for name in overlapping_networks(new.subnet, declared, deployment) {
+            conflicts.entry(index).or_default().push((name, None));
         }
     }
     conflicts
+}
+
+/// Names the networks of other stacks on the same nodes that overlap `subnet`, except the `declared` ones.
+fn overlapping_networks(
+    subnet: Subnet,
+    declared: &[DeclaredSubnet],
+    deployment: &Deployment,
+) -> Vec<String> {
+    // Two subnets overlap only if one encloses the other.
+    let keys = subnet.enclosing().map(Created::Exactly).chain([Created::Within(subnet)]);
+    let stacks = keys.flat_map(|it| deployment.stack.neighborhood().stacks(it));
+
+    let mut seen = BTreeSet::new();
+    let mut names = Vec::new();
+    for (stack, tie) in stacks {
+        if tie != Tie::Nodes || !seen.insert(&raw const *stack) {
+            continue;
+        }
+        for (network, other) in &stack.subnets {
+            let overlaps = Subnet::read(other).is_some_and(|it| it.overlaps(subnet));
+            if overlaps && declared.iter().all(|it| it.network != *network) {
+                names.push(format!("{} of {}", code(network), code(&stack.file)));
+            }
+        }
+    }
+    names
 }
 
 /// Returns the subnets of existing overlay networks, followed by those that the deploy creates.

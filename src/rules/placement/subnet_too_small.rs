@@ -74,12 +74,11 @@ pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 fn check(deployment: &Deployment, found: &mut Findings) {
     let Some(usage) = found.simulation.map(Simulated::addresses) else { return };
     let Deployment { specs, cluster, .. } = *deployment;
-    let all = usage.around(specs.services.values(), specs, cluster);
+    let networks = usage.around(specs.services.values(), specs, cluster);
 
-    for network in all.iter().filter(|it| it.is_short_in_update()) {
-        let Some((size, place)) = network.size.zip(place(&network.name, deployment)) else {
-            continue;
-        };
+    for network in networks.iter().filter(|it| it.is_short_in_update()) {
+        let Some(size) = network.size else { continue };
+        let Some(place) = place(&network.name, deployment) else { continue };
         let (wanted, when) = if network.is_exhausted() {
             (network.used(), "")
         } else {

@@ -80,6 +80,7 @@ fn check(deployment: &Deployment, found: &mut Findings) {
     }
 }
 
+/// Reports the services that are harmed by a failure which `survive` names.
 fn report(plan: &Plan, deployment: &Deployment, found: &mut Findings) {
     // Report each service once, for the first failure that affects it.
     let mut reported: FxHashSet<usize> = FxHashSet::default();

@@ -87,12 +87,8 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     }
 
     let to_manager = Action::Move(Workload::of(service, stack).without_clients());
-    let excludes_managers = parsed_constraints(service).into_iter().find(|written| {
-        let Constraint { key, operator, value, .. } = written.constraint;
-        let role = if *operator == Operator::Equal { "worker" } else { "manager" };
-        *key == Key::Role && value.text.eq_ignore_ascii_case(role)
-    });
-    if let Some(constraint) = excludes_managers {
+    let constraints = parsed_constraints(service);
+    if let Some(constraint) = constraints.iter().find(|it| excludes_managers(it.constraint)) {
         let message = format!("{} works only on a manager, but must run on a worker", code(name));
         found
             .report(constraint.text, message)
@@ -119,6 +115,12 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             to_manager.offer(patch).flatten(),
             "add the constraint `node.role == manager`",
         ));
+}
+
+/// Whether a constraint is `node.role == worker` or `node.role != manager`.
+fn excludes_managers(constraint: &Constraint) -> bool {
+    let role = if constraint.operator == Operator::Equal { "worker" } else { "manager" };
+    constraint.key == Key::Role && constraint.value.text.eq_ignore_ascii_case(role)
 }
 
 /// Returns whether a service is a socket proxy that exposes manager-only endpoints.

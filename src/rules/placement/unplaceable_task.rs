@@ -85,12 +85,14 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
     let Some(schedule) = deployment.schedule else { return };
     let Some(scheduled) = deployment.scheduled(service) else { return };
 
-    if scheduled.pending() == 0
-        || has_unknown_count(service)
+    if scheduled.pending() == 0 {
+        return;
+    }
+
+    let has_unknown_needs = has_unknown_count(service)
         || has_unknown_generic_resource(service)
-        || has_unknown_amount(service, deployment)
-        || first_obstacle(service, deployment).is_some()
-    {
+        || has_unknown_amount(service, deployment);
+    if has_unknown_needs || first_obstacle(service, deployment).is_some() {
         return;
     }
 
@@ -100,7 +102,7 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
         return report(service, schedule, scheduled, deployment, found);
     }
 
-    // Only the tasks that stay pending without the services of unknown size or place are certain to.
+    // Some services have an unknown size or place. Report only what stays pending without them.
     let Some(schedule) = found.simulation.and_then(Simulated::certain_schedule) else { return };
     if let Some(scheduled) =
         schedule.service(scheduled.name).filter(|it| it.is_deployed && it.pending() > 0)
@@ -195,19 +197,20 @@ struct Blame {
 /// Returns the location and advice for a finding. If all suitable nodes fail the same filter, the
 /// location is the setting that this filter checks.
 fn blame(service: &Named<Service>, verdicts: &[Reason]) -> Blame {
-    let mut names = BTreeSet::new();
+    let mut filters = BTreeSet::new();
     for verdict in verdicts {
-        let reasons: Vec<_> = verdict.refusals.iter().map(Refusal::name).collect();
-        if !reasons.iter().any(|it| FIXED.contains(it)) {
-            names.extend(reasons);
+        let failed: Vec<_> = verdict.refusals.iter().map(Refusal::name).collect();
+        let is_suitable = !failed.iter().any(|it| FIXED.contains(it));
+        if is_suitable {
+            filters.extend(failed);
         }
     }
 
     let at =
         |place: Option<Place>, help| Blame { place: place.unwrap_or(service.name.place), help };
-    let only = if names.len() == 1 { names.first().copied() } else { None };
+    let only_filter = if filters.len() == 1 { filters.first().copied() } else { None };
     let deploy = service.deploy.as_ref();
-    match only {
+    match only_filter {
         Some("host-ports") => {
             let is_host = |port: &&Port| {
                 port.mode.as_ref().is_some_and(|it| it.value.eq_ignore_ascii_case("host"))

@@ -118,8 +118,8 @@ fn check_closed_port(
         return;
     }
 
-    let own = service.map(|it| it.key("ports").unwrap_or(it.name.place).span);
-    let Some(span) = own.or_else(|| services_key(stack)) else { return };
+    let in_service = service.map(|it| it.key("ports").unwrap_or(it.name.place).span);
+    let Some(span) = in_service.or_else(|| services_key(stack)) else { return };
     let names: Vec<_> =
         users.iter().filter(|it| it.purpose == purpose).map(|it| it.service.full_name()).collect();
     let usage = usage(purpose, &names);

@@ -95,9 +95,10 @@ fn check_lost_names(diff: &Diff, stack: &Stack, found: &mut Findings) {
 
     let hosts: BTreeSet<&str> = names.iter().map(|it| it.name).collect();
     let outside: Vec<_> = hosts.into_iter().flat_map(|it| incoming::anywhere(stack, it)).collect();
-    let own = found.calls().iter().map(|it| (it, true));
+    let inside = found.calls();
     let mut reported = FxHashSet::default();
-    for (call, is_own) in own.chain(outside.iter().map(|it| (it, false))) {
+    for (index, call) in inside.iter().chain(&outside).enumerate() {
+        let is_inside = index < inside.len();
         let Some(name) = names.iter().find(|it| it.breaks(call, stack, diff.running)) else {
             continue;
         };
@@ -109,7 +110,9 @@ fn check_lost_names(diff: &Diff, stack: &Stack, found: &mut Findings) {
         let is_kept = diff.specs.services.values().any(|it| it.name == name.service);
         let draft =
             found.draft().giving_up([&call.host]).of_removed((!is_kept).then_some(name.service));
-        let finding = if is_own {
+
+        // A call from another stack has no place in these files, so point at the service, once for each caller.
+        let finding = if is_inside {
             draft.report_call(call, message)
         } else if let Some(span) = loss.span.or_else(|| services_key(stack))
             && reported.insert((&call.caller, name.service))
@@ -186,6 +189,8 @@ struct Loss {
 }
 
 impl Loss {
+    /// Says how a name is lost: its service is renamed, removed or changed.
+    ///
     /// Returns `None` if the service is only missing because of an error in the stack file.
     fn of(name: &LostName, diff: &Diff, stack: &Stack) -> Option<Self> {
         let service = code(name.service);
@@ -212,13 +217,14 @@ impl Loss {
             return (runs_on || is_deleted).then_some(Self { clause, help, span: None, runs_on });
         };
 
-        let (clause, help) =
-            if spec.task_template.networks.iter().any(|it| it.target == name.network) {
-                (format!("{service} loses that name"), "change the caller, or keep the name")
-            } else {
-                let clause = format!("{service} leaves {}", code(name.network));
-                (clause, "keep both services on a common network")
-            };
+        let stays_on_network =
+            spec.task_template.networks.iter().any(|it| it.target == name.network);
+        let (clause, help) = if stays_on_network {
+            (format!("{service} loses that name"), "change the caller, or keep the name")
+        } else {
+            let clause = format!("{service} leaves {}", code(name.network));
+            (clause, "keep both services on a common network")
+        };
         Some(Self { clause, help, span: stack.service(key).map(|it| it.name.span()), runs_on })
     }
 }

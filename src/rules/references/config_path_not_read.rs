@@ -158,42 +158,56 @@ fn is_named(service: &Service, target: &str) -> bool {
 
 /// Whether another file of the service, which the program does read, can include the file.
 fn may_be_included(service: &Service, target: &str, reason: Unread, stack: &Stack) -> bool {
-    let (directory, name) = target.rsplit_once('/').unwrap_or_default();
+    if has_unknown_target(service) {
+        return true;
+    }
+
     let mounts =
         service.volumes.iter().filter_map(|it| it.target.as_ref()).map(|it| it.value.clone());
     let files =
         service.configs.iter().map(config_path).chain(service.secrets.iter().map(secret_path));
     let mut others = files.chain(mounts).filter(|it| it != target);
 
-    let is_in_command = |path: &str| {
-        let is_settings = matches!(ending(path), Some("cfg" | "conf" | "yaml" | "yml"))
-            || path.ends_with("Caddyfile");
-        is_settings && command_line(service).any(|it| it.value.contains(path))
-    };
-    if has_unknown_target(service) {
+    match reason {
+        Unread::Path(usual) => others.any(|it| {
+            it == usual || is_settings_in_command(&it, service) || holds_settings(&it, service)
+        }),
+        Unread::Command => others.any(|it| is_settings_in_command(&it, service)),
+        Unread::End(_) => {
+            let (directory, name) = target.rsplit_once('/').unwrap_or_default();
+            let is_mentioned =
+                stack.surroundings.config_contents.values().any(|it| it.contains(name));
+            is_mentioned || others.any(|other| may_load(&other, directory, name))
+        }
+    }
+}
+
+/// Whether `path` is a file of settings that the command names.
+fn is_settings_in_command(path: &str, service: &Service) -> bool {
+    let is_settings = matches!(ending(path), Some("cfg" | "conf" | "yaml" | "yml"))
+        || path.ends_with("Caddyfile");
+    is_settings && command_line(service).any(|it| it.value.contains(path))
+}
+
+/// Whether an option such as `--config=FILE` names a file in `directory`.
+fn holds_settings(directory: &str, service: &Service) -> bool {
+    command_line(service)
+        .filter_map(|it| it.strip_prefix("--config")?.split_once('='))
+        .any(|(_, file)| holds(directory, file))
+}
+
+/// Whether the file at `other` may load the file `name` in `directory`.
+fn may_load(other: &str, directory: &str, name: &str) -> bool {
+    // nginx reads certificates and snippets.
+    if other.ends_with("/nginx.conf") {
         return true;
     }
 
-    match reason {
-        Unread::Path(usual) => {
-            // The command can also name a file in a mounted directory.
-            let has_settings = |directory: &str| {
-                command_line(service)
-                    .filter_map(|it| it.strip_prefix("--config")?.split_once('='))
-                    .any(|(_, file)| holds(directory, file))
-            };
-            others.any(|it| it == usual || is_in_command(&it) || has_settings(&it))
-        }
-        Unread::Command => others.any(|it| is_in_command(&it)),
-        Unread::End(_) => {
-            // Scripts for the first start load data, and nginx reads certificates and snippets.
-            let is_data = matches!(ending(name), Some("backup" | "csv" | "dump" | "json" | "tsv"));
-            // Such a script can also copy settings into the data directory.
-            let can_copy = |it: String| ending(&it) == Some("sh") && holds(directory, &it);
-            stack.surroundings.config_contents.values().any(|it| it.contains(name))
-                || ending(name) == Some("conf") && others.clone().any(can_copy)
-                || others.any(|it| it.ends_with("/nginx.conf") || is_data && holds(directory, &it))
-        }
+    // Scripts for the first start load data, or copy settings into the data directory.
+    match ending(name) {
+        Some("backup" | "csv" | "dump" | "json" | "tsv") => holds(directory, other),
+        Some("conf") => ending(other) == Some("sh") && holds(directory, other),
+        _ => false,
     }
 }
 

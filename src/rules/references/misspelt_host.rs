@@ -68,19 +68,19 @@ pub(crate) const TRAITS: Traits =
 /// by chance.
 const SHORTEST_TYPO: usize = 5;
 
-fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
-    for call in found.calls_of(service) {
-        let host = call.host.as_str();
-        // An argument such as `redis:7` can be an image.
-        let is_address = !call.is_guess || !call.setting.is_empty() && call.port.is_some();
-        if !matches!(call.resolution, Resolution::Missing | Resolution::Unseen)
-            || !is_address
-            || host.contains('.')
-            || call.role == Role::Public
-        {
-            continue;
-        }
+/// Whether a call goes to a name without a domain that no known service has.
+fn lacks_service(call: &Call) -> bool {
+    let is_unresolved = matches!(call.resolution, Resolution::Missing | Resolution::Unseen);
+    let is_internal = !call.host.contains('.') && call.role != Role::Public;
+    // An argument such as `redis:7` can be an image.
+    let is_setting_with_port = !call.setting.is_empty() && call.port.is_some();
+    let is_address = !call.is_guess || is_setting_with_port;
+    is_unresolved && is_internal && is_address
+}
 
+fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+    for call in found.calls_of(service).iter().filter(|it| lacks_service(it)) {
+        let host = call.host.as_str();
         let others = || stack.services.iter().filter(|it| it.name.value != service.name.value);
         let same = others().find(|it| is_other_spelling(host, it, stack));
         let similar = || others().find(|it| is_typo(host, &it.name.value) || runs(call, it));

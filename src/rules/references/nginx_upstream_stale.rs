@@ -56,7 +56,7 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::calls::Answer;
+use crate::models::calls::{Answer, Call, Target};
 use crate::models::services::{command_line, may_skip_virtual_ip, named};
 use crate::models::words::code;
 use crate::rules::advice::for_call;
@@ -80,10 +80,9 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let mut reported = Vec::new();
     for call in found.calls_of(service).iter().filter(|it| it.stops_nginx()) {
         let Some(target) = call.target().filter(|it| it.service != call.caller) else { continue };
-        if target.answer != Answer::Tasks
-            || target.shares_network != Some(true)
-            || reported.contains(&&call.host)
-        {
+        let resolves_to_tasks =
+            target.answer == Answer::Tasks && target.shares_network == Some(true);
+        if !resolves_to_tasks || reported.contains(&&call.host) {
             continue;
         }
         reported.push(&call.host);
@@ -94,21 +93,27 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             code(&call.host)
         );
 
-        let has_none = target.service.find(stack).is_none_or(|it| may_skip_virtual_ip(it));
-        let name = code(call.host.trim_start_matches("tasks."));
-        let virtual_address =
-            if has_none { format!("{name} with `endpoint_mode: vip`") } else { name };
-        let again = if call.setting == "server" {
-            "a `zone` and `resolve` in the `upstream` (nginx 1.27.3 or later)"
-        } else {
-            "a variable for the address, which changes how `proxy_pass` treats a path"
-        };
-
+        let reloads = command_line(service).any(|it| it.contains("reload"));
         found
             .draft()
-            .milder_if(command_line(service).any(|it| it.contains("reload")), Severity::Info)
+            .milder_if(reloads, Severity::Info)
             .report_call(call, message)
             .note("The name gives the addresses of tasks. After an update, nginx answers 502 until it is reloaded.")
-            .help(for_call(call, stack, format!("use {virtual_address}, or `resolver 127.0.0.11 valid=5s` with {again}")));
+            .help(for_call(call, stack, help(call, target, stack)));
     }
+}
+
+/// Says how nginx gets an address that lasts, or resolves the name again.
+fn help(call: &Call, target: &Target, stack: &Stack) -> String {
+    let may_lack_virtual_ip = target.service.find(stack).is_none_or(|it| may_skip_virtual_ip(it));
+    let name = code(call.host.trim_start_matches("tasks."));
+    let virtual_address =
+        if may_lack_virtual_ip { format!("{name} with `endpoint_mode: vip`") } else { name };
+    let again = if call.setting == "server" {
+        "a `zone` and `resolve` in the `upstream` (nginx 1.27.3 or later)"
+    } else {
+        "a variable for the address, which changes how `proxy_pass` treats a path"
+    };
+
+    format!("use {virtual_address}, or `resolver 127.0.0.11 valid=5s` with {again}")
 }

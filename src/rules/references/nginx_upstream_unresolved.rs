@@ -123,8 +123,9 @@ fn check_upstream(
     stack: &Stack,
     found: &mut Findings,
 ) {
-    let own = call.target().filter(|it| !it.is_in_other_stack && it.others.is_empty());
-    let is_stopped = own.and_then(|it| replicas(stack.service(&it.service.service)?)) == Some(0);
+    let only_target = call.target().filter(|it| !it.is_in_other_stack && it.others.is_empty());
+    let upstream = only_target.and_then(|it| stack.service(&it.service.service));
+    let is_stopped = upstream.is_some_and(|it| replicas(it) == Some(0));
 
     let Wording { exit, later } = *wording;
     let name = named(service);

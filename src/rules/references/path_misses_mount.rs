@@ -82,7 +82,8 @@ const TEMPLATES: &[&str] = &["dist", "in", "j2", "template", "tmpl", "tpl"];
 const MOST: usize = 100;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    if !(1..=MOST).contains(&(service.volumes.len() + service.configs.len())) {
+    let mounts = service.volumes.len() + service.configs.len();
+    if mounts == 0 || mounts > MOST {
         return;
     }
 
@@ -127,12 +128,12 @@ fn of_node<'a>(service: &'a Service, wanted: &str) -> Option<(&'a Text, &'a str)
         service.volumes.iter().filter_map(|it| Some((bind_source(it)?, text(it.target.as_ref()))))
     };
     // A program that starts containers needs the paths of the node.
-    if binds().any(|(source, _)| ending(source) == Some("sock"))
-        || OF_SYSTEM.iter().any(|it| holds(it, wanted))
-    {
+    let has_socket = binds().any(|(source, _)| ending(source) == Some("sock"));
+    if has_socket || OF_SYSTEM.iter().any(|it| holds(it, wanted)) {
         return None;
     }
 
+    // A top-level directory, or one with the target of a mount, may exist in the container too.
     let is_specific = |directory: &str| {
         directory.trim_end_matches('/').matches('/').count() > 1
             && !service.volumes.iter().any(|it| holds(directory, text(it.target.as_ref())))

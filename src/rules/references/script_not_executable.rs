@@ -91,7 +91,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
 
         found
             .draft()
-            .assuming(program.is_some_and(|it| !it.is_certain).then_some(Assumption::Likely))
+            .assuming_if(program.is_some_and(|it| !it.is_certain), Assumption::Likely)
             .report(place, message)
             .help("add `mode: 0555` to the config in the service")
             .fix(Patch::risky(patch, "allow everyone to execute it"));

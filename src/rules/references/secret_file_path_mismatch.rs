@@ -174,23 +174,20 @@ fn check_commands(service: &Named<Service>, stack: &Stack, found: &mut Findings)
     }
 
     let script = words().map(|it| it.as_str()).collect::<Vec<_>>().join(" ");
+    let mounted: Vec<_> = service.secrets.iter().map(secret_path).collect();
     let mut reported = BTreeSet::new();
     let paths = known_items(words()).flat_map(|word| secret_paths(word).map(move |it| (word, it)));
     for (word, path) in paths.take(MAX_PATHS) {
-        let own: Vec<_> = service.secrets.iter().map(secret_path).collect();
-        if may_exist(service, path)
-            || own.iter().any(|it| holds(path, it))
-            || !reported.insert(path)
-            || is_optional(path, &script)
-        {
+        let may_be_there = may_exist(service, path) || mounted.iter().any(|it| holds(path, it));
+        if may_be_there || !reported.insert(path) || is_optional(path, &script) {
             continue;
         }
 
         let name = file_name(path);
         let is_declared = stack.secrets.iter().any(|it| it.name.value == name);
-        let near = service.secrets.iter().zip(&own).find(|(secret, own_path)| {
-            text(secret.source.as_ref()) == name
-                || !is_declared && is_same_secret(file_name(own_path), name)
+        let near = service.secrets.iter().zip(&mounted).find(|(secret, target)| {
+            let is_misspelled = !is_declared && is_same_secret(file_name(target), name);
+            text(secret.source.as_ref()) == name || is_misspelled
         });
 
         let message = format!("{} does not have the secret file {}", named(service), code(path));
@@ -285,29 +282,14 @@ fn is_unmounted(variable: &str, path: &str, service: &Service, stack: &Stack) ->
         || known(image).is_some_and(|it| it.is_copy())
         || service.entrypoint.is_some()
         || command_line(service).any(|it| it.contains(name) || Field::of(it).is_unknown());
-
-    // Programs differ in where they look for a relative path. The official images look in the working directory.
-    let is_name = is_official(image)
-        && service.working_dir.is_none()
-        && service.secrets.iter().any(|it| text(it.source.as_ref()) == path);
-    // A database has no files of the user in its working directory.
-    let is_relative = !path.starts_with('/')
-        && service.working_dir.is_none()
-        && !is_mounted_somewhere(path, service)
-        && (path.starts_with("~/") || known(image).is_some_and(|it| it.is_stateful()));
-    let is_plain = is_name
-        || is_relative
-        || path.starts_with('/') && !path.contains("..") && !path.contains("//");
+    if may_be_added || name.is_empty() || !is_plain_path(path, image, service) {
+        return false;
+    }
 
     // With both variables, the program ignores the file or stops for that reason.
     let plain_variable = variable.strip_suffix("_FILE").map(|it| it.trim_end_matches('_'));
     let has_both = service.environment.iter().any(|it| Some(it.name.as_str()) == plain_variable);
-    if may_be_added
-        || name.is_empty()
-        || !is_plain
-        || has_both
-        || has_unknown(service.environment.iter().map(|it| &it.name))
-    {
+    if has_both || has_unknown(service.environment.iter().map(|it| &it.name)) {
         return false;
     }
 
@@ -315,4 +297,22 @@ fn is_unmounted(variable: &str, path: &str, service: &Service, stack: &Stack) ->
     let linked = path.strip_prefix("/var").filter(|it| it.starts_with("/run/"));
     !BUILT_IN.iter().any(|it| path.starts_with(it))
         && !linked.is_some_and(|it| may_exist(service, it))
+}
+
+/// Whether it is clear where the image looks for `path`.
+fn is_plain_path(path: &str, image: &Text, service: &Service) -> bool {
+    // Programs differ in where they look for a relative path. The official images look in the working directory.
+    let is_name_of_secret = service.secrets.iter().any(|it| text(it.source.as_ref()) == path);
+    if is_name_of_secret && is_official(image) && service.working_dir.is_none() {
+        return true;
+    }
+    if path.starts_with('/') {
+        return !path.contains("..") && !path.contains("//");
+    }
+    if service.working_dir.is_some() || is_mounted_somewhere(path, service) {
+        return false;
+    }
+
+    // A database has no files of the user in its working directory.
+    path.starts_with("~/") || known(image).is_some_and(|it| it.is_stateful())
 }

@@ -73,11 +73,10 @@ fn check(stack: &Stack, found: &mut Findings) {
 
     let mut reported = BTreeSet::new();
     for call in found.calls().iter().filter(|it| it.is_connection()) {
-        if !matches!(call.resolution, Resolution::Missing | Resolution::Unseen)
-            || call.host.contains('.')
-            || !is_certainly_host(call, found)
-            || !reported.insert(&call.host)
-        {
+        let is_unresolved = matches!(call.resolution, Resolution::Missing | Resolution::Unseen);
+        let lacks_service =
+            is_unresolved && !call.host.contains('.') && is_certainly_host(call, found);
+        if !lacks_service || !reported.insert(&call.host) {
             continue;
         }
 

@@ -53,6 +53,7 @@ fn possible_uses<'a>(object: Object, stack: &Stack, found: &Findings<'a>) -> Vec
     mentions
 }
 
+/// Reports an unused object, with a fix that removes it.
 fn report_one(object: Object, name: &Text, is_external: bool, stack: &Stack, found: &mut Findings) {
     let word = object.word();
     let shown = code(&name.value);

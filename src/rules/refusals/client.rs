@@ -40,7 +40,7 @@ pub(super) fn word(reporter: &mut ProblemReporter) {
                     Some((span, label)) => words.related(*span, label),
                     None => words,
                 }
-            })
+            });
         }
         Fact::DuplicateKey { key, first, .. } if key == "<<" => {
             reporter.emit_with(&table::DUPLICATE_MERGE_KEY, |found| {
@@ -80,7 +80,7 @@ pub(super) fn word(reporter: &mut ProblemReporter) {
                     "remove `version`; Docker then uses the latest format",
                 )
                 .fix(Patch::safe(drop_version(found), "remove `version`"))
-            })
+            });
         }
         Fact::VersionMismatch { first, found: version } => {
             reporter.emit_with(&table::VERSION_MISMATCH, |found| {
@@ -93,7 +93,7 @@ pub(super) fn word(reporter: &mut ProblemReporter) {
                     "remove `version` from all files",
                 )
                 .fix(Patch::safe(drop_version(found), "remove `version` from all files"))
-            })
+            });
         }
         Fact::ForbiddenKey { key, advice } => {
             reporter.emit_with(&table::FORBIDDEN_KEY, |found| {
@@ -138,7 +138,7 @@ pub(super) fn word(reporter: &mut ProblemReporter) {
                     _ => "write `NAME=VALUE`, without `export`, spaces and quotes",
                 };
                 words(format!("line {line} of {}: {}", code(path), plain(reason)), help)
-            })
+            });
         }
         Fact::ExternalConflict { object, key } => {
             reporter.emit_with(&table::EXTERNAL_WITH_OPTIONS, |found| {
@@ -164,7 +164,7 @@ pub(super) fn word(reporter: &mut ProblemReporter) {
             });
         }
         Fact::ImageMissing => {
-            reporter.emit_with(&table::IMAGE_MISSING, |found| keys::no_image(problem, found))
+            reporter.emit_with(&table::IMAGE_MISSING, |found| keys::no_image(problem, found));
         }
         Fact::ImageInvalid { reason } => {
             reporter.emit_with(&table::IMAGE_REFERENCE_INVALID, |found| {
@@ -202,7 +202,7 @@ pub(super) fn word(reporter: &mut ProblemReporter) {
                     "remove `replicas`, or use `mode: replicated`",
                 )
                 .fix(Patch::safe(patch, "remove `replicas`"))
-            })
+            });
         }
         Fact::DuplicateTarget { object, name, .. } => {
             reporter.emit_with(&table::DUPLICATE_FILE_TARGET, |_| same_target(*object, name));

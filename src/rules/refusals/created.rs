@@ -39,6 +39,7 @@ fn name_in_swarm(object: &Named<FileObject>) -> &Text {
     object.value.name.as_ref().unwrap_or(&object.name)
 }
 
+/// Reports the external objects whose name differs by a typo from one that a script creates.
 fn report(stack: &Stack, found: &mut Findings) {
     let object = object(found);
     let declared = if object == Object::Secret { &stack.secrets } else { &stack.configs };

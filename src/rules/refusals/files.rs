@@ -68,13 +68,14 @@ pub(super) fn content(
 
     // Without a path, the finding points at the name of the object, and Docker reads the working directory.
     let site = found.seen(span);
-    let definition = site.as_ref().filter(|it| it.key().is_some_and(|it| it.span == span));
+    let definition = site.as_ref().filter(|site| site.key().is_some_and(|key| key.span == span));
     if definition.is_some_and(|it| !only_lacks_file(it.node())) {
         return None;
     }
 
     let is_empty = site.as_ref().is_some_and(|it| it.node().as_text() == Some(""));
-    if path.is_empty() || definition.is_some() || is_empty {
+    let lacks_file = path.is_empty() || definition.is_some() || is_empty;
+    if lacks_file {
         return Some(words(
             format!("the {object} has no `file`"),
             format!("add `file` with a path, or `external: true` if the {object} already exists"),
@@ -122,7 +123,9 @@ pub(super) fn undeclared(
         Patch::risky(patch, "declare it at the top level")
     };
 
-    let general = || {
+    let help = if let Some(meant) = meant {
+        guess(meant)
+    } else {
         let shared = if object == Object::Network {
             "; one of another stack needs `external: true`"
         } else {
@@ -131,7 +134,6 @@ pub(super) fn undeclared(
         format!("add {} under the top-level `{section}`, or correct the name{shared}", code(name))
             .into()
     };
-    let help = meant.map_or_else(general, guess);
     words(format!("{} {} is not declared in this stack", object.word(), code(name)), help).fix(fix)
 }
 

@@ -8,6 +8,7 @@ use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::Findings;
 use crate::rules::refusals::{Words, words};
 
+/// Describes why the reference of an image is invalid.
 pub(super) fn reference(problem: &Problem, reason: &Reason, found: &Findings) -> Words {
     let span = problem.span;
     let image = match &problem.service {

@@ -30,17 +30,17 @@ impl<'a> Unindented<'a> {
             return None;
         }
         let site = found.site(problem.span)?;
-        let own = site.key()?.span;
+        let refused_key = site.key()?.span;
         let container = site.up()?;
         let siblings = &container.node().as_map()?.entries;
         let mapping = Mapping::at(&container)?;
 
         // The parent is the nearest earlier key that belongs here.
-        let own_index = siblings.iter().position(|it| it.key.span == own)?;
-        let parent_index = (0..=own_index)
-            .rev()
-            .take(MOST_KEYS + 1)
-            .find(|at| !mapping.is_foreign(&siblings[*at]))?;
+        let refused_index = siblings.iter().position(|it| it.key.span == refused_key)?;
+        let mut candidates = (0..=refused_index).rev().take(MOST_KEYS + 1);
+        let parent_index = candidates.find(|&index| !mapping.is_foreign(&siblings[index]))?;
+
+        // Its children are the keys after it that do not belong here, but under it.
         let (parent, following) = siblings[parent_index..].split_first()?;
         let count = following
             .iter()
@@ -53,7 +53,8 @@ impl<'a> Unindented<'a> {
         let first = entries.first()?;
         let is_refused =
             found.text(first.key.span).contains(&first.key.text) && mapping.refuses(first);
-        if !is_refused || own_index > parent_index + count {
+        let covers_problem = refused_index <= parent_index + count;
+        if !is_refused || !covers_problem {
             return None;
         }
 

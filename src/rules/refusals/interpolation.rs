@@ -8,6 +8,7 @@ use crate::rules::framework::rule::Findings;
 use crate::rules::refusals::{Words, words};
 use crate::rules::shared::dollars::{Hash, doubled};
 
+/// Describes an invalid expression by what was probably meant: a hash, a variable or a plain `$`.
 pub(super) fn expression(span: Span, expression: &str, found: &Findings) -> Words {
     if let Some(hash) = Hash::around(span, found) {
         let patch = doubled(hash.span, found);
@@ -39,8 +40,8 @@ pub(super) fn expression(span: Span, expression: &str, found: &Findings) -> Word
 /// Describes an expression that Compose reads, or a default that lacks its dash. `$$` would turn both into text.
 fn meant_as_variable(dollar: Span, expression: &str, found: &Findings) -> Option<Words> {
     let inside = found.whole_text(dollar).get(dollar.start()..)?.strip_prefix("${")?;
-    let (name, rest) =
-        inside.split_at(inside.find(|c: char| c != '_' && !c.is_ascii_alphanumeric())?);
+    let name_length = inside.find(|c: char| c != '_' && !c.is_ascii_alphanumeric())?;
+    let (name, rest) = inside.split_at(name_length);
     if !name.starts_with(|c: char| c == '_' || c.is_ascii_alphabetic()) {
         return None;
     }
@@ -53,7 +54,8 @@ fn meant_as_variable(dollar: Span, expression: &str, found: &Findings) -> Option
     let (argument, _) = rest.strip_prefix(':')?.split_once('}')?;
     // A shell has `${NAME:=value}`, and substrings such as `${NAME:0:8}` and `${NAME: -2}`.
     let is_offset = argument.chars().all(|c| c.is_ascii_digit() || ":-".contains(c));
-    if argument.starts_with(['=', ' ', '(', '$', ':']) || is_offset && argument.contains(':') {
+    let has_offset_and_length = is_offset && argument.contains(':');
+    if argument.starts_with(['=', ' ', '(', '$', ':']) || has_offset_and_length {
         return None;
     }
 

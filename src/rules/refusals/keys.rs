@@ -133,21 +133,22 @@ const LISTED: usize = 10;
 /// Returns advice for an unknown key: a similar key, the path at which it is valid, or the keys
 /// that are valid here.
 fn help(key: &str, record: &Record, violation: &Violation) -> Sentence {
-    let here = || record.known(keys::NEWEST).map(|it| it.name);
     if let Some(same) = nearest(key, record) {
         return guess(same);
     }
 
-    let depth = violation.path.len();
+    // Of the paths where the key is valid, suggest the one whose depth is closest to that of the key.
+    let depth = violation.path.len() + 1;
     let elsewhere = keys::places(key, keys::NEWEST);
-    let nearest =
-        elsewhere.iter().min_by_key(|it| (it.split('.').count().abs_diff(depth + 1), *it));
-    if let Some(place) = nearest {
+    let closest =
+        elsewhere.iter().min_by_key(|path| (path.split('.').count().abs_diff(depth), *path));
+    if let Some(place) = closest {
         return format!("move {} to `{}`", code(key), shown(place)).into();
     }
 
-    let here: Vec<_> = here().collect();
-    if here.contains(&"template_driver") && ["data", "inline", "text", "value"].contains(&key) {
+    let here: Vec<_> = record.known(keys::NEWEST).map(|it| it.name).collect();
+    let is_secret_or_config = here.contains(&"template_driver");
+    if is_secret_or_config && ["data", "inline", "text", "value"].contains(&key) {
         return format!("write the content into a file, and replace {} with `file`", code(key))
             .into();
     }
@@ -171,9 +172,9 @@ pub(super) fn no_image(problem: &Problem, found: &Findings) -> Option<Words> {
     let keys = map.iter().flat_map(|it| &it.entries).map(|it| it.key.text.as_str());
     let mut unknown = keys.filter(|it| SERVICE.key(it).is_none() && !it.starts_with("x-"));
     let image = map.and_then(|it| it.get("image"));
-    if unknown.any(|it| nearest(it, &SERVICE) == Some("image"))
-        || image.is_some_and(|it| it.as_list().is_some() || it.as_map().is_some())
-    {
+    let is_misspelled = unknown.any(|it| nearest(it, &SERVICE) == Some("image"));
+    let has_wrong_type = image.is_some_and(|it| it.as_list().is_some() || it.as_map().is_some());
+    if is_misspelled || has_wrong_type {
         return None;
     }
 

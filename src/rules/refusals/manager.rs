@@ -35,7 +35,7 @@ pub(super) fn word(reporter: &mut ProblemReporter, reason: &Refused, other: Opti
                     format!("the service name {name} is too long after the name of the stack"),
                     "use at most 63 characters for both names together",
                 )
-            })
+            });
         }
         Refused::ServiceName(NameFault::Missing | NameFault::Characters) => {
             reporter.emit_with(&table::SERVICE_NAME_INVALID, |_| service_name(problem));
@@ -107,7 +107,7 @@ pub(super) fn word(reporter: &mut ProblemReporter, reason: &Refused, other: Opti
                     format!("2 mounts have the target {}", code(target)),
                     "use a different target for each mount",
                 )
-            })
+            });
         }
         Refused::TargetTaken { object, .. } => {
             reporter.emit_with(&table::DUPLICATE_FILE_TARGET, |_| {
@@ -115,10 +115,10 @@ pub(super) fn word(reporter: &mut ProblemReporter, reason: &Refused, other: Opti
                     format!("2 {}s of the service have the same target", object.word()),
                     "use a different `target` for each of them",
                 )
-            })
+            });
         }
         Refused::Template { fault, .. } => {
-            reporter.emit_with(&table::INVALID_TEMPLATE, |_| template(fault))
+            reporter.emit_with(&table::INVALID_TEMPLATE, |_| template(fault));
         }
         Refused::CredentialSources(_) | Refused::CredentialConfig { .. } => {
             reporter.emit_with(&table::INVALID_CREDENTIAL_SPEC, |_| credentials());

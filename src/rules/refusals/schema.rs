@@ -15,6 +15,7 @@ use crate::rules::refusals::{
 };
 use crate::rules::shared::fixes::drop_version;
 
+/// Reports a violation of the schema under the rule for its kind.
 pub(super) fn word(reporter: &mut ProblemReporter, violation: &Violation) {
     let span = reporter.problem.span;
     match &violation.kind {
@@ -191,6 +192,7 @@ fn alone(item: &Site) -> Option<Patch> {
     fits.then(|| Patch::raw(item.node().span(), path.as_written()))
 }
 
+/// Describes a value of the type `what` where Docker needs one of the `expected` types.
 fn other_type(
     span: Span,
     violation: &Violation,
@@ -200,8 +202,9 @@ fn other_type(
 ) -> Words {
     let text = found.text(span);
     let before = found.whole_text(span).get(..span.start()).unwrap_or_default();
+    let starts_line = before.trim_end_matches(' ').ends_with('\n');
     if what == Type::Text
-        && before.trim_end_matches(' ').ends_with('\n')
+        && starts_line
         && let Some(words) = missing_space(span, text, expected)
     {
         return words;
@@ -257,6 +260,7 @@ fn with_space(line: &str, is_list: bool) -> Option<String> {
     (fits && !is_url).then(|| format!("{start}{sign} {}", value.trim_start_matches(' ')))
 }
 
+/// Says how to rewrite `text`, which has the type `found`, as one of the `expected` types.
 fn help(violation: &Violation, expected: &[Type], found: Type, text: &str) -> String {
     let wants_text = expected.contains(&Type::Text);
     let wants_number = expected.iter().copied().all(types::is_number);

@@ -153,6 +153,7 @@ pub(crate) fn is_compose_key(path: &[&str], key: &str) -> bool {
     advice(&path.iter().map(segment).collect::<Vec<_>>(), key).is_some()
 }
 
+/// Returns which mapping of a stack file the `path` leads to.
 fn level(path: &[Segment]) -> Option<KeyContext> {
     let keys: Vec<_> = path
         .iter()

@@ -91,35 +91,40 @@ pub(super) fn is_number(it: Type) -> bool {
 
 /// Returns a fix that adds or removes quotes, if that gives the value the expected type.
 pub(super) fn quoting(span: Span, text: &str, expected: &[Type], found: Type) -> Option<Fix> {
-    let plain = |it: &str| {
-        !it.is_empty() && it.chars().all(|c| c.is_ascii_alphanumeric() || "+-._".contains(c))
-    };
-
-    let (title, replacement) = match found {
-        Type::Bool | Type::Integer | Type::Number
-            if expected.contains(&Type::Text) && plain(text) =>
-        {
-            ("put the value in quotes", format!("\"{text}\""))
+    let wants_number = !expected.is_empty() && expected.iter().copied().all(is_number);
+    match found {
+        Type::Bool | Type::Integer | Type::Number if expected.contains(&Type::Text) => {
+            add_quotes(span, text)
         }
         Type::Text if expected == [Type::Bool] => {
-            let inside = text.strip_prefix(['"', '\''])?.strip_suffix(['"', '\''])?;
-            if !["true", "false"].contains(&inside) {
-                return None;
-            }
-            ("remove the quotes", inside.to_owned())
+            remove_quotes(span, text, |it| matches!(it, "true" | "false"))
         }
-        Type::Text if !expected.is_empty() && expected.iter().copied().all(is_number) => {
-            let inside = text.strip_prefix(['"', '\''])?.strip_suffix(['"', '\''])?;
-            let decimal = !inside.is_empty()
-                && inside.bytes().all(|it| it.is_ascii_digit())
-                && (inside == "0" || !inside.starts_with('0'));
-            if !decimal {
-                return None;
-            }
-            ("remove the quotes", inside.to_owned())
-        }
-        _ => return None,
-    };
+        Type::Text if wants_number => remove_quotes(span, text, is_decimal),
+        _ => None,
+    }
+}
 
-    Patch::safe(Some(Patch::raw(span, replacement)), title)
+/// Puts a plain word or number in quotes.
+fn add_quotes(span: Span, text: &str) -> Option<Fix> {
+    let is_plain = |c: char| c.is_ascii_alphanumeric() || "+-._".contains(c);
+    if text.is_empty() || !text.chars().all(is_plain) {
+        return None;
+    }
+    Patch::safe(Some(Patch::raw(span, format!("\"{text}\""))), "put the value in quotes")
+}
+
+/// Removes the quotes if the text between them `is_valid`.
+fn remove_quotes(span: Span, text: &str, is_valid: fn(&str) -> bool) -> Option<Fix> {
+    let inside = text.strip_prefix(['"', '\''])?.strip_suffix(['"', '\''])?;
+    if !is_valid(inside) {
+        return None;
+    }
+    Patch::safe(Some(Patch::raw(span, inside)), "remove the quotes")
+}
+
+/// Whether `text` is a whole number without a leading zero, which would make it octal.
+fn is_decimal(text: &str) -> bool {
+    let is_digits = !text.is_empty() && text.bytes().all(|it| it.is_ascii_digit());
+    let has_leading_zero = text != "0" && text.starts_with('0');
+    is_digits && !has_leading_zero
 }

@@ -89,8 +89,9 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     }
 
     let words = execution::words(service);
-    for (at, word) in words.iter().enumerate().filter(|(_, word)| is_size_option(word)) {
-        let next = words.get(at + 1).map_or("", |it| it.value.as_str());
+    for (index, word) in words.iter().enumerate().filter(|(_, word)| is_size_option(word)) {
+        // The size can be a word of its own after the option.
+        let next = words.get(index + 1).map_or("", |it| it.value.as_str());
         if !Field::of(word).is_unknown() {
             report(word, in_words([word.as_str(), next].into_iter()), limit, found);
         }

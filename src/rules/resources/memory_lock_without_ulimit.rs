@@ -77,14 +77,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         return;
     };
 
-    let has_limit = service.ulimits.iter().any(|limit| {
-        let bytes = if limit.single == 0 { limit.soft } else { limit.single };
-        limit.name.value.eq_ignore_ascii_case("memlock")
-            && (limit.place.is_unset() || !(0..SMALLEST_HEAP).contains(&bytes))
-    });
-    let has_capability =
-        service.cap_add.iter().any(|it| it.value.ends_with("IPC_LOCK") || it.value == "ALL");
-    if has_limit || has_capability {
+    if may_lock_memory(service) {
         return;
     }
 
@@ -96,4 +89,17 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         .milder_if(is_single_node, Severity::Info)
         .report(setting, message)
         .help("add `memlock: {soft: -1, hard: -1}` under `ulimits`");
+}
+
+/// Whether a large or unknown `memlock`, or a capability, lets the service lock its heap.
+fn may_lock_memory(service: &Service) -> bool {
+    let mut limits =
+        service.ulimits.iter().filter(|it| it.name.value.eq_ignore_ascii_case("memlock"));
+    let may_have_room = limits.any(|limit| {
+        let bytes = if limit.single == 0 { limit.soft } else { limit.single };
+        limit.place.is_unset() || !(0..SMALLEST_HEAP).contains(&bytes)
+    });
+    let has_capability =
+        service.cap_add.iter().any(|it| it.value.ends_with("IPC_LOCK") || it.value == "ALL");
+    may_have_room || has_capability
 }

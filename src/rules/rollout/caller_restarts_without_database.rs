@@ -110,7 +110,7 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     }
 
     let dependencies = Dependencies::of(stack, found.calls());
-    // The other members of a cluster answer meanwhile, or else that is the finding.
+    // While one member of a cluster is down, the others answer. `cluster-restarts-together` checks that.
     for database in databases.iter().filter(|it| !dependencies.is_member(&it.change.name)) {
         let calls = |caller: &&Restart| {
             dependencies.needs_of(&caller.change.name).any(|it| it == database.change.name)
@@ -149,8 +149,8 @@ fn lasting_harm(restart: &Restart, stack: &Stack) -> Option<&'static str> {
     let has_more_rounds = restart.tasks().is_some()
         && !restart.has_one_round()
         && !service.update_parallelism().is_unknown();
-    let keeps_old_task =
-        has_more_rounds || start_first(service).is_some() && is_checked(service, stack);
+    let waits_for_health = start_first(service).is_some() && is_checked(service, stack);
+    let keeps_old_task = has_more_rounds || waits_for_health;
 
     if !goes_on && rolls_back(service) {
         Some("Swarm rolls it back")

@@ -68,7 +68,8 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     for members in clusters(deployment.stack) {
         let down: Vec<_> =
             members.iter().filter(|it| outages.contains(it.name.value.as_str())).collect();
-        if down.len() < 2 || down.len() * 2 < members.len() {
+        let keeps_majority = down.len() * 2 < members.len();
+        if down.len() < 2 || keeps_majority {
             continue;
         }
 

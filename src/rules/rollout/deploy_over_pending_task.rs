@@ -90,7 +90,8 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
 
         // Scaling down removes the slots without a running task first.
         let (up, slots) = tasks.up();
-        if may_be_job(service) || replicas(service).is_none_or(|it| it <= up && it < slots) {
+        let may_remove_slot = replicas(service).is_none_or(|wanted| wanted <= up && wanted < slots);
+        if may_be_job(service) || may_remove_slot {
             continue;
         }
 

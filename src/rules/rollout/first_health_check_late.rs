@@ -66,17 +66,18 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         return;
     }
 
-    let own = service.healthcheck.as_ref();
-    let mut times = own.iter().flat_map(|it| [&it.interval, &it.start_period, &it.start_interval]);
+    let in_file = service.healthcheck.as_ref();
+    let mut times =
+        in_file.iter().flat_map(|it| [&it.interval, &it.start_period, &it.start_interval]);
     if times.any(|time| Field::of(time).is_unknown()) {
         return;
     }
 
     let (wait, written, help) = if check.start_period > 0 {
-        let written = own.and_then(|it| it.start_interval.as_ref());
+        let written = in_file.and_then(|it| it.start_interval.as_ref());
         (check.start_interval, written, "use a shorter `start_interval`, such as `5s`")
     } else {
-        let written = own.and_then(|it| it.interval.as_ref());
+        let written = in_file.and_then(|it| it.interval.as_ref());
         let help = "add `start_period: 2m` to `healthcheck`, or set a shorter `interval`";
         (check.interval, written, help)
     };

@@ -72,7 +72,9 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let base = stack.images.config(service).and_then(|it| it.base.as_deref());
     let Some(name) = base.or(services::image(service).map(|it| it.value.as_str())) else { return };
     let is_alpine = image::tag(name).is_some_and(|it| it.contains("alpine"));
-    if !is_alpine || image::known(name).is_some_and(|it| !it.program().is(Role::Ipv4Runtime)) {
+    let is_other_program =
+        || image::known(name).is_some_and(|it| !it.program().is(Role::Ipv4Runtime));
+    if !is_alpine || is_other_program() {
         return;
     }
 

@@ -60,10 +60,8 @@ pub(crate) const TRAITS: Traits = Traits { needs_registry: true, ..Traits::STOPS
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(command) = HealthCommand::for_service(service, stack) else { return };
     let Some(program) = command.program() else { return };
-    if command.has_fallback()
-        || may_add(service, program)
-        || service.healthcheck.iter().any(may_be_disabled)
-    {
+    let may_pass = command.has_fallback() || may_add(service, program);
+    if may_pass || service.healthcheck.iter().any(may_be_disabled) {
         return;
     }
 

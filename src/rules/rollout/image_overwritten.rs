@@ -79,6 +79,7 @@ fn check(diff: &Diff, _: &Deployment, found: &mut Findings) {
 
         let [running, sent] =
             [old, new].map(|it| without_digest(&it.task_template.container_spec.image));
+        // The label keeps the image as the last deploy wrote it, also after a change by hand.
         let is_same_file = old.labels.get(IMAGE_LABEL) == new.labels.get(IMAGE_LABEL);
         let undoes_change =
             is_same_file && diff.running.is_whole && identity(running) != identity(sent);
@@ -98,13 +99,9 @@ fn check(diff: &Diff, _: &Deployment, found: &mut Findings) {
             continue;
         };
 
-        found
-            .draft()
-            .giving_up([running])
-            .report(span, message)
-            .help(help)
-            .service
-            .clone_from(&change.key);
+        let finding = found.draft().giving_up([running]).report(span, message);
+        finding.service.clone_from(&change.key);
+        finding.help(help);
     }
 }
 

@@ -61,35 +61,39 @@ pub(crate) const TRAITS: Traits = Traits::BREAKS;
 fn check(stack: &Stack, found: &mut Findings) {
     let awaited = awaited(stack);
     for service in stack.services.iter().filter(|it| !may_be_job(it) && is_repeated(it)) {
-        let words: Vec<&str> = command_line(service).map(|it| it.value.as_str()).collect();
-        let command = one_shot_word(&words).and_then(|at| command_line(service).nth(at));
-        // With a policy, another rule reports that `restart` has no effect.
-        let never =
-            service.restart.as_ref().filter(|it| it.value == "no" && policy(service).is_none());
-        let evidence = never.or(command).map(|it| it.place);
         let is_awaited = awaited.contains(service.name.value.as_str());
-        let Some(place) = evidence.or(is_awaited.then_some(service.name.place)) else { continue };
+        check_repeated(service, is_awaited, found);
+    }
+}
 
-        // `restart: "no"` alone does not show that the program ends.
-        let recipe = (command.is_some() || is_awaited).then(|| JobRecipe::new(service, found));
-        let patch = if recipe.is_none() { never_restart(service, found) } else { None };
+/// Reports a restarted service that is meant to end, as its command, its `restart` or another service shows.
+fn check_repeated(service: &Named<Service>, is_awaited: bool, found: &mut Findings) {
+    let words: Vec<&str> = command_line(service).map(|it| it.value.as_str()).collect();
+    let command = one_shot_word(&words).and_then(|index| command_line(service).nth(index));
+    // With a policy, another rule reports that `restart` has no effect.
+    let never = service.restart.as_ref().filter(|it| it.value == "no" && policy(service).is_none());
+    let evidence = never.or(command).map(|it| it.place);
+    let Some(place) = evidence.or(is_awaited.then_some(service.name.place)) else { return };
 
-        let message =
-            format!("Swarm restarts {} each time it ends, even after it succeeds", named(service));
-        let finding = found.report(place, message);
-        finding.service = Some(service.name.value.clone());
-        if never.is_some() {
-            finding.note("Docker sends no policy for `restart: \"no\"`, so the default applies.");
-        } else if evidence.is_none() {
-            finding.note("Another service awaits its end with `service_completed_successfully`.");
-        }
+    // `restart: "no"` alone does not show that the program ends.
+    let recipe = (command.is_some() || is_awaited).then(|| JobRecipe::new(service, found));
+    let patch = if recipe.is_none() { never_restart(service, found) } else { None };
 
-        if let Some(recipe) = recipe {
-            recipe.add_to(finding);
-        } else {
-            finding.help("set `deploy.restart_policy.condition` to `none`");
-            finding.fix(Patch::risky(patch, "never restart it"));
-        }
+    let message =
+        format!("Swarm restarts {} each time it ends, even after it succeeds", named(service));
+    let finding = found.report(place, message);
+    finding.service = Some(service.name.value.clone());
+    if never.is_some() {
+        finding.note("Docker sends no policy for `restart: \"no\"`, so the default applies.");
+    } else if evidence.is_none() {
+        finding.note("Another service awaits its end with `service_completed_successfully`.");
+    }
+
+    if let Some(recipe) = recipe {
+        recipe.add_to(finding);
+    } else {
+        finding.help("set `deploy.restart_policy.condition` to `none`");
+        finding.fix(Patch::risky(patch, "never restart it"));
     }
 }
 

@@ -66,7 +66,7 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         let renamed = diff.changes().find(|change| change.remarks.iter().any(names_it));
         let Some(span) = renamed.and_then(|it| it.span).or(top) else { continue };
         let message = match renamed {
-            Some(it) => format!("{} keeps running next to {}", code(&left.name), code(&it.name)),
+            Some(new) => format!("{} keeps running next to {}", code(&left.name), code(&new.name)),
             None => format!("{} left the file, but keeps running", code(&left.name)),
         };
         let Some(service) = diff.running.services.get(&left.name) else { continue };

@@ -67,11 +67,11 @@ pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::BREAKS }
 
 const USE_ANY: &str = "set `deploy.restart_policy.condition` to `any`";
 
+/// Reports a server that Swarm restarts only after a failure.
 fn check_program(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
-    if !restarts_on_failure(service)
-        || may_be_job(service)
-        || lifetime::of(service, stack, found) != Lifetime::Server
-    {
+    let is_server =
+        || !may_be_job(service) && lifetime::of(service, stack, found) == Lifetime::Server;
+    if !restarts_on_failure(service) || !is_server() {
         return;
     }
 
@@ -100,6 +100,7 @@ fn check_program(service: &Named<Service>, stack: &Stack, found: &mut Findings) 
         .fix(Patch::risky(patch, "use `any`"));
 }
 
+/// Reports servers that have already exited with 0, and whose tasks this deploy keeps.
 fn check_tasks(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     let is_kept = |it: &&Change| it.outcome <= Outcome::InPlace && it.tasks != Some(0);
     for change in diff.changes().filter(is_kept) {

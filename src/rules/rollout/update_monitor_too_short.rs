@@ -67,21 +67,17 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 
     // Swarm extends the monitoring period to one second more than `delay`.
     let waits = Field::of(&update.delay).may_be(|it| *it >= MONITOR);
-    if service.update_monitor().is_absent()
-        && !waits
-        && !is_checked(service, stack)
-        && !is_asked_for_check(service)
-    {
-        let update = found.site(action.span()).and_then(|it| it.up());
-        let patch = update.and_then(|it| it.insert(&["monitor"], New::text("1m")));
-        found
-            .report(
-                action,
-                "Swarm does not roll back if the new version crashes after more than 5s",
-            )
-            .help("add `monitor: 1m`, or a `healthcheck`")
-            .fix(Patch::risky(patch, "add `monitor: 1m`"));
+    let may_watch_longer = waits || !service.update_monitor().is_absent();
+    if may_watch_longer || is_checked(service, stack) || is_asked_for_check(service) {
+        return;
     }
+
+    let update = found.site(action.span()).and_then(|it| it.up());
+    let patch = update.and_then(|it| it.insert(&["monitor"], New::text("1m")));
+    found
+        .report(action, "Swarm does not roll back if the new version crashes after more than 5s")
+        .help("add `monitor: 1m`, or a `healthcheck`")
+        .fix(Patch::risky(patch, "add `monitor: 1m`"));
 }
 
 /// Returns whether `service-without-healthcheck` gives the same advice at the same location.

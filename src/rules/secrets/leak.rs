@@ -89,6 +89,7 @@ fn is_certain(exposure: &Exposure) -> bool {
     }
 }
 
+/// Says where a secret is, what kind it is and how long, but never its value.
 fn message(exposure: &Exposure) -> String {
     let leak = &exposure.leak;
     let default = if leak.in_default { "the default of " } else { "" };

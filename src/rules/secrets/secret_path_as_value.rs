@@ -76,23 +76,23 @@ pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::BREAKS }
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let image = image(service).map_or("", |it| it.value.as_str());
     for (name, value) in secret_paths(service) {
-        let row = file_variable(image, name);
-        let is_verified = row.as_ref().is_some_and(|it| it.verified);
-        let reads = row.and_then(|it| it.name);
-        if reads.as_deref() == Some(name) {
+        let support = file_variable(image, name);
+        let is_verified = support.as_ref().is_some_and(|it| it.verified);
+        let variable_for_path = support.and_then(|it| it.name);
+        if variable_for_path.as_deref() == Some(name) {
             continue;
         }
 
         if is_verified
             && !name.to_uppercase().contains("FILE")
-            && let Some(file) = &reads
+            && let Some(file) = &variable_for_path
         {
             report_known_image(service, name, value, file, found);
         } else if takes_value(name)
             && !is_read_by_command(name, service)
             && let Some(doubt) = doubt(service, stack)
         {
-            let file = reads.unwrap_or_else(|| format!("{name}_FILE"));
+            let file = variable_for_path.unwrap_or_else(|| format!("{name}_FILE"));
             report_other_image(name, value, &file, doubt, found);
         }
     }

@@ -259,7 +259,8 @@ fn check_published_page(service: &Named<Service>, _: &Stack, found: &mut Finding
     }
 
     // Metrics are published so that a program outside the swarm can read them.
-    let is_metrics = is_node_agent(&image.value, false) || has_role(image, Role::Metrics);
+    let reads_node = false;
+    let is_metrics = is_node_agent(&image.value, reads_node) || has_role(image, Role::Metrics);
     let help = Action::ClosePort(port, found)
         .advise("remove the port, or set up a login for all its clients");
     let message =

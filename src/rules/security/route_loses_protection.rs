@@ -106,6 +106,7 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     }
 }
 
+/// Says which protections the `routes` lose.
 fn message(routes: &[&RouteChange]) -> String {
     let first = routes[0];
     let names: IndexSet<&str> = routes.iter().map(|it| it.name.as_str()).collect();

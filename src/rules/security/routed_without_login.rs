@@ -115,22 +115,25 @@ fn check(stack: &Stack, found: &mut Findings) {
         let routers =
             view.entry(&service.name).into_iter().flat_map(|it| it.definitions(Section::Routers));
         for router in routers.filter(|it| it.object.protocol == Protocol::Http) {
-            let Some(rule) = router.object.node.child("rule").filter(|it| !it.is_unknown()) else {
-                continue;
-            };
-            let Some(page) = open_page(router, service, view) else { continue };
-            if rule.written().contains("ClientIP(") || is_checked(router, view) {
-                continue;
-            }
-
-            let finding = found
-                .report(rule.value_at.place, format!("everyone can use {page} without a login"));
-            finding.service = Some(service.name.value.clone());
-            finding.help("give the router a middleware such as `basicauth.usersfile`, and give Traefik that file as a Docker secret; programs that call this address then need the login too");
-            if !may_be_private(router, view) {
-                finding.at_least(Severity::Warning);
-            }
+            check_router(router, service, view, found);
         }
+    }
+}
+
+/// Reports a router that lets every client reach a page without a login.
+fn check_router(router: Definition, service: &Named<Service>, view: &View, found: &mut Findings) {
+    let Some(rule) = router.object.node.child("rule").filter(|it| !it.is_unknown()) else { return };
+    let Some(page) = open_page(router, service, view) else { return };
+    if rule.written().contains("ClientIP(") || is_checked(router, view) {
+        return;
+    }
+
+    let finding =
+        found.report(rule.value_at.place, format!("everyone can use {page} without a login"));
+    finding.service = Some(service.name.value.clone());
+    finding.help("give the router a middleware such as `basicauth.usersfile`, and give Traefik that file as a Docker secret; programs that call this address then need the login too");
+    if !may_be_private(router, view) {
+        finding.at_least(Severity::Warning);
     }
 }
 

@@ -122,7 +122,8 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         // A read-only root needs a volume for each directory that the program writes to.
         let may_be_scratch =
             is_true(&service.read_only) || TRANSIENT.iter().any(|it| holds(it, target));
-        if is_scratch(target) || may_be_scratch && !holds_data(service, target) {
+        let is_disposable = may_be_scratch && !holds_data(service, target);
+        if is_scratch(target) || is_disposable {
             continue;
         }
 

@@ -33,7 +33,7 @@
 //! Docker's manual, "Store configuration data using Docker Configs".
 
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::model::is_true;
+use swarm_plan_core::stack::model::{Text, is_true};
 use swarm_plan_core::stack::nodes::Holds;
 use swarm_plan_core::stack::{Service, Stack};
 
@@ -68,27 +68,35 @@ pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     for mount in service.volumes.iter().filter(|it| is_true(&it.read_only)) {
         let (Some(source), Some(target)) = (bind_source(mount), &mount.target) else { continue };
-        let is_file = ending(&target.value).is_some_and(|it| FILES.contains(&it));
+        let kind = ending(&target.value);
+        let is_file = kind.is_some_and(|it| FILES.contains(&it)) && ending(&source.value) == kind;
         let is_shared = stack.surroundings.shared_paths.holds(&source.value);
         let is_rewritten = REWRITTEN.iter().any(|it| source.ends_with(it));
 
-        if is_file && !is_rewritten && !is_shared && ending(&source.value) == ending(&target.value)
-        {
-            let message = if stack.surroundings.nodes.let_move(service) == Holds::Yes {
-                format!(
-                    "every node that can run {} must have the same {}",
-                    named(service),
-                    path(&source.value)
-                )
-            } else {
-                format!("the node of {} must have {}", named(service), path(&source.value))
-            };
-            let key = if PRIVATE.iter().any(|it| source.contains(it)) {
-                "`secrets` with a file outside of Git"
-            } else {
-                "`configs`"
-            };
-            found.report(source, message).help(format!("use {key} instead, so that Swarm sends the file to the nodes; each edit then needs a new name"));
+        if is_file && !is_rewritten && !is_shared {
+            report(source, service, stack, found);
         }
     }
+}
+
+/// Reports the `source` of a bind mount that should be a config or a secret.
+fn report(source: &Text, service: &Named<Service>, stack: &Stack, found: &mut Findings) {
+    let message = if stack.surroundings.nodes.let_move(service) == Holds::Yes {
+        format!(
+            "every node that can run {} must have the same {}",
+            named(service),
+            path(&source.value)
+        )
+    } else {
+        format!("the node of {} must have {}", named(service), path(&source.value))
+    };
+    let key = if PRIVATE.iter().any(|it| source.contains(it)) {
+        "`secrets` with a file outside of Git"
+    } else {
+        "`configs`"
+    };
+    let help = format!(
+        "use {key} instead, so that Swarm sends the file to the nodes; each edit then needs a new name"
+    );
+    found.report(source, message).help(help);
 }

@@ -135,20 +135,20 @@ fn check_directories(
     let above = |path: &str| targets().find(|it| holds(it, path));
     // A mount under the data directory may hold the part that matters.
     let is_kept = |path: &str| {
-        could_mount(service, path)
-            || targets().any(|it| holds(path, it))
-            || data.is_plain && above(path).is_some()
+        let is_in_mount = data.is_plain && above(path).is_some();
+        is_in_mount || could_mount(service, path) || targets().any(|it| holds(path, it))
     };
 
     let has_data = program.data.iter().any(|it| it.since == data.since && is_kept(&it.path));
-    let more = program.more_data.iter().map(String::as_str).filter(|it| !is_kept(it));
-    let lost: Vec<&str> = (!has_data).then_some(path).into_iter().chain(more).collect();
+    let mut lost = if has_data { Vec::new() } else { vec![path] };
+    lost.extend(program.more_data.iter().map(String::as_str).filter(|it| !is_kept(it)));
     let Some(path) = lost.first() else { return };
 
     let mut files = targets().chain(service.configs.iter().filter_map(|it| it.target.as_ref()));
     let is_provisioned = program.provisioning.as_ref().is_some_and(|directory| {
         known.is_copy() || files.any(|it| holds(directory, it) || holds(it, directory))
     });
+
     let places: Vec<_> = lost.iter().map(|it| code(it)).collect();
     let message =
         format!("{} is not on a volume, so each new task starts without the data", code(path));

@@ -65,35 +65,37 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         return;
     };
 
-    let command = service.command.iter().flatten().next().map_or("-", |it| it.value.as_str());
-    let is_server = command.starts_with('-') || [server.as_str(), "mysqld"].contains(&command);
+    // The image starts its server if there is no command, or only options.
+    let first_word = service.command.iter().flatten().next().map(|it| it.value.as_str());
+    let is_server = first_word
+        .is_none_or(|word| word.starts_with('-') || [server.as_str(), "mysqld"].contains(&word));
+    if service.entrypoint.is_some() || !is_server {
+        return;
+    }
+
     let is_old = known.product.speaks == "PostgreSQL" && may_predate_password(service, image);
     let has_password =
         service.environment.iter().any(|set| enough.iter().any(|pattern| may_match(set, pattern)));
     // An env file that could not be read may set the password.
-    let is_known =
+    let are_env_files_read =
         service.env_file.is_empty() || service.environment.iter().any(|it| it.env_file.is_some());
-
-    if service.entrypoint.is_none()
-        && is_server
-        && is_known
-        && !is_old
-        && !has_password
-        && !has_unknown_variable(service)
-    {
-        let product = known.title();
-        let secret = variable.trim_end_matches("_FILE").to_ascii_lowercase();
-        found
-            .report(head(service), format!("{product} does not start without a password"))
-            .note(
-                "The image needs it to create the data directory. Swarm restarts the container \
-                 again and again.",
-            )
-            .help(format!(
-                "add a Docker secret to the service, and set {}",
-                advice(&format!("{variable}: /run/secrets/{secret}"))
-            ));
+    let may_have_password = has_password || !are_env_files_read || has_unknown_variable(service);
+    if is_old || may_have_password {
+        return;
     }
+
+    let product = known.title();
+    let secret = variable.trim_end_matches("_FILE").to_ascii_lowercase();
+    found
+        .report(head(service), format!("{product} does not start without a password"))
+        .note(
+            "The image needs it to create the data directory. Swarm restarts the container \
+                 again and again.",
+        )
+        .help(format!(
+            "add a Docker secret to the service, and set {}",
+            advice(&format!("{variable}: /run/secrets/{secret}"))
+        ));
 }
 
 /// Whether a variable may match a pattern, which is `NAME=VALUE` or a part of a name.

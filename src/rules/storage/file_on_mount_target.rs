@@ -82,6 +82,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             continue;
         };
 
+        // A mount at the path of the file, or below it, collides with the file.
         let cleaned = clean(Path::new(&file));
         let conflict = service.volumes.iter().find_map(|mount| {
             let target = mount.target.as_ref().filter(is_known)?;

@@ -98,7 +98,9 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         // On another volume, the program starts from nothing.
         let target = data_mount(service, &known).map(|it| text(it.target.as_ref()));
         let data = new.mounts.iter().find(|it| Some(it.target.as_str()) == target);
-        if !data.is_some_and(|data| old.mounts.iter().any(|it| it.source == data.source)) {
+        let keeps_data =
+            data.is_some_and(|data| old.mounts.iter().any(|it| it.source == data.source));
+        if !keeps_data {
             continue;
         }
 

@@ -60,8 +60,9 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
-    let sure = |it: &&Mount| text(it.kind.as_ref()) != "npipe" && !it.place.is_unset();
-    for mount in service.volumes.iter().filter(sure) {
+    let has_known_path =
+        |mount: &&Mount| text(mount.kind.as_ref()) != "npipe" && !mount.place.is_unset();
+    for mount in service.volumes.iter().filter(has_known_path) {
         let Field::Known(target) = Field::of(&mount.target) else {
             continue;
         };

@@ -115,8 +115,11 @@ fn check_nfs(kind: &Text, options: Option<&Text>, name: &str, found: &mut Findin
 
     if words.any(|it| it == "soft") {
         let start = options.value.find("soft").unwrap_or_default();
-        let patch =
-            if is_known { Patch::part(options.place, &(start..start + 4), "hard") } else { None };
+        let patch = if is_known {
+            Patch::part(options.place, &(start..start + "soft".len()), "hard")
+        } else {
+            None
+        };
         let message = format!("writes to the volume {name} fail if its server is slow");
         found
             .draft()

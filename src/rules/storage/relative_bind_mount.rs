@@ -54,6 +54,9 @@ use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::shared::fixes::version_for;
 
+/// The minor version of the file format 3 that added `configs`.
+const CONFIGS_SINCE: u8 = 3;
+
 /// The extensions of files that services rarely write.
 const READ: &[&str] = &["cfg", "conf", "ini", "properties", "sh", "sql", "toml", "yaml", "yml"];
 
@@ -81,31 +84,40 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         }
 
         let written = source_part(found.text(source.span()));
-        if !(is_of_shell(written) || is_bind && is_relative(written, source, stack)) {
-            continue;
+        let is_relative_bind = is_bind && is_relative(written, source, stack);
+        if is_relative_bind || is_of_shell(written) {
+            report(service, mount, source, stack, found);
         }
-
-        // The deploy can run on another machine than this check, so the absolute path is unknown.
-        let message = format!(
-            "{} is a path of the machine that deploys, which every node must have",
-            path(written)
-        );
-
-        let nodes = &stack.surroundings.nodes;
-        let must_leave = nodes.force_off_manager(service);
-        let moves = if must_leave { Holds::Yes } else { nodes.let_move(service) };
-        let may_stay = !must_leave
-            && matches!(nodes, Nodes::Assumed(it) if it.is_sign_elsewhere && it.is_complete);
-        let help = help(service, mount, moves, found);
-        let finding = found
-            .given(moves)
-            .mild_unless_added_if(may_stay)
-            .milder_if(moves == Holds::No, Severity::Info)
-            .report(source, message);
-        finding
-            .note("Docker resolves the path on the machine that runs the deploy, not on the node.");
-        finding.help(help);
     }
+}
+
+/// Reports a mount whose `source` depends on the directory or the user of the deploy.
+fn report(
+    service: &Named<Service>,
+    mount: &Mount,
+    source: &Text,
+    stack: &Stack,
+    found: &mut Findings,
+) {
+    // The deploy can run on another machine than this check, so the absolute path is unknown.
+    let message = format!(
+        "{} is a path of the machine that deploys, which every node must have",
+        path(source_part(found.text(source.span())))
+    );
+
+    let nodes = &stack.surroundings.nodes;
+    let must_leave = nodes.force_off_manager(service);
+    let moves = if must_leave { Holds::Yes } else { nodes.let_move(service) };
+    let may_stay = !must_leave
+        && matches!(nodes, Nodes::Assumed(it) if it.is_sign_elsewhere && it.is_complete);
+    let help = help(service, mount, moves, found);
+    let finding = found
+        .given(moves)
+        .mild_unless_added_if(may_stay)
+        .milder_if(moves == Holds::No, Severity::Info)
+        .report(source, message);
+    finding.note("Docker resolves the path on the machine that runs the deploy, not on the node.");
+    finding.help(help);
 }
 
 /// Returns the help for a mount. `moves` says whether its service can change nodes.
@@ -120,7 +132,7 @@ fn help(service: &Service, mount: &Mount, moves: Holds, found: &Findings) -> Str
         };
         return format!(
             "use {section}, so that Swarm sends the file to the nodes{}; each later edit needs a new name",
-            version_for(3, found)
+            version_for(CONFIGS_SINCE, found)
         );
     }
 

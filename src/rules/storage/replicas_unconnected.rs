@@ -89,7 +89,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 
     let deploy = service.deploy.as_ref();
     let name = named(service);
-    let (at, message) = if let Some(count) = replicas(service).filter(|it| *it > 1) {
+    let (place, message) = if let Some(count) = replicas(service).filter(|it| *it > 1) {
         let message = format!("the {count} replicas of {name} do not share their data");
         (deploy.and_then(|it| it.replicas.as_ref()).map(|it| it.place), message)
     } else if mode(service) == "global" && !service.ports.iter().any(may_be_of_node) {
@@ -101,7 +101,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     };
 
     found
-        .report(at.unwrap_or_else(|| head(service)), message)
+        .report(place.unwrap_or_else(|| head(service)), message)
         .note(
             "Swarm spreads connections over all replicas, so a client finds its data only \
              sometimes.",

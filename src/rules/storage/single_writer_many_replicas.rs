@@ -58,6 +58,9 @@ use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits
 use crate::rules::shared::fixes::version_for;
 use crate::rules::storage::replicas_unconnected::has_links;
 
+/// The minor version of the file format 3 that added `max_replicas_per_node`.
+const MAX_REPLICAS_SINCE: u8 = 8;
+
 pub(crate) const RULE: Rule = Rule {
     id: "single-writer-many-replicas",
     summary: "several replicas of a database write to the same data",
@@ -74,7 +77,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(SecondWriter { count, mount, product }) = second_writer(service, stack) else {
         return;
     };
-    let at = service.deploy.as_ref().and_then(|it| it.replicas.as_ref());
+    let written_count = service.deploy.as_ref().and_then(|it| it.replicas.as_ref());
 
     // Custom images are often built for clusters, whose members usually run on separate nodes.
     let is_sure = known(service).is_some();
@@ -84,9 +87,9 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     // With 1 replica, a cluster loses its quorum.
     let (help, fix) = if !is_cluster(service, product) {
         let run_one = Action::RunOne(service, stack);
-        let patch = match at {
-            Some(at) if is_sure && !at.place.is_interpolated() => {
-                found.site(at.span()).and_then(|site| run_one.offer(site.write("1")?))
+        let patch = match written_count {
+            Some(written) if is_sure && !written.place.is_interpolated() => {
+                found.site(written.span()).and_then(|site| run_one.offer(site.write("1")?))
             }
             _ => None,
         };
@@ -94,7 +97,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     } else if is_apart {
         let help = format!(
             "add `max_replicas_per_node: 1`{}; that needs {count} nodes",
-            version_for(8, found)
+            version_for(MAX_REPLICAS_SINCE, found)
         );
         (help, Patch::risky(one_per_node(service, found), "run at most 1 replica on each node"))
     } else {
@@ -106,7 +109,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let finding = found
         .draft()
         .assuming_if(!is_sure, Assumption::Likely)
-        .report(at.map_or(mount.place, |it| it.place), message);
+        .report(written_count.map_or(mount.place, |it| it.place), message);
     finding
         .related(mount.place.span, "the data directory")
         .note("The second replica does not start, or it damages the data.")

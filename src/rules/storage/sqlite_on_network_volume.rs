@@ -73,10 +73,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let values = service.environment.iter().map(|it| text(it.value.as_ref()));
 
     for path in values.filter_map(database_file).chain(of_image) {
-        // The innermost mount hides the others.
-        let target = |mount: &Mount| text(mount.target.as_ref()).len();
-        let mounts = service.volumes.iter().filter(|it| holds(text(it.target.as_ref()), path));
-        let Some(mount) = mounts.max_by_key(|it| target(it)).filter(|it| is_writable(it)) else {
+        let Some(mount) = innermost_mount(service, path).filter(|it| is_writable(it)) else {
             continue;
         };
 
@@ -93,6 +90,12 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             return;
         }
     }
+}
+
+/// Returns the innermost of the mounts that contain `path`, which hides the others.
+fn innermost_mount<'a>(service: &'a Service, path: &str) -> Option<&'a Mount> {
+    let mounts = service.volumes.iter().filter(|it| holds(text(it.target.as_ref()), path));
+    mounts.max_by_key(|it| text(it.target.as_ref()).len())
 }
 
 /// Names the network file system of a mount, if it has one.

@@ -120,10 +120,11 @@ fn are_meant_to_meet(users: &[VolumeUser], stack: &Stack) -> bool {
         || users.iter().all(VolumeUser::may_be_global)
 }
 
+/// Reports a shared volume at the mount of a service that can move away from another user.
 fn report(volume: &str, users: &[VolumeUser], stack: &Stack, found: &mut Findings) {
-    let (kept, free): (Vec<&VolumeUser>, Vec<&VolumeUser>) =
+    let (pinned, movable): (Vec<&VolumeUser>, Vec<&VolumeUser>) =
         users.iter().partition(|it| it.moves(stack) == Holds::No);
-    let (mount, other) = match (kept.as_slice(), free.as_slice()) {
+    let (mount, other) = match (pinned.as_slice(), movable.as_slice()) {
         ([], [first, second, ..]) => (second.mount, first.mount),
         ([pinned, ..], [first, ..]) => (first.mount, pinned.mount),
         _ => return,

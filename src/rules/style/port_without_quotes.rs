@@ -54,23 +54,20 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let mut last = None;
     for port in service.ports.iter().filter(|it| it.short) {
         let written = found.text(port.place.span);
-        if written.starts_with(['"', '\'', '*', '|', '>'])
-            || !written.contains(':')
-            || last == Some(port.place.span)
-        {
+        let is_plain = !written.starts_with(['"', '\'', '*', '|', '>']);
+        // A range gives several ports with the same place.
+        let is_reported = last == Some(port.place.span);
+        if !is_plain || !written.contains(':') || is_reported {
             continue;
         }
         last = Some(port.place.span);
 
-        let patch = Patch::raw(port.place.span, format!("\"{written}\""));
-        let sure = !written.contains(['"', '\\', '\n']);
+        let needs_escapes = written.contains(['"', '\\', '\n']);
+        let patch = (!needs_escapes).then(|| Patch::raw(port.place.span, format!("\"{written}\"")));
         found
             .report(port.place, format!("the port {} is not in quotes", code(written)))
             .note("Some programs read a port such as `22:22` as a number.")
             .help("put the port in quotes")
-            .fix(
-                Patch::safe(sure.then_some(patch), "put the port in quotes")
-                    .map(Fix::without_effect),
-            );
+            .fix(Patch::safe(patch, "put the port in quotes").map(Fix::without_effect));
     }
 }

@@ -92,7 +92,7 @@ impl Key for Use {
 }
 
 fn check(stack: &Stack, found: &mut Findings) {
-    let first = |key: Use| stack.neighborhood().stacks(key).next().map(|(other, _)| other);
+    let stack_that = |key: Use| stack.neighborhood().stacks(key).next().map(|(other, _)| other);
     for volume in stack.volumes.iter().filter(|it| Field::of(it.external.as_ref()).is(|it| *it)) {
         let key = volume.name.value.as_str();
         let name = match &volume.value.name {
@@ -100,15 +100,14 @@ fn check(stack: &Stack, found: &mut Findings) {
             Some(name) if !name.value.is_empty() => name.value.as_str(),
             _ => key,
         };
-        let Some(other) = first(Use::Prefixes(name.to_owned())) else { continue };
+        let Some(other) = stack_that(Use::Prefixes(name.to_owned())) else { continue };
 
         let mounts = stack.services.iter().flat_map(|it| &it.volumes);
         let mut mounts = mounts.filter(|it| text(it.source.as_ref()) == key);
         let is_common = COMMON.iter().any(|it| name.contains(it));
+        let expects_its_data = mounts.any(|it| !is_common || is_true(&it.read_only));
         // If other stacks expect the same name, someone creates it by hand.
-        if !mounts.any(|it| !is_common || is_true(&it.read_only))
-            || first(Use::Mounts(name.to_owned())).is_some()
-        {
+        if !expects_its_data || stack_that(Use::Mounts(name.to_owned())).is_some() {
             continue;
         }
 

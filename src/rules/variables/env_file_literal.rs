@@ -76,6 +76,7 @@ fn check_carriage_returns(service: &Service, found: &mut Findings) {
     }
 }
 
+/// Reports the variables, quotes and comments that stay in values from `env_file`.
 fn check_env_files(service: &Service, found: &mut Findings) {
     let names: BTreeSet<_> = service.environment.iter().map(|it| it.name.value.as_str()).collect();
     for variable in service.environment.iter().filter(|it| it.env_file.is_some()) {

@@ -75,7 +75,8 @@ fn check(stack: &Stack, found: &mut Findings) {
     let used: BTreeSet<&String> = stack.variables.iter().map(|it| &it.name).chain(passed).collect();
 
     for line in &stack.tool.misread_lines {
-        if !used.contains(&line.name) && (used.is_empty() || !line.affects_others) {
+        let may_affect_used = line.affects_others && !used.is_empty();
+        if !used.contains(&line.name) && !may_affect_used {
             continue;
         }
 

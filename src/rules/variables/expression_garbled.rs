@@ -59,6 +59,7 @@ fn check(stack: &Stack, found: &mut Findings) {
 
     texts::each(stack, &mut |_, item| {
         let Item::Text(text, node) = item else { return };
+        // Give every variable a value, so that only errors of syntax remain.
         let substitution = substitute(text, &|_| Some("VALUE".to_owned()));
         if substitution.result.is_err() {
             return;
@@ -70,12 +71,12 @@ fn check(stack: &Stack, found: &mut Findings) {
         });
         let Some(lost) = garbled else { return };
 
-        let name = text[lost.range.start + 2..]
+        let name_start = lost.range.start + "${".len();
+        let name = text[name_start..]
             .split(|it: char| !it.is_ascii_alphanumeric() && it != '_')
             .next()
             .unwrap_or_default();
-        let span =
-            found.part(text, &(lost.range.start..lost.range.start + 2 + name.len()), node.place);
+        let span = found.part(text, &(lost.range.start..name_start + name.len()), node.place);
         let message = format!(
             "Docker does not know this expression, so the value has the text {}",
             code(&format!("{{{name}…}}"))

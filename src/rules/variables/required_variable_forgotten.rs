@@ -37,6 +37,7 @@
 //! Docker CLI 28.2.2, `cli/compose/template/template.go`. The error of each variable replaces the
 //! error of the one before.
 
+use swarm_plan_core::source::Place;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::value::interpolation::{ErrorKind, substitute};
 
@@ -45,6 +46,9 @@ use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 use crate::rules::shared::fixes::version_for;
 use crate::rules::shared::texts::{self, Item};
+
+/// The minor version of the file format 3 that added `x-` keys at the top level.
+const EXTENSIONS_SINCE: u8 = 4;
 
 pub(crate) const RULE: Rule = Rule {
     id: "required-variable-forgotten",
@@ -65,34 +69,37 @@ fn check(stack: &Stack, found: &mut Findings) {
     }
 
     texts::each(stack, &mut |_, item| {
-        let Item::Text(text, node) = item else { return };
-        if !text.contains('?') || !text.contains('$') {
-            return;
-        }
-
-        // If a later required variable fails, the deploy stops anyway.
-        let substitution = substitute(text, &|_| None);
-        if substitution.result.is_err() {
-            return;
-        }
-
-        for error in &substitution.lost {
-            let ErrorKind::Required { name, .. } = &error.kind else { continue };
-            let span = found.part(text, &error.range, node.place);
-            let help = format!(
-                "write `${{{name}}}` here, and `x-required: [\"${{{name}:?}}\"]` at the top level{}",
-                version_for(4, found)
-            );
-            let message = format!(
-                "Docker does not check that {} is set, because another variable follows it",
-                code(name)
-            );
-            found
-                .report(span, message)
-                .note(
-                    "If the variable is missing, Docker uses an empty string and prints no error.",
-                )
-                .help(help);
+        if let Item::Text(text, node) = item
+            && text.contains('?')
+            && text.contains('$')
+        {
+            check_value(text, node.place, found);
         }
     });
+}
+
+/// Reports the required variables in a value whose errors Docker discards.
+fn check_value(text: &str, place: Place, found: &mut Findings) {
+    // If a later required variable fails, the deploy stops anyway.
+    let substitution = substitute(text, &|_| None);
+    if substitution.result.is_err() {
+        return;
+    }
+
+    for error in &substitution.lost {
+        let ErrorKind::Required { name, .. } = &error.kind else { continue };
+        let span = found.part(text, &error.range, place);
+        let help = format!(
+            "write `${{{name}}}` here, and `x-required: [\"${{{name}:?}}\"]` at the top level{}",
+            version_for(EXTENSIONS_SINCE, found)
+        );
+        let message = format!(
+            "Docker does not check that {} is set, because another variable follows it",
+            code(name)
+        );
+        found
+            .report(span, message)
+            .note("If the variable is missing, Docker uses an empty string and prints no error.")
+            .help(help);
+    }
 }

@@ -102,11 +102,13 @@ fn unset_uses<'a>(stack: &'a Stack, found: &Findings) -> BTreeMap<&'a str, Vec<&
     uses
 }
 
+/// Reports an unset variable once, with all its `uses`.
 fn report(name: &str, uses: &[&VariableUse], stack: &Stack, found: &mut Findings) {
     // Point at a use that makes Docker refuse the stack, or else at the first use.
-    let worst = uses.iter().find_map(|it| Some((*it, refusal(stack, it)?)));
-    let (shown, docker) = worst.map_or((uses[0], None), |(it, docker)| (it, Some(docker)));
-    let at = Place { span: shown.span, ..shown.place };
+    let refused = uses.iter().find_map(|used| Some((*used, refusal(stack, used)?)));
+    let (refused_use, docker) = refused.unzip();
+    let shown = refused_use.unwrap_or(uses[0]);
+    let place = Place { span: shown.span, ..shown.place };
 
     let meant = meant(name, stack);
     let patch = meant.and_then(|it| found.corrected(shown.place.span, name, it));
@@ -117,7 +119,7 @@ fn report(name: &str, uses: &[&VariableUse], stack: &Stack, found: &mut Findings
         .draft()
         .about(Subject::named(name))
         .milder_if(docker.is_none(), Severity::Warning)
-        .report(at, format!("variable {} is not set and has no default", code(name)));
+        .report(place, format!("variable {} is not set and has no default", code(name)));
     match docker {
         Some(docker) => finding.note(format!(
             "Docker uses an empty string instead, and then refuses the result. Docker's error: {}",

@@ -16,10 +16,8 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         entrypoint.last().is_some_and(|it| it.starts_with('-') || could_start_with(it, "-"));
     for (key, words) in [("entrypoint", &service.entrypoint), ("command", &service.command)] {
         let Some([word]) = words.as_deref() else { continue };
-        if !is_line(word) || key == "command" && by_shell {
-            continue;
-        }
-        if !is_item(word, found) {
+        let is_script_for_shell = key == "command" && by_shell;
+        if !is_line(word) || is_script_for_shell || !is_item(word, found) {
             continue;
         }
 

@@ -14,6 +14,9 @@ use crate::rules::framework::rule::Findings;
 use crate::rules::shared::fixes::version_for;
 use crate::rules::storage::device_as_bind;
 
+/// The minor version of the file format 3 that added the `size` of a `tmpfs` mount.
+const TMPFS_SIZE_SINCE: u8 = 6;
+
 pub(super) fn check(problem: &Problem, found: &mut Findings) {
     let key = match &problem.fact {
         Fact::UnsupportedKey { key } if key != "restart" => key,
@@ -35,7 +38,11 @@ pub(super) fn check(problem: &Problem, found: &mut Findings) {
             Some(Action::LeaveSwarm.advise(device_as_bind::INSTEAD))
         }
         Some(value) if !is_default && !is_replaced => {
-            let version = if key == "shm_size" { version_for(6, found) } else { String::new() };
+            let version = if key == "shm_size" {
+                version_for(TMPFS_SIZE_SINCE, found)
+            } else {
+                String::new()
+            };
             instead(key, value).map(|it| format!("{it}{version}"))
         }
         _ => None,

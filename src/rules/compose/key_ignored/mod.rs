@@ -84,14 +84,8 @@ fn is_default(value: &Node) -> bool {
 fn is_replaced(key: &str, site: &Site) -> bool {
     let Some(service) = site.up() else { return false };
     let items = |key| service.node().get(key).and_then(Node::as_list).unwrap_or_default();
-    let mounts = |test: &dyn Fn(&str) -> bool| {
-        items("volumes").iter().any(|mount| match mount.as_text() {
-            Some(short) => short.split(':').any(test),
-            None => {
-                ["source", "target"].iter().filter_map(|key| mount.get(key)?.as_text()).any(test)
-            }
-        })
-    };
+    let mounts =
+        |test: &dyn Fn(&str) -> bool| items("volumes").iter().any(|mount| has_path(mount, test));
     let has = |key: &str| service.node().get(key).is_some();
     let is_host = site.node().as_text() == Some("host");
 
@@ -104,5 +98,13 @@ fn is_replaced(key: &str, site: &Site) -> bool {
         }
         "shm_size" => mounts(&|it| it == "/dev/shm"),
         _ => false,
+    }
+}
+
+/// Returns whether the source or the target of a mount, in either syntax, passes the `test`.
+fn has_path(mount: &Node, test: &dyn Fn(&str) -> bool) -> bool {
+    match mount.as_text() {
+        Some(short) => short.split(':').any(test),
+        None => ["source", "target"].iter().filter_map(|key| mount.get(key)?.as_text()).any(test),
     }
 }

@@ -10,28 +10,31 @@ use crate::rules::framework::rule::Findings;
 pub(super) fn check(stack: &Stack, found: &mut Findings) {
     for (base, over) in pairs(stack) {
         for section in ["networks", "volumes", "secrets", "configs"] {
-            let Some(theirs) = base.tree().get(section) else { continue };
-            for ours in entries(over.tree(), &[section]) {
-                let lost = theirs
-                    .get(&ours.key.text)
-                    .map(|earlier| lost_keys(earlier, &ours.node))
-                    .unwrap_or_default();
-                // A definition with `external` replaces the earlier one on purpose.
-                if lost.is_empty() || ours.node.get("external").is_some() {
-                    continue;
-                }
-
-                let name = code(&ours.key.text);
-                let message = format!("the later definition of {name} removes {}", together(lost));
-                found
-                    .report(ours.key.span, message)
-                    .note(
-                        "A definition in a later file replaces the whole definition of the \
-                         earlier one.",
-                    )
-                    .help(format!("define {name} in only one file, or repeat the missing keys"));
-            }
+            check_section(section, base.tree(), over.tree(), found);
         }
+    }
+}
+
+/// Reports the definitions in a section of the later file that lack keys of the earlier one.
+fn check_section(section: &str, earlier_file: &Node, later_file: &Node, found: &mut Findings) {
+    let Some(earlier_section) = earlier_file.get(section) else { return };
+    for later in entries(later_file, &[section]) {
+        let Some(earlier) = earlier_section.get(&later.key.text) else { continue };
+        let lost = lost_keys(earlier, &later.node);
+        // A definition with `external` replaces the earlier one on purpose.
+        if lost.is_empty() || later.node.get("external").is_some() {
+            continue;
+        }
+
+        let name = code(&later.key.text);
+        let message = format!("the later definition of {name} removes {}", together(lost));
+        found
+            .report(later.key.span, message)
+            .note(
+                "A definition in a later file replaces the whole definition of the \
+                         earlier one.",
+            )
+            .help(format!("define {name} in only one file, or repeat the missing keys"));
     }
 }
 

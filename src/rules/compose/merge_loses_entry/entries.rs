@@ -23,25 +23,22 @@ pub(super) fn check(stack: &Stack, found: &mut Findings) {
 }
 
 /// Reports ports that are replaced by a port with the same number and a different protocol.
-fn ports(service: &Service, theirs: &Node, ours: &Node, found: &mut Findings) {
+fn ports(service: &Service, earlier: &Node, later: &Node, found: &mut Findings) {
     let kept: FxHashSet<Span> = service.ports.iter().map(|it| it.place.span).collect();
-    let before = items(theirs, "ports");
-    let after = items(ours, "ports");
+    let before = items(earlier, "ports");
+    let after = items(later, "ports");
 
-    for at in before.iter().chain(&after).filter(|it| !kept.contains(it)) {
-        let written = found.text(*at).to_owned();
+    for lost in before.iter().chain(&after).filter(|it| !kept.contains(it)) {
+        let written = found.text(*lost);
         // Only the short syntax without variables shows the protocol in this text.
         if written.contains(['\n', '{', '$']) {
             continue;
         }
 
-        if let Some(instead) = replacing_port(service, written.trim_matches(['"', '\''])) {
-            let message = format!(
-                "Docker does not publish the port {}",
-                code(written.trim_matches(['"', '\'']))
-            );
+        let port = written.trim_matches(['"', '\'']);
+        if let Some(instead) = replacing_port(service, port) {
             found
-                .report(*at, message)
+                .report(*lost, format!("Docker does not publish the port {}", code(port)))
                 .related(instead.place.span, "Docker publishes this port instead")
                 .note("When Docker merges files, it keeps only 1 port for each published number.")
                 .help("write all ports of the service in one file");

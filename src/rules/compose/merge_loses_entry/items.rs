@@ -25,6 +25,7 @@ pub(super) fn check(stack: &Stack, found: &mut Findings) {
     }
 }
 
+/// Reports each `NAME=VALUE` item to whose name a later item gives another value.
 fn overwritten(items: &[Node], found: &mut Findings) {
     let mut last: FxHashMap<&str, (&str, &Node)> = FxHashMap::default();
     for item in items.iter().rev() {

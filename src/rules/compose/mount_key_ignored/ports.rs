@@ -2,6 +2,7 @@
 
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::words::{change_to, code, listed};
@@ -16,26 +17,28 @@ const MODES: &[&str] = &["ingress", "host"];
 
 pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     for port in service.ports.iter().filter(|it| !it.short) {
-        for (word, known, becomes) in
-            [(&port.protocol, PROTOCOLS, "for TCP"), (&port.mode, MODES, "on every node")]
-        {
-            let Field::Known(word) = Field::of(word) else { continue };
-            let lower = word.value.to_lowercase();
-            if lower.is_empty() || known.contains(&lower.as_str()) {
-                continue;
-            }
-
-            let meant = near(&lower, known.iter().copied());
-            let patch = meant.and_then(|meant| found.site(word.span())?.replace(meant));
-            let message = format!(
-                "Swarm publishes the port {becomes}, because it does not know {}",
-                code(&word.value)
-            );
-            found
-                .report(word, message)
-                .help(format!("use one of {}", listed(known.iter().copied())))
-                .fix(Patch::risky(patch, change_to(meant)))
-                .at_least(Severity::Error);
-        }
+        check_word(port.protocol.as_ref(), PROTOCOLS, "for TCP", found);
+        check_word(port.mode.as_ref(), MODES, "on every node", found);
     }
+}
+
+/// Reports a `word` that is not `known`. `becomes` says how Swarm then publishes the port.
+fn check_word(word: Option<&Text>, known: &[&str], becomes: &str, found: &mut Findings) {
+    let Field::Known(word) = Field::of(word) else { return };
+    let lower = word.value.to_lowercase();
+    if lower.is_empty() || known.contains(&lower.as_str()) {
+        return;
+    }
+
+    let meant = near(&lower, known.iter().copied());
+    let patch = meant.and_then(|meant| found.site(word.span())?.replace(meant));
+    let message = format!(
+        "Swarm publishes the port {becomes}, because it does not know {}",
+        code(&word.value)
+    );
+    found
+        .report(word, message)
+        .help(format!("use one of {}", listed(known.iter().copied())))
+        .fix(Patch::risky(patch, change_to(meant)))
+        .at_least(Severity::Error);
 }

@@ -51,7 +51,8 @@ pub(super) fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) 
             published.map(|it| ("the published port still leads to", it.place, it.value));
 
         for (user, place, port) in routed.chain(published) {
-            if !before.contains(&port) || after.contains(&port) || may_name_port(service, port) {
+            let is_given_up = before.contains(&port) && !after.contains(&port);
+            if !is_given_up || may_name_port(service, port) {
                 continue;
             }
 

@@ -95,10 +95,10 @@ pub(super) fn check_calls(service: &Named<Service>, stack: &Stack, found: &mut F
 pub(super) fn check_dashboard(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(proxy) = proxy_of(service, stack).filter(|it| !it.is_open) else { return };
     let points = proxy.entry_points();
-    if !points
+    let uses_only_other_ports = points
         .iter()
-        .all(|point| point.address.is_some_and(|address| u32::from(address.port) != DASHBOARD))
-    {
+        .all(|point| point.address.is_some_and(|address| u32::from(address.port) != DASHBOARD));
+    if !uses_only_other_ports {
         return;
     }
 

@@ -86,25 +86,28 @@ pub(super) fn of_files<'a>(proxy: &Service, stack: &'a Stack) -> Vec<Filter<'a>>
     let files = config_files(proxy, stack);
     let reads_header = has_word(&files, |it| it == "trusted_proxies");
 
-    let mut found = Vec::new();
-    for file in &files {
-        let servers = file
-            .directives
-            .chunk_by(|_, next| file.program != Program::Nginx || next.words != ["server"]);
-        for server in servers {
-            let listens = server.iter().filter(|it| it.words[0] == "listen");
-            let ports: Vec<u32> = listens
-                .filter_map(|it| it.words.get(1)?.rsplit(':').next()?.parse().ok())
-                .collect();
+    files.iter().flat_map(|file| of_file(file, reads_header)).collect()
+}
 
-            for directive in server {
-                let words = &directive.words[..];
-                if is_filter(words, file, reads_header)
-                    && let Some(matches) = matches(words.iter().copied())
-                {
-                    let line = Some((file.name, directive.line));
-                    found.push(Filter { matches, place: file.place, line, ports: ports.clone() });
-                }
+/// Returns the filters in one file, each with the ports that its server listens on.
+fn of_file<'a>(file: &ConfigFile<'a>, reads_header: bool) -> Vec<Filter<'a>> {
+    let mut found = Vec::new();
+    // Each `server` block of nginx has its own ports. Other files count as one server.
+    let servers = file
+        .directives
+        .chunk_by(|_, next| file.program != Program::Nginx || next.words != ["server"]);
+    for server in servers {
+        let listens = server.iter().filter(|it| it.words[0] == "listen");
+        let ports: Vec<u32> =
+            listens.filter_map(|it| it.words.get(1)?.rsplit(':').next()?.parse().ok()).collect();
+
+        for directive in server {
+            let words = &directive.words[..];
+            if is_filter(words, file, reads_header)
+                && let Some(matches) = matches(words.iter().copied())
+            {
+                let line = Some((file.name, directive.line));
+                found.push(Filter { matches, place: file.place, line, ports: ports.clone() });
             }
         }
     }

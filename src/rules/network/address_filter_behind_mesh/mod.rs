@@ -77,7 +77,8 @@ pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::BREA
 /// The ports of the dashboard of Traefik and of the admin API of Caddy.
 const ADMIN_PORTS: &[u32] = &[2019, 8080];
 
-fn check(stack: &Stack, found: &mut Findings) {
+/// Returns the filters in the labels for Traefik and Caddy, where only one proxy can read them.
+fn label_filters(stack: &Stack) -> Vec<(Peer<'_>, Vec<Filter<'_>>)> {
     let mut of_labels = Vec::new();
     if let [proxy] = Peer::find(stack, Proxy::Traefik)[..] {
         of_labels
@@ -86,7 +87,10 @@ fn check(stack: &Stack, found: &mut Findings) {
     if let [proxy] = caddy::proxies(stack)[..] {
         of_labels.push((proxy, filters::of_caddy_labels(stack)));
     }
+    of_labels
+}
 
+fn check(stack: &Stack, found: &mut Findings) {
     let proxies = stack.services.iter().filter(|it| mesh_ports(it).next().is_some());
     let of_files = proxies.map(|proxy| {
         let mut filters = filters::of_files(proxy, stack);
@@ -95,7 +99,7 @@ fn check(stack: &Stack, found: &mut Findings) {
     });
 
     let mut reported: Vec<&Named<Service>> = Vec::new();
-    for (proxy, filters) in of_labels.into_iter().chain(of_files) {
+    for (proxy, filters) in label_filters(stack).into_iter().chain(of_files) {
         let service = proxy.service();
         let hidden = filters.iter().filter_map(|it| Some((it, entrance(service, it)?)));
         // A filter that lets everyone in is worse, and harder to notice.
@@ -105,9 +109,10 @@ fn check(stack: &Stack, found: &mut Findings) {
             continue;
         };
 
-        if !reported.iter().any(|it| std::ptr::eq(*it, service))
-            && (matches!(proxy, Peer::Neighbor(_)) || !filters::has_real_addresses(service, stack))
-        {
+        if reported.iter().any(|it| std::ptr::eq(*it, service)) {
+            continue;
+        }
+        if matches!(proxy, Peer::Neighbor(_)) || !filters::has_real_addresses(service, stack) {
             reported.push(service);
             report(proxy, filter, port, found);
         }
@@ -130,6 +135,7 @@ fn entrance<'a>(proxy: &'a Service, filter: &Filter) -> Option<&'a Port> {
     mesh_ports(proxy).find(leads_there).map(|(port, _)| port)
 }
 
+/// Reports a filter whose clients come through a `port` in the routing mesh.
 fn report(proxy: Peer, filter: &Filter, port: &Port, found: &mut Findings) {
     let name = named(proxy.service());
     let message = match filter.matches {

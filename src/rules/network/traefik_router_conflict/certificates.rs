@@ -14,11 +14,7 @@ use crate::rules::shared::texts;
 const STORES: &[&str] = &["boltdb", "consul", "etcd", "zookeeper"];
 
 pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
-    let is_global = mode(service) == "global";
-    let are_several = replicas(service).is_some_and(|it| it > 1);
-    if !is_traefik(service)
-        || !(are_several || is_global && stack.surroundings.nodes.let_move(service) == Holds::Yes)
-    {
+    if !is_traefik(service) || !has_several_tasks(service, stack) {
         return;
     }
 
@@ -31,12 +27,10 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Finding
 
     // A DNS challenge works whichever instance requested it.
     let has_acme = |it: &str| it.starts_with("acme.") || it.contains(".acme.");
-    let mut all = options.iter().filter(|(option, _)| has_acme(option));
-    let Some((_, option)) =
-        all.find(|(option, _)| option.contains("tlschallenge") || option.contains("httpchallenge"))
-    else {
-        return;
-    };
+    let needs_same_instance =
+        |it: &str| it.contains("tlschallenge") || it.contains("httpchallenge");
+    let challenge = options.iter().find(|(name, _)| has_acme(name) && needs_same_instance(name));
+    let Some((_, option)) = challenge else { return };
 
     let message =
         format!("each instance of {} requests its own certificates", code(&service.name.value));
@@ -47,4 +41,12 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Finding
             Action::RunOne(service, stack)
                 .advise("use a different program to renew the certificates, or run 1 replica"),
         );
+}
+
+/// Whether the service has several replicas, or is global and can use several nodes.
+fn has_several_tasks(service: &Named<Service>, stack: &Stack) -> bool {
+    if replicas(service).is_some_and(|it| it > 1) {
+        return true;
+    }
+    mode(service) == "global" && stack.surroundings.nodes.let_move(service) == Holds::Yes
 }

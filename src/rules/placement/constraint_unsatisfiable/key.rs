@@ -56,20 +56,18 @@ fn meant(key: &str) -> Option<String> {
         return Some((*meant).to_owned());
     }
 
-    // Correct a misspelled `node.labels.` or `engine.labels.` prefix, and keep the label's name.
-    let mut parts = key.splitn(3, '.');
-    if let (Some(first), Some(second), Some(name)) = (parts.next(), parts.next(), parts.next()) {
-        let near =
-            |word: &str, wanted: &str| strsim::osa_distance(&word.to_lowercase(), wanted) <= 2;
-        let whose = ["node", "engine"].into_iter().find(|it| near(first, it));
-        if let Some(whose) = whose
-            && near(second, "labels")
-            && !name.is_empty()
-        {
-            return Some(format!("{whose}.labels.{name}"));
-        }
-    }
-
     let keys = KEYS.iter().copied().filter(|it| !it.ends_with('.'));
-    crate::rules::near(key, keys).map(str::to_owned)
+    meant_label(key).or_else(|| crate::rules::near(key, keys).map(str::to_owned))
+}
+
+/// Corrects a misspelled `node.labels.` or `engine.labels.` prefix, and keeps the label's name.
+fn meant_label(key: &str) -> Option<String> {
+    const MOST_TYPOS: usize = 2;
+    let near =
+        |word: &str, wanted: &str| strsim::osa_distance(&word.to_lowercase(), wanted) <= MOST_TYPOS;
+
+    let (first, rest) = key.split_once('.')?;
+    let (second, name) = rest.split_once('.')?;
+    let owner = ["node", "engine"].into_iter().find(|it| near(first, it))?;
+    (near(second, "labels") && !name.is_empty()).then(|| format!("{owner}.labels.{name}"))
 }

@@ -148,11 +148,10 @@ fn uses<'a>(
     found: &Findings,
 ) -> Vec<(Place, Nodes<'a>)> {
     let Deployment { stack, cluster, .. } = deployment;
-    let services = stack.services.iter().filter(|service| {
-        let mut constraints =
-            service.deploy.iter().flat_map(|deploy| &deploy.placement.constraints);
-        !constraints.any(|constraint| is_unknown(constraint, stack)) && replicas(service) != Some(0)
-    });
+    let services = stack
+        .services
+        .iter()
+        .filter(|it| has_known_placement(it, stack) && replicas(it) != Some(0));
 
     match feature {
         Feature::RoutingMesh => match first_balanced_port(services, stack) {
@@ -254,6 +253,12 @@ fn through_own_node<'a>(
     Some((call.place, nodes))
 }
 
+/// Whether all constraints of the service are known.
+fn has_known_placement(service: &Service, stack: &Stack) -> bool {
+    let mut constraints = service.deploy.iter().flat_map(|it| &it.placement.constraints);
+    !constraints.any(|it| is_unknown(it, stack))
+}
+
 /// Returns the place and the nodes of an overlay network, if its `members` use `feature`.
 fn on_network<'a>(
     feature: Feature,
@@ -272,18 +277,20 @@ fn on_network<'a>(
     let name =
         declared.map_or(format!("{}_{key}", deployment.name), |it| it.real_name(deployment.name));
     // A deploy does not change an existing network.
-    let (driver, is_encrypted) =
-        if let Some(it) = cluster.networks.iter().flatten().find(|it| it.name.value == name) {
-            (it.driver.value.as_str(), it.encrypted)
-        } else {
-            let spec = deployment.all.networks.get(&name)?;
-            (text(declared.and_then(|it| it.driver.as_ref())), spec.is_encrypted())
-        };
+    let existing = cluster.networks.iter().flatten().find(|it| it.name.value == name);
+    let (driver, is_encrypted) = if let Some(existing) = existing {
+        (existing.driver.value.as_str(), existing.encrypted)
+    } else {
+        let spec = deployment.all.networks.get(&name)?;
+        (text(declared.and_then(|it| it.driver.as_ref())), spec.is_encrypted())
+    };
 
     let is_shared = declared.is_some_and(|it| is_true(&it.external));
     let is_used = match feature {
         Feature::Encryption | Feature::MixedEncryption => {
-            is_encrypted && (is_shared || members.len() > 1 || replicas(members[0]) != Some(1))
+            let may_have_several_tasks =
+                is_shared || members.len() > 1 || replicas(members[0]) != Some(1);
+            is_encrypted && may_have_several_tasks
         }
         _ => members.len() > 1,
     };
@@ -294,11 +301,13 @@ fn on_network<'a>(
     // Other stacks can use an external network on any node.
     let mut nodes = BTreeMap::new();
     for member in members {
-        let own = if is_shared { ready.clone() } else { eligible(member, cluster) };
-        nodes.extend(own.into_iter().map(|it| (it.name.value.as_str(), it)));
+        let of_member = if is_shared { ready.clone() } else { eligible(member, cluster) };
+        nodes.extend(of_member.into_iter().map(|it| (it.name.value.as_str(), it)));
         if nodes.len() == ready.len() {
             break;
         }
     }
-    Some((declared.map_or(head(members[0]), |it| it.name.place), nodes.into_values().collect()))
+
+    let place = declared.map_or(head(members[0]), |it| it.name.place);
+    Some((place, nodes.into_values().collect()))
 }

@@ -23,12 +23,12 @@ pub(super) fn check(service: &Named<Service>, deployment: &Deployment, found: &m
 
     let Some(deploy) = &service.deploy else { return };
     let limit = deploy.placement.max_replicas_per_node.as_ref();
-    let at = deploy.replicas.as_ref().or(limit).map_or(service.name.place, |it| it.place);
+    let place = deploy.replicas.as_ref().or(limit).map_or(service.name.place, |it| it.place);
     let name = code(&service.name.value);
     let nodes = count(nodes.len() as u64, "node");
     let message = format!("{name} has {desired} replicas, but {nodes} can run only {allowed}");
 
-    let finding = found.report(at, message);
+    let finding = found.report(place, message);
     finding.help(format!(
         "run at most {}, increase `max_replicas_per_node`, or allow more nodes",
         count(allowed, "replica")

@@ -88,8 +88,8 @@ fn check_line(test: &Text, found: &mut Findings) {
         && is_kind(list.split(',').next().unwrap_or_default().trim_matches(['"', '\'']))
     {
         let written = found.text(test.span());
-        let is_whole = written.get(1..written.len().saturating_sub(1)) == Some(line);
-        let patch = is_whole.then(|| Patch::raw(test.span(), line));
+        let between_quotes = written.get(1..written.len().saturating_sub(1));
+        let patch = (between_quotes == Some(line)).then(|| Patch::raw(test.span(), line));
         found
             .report(test, "the quotes turn this list into a string, which the shell cannot run")
             .help("remove the quotes around the list")

@@ -51,8 +51,9 @@ fn inherits_no_check(service: &Named<Service>, stack: &Stack) -> bool {
     })
 }
 
+/// Reports the missing check at the setting that relies on it, or else at the image.
 fn report(service: &Named<Service>, image: &Text, stack: &Stack, found: &mut Findings) {
-    let at =
+    let setting =
         start_first(service).or_else(|| update(service).and_then(|it| it.failure_action.as_ref()));
     let name = code(&service.name.value);
     let message = format!(
@@ -69,7 +70,7 @@ fn report(service: &Named<Service>, image: &Text, stack: &Stack, found: &mut Fin
         .draft()
         .mild_unless_added()
         .milder_if(is_minor, Severity::Info)
-        .report(at.unwrap_or(image), message);
+        .report(setting.unwrap_or(image), message);
     finding.help(help(service, image_has_none));
     finding.note(
         "Swarm treats a task as healthy as soon as its process starts. Then it stops the old task, \

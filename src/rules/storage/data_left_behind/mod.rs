@@ -87,17 +87,17 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
             continue;
         }
 
-        let own =
+        let previous =
             predecessor(change, diff).or_else(|| in_other_stack(key, new, diff, deployment.stack));
-        if let Some(old) = own {
+        if let Some(old) = previous {
             replaced::check(change, old, new, service, found);
         }
 
         // Data belongs to a volume, whichever service has written it.
-        let Some(old) = volume_writer(new, own, diff).or(own) else { continue };
-        if !returns::to_earlier_node(change, old, service, deployment, found)
-            && !moved::by_constraint(change, old, new, service, deployment, found)
-        {
+        let Some(old) = volume_writer(new, previous, diff).or(previous) else { continue };
+        let is_reported = returns::to_earlier_node(change, old, service, deployment, found)
+            || moved::by_constraint(change, old, new, service, deployment, found);
+        if !is_reported {
             restart::of_change(change, old, service, deployment, found);
         }
     }

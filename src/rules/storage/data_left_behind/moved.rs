@@ -53,7 +53,8 @@ pub(super) fn by_constraint(
 
     let knows_tasks = deployment.diff.is_some_and(|it| it.running.is_whole);
     // Any restart could have moved the service, and only its operator knows where it is.
-    let is_repair = !excludes && !knows_tasks && !before.iter().any(pins) && after.iter().any(pins);
+    let gets_first_pin = !before.iter().any(pins) && after.iter().any(pins);
+    let is_repair = gets_first_pin && !excludes && !knows_tasks;
     let finding = found
         .draft()
         .giving_up(after.iter().filter(|it| is_added(it)).map(destination))

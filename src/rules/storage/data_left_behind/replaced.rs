@@ -35,16 +35,20 @@ pub(super) fn check(
     service: &Named<Service>,
     found: &mut Findings,
 ) {
-    let is_open = may_hold_data_in_unknown_mount(old, new, service);
+    let has_unknown_mount = may_hold_data_in_unknown_mount(old, new, service);
     let mut losses = replaced_mounts(old, new);
-    losses.retain(|loss| loss.after.map_or(!is_open, |it| !it.source.contains('$')));
+    // A mount with an unknown source may still lead to the data.
+    losses.retain(|loss| match loss.after {
+        Some(mount) => !mount.source.contains('$'),
+        None => !has_unknown_mount,
+    });
 
     // The old spec lacks a mount whose source was not known.
-    let was_open = change.fields.iter().any(|field| {
+    let is_old_incomplete = change.fields.iter().any(|field| {
         let old = field.old.as_ref().and_then(|it| it.as_str());
         field.path.contains(".Mounts[") && old.is_some_and(|it| it.contains("${"))
     });
-    if losses.is_empty() && !is_open && !was_open {
+    if losses.is_empty() && !has_unknown_mount && !is_old_incomplete {
         losses.extend(moved_directory(old, new));
     }
 
@@ -145,8 +149,12 @@ fn moved_directory<'a>(old: &ServiceSpec, new: &'a ServiceSpec) -> Option<Loss<'
         .mount
         .zip(is.mount)
         .is_some_and(|(a, b)| (&a.source, &a.target) == (&b.source, &b.target));
+    let is_unchanged = is_same_mount && was.path == is.path;
+    if is_unchanged || was.location() == is.location() {
+        return None;
+    }
+
     let (reason, help) = match (was.location(), is.location()) {
-        (old, new) if old == new || is_same_mount && was.path == is.path => return None,
         (Some(old), _) if old.contains('$') => return None,
         (None, _) => (
             ": the data is in the old task, and the new mount is empty".to_owned(),

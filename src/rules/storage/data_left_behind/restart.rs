@@ -49,6 +49,7 @@ pub(super) fn of_listed_tasks(
     }
 }
 
+/// Reports a replicated service that keeps a local volume, and whose new task can go to another node.
 fn check(
     old: &ServiceSpec,
     service: &Named<Service>,
@@ -73,14 +74,14 @@ fn check(
     }
 
     let written = service.volumes.iter().find(|it| text(it.target.as_ref()) == volume.target);
-    let could_move = deployment.diff.is_some_and(|it| !it.running.is_whole)
+    let could_already_move = deployment.diff.is_some_and(|it| !it.running.is_whole)
         && old.name == new.name
         && old.task_template.placement == new.task_template.placement;
 
     let finding = found
         .given(can_move)
         .giving_up([format!("{}(restart)", volume.source)])
-        .of_every_restart_if(could_move)
+        .of_every_restart_if(could_already_move)
         .report(
             written.map_or(service.name.place, |it| it.place),
             format!(

@@ -22,15 +22,13 @@ pub(super) fn check(stack: &Stack, found: &mut Findings) {
     });
 }
 
+/// Reports a variable such as `$NAME-suffix`, whose suffix Docker takes for a default or a message.
 fn check_variable(variable: &VariableUse, place: Place, found: &mut Findings) {
     // If the text has spaces, it is probably an intended default or message.
-    let is_command = variable.argument.contains(char::is_whitespace);
-    if is_command
-        || variable.braced
-        || variable.operator.is_none()
-        || variable.written.is_empty()
-        || variable.name != variable.written
-    {
+    let is_intended = variable.argument.contains(char::is_whitespace);
+    let has_bare_operator = !variable.braced && variable.operator.is_some();
+    let has_plain_name = !variable.written.is_empty() && variable.name == variable.written;
+    if is_intended || !has_bare_operator || !has_plain_name {
         return;
     }
 
