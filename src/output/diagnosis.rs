@@ -107,35 +107,36 @@ impl<'a> Diagnosis<'a> {
 
 /// Explains the errors of the services, each cause once.
 pub(super) fn diagnoses<'a>(failed: &[&'a Progress], evidence: &Evidence) -> Vec<Diagnosis<'a>> {
-    let mut all: Vec<Diagnosis> = Vec::new();
-    let mut explained = BTreeMap::new();
+    let mut diagnoses = Vec::new();
+    let mut texts_by_error = BTreeMap::new();
     for progress in failed {
         let Some(cause) = &progress.cause else { continue };
-        let texts = if let Some(texts) = explain_details(progress, failed, evidence) {
+        let explanations = if let Some(texts) = explain_details(progress, failed, evidence) {
             vec![texts]
         } else {
-            explained
-                .entry(&cause.error)
-                .or_insert_with(|| known_texts(&evidence.swarm, cause))
-                .clone()
+            let look_up = || known_texts(&evidence.swarm, cause);
+            texts_by_error.entry(&cause.error).or_insert_with(look_up).clone()
         };
 
-        for [means, why, remedy] in texts {
-            let same =
-                all.iter_mut().find(|it| it.why == why || it.means == means && it.remedy == remedy);
-            match same {
-                Some(same) => same.add(&progress.service, &means, &remedy),
-                None => {
-                    all.push(Diagnosis { services: vec![&progress.service], means, why, remedy });
-                }
-            }
+        for texts in explanations {
+            add_diagnosis(&mut diagnoses, &progress.service, texts);
         }
     }
 
-    for diagnosis in &mut all {
+    for diagnosis in &mut diagnoses {
         diagnosis.name_service_of_log();
     }
-    all
+    diagnoses
+}
+
+/// Adds a service to the diagnosis with the same cause or the same advice, or else starts a new one.
+fn add_diagnosis<'a>(diagnoses: &mut Vec<Diagnosis<'a>>, service: &'a str, texts: [String; 3]) {
+    let [means, why, remedy] = texts;
+    let has_same_advice = |known: &Diagnosis| known.means == means && known.remedy == remedy;
+    match diagnoses.iter_mut().find(|known| known.why == why || has_same_advice(known)) {
+        Some(same) => same.add(service, &means, &remedy),
+        None => diagnoses.push(Diagnosis { services: vec![service], means, why, remedy }),
+    }
 }
 
 /// Explains a server that has ended or failed its health check. The texts cover all `failed` services with that cause.
@@ -266,6 +267,9 @@ pub(super) fn write(failed: &[&Progress], evidence: &Evidence, page: &mut Page) 
     write_logs(evidence, page)
 }
 
+/// The most columns to which the names of nodes are padded.
+const MAX_NODES_WIDTH: usize = 30;
+
 /// Writes why no node takes the pending tasks. Services with the same reasons share a paragraph.
 fn write_refusals(evidence: &Evidence, page: &mut Page) -> io::Result<()> {
     let mut groups: Vec<(Vec<&String>, &Vec<NodeRefusal>)> = Vec::new();
@@ -281,7 +285,7 @@ fn write_refusals(evidence: &Evidence, page: &mut Page) -> io::Result<()> {
         page.line(0, &format!("No node takes the pending task of {}:", listed(&services)))?;
         let rows =
             refusals.iter().take(MAX_REFUSALS).map(|it| (column(&it.nodes), it.text.clone()));
-        page.items(2, &rows.collect::<Vec<_>>(), 30)?;
+        page.items(2, &rows.collect::<Vec<_>>(), MAX_NODES_WIDTH)?;
         if refusals.len() > MAX_REFUSALS {
             page.line(2, "and more (--format json)")?;
         }

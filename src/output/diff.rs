@@ -38,11 +38,7 @@ pub(crate) fn write_starred_diff(
             let before = old_shown.get(step.old_range()).unwrap_or_default();
             let after = new_shown.get(step.new_range()).unwrap_or_default();
             if step.tag() == DiffTag::Equal {
-                // A line that either side hides stays hidden.
-                let sides = old[step.old_range()].iter().zip(before.iter().zip(after));
-                let context: Vec<&str> = sides
-                    .map(|(text, (before, after))| if before == text { *after } else { *before })
-                    .collect();
+                let context = starred_context(&old[step.old_range()], before, after);
                 write_lines(' ', &ColorSpec::new(), &context, out)?;
             } else {
                 write_lines('-', &color(Color::Red), before, out)?;
@@ -51,6 +47,12 @@ pub(crate) fn write_starred_diff(
         }
     }
     Ok(())
+}
+
+/// Picks for each unchanged line its `old` or `new` starred form, so that a line that either side hides stays hidden.
+fn starred_context<'a>(plain: &[&str], old: &[&'a str], new: &[&'a str]) -> Vec<&'a str> {
+    let forms = plain.iter().zip(old.iter().zip(new));
+    forms.map(|(plain, (old, new))| if old == plain { *new } else { *old }).collect()
 }
 
 /// Returns the `@@ -1,3 +1,4 @@` line of a hunk.

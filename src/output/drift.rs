@@ -89,6 +89,7 @@ impl Drift {
         not_checked::human(&extras.not_checked, width, out)
     }
 
+    /// Writes the verdict, a line for each difference or trouble, and the command that shows the details.
     fn differences(&self, extras: &DriftExtras, page: &mut Page) -> io::Result<()> {
         let workers =
             extras.lost_workers.iter().map(|it| (it.clone(), "this worker is down".to_owned()));

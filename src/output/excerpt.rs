@@ -58,13 +58,17 @@ pub(super) fn lines(
     by_line.map(|it| line(source, it, hidden, most)).collect()
 }
 
-/// Prepares the line that contains all spans in `shown`.
-fn line(source: &Source, shown: &[LineSpan], hidden: &[Span], most: usize) -> Line {
+/// Returns those of the sorted `spans` that overlap a `range`.
+fn overlapping<'a>(spans: &'a [Span], range: &Range<usize>) -> &'a [Span] {
+    let from_first = &spans[spans.partition_point(|span| span.end() <= range.start)..];
+    &from_first[..from_first.partition_point(|span| span.start() < range.end)]
+}
+
+/// Prepares the line that contains all spans in `shown`: cuts it around the first, and puts stars for what is `hidden`.
+fn line(source: &Source, shown: &[LineSpan], hidden: &[Span], max_width: usize) -> Line {
     let whole = source.line_range(shown[0].line);
-    let cut = window(&source.text, &whole, shown[0].range.start, most);
-    let first = hidden.partition_point(|it| it.end() <= cut.start);
-    let hidden = &hidden[first..];
-    let hidden = &hidden[..hidden.partition_point(|it| it.start() < cut.end)];
+    let cut = window(&source.text, &whole, shown[0].range.start, max_width);
+    let hidden = overlapping(hidden, &cut);
 
     let mut text = String::new();
     if cut.start > whole.start {

@@ -26,6 +26,7 @@ pub(super) fn fingerprints(report: CheckView) -> Vec<Prints> {
     report.stacks.iter().map(|stack| of_stack(report, stack, &mut counts)).collect()
 }
 
+/// Computes the fingerprints of one stack. `counts` has the number of earlier findings with each hash.
 fn of_stack(report: CheckView, stack: &Checked, counts: &mut FxHashMap<u128, u64>) -> Prints {
     let mut outlines = Outlines::of(stack);
     let keys = stack.diagnostics.iter().map(|it| outlines.entry(it.span)).collect();
@@ -38,11 +39,11 @@ fn of_stack(report: CheckView, stack: &Checked, counts: &mut FxHashMap<u128, u64
     // Equal findings are numbered. Count the suppressed ones too, so that suppressing the first
     // does not change the fingerprint of the second.
     let silenced = stack.silenced.iter().map(|it| &it.diagnostic);
-    let all = stack.diagnostics.iter().chain(silenced).chain(stack.unshown);
-    let mut all: Vec<(usize, &Diagnostic)> = all.enumerate().collect();
-    all.sort_by_key(|(_, it)| it.span);
+    let findings = stack.diagnostics.iter().chain(silenced).chain(stack.unshown);
+    let mut in_file_order: Vec<(usize, &Diagnostic)> = findings.enumerate().collect();
+    in_file_order.sort_by_key(|(_, finding)| finding.span);
 
-    for (at, finding) in all {
+    for (index, finding) in in_file_order {
         let mut hash = Hash::new();
         hash.add(finding.rule);
         hash.add(&report.path(stack, finding.span));
@@ -50,7 +51,8 @@ fn of_stack(report: CheckView, stack: &Checked, counts: &mut FxHashMap<u128, u64
             hash.add(cause);
         } else {
             hash.add(finding.service.as_deref().unwrap_or_default());
-            match prints.keys.get(at) {
+            // Only the keys of the reported findings have been looked up.
+            match prints.keys.get(index) {
                 Some(key) => hash.add(key),
                 None => hash.add(&outlines.entry(finding.span)),
             }
@@ -60,7 +62,8 @@ fn of_stack(report: CheckView, stack: &Checked, counts: &mut FxHashMap<u128, u64
         hash.add(&count.to_string());
         *count += 1;
 
-        if let Some(print) = prints.diagnostics.iter_mut().chain(&mut prints.silenced).nth(at) {
+        // The index runs through the reported findings and on through the silenced ones. The rest get no fingerprint.
+        if let Some(print) = prints.diagnostics.iter_mut().chain(&mut prints.silenced).nth(index) {
             *print = format!("{:032x}", hash.value);
         }
     }

@@ -30,6 +30,7 @@ pub(super) fn write(
     Ok(())
 }
 
+/// Returns the workflow command for a finding, such as `::error file=stack.yml,line=3,…::MESSAGE`.
 fn annotation(report: CheckView, stack: &Checked, finding: &Diagnostic) -> String {
     let command = match finding.severity {
         Severity::Error => "error",

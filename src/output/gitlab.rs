@@ -58,6 +58,7 @@ pub(super) fn write(report: CheckView, out: &mut dyn WriteColor) -> io::Result<(
     writeln!(out)
 }
 
+/// Converts a finding to an issue, with GitLab's names for its severity and category.
 fn issue<'a>(
     report: CheckView<'a>,
     stack: &'a Checked,

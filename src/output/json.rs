@@ -253,6 +253,7 @@ fn fix<'a>(sources: &'a Sources, diagnostic: &'a Diagnostic) -> Option<Fix<'a>> 
     Some(Fix { title: fix.title(), safe: fix.safety == Safety::Safe, edits: edits.collect() })
 }
 
+/// Converts a finding to its JSON form. Some fields are only known with a `mark`.
 fn finding<'a>(
     stack: &Checked<'a>,
     diagnostic: &'a Diagnostic,

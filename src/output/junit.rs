@@ -71,6 +71,7 @@ fn fails(finding: &Diagnostic) -> bool {
     finding.severity >= Severity::Warning
 }
 
+/// Writes the `testsuite` element of a file. One without findings gets a test case that passes.
 fn suite<W: io::Write>(writer: &mut Writer<W>, name: &str, suite: &Suite) -> io::Result<()> {
     let element = writer.create_element("testsuite").with_attributes([
         ("name", name),
@@ -85,17 +86,18 @@ fn suite<W: io::Write>(writer: &mut Writer<W>, name: &str, suite: &Suite) -> io:
             let case = writer.create_element("testcase");
             case.with_attributes([("name", "no findings"), ("classname", name)]).write_empty()?;
         }
-        for (stack, it) in &suite.reported {
-            found(writer, name, stack, it)?;
+        for (stack, finding) in &suite.reported {
+            found(writer, name, stack, finding)?;
         }
-        for (stack, it) in &suite.silenced {
-            skipped(writer, name, stack, it)?;
+        for (stack, silenced) in &suite.silenced {
+            skipped(writer, name, stack, silenced)?;
         }
         Ok(())
     })?;
     Ok(())
 }
 
+/// Writes the `testcase` element of a reported finding.
 fn found<W: io::Write>(
     writer: &mut Writer<W>,
     file: &str,

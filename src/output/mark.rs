@@ -98,7 +98,9 @@ pub(super) fn ranked<'a>(
     all.sort_by_key(|&Ranked { finding, is_new, harm, .. }| {
         let severity = finding.severity;
         let is_new_error = is_new && severity == Severity::Error;
-        Reverse((severity.min(Severity::Warning), is_new, is_new_error, harm, severity))
+        // Errors and warnings share the highest tier.
+        let tier = severity.min(Severity::Warning);
+        Reverse((tier, is_new, is_new_error, harm, severity))
     });
     all
 }

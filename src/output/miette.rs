@@ -76,6 +76,7 @@ fn of(stack: &Checked) -> Vec<Finding> {
 }
 
 impl Finding {
+    /// Converts a finding. A diagnostic of miette has one source, so each place in another file becomes one of its own.
     fn of(finding: &diagnostic::Diagnostic, text: &mut impl FnMut(SourceId) -> Text) -> Self {
         let (here, others): (Vec<_>, Vec<_>) =
             finding.related.iter().partition(|other| other.span.source == finding.span.source);

@@ -63,6 +63,21 @@ struct Line<'a> {
     remedy: String,
 }
 
+/// Whether a reason has the form `CAUSE; REMEDY`.
+fn includes_remedy(reason: &str) -> bool {
+    reason.contains("; ")
+}
+
+/// Returns the reason of a gap if it gets a line of its own.
+fn separate_cause(kind: Kind, gap: &Gap) -> Option<&str> {
+    let reason = gap.reason.as_deref()?;
+    match kind {
+        Kind::ImageLookups | Kind::UnreadParts => Some(reason),
+        Kind::SkippedFiles if includes_remedy(reason) => Some(reason),
+        _ => None,
+    }
+}
+
 /// Returns a line for each kind, and for each cause of a failed lookup or an unread part. The gaps that are most likely
 /// to hide a failure come first.
 fn lines(not_checked: &NotChecked) -> Vec<Line<'_>> {
@@ -70,24 +85,20 @@ fn lines(not_checked: &NotChecked) -> Vec<Line<'_>> {
     for (kind, gaps) in not_checked.iter().filter(|(kind, _)| !kind.is_reported()) {
         let mut by_cause: BTreeMap<Option<&str>, Vec<&Gap>> = BTreeMap::new();
         for gap in gaps {
-            let cause = gap.reason.as_deref().filter(|reason| {
-                kind == Kind::SkippedFiles && reason.contains("; ")
-                    || matches!(kind, Kind::ImageLookups | Kind::UnreadParts)
-            });
-            by_cause.entry(cause).or_default().push(gap);
+            by_cause.entry(separate_cause(kind, gap)).or_default().push(gap);
         }
 
-        lines.extend(by_cause.into_iter().map(|(cause, gaps)| {
+        for (cause, gaps) in by_cause {
             let remedy = match cause {
                 None => kind.remedy().to_owned(),
-                Some(cause) if cause.contains("; ") => cause.to_owned(),
+                Some(cause) if includes_remedy(cause) => cause.to_owned(),
                 Some(cause) => format!("{cause}; {}", kind.remedy()),
             };
-            Line { kind, gaps, remedy: escaped(&remedy).into_owned() }
-        }));
+            lines.push(Line { kind, gaps, remedy: escaped(&remedy).into_owned() });
+        }
     }
 
-    lines.sort_by_key(|it| (it.gaps.iter().all(|it| it.is_minor), rank(it.kind)));
+    lines.sort_by_key(|line| (line.gaps.iter().all(|gap| gap.is_minor), rank(line.kind)));
     lines
 }
 
@@ -126,6 +137,7 @@ impl Line<'_> {
         self.subject_of(&shortened(&names, most, "and"))
     }
 
+    /// Says what was not checked, such as `external network proxy` for the `names` `proxy`.
     fn subject_of(&self, names: &str) -> String {
         let noun = |noun: &str| format!("{} {names}", plural(self.gaps.len(), noun));
         match self.kind {
@@ -307,6 +319,7 @@ fn by_kind(lines: Vec<Line<'_>>) -> Vec<Line<'_>> {
     joined
 }
 
+/// Writes the section with the remedies in a column. A remedy that does not fit next to its subject goes below it.
 fn section(lines: &[Line], width: usize, out: &mut dyn Write) -> io::Result<()> {
     if lines.is_empty() {
         return Ok(());

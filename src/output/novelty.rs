@@ -30,6 +30,18 @@ pub(crate) struct OldFailure {
     pub finding: Option<String>,
 }
 
+/// Lists the labels of the stacks for which `is_named` holds. Returns `None` if there are none.
+fn stack_names(
+    report: CheckView,
+    labels: &[&str],
+    is_named: impl Fn(&str, &Checked) -> bool,
+) -> Option<String> {
+    let stacks = labels.iter().zip(report.stacks).filter(|(label, stack)| is_named(label, stack));
+    let mut names: Vec<_> = stacks.map(|(label, _)| *label).collect();
+    names.dedup();
+    (!names.is_empty()).then(|| few(&names))
+}
+
 impl Novelty {
     /// Describes the worst of the failures.
     fn failure(&self) -> Option<String> {
@@ -85,16 +97,8 @@ impl Novelty {
         added: &[Severity],
         doubts: Option<String>,
     ) -> Vec<String> {
-        let names = |is_named: &dyn Fn(&str, &Checked) -> bool| {
-            let stacks =
-                labels.iter().zip(report.stacks).filter(|(label, stack)| is_named(label, stack));
-            let mut names: Vec<_> = stacks.map(|(label, _)| *label).collect();
-            names.dedup();
-            (!names.is_empty()).then(|| few(&names))
-        };
-
         if !added.is_empty() {
-            let stacks = names(&|_, stack| {
+            let stacks = stack_names(report, labels, |_, stack| {
                 stack.diagnostics.iter().any(|it| is_listed(it.severity, report))
             });
             let text = format!(
@@ -111,13 +115,13 @@ impl Novelty {
 
         if let Some(doubts) = doubts {
             // A file that belongs to no stack has its path as its label.
-            let stacks = names(&|label, stack| {
+            let stacks = stack_names(report, labels, |label, stack| {
                 doubts_of(stack).any(|it| stack.sources.get(it.span.source).name != label)
             });
             return vec![stacks.map(|it| it + ": ").unwrap_or_default() + &doubts];
         }
 
-        match names(&|_, _| true) {
+        match stack_names(report, labels, |_, _| true) {
             Some(stacks) => vec![format!("nothing new in {stacks}")],
             None => vec!["the change touches no stack that can be checked".to_owned()],
         }

@@ -78,29 +78,45 @@ impl<'a> Outlines<'a> {
 fn name_at(source: &Source, line: usize, at: usize) -> Option<Range<usize>> {
     let range = source.line_range(line);
     let text = source.text.get(range.clone())?;
-    let is_quote = |it: &u8| matches!(it, b'"' | b'\'');
-    let at = at.saturating_sub(range.start).min(text.len());
-    let at = at + usize::from(text.as_bytes().get(at).is_some_and(is_quote));
+    let bytes = text.as_bytes();
 
-    let is_name =
-        |it: &u8| it.is_ascii_alphanumeric() || !it.is_ascii() || matches!(it, b'_' | b'-' | b'.');
-    let starts = (at.saturating_sub(NEAR)..=at).rev().filter(|&start| {
-        let before = start.checked_sub(1).map(|it| text.as_bytes()[it]);
-        text.is_char_boundary(start) && !before.is_some_and(|it| is_name(&it))
-    });
+    // If `at` points to a quote, the name starts after it.
+    let mut last_start = at.saturating_sub(range.start).min(text.len());
+    if matches!(bytes.get(last_start), Some(b'"' | b'\'')) {
+        last_start += 1;
+    }
 
-    let mut names = starts.filter_map(|start| {
-        let rest = &text.as_bytes()[start..];
-        let length = rest.iter().take_while(|it| is_name(it)).count();
-        let after = &rest[length..];
-        let after = if after.first().is_some_and(is_quote) { &after[1..] } else { after };
-        let is_key = matches!(after, [b':'] | [b':', b' ' | b'\t', ..] | [b'=', ..]);
-        (length > 0 && is_key).then_some(range.start + start..range.start + start + length)
-    });
-    names.next()
+    for start in (last_start.saturating_sub(NEAR)..=last_start).rev() {
+        let is_inside_name = start > 0 && is_name_byte(bytes[start - 1]);
+        if is_inside_name || !text.is_char_boundary(start) {
+            continue;
+        }
+        if let Some(length) = leading_key_length(&bytes[start..]) {
+            let start_in_file = range.start + start;
+            return Some(start_in_file..start_in_file + length);
+        }
+    }
+    None
+}
+
+fn is_name_byte(byte: u8) -> bool {
+    byte.is_ascii_alphanumeric() || !byte.is_ascii() || matches!(byte, b'_' | b'-' | b'.')
+}
+
+/// Returns the length of the name if `text` starts like `name: `, `name": ` or `name=`.
+fn leading_key_length(text: &[u8]) -> Option<usize> {
+    let length = text.iter().take_while(|byte| is_name_byte(**byte)).count();
+    let mut after = &text[length..];
+    if let [b'"' | b'\'', rest @ ..] = after {
+        after = rest;
+    }
+
+    let is_key = matches!(after, [b':'] | [b':', b' ' | b'\t', ..] | [b'=', ..]);
+    (length > 0 && is_key).then_some(length)
 }
 
 impl Outline {
+    /// Finds the key of each line, and the line of the key that encloses it.
     fn of(source: &Source) -> Self {
         let mut lines = vec![Line::default(); source.lines()];
         // The indentation and line of each enclosing key.
@@ -108,18 +124,18 @@ impl Outline {
         for (at, line) in lines.iter_mut().enumerate() {
             let range = source.line_range(at);
             let text = &source.text[range.clone()];
-            let dashes = |c: char| c == ' ' || c == '-';
-            let body = text.trim_start_matches(dashes);
+            let body = text.trim_start_matches([' ', '-']);
             if body.is_empty() || body.starts_with('#') {
                 line.above = open.last().map(|(_, parent)| *parent);
                 continue;
             }
 
             let indent = text.len() - body.len();
-            // List items can have the same indentation as their parent key.
-            let dash = text.trim_start_matches(' ');
-            let start = if dash.starts_with("- ") { text.len() - dash.len() + 1 } else { indent };
-            while open.last().is_some_and(|(deep, _)| *deep >= start) {
+            // List items can have the same indentation as their parent key, so they count as one column deeper.
+            let spaces = text.len() - text.trim_start_matches(' ').len();
+            let is_item = text[spaces..].starts_with("- ");
+            let depth = if is_item { spaces + 1 } else { indent };
+            while open.last().is_some_and(|(key_indent, _)| *key_indent >= depth) {
                 open.pop();
             }
             line.above = open.last().map(|(_, parent)| *parent);

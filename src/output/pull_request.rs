@@ -25,6 +25,7 @@ const MOST: usize = 20;
 /// A finding and its stack.
 type StackFinding<'a> = (&'a Checked<'a>, &'a Diagnostic);
 
+/// Writes the comment. Many findings are summarized by cause, with the full list folded below.
 pub(super) fn write(
     report: CheckView,
     extras: Option<CheckExtras>,

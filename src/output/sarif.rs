@@ -20,20 +20,21 @@ use crate::secrecy::escape::write_json;
 
 const SCHEMA: &str = "https://json.schemastore.org/sarif-2.1.0.json";
 
+/// Writes a log with one run, which has the reported and the silenced findings of all stacks.
 pub(super) fn write(report: CheckView, out: &mut dyn WriteColor) -> io::Result<()> {
     let mut rules = IndexSet::new();
     let mut results = Vec::new();
     for (stack, prints) in report.stacks.iter().zip(fingerprints(report)) {
-        let mut place = Locator { report, stack, outlines: Outlines::of(stack) };
-        for (it, print) in stack.diagnostics.iter().zip(prints.diagnostics) {
-            let (rule, _) = rules.insert_full(it.rule);
-            results.push(Value::Object(result(&mut place, it, rule, &print)));
+        let mut locator = Locator { report, stack, outlines: Outlines::of(stack) };
+        for (finding, print) in stack.diagnostics.iter().zip(prints.diagnostics) {
+            let (rule_index, _) = rules.insert_full(finding.rule);
+            results.push(Value::Object(result(&mut locator, finding, rule_index, &print)));
         }
-        for (it, print) in stack.silenced.iter().zip(prints.silenced) {
-            let (rule, _) = rules.insert_full(it.diagnostic.rule);
-            let mut silenced = result(&mut place, &it.diagnostic, rule, &print);
-            silenced.insert("suppressions".to_owned(), suppressions(stack, it));
-            results.push(Value::Object(silenced));
+        for (silenced, print) in stack.silenced.iter().zip(prints.silenced) {
+            let (rule_index, _) = rules.insert_full(silenced.diagnostic.rule);
+            let mut fields = result(&mut locator, &silenced.diagnostic, rule_index, &print);
+            fields.insert("suppressions".to_owned(), suppressions(stack, silenced));
+            results.push(Value::Object(fields));
         }
     }
 
@@ -69,11 +70,12 @@ const ROOT: &str = "%SRCROOT%";
 /// The tag that marks a rule as a security rule in code scanning.
 const SECURITY: &str = "security";
 
+/// Describes a rule, with its page as the help. Rules about secrets and security also get a score.
 fn rule(id: &str) -> Value {
     let Some(entry) = rules::find(id) else { return json!({ "id": id }) };
     let rule = entry.rule;
     let page = entry.documentation();
-    let what = page.split("\n\n## ").next().unwrap_or(&page).trim().replace('\n', " ");
+    let introduction = page.split("\n\n## ").next().unwrap_or(&page).trim().replace('\n', " ");
 
     let mut properties = json!({
         "tags": [rule.group.word()],
@@ -87,15 +89,15 @@ fn rule(id: &str) -> Value {
     if matches!(rule.group, Group::Secrets | Group::Security) {
         let score = if rule.severity == Severity::Error { "8.0" } else { "5.0" };
         properties["security-severity"] = json!(score);
-        let own = rule.group.word();
+        let group = rule.group.word();
         properties["tags"] =
-            if own == SECURITY { json!([SECURITY]) } else { json!([SECURITY, own]) };
+            if group == SECURITY { json!([SECURITY]) } else { json!([SECURITY, group]) };
     }
 
     json!({
         "id": rule.id,
         "shortDescription": { "text": rule.summary },
-        "fullDescription": { "text": what },
+        "fullDescription": { "text": introduction },
         "help": { "text": page, "markdown": page },
         "helpUri": entry.address(),
         "defaultConfiguration": { "level": level(rule.severity) },
@@ -118,6 +120,7 @@ struct Locator<'a> {
     outlines: Outlines<'a>,
 }
 
+/// Returns the fields of the result for a finding. `rule` is the index of its rule, and `print` its fingerprint.
 fn result(
     place: &mut Locator,
     finding: &Diagnostic,

@@ -144,8 +144,8 @@ impl UnusedReport<'_> {
 
             page.blank()?;
             page.line(0, "To remove everything that is unused:")?;
-            for it in self.commands(swarm) {
-                page.command(2, &it)?;
+            for command in self.commands(swarm) {
+                page.command(2, &command)?;
             }
         }
 

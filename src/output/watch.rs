@@ -254,6 +254,7 @@ impl WatchView {
         self.nodes.get(id).map(|it| format!(" on {it}")).unwrap_or_default()
     }
 
+    /// Describes the state of a service, such as `2/3 tasks replaced`, with the cause of a failure.
     fn state(&self, progress: &Progress, details: Option<&Details>) -> String {
         let run = doing(progress, details);
         let is_manual =
@@ -338,7 +339,7 @@ impl WatchView {
         self.detailed_event(now, progress, None, out)
     }
 
-    /// Like `event`, with the details.
+    /// Writes the progress of a service as one line of JSON, with its `details` if they are known.
     pub(crate) fn detailed_event(
         &self,
         now: u64,
@@ -376,7 +377,7 @@ impl WatchView {
         self.end_event_with(now, end, &Evidence::default(), &[], out)
     }
 
-    /// Like `end_event`, with the evidence and notes.
+    /// Writes the result of the deploy as the last line of JSON, with the evidence and notes.
     pub(crate) fn end_event_with(
         &self,
         now: u64,
@@ -387,7 +388,9 @@ impl WatchView {
     ) -> io::Result<()> {
         let none = BTreeMap::new();
         let (services, differences) = match end {
-            WatchEnd::Differs(them) => (them.keys().map(String::as_str).collect(), them),
+            WatchEnd::Differs(differences) => {
+                (differences.keys().map(String::as_str).collect(), differences)
+            }
             _ => (end.unconverged().iter().map(|it| it.service.as_str()).collect(), &none),
         };
 
@@ -469,9 +472,15 @@ fn still_running(progress: &Progress, details: &Details) -> Option<String> {
         format!("{done}/{tasks} tasks of the {version} version {}", doing(progress, Some(details)))
     };
 
+    // The text of such a state already has the number of current tasks.
+    if shows_count && old_tasks > 0 {
+        return Some(old());
+    }
+    if !is_down {
+        return None;
+    }
+
     match (done, old_tasks) {
-        (_, 1..) if shows_count => Some(old()),
-        _ if !is_down => None,
         (0, 0) => Some("no task runs".to_owned()),
         (0, _) => Some(old()),
         (_, 0) => Some(current()),

@@ -55,6 +55,16 @@ impl Evidence {
             });
         }
 
+        self.undo_by_rollback(progress, details, service)
+    }
+
+    /// Returns how a service gets back to its earlier version, or why it must not.
+    fn undo_by_rollback(
+        &self,
+        progress: &Progress,
+        details: &Details,
+        service: &RunningService,
+    ) -> Option<Undo> {
         // A migration and a new major version have a better reason than any obstacle.
         let losses = Action::RollBack(progress, details).losses();
         let is_final = losses.iter().any(|it| !matches!(it, Loss::StopsFirst { .. }));

@@ -27,6 +27,7 @@ pub(super) struct WatchVerdict<'a> {
 }
 
 impl WatchVerdict<'_> {
+    /// Writes how the deploy has ended, and the differences or failures if there are any.
     pub(super) fn write(&self, page: &mut Page) -> io::Result<()> {
         let all_run = self.all_run();
         let took = self.took();

@@ -160,20 +160,11 @@ fn unpublish(
     ports: &[PortConfig],
     is_freed: impl Fn(&PortConfig) -> bool,
 ) -> Vec<Command> {
-    let target = |it: &PortConfig| match (it.is_ingress(), it.transport()) {
-        (true, "tcp") => it.target_port.to_string(),
-        (true, protocol) => format!("{}/{protocol}", it.target_port),
-        (false, protocol) => format!("mode=host,target={},protocol={protocol}", it.target_port),
-    };
-    let whole = |it: &PortConfig| match (it.published_port, it.is_ingress()) {
-        (0, _) => target(it),
-        (published, true) => format!("{published}:{}", target(it)),
-        (published, false) => format!("{},published={published}", target(it)),
-    };
-
-    let removed: BTreeSet<String> = ports.iter().filter(|it| is_freed(it)).map(target).collect();
-    let kept = ports.iter().filter(|it| !is_freed(it) && removed.contains(&target(it)));
-    let kept: Vec<String> = kept.map(whole).collect();
+    let freed = ports.iter().filter(|port| is_freed(port));
+    let removed: BTreeSet<String> = freed.map(publish_rm_value).collect();
+    let is_removed_too =
+        |port: &&PortConfig| !is_freed(port) && removed.contains(&publish_rm_value(port));
+    let kept: Vec<String> = ports.iter().filter(is_removed_too).map(publish_add_value).collect();
 
     let mut commands = Vec::new();
     if !removed.is_empty() {
@@ -185,4 +176,24 @@ fn unpublish(
         commands.push(kept.iter().fold(update, |it, port| it.option("--publish-add", port)));
     }
     commands
+}
+
+/// Returns a port as `--publish-rm` takes it, such as `53/udp`.
+fn publish_rm_value(port: &PortConfig) -> String {
+    let target = port.target_port;
+    match (port.is_ingress(), port.transport()) {
+        (true, "tcp") => target.to_string(),
+        (true, protocol) => format!("{target}/{protocol}"),
+        (false, protocol) => format!("mode=host,target={target},protocol={protocol}"),
+    }
+}
+
+/// Returns a port as `--publish-add` takes it, such as `5353:53/udp`.
+fn publish_add_value(port: &PortConfig) -> String {
+    let target = publish_rm_value(port);
+    match port.published_port {
+        0 => target,
+        published if port.is_ingress() => format!("{published}:{target}"),
+        published => format!("{target},published={published}"),
+    }
 }

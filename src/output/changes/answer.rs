@@ -112,6 +112,7 @@ impl Content {
         }
     }
 
+    /// Collects all that the report says about one stack, with its secrets masked.
     fn of(reviewed: &Reviewed, document: &Document, mask: &Mask) -> Self {
         let diff = reviewed.diff;
         let review = reviewed.review;
@@ -220,6 +221,8 @@ fn moves_tasks(change: &diff::Change) -> bool {
             || change.fields.iter().any(moves))
 }
 
+/// Returns a caveat for the first line: that the change is not why the deploy fails, or what a deploy without
+/// changes still restarts.
 fn remark(reviewed: &Reviewed) -> Option<&'static str> {
     if reviewed.review.is_untouched && !reviewed.succeeds() {
         return Some("The change does not touch this stack. `--new` or `--changed` passes.");

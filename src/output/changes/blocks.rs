@@ -48,26 +48,27 @@ pub(super) fn of<'a>(stacks: &[&'a Content], is_shown: fn(&Row) -> bool) -> Vec<
     let mentions = mentions(stacks, is_shown);
 
     let mut groups = groups(&mentions);
-    groups.sort_by_cached_key(|Group { indexes, .. }| {
-        let rows = || indexes.iter().map(|it| mentions[*it].row);
-        let stops = rows().any(|it| it.sign == Sign::Fails && it.reached == Reached::Yes);
-        (rows().map(|it| it.reached).min(), stops, indexes[0], std::cmp::Reverse(indexes.len()))
-    });
+    groups.sort_by_cached_key(|group| sort_key(group, &mentions));
     let homes = homes(&groups, mentions.len());
 
     let mut blocks = Vec::new();
     let mut seen_fixes = FxHashSet::default();
-    for (at, Group { indexes, edits }) in groups.into_iter().enumerate() {
-        let mention = |&index: &usize| Mention { has_row: homes[index] == at, ..mentions[index] };
-        let own: Vec<_> = indexes.iter().map(mention).collect();
-        let reached = own.iter().map(|it| it.row.reached).min().unwrap_or(Reached::Yes);
-        let fixes = own.iter().filter(|it| it.has_row).flat_map(|it| &it.row.fix);
+    for (group_index, Group { indexes, edits }) in groups.into_iter().enumerate() {
+        // A row can be in several blocks, but only its home shows its effect and its fix.
+        let mention =
+            |&index: &usize| Mention { has_row: homes[index] == group_index, ..mentions[index] };
+        let members: Vec<_> = indexes.iter().map(mention).collect();
+        let reached = members.iter().map(|it| it.row.reached).min().unwrap_or(Reached::Yes);
+        let fixes = members.iter().filter(|it| it.has_row).flat_map(|it| &it.row.fix);
 
         blocks.push(Block {
             reached,
-            targets: targets(&own, reached).into_iter().chain(others(&own, &mentions)).collect(),
+            targets: targets(&members, reached)
+                .into_iter()
+                .chain(others(&members, &mentions))
+                .collect(),
             edits: with_places(&edits),
-            notes: notes(&own, &edits),
+            notes: notes(&members, &edits),
             fixes: fixes.filter(|it| seen_fixes.insert(*it)).collect(),
         });
     }
@@ -170,6 +171,28 @@ fn unedited_groups<'a>(mentions: &[Mention<'a>]) -> Vec<Group<'a>> {
     groups.into_values().collect()
 }
 
+/// Orders the groups: what the deploy reaches, where it stops, and what it does not reach. Of groups with the same
+/// first row, the largest comes first.
+fn sort_key(group: &Group, mentions: &[Mention]) -> impl Ord + use<> {
+    let rows = || group.indexes.iter().map(|index| mentions[*index].row);
+    let reached = rows().map(|row| row.reached).min();
+    let stops_deploy = rows().any(|row| row.sign == Sign::Fails && row.reached == Reached::Yes);
+    let first_row = group.indexes[0];
+    (reached, stops_deploy, first_row, std::cmp::Reverse(group.indexes.len()))
+}
+
+/// Returns the effect of a row for its heading, such as `2 tasks (in staging) (not reached)`.
+fn qualified_effect(row: &Row, qualifiers: &[&str], block_reached: Reached) -> String {
+    let deploys =
+        if qualifiers.is_empty() { String::new() } else { format!(" (in {})", few(qualifiers)) };
+    let doubt = match row.reached {
+        reached if reached == block_reached => "",
+        Reached::No => " (not reached)",
+        _ => " (may not be reached)",
+    };
+    format!("{}{deploys}{doubt}", row.effect).trim_start().to_owned()
+}
+
 /// Returns a heading for each effect in a block, the worst first.
 fn targets<'a>(mentions: &[Mention<'a>], reached: Reached) -> Vec<Target<'a>> {
     // The objects of deploys with the same name have equal names too.
@@ -180,16 +203,11 @@ fn targets<'a>(mentions: &[Mention<'a>], reached: Reached) -> Vec<Target<'a>> {
         qualifiers.extend(qualifier);
     }
 
+    // Rows with the same wording share a heading.
     let mut alike: IndexMap<_, Vec<&Row>> = IndexMap::new();
-    for ((word, effect, own, _), (row, qualifiers)) in namesakes {
-        let deploys = (!qualifiers.is_empty()).then(|| format!(" (in {})", few(&qualifiers)));
-        let doubt = match own {
-            _ if own == reached => "",
-            Reached::No => " (not reached)",
-            _ => " (may not be reached)",
-        };
-        let effect = format!("{effect}{}{doubt}", deploys.unwrap_or_default());
-        alike.entry((word, effect.trim_start().to_owned())).or_default().push(row);
+    for (row, qualifiers) in namesakes.into_values() {
+        let effect = qualified_effect(row, &qualifiers, reached);
+        alike.entry((row.word, effect)).or_default().push(row);
     }
 
     let target = |((word, effect), rows): (_, Vec<&'a Row>)| Target {

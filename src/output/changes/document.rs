@@ -249,6 +249,7 @@ struct Volume<'a> {
 }
 
 impl<'a> Document<'a> {
+    /// Builds the document of one stack, with its secrets masked.
     pub(super) fn of(reviewed: &Reviewed<'a>, mask: &Mask) -> Self {
         let swarm = &reviewed.review.swarm;
         let diff = reviewed.diff;
@@ -387,7 +388,9 @@ impl<'a> StepBuilder<'_, 'a> {
         notes
     }
 
+    /// Prepares a changed field for display, and records whether a part of its values is hidden.
     fn field(&self, change: &diff::Change, field: &'a diff::Field) -> Field<'a> {
+        // The name in the last brackets of the path, such as that of a variable.
         let key = field.path.rsplit_once('[').map_or("", |(_, key)| key.trim_end_matches(']'));
         let shown = |value: &Option<Value>| {
             value.as_ref().map(|value| match field.unit {

@@ -68,26 +68,15 @@ impl Edit {
 
     /// Returns each line in parts, of which the old and the new values have their styles.
     pub(super) fn styled_lines(&self) -> Vec<Vec<(Style, &str)>> {
-        let mut above = Style::Plain;
+        let mut style = Style::Plain;
         let mut lines = Vec::new();
         for line in &self.lines {
-            let marks = [
-                ("+ ", Style::New),
-                ("added", Style::New),
-                ("- ", Style::Old),
-                ("removed", Style::Old),
-                ("  ", above),
-            ];
-            above = marks
-                .into_iter()
-                .find(|(mark, _)| line.starts_with(mark))
-                .map_or(Style::Plain, |(_, style)| style);
-
+            style = line_style(line, style);
             lines.push(match line.split(" → ").collect::<Vec<_>>()[..] {
-                [old, new] if above == Style::Plain => {
+                [old, new] if style == Style::Plain => {
                     vec![(Style::Old, old), (Style::Plain, " → "), (Style::New, new)]
                 }
-                _ => vec![(above, line.as_str())],
+                _ => vec![(style, line.as_str())],
             });
         }
         lines
@@ -120,6 +109,19 @@ fn lines(field: &document::Field) -> Vec<String> {
 fn value_text(field: &document::Field, value: &Value) -> String {
     let text = written(value, field.unit);
     if field.hidden { with_short_masks(&text) } else { text }
+}
+
+/// Returns the style for a line of an edit. An indented line continues the one `above`.
+fn line_style(line: &str, above: Style) -> Style {
+    if line.starts_with("+ ") || line.starts_with("added") {
+        Style::New
+    } else if line.starts_with("- ") || line.starts_with("removed") {
+        Style::Old
+    } else if line.starts_with("  ") {
+        above
+    } else {
+        Style::Plain
+    }
 }
 
 /// Describes a value that is replaced by another.

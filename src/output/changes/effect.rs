@@ -229,12 +229,14 @@ fn planned_update<'p>(plan: &'p Plan, service: &str) -> Option<&'p Update> {
 /// Describes a simulated update, such as `4 tasks, 1 at a time, no downtime, takes ~2m45s`.
 fn simulated_update(plan: &Plan, update: &Update, entrances: &Entrances) -> String {
     let service = &plan.services[update.service];
-    let before = update.course.initial_running;
-    let replaced = service.change.as_ref().map_or(before, |it| it.replaced as u64);
-    let wanted = before.min(service.wanted());
-    let of = if replaced < wanted { format!("{replaced} of ") } else { String::new() };
-    let tasks = count(replaced.max(wanted), "task");
-    let tasks = format!("{of}{tasks}{}", at_once(update.at_once, Some(replaced)));
+    let running_before = update.course.initial_running;
+    let replaced = service.change.as_ref().map_or(running_before, |it| it.replaced as u64);
+    // Tasks that the deploy adds or removes do not count.
+    let wanted = running_before.min(service.wanted());
+
+    let share = if replaced < wanted { format!("{replaced} of ") } else { String::new() };
+    let total = count(replaced.max(wanted), "task");
+    let tasks = format!("{share}{total}{}", at_once(update.at_once, Some(replaced)));
 
     let done = match update.course.done_at {
         Some(done) if !update.never_ends() => done,

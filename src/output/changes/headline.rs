@@ -74,10 +74,12 @@ impl Reviewed<'_> {
         self.diff.changes().filter_map(|it| self.effect_on(it)).collect()
     }
 
+    /// Returns what the deploy does to an object, or `None` if it is not known to do anything.
     fn effect_on(&self, change: &Change) -> Option<Effect> {
         let short = change.name.strip_prefix(self.diff.name).and_then(|it| it.strip_prefix('_'));
         let mut name = change.key.as_deref().or(short).unwrap_or(&change.name).to_owned();
         let tasks = words::scaling(change);
+        let scales_to_zero = matches!(tasks, Some((1.., 0)));
 
         let event = match change.outcome {
             Outcome::None | Outcome::Ignored | Outcome::Fails => return None,
@@ -88,7 +90,7 @@ impl Reviewed<'_> {
             }
             Outcome::Delete => Event::Removed,
             Outcome::Create => Event::Created,
-            _ if matches!(tasks, Some((1.., 0))) => Event::Stops,
+            _ if scales_to_zero => Event::Stops,
             Outcome::Restart if change.remarks.contains(&Remark::RunsAgain) => Event::RunsAgain,
             Outcome::Restart => Event::Restarts,
             Outcome::Unknown if words::may_restart(change) => Event::MayRestart,
@@ -111,10 +113,10 @@ fn names<'a>(effects: impl IntoIterator<Item = &'a &'a Effect>) -> Vec<&'a str> 
 
 /// Describes the objects with one kind of event.
 fn clause(event: Event, effects: &[&Effect]) -> String {
-    let all = names(effects);
+    let names = names(effects);
     let first = effects[0];
-    let subject = few(&all);
-    let verb = event.verb(all.len() == 1);
+    let subject = few(&names);
+    let verb = event.verb(names.len() == 1);
     let is_alike = are_alike(effects);
 
     let text = match (event, first.tasks) {
@@ -183,6 +185,8 @@ fn of_effects(stacks: &[&Content]) -> Option<String> {
     for effect in stacks.iter().flat_map(|it| &it.effects) {
         events.entry(effect.event).or_default().push(effect);
     }
+
+    // Networks, secrets and configs are named only if no service changes.
     if events.len() > 1 {
         events.remove(&Event::OfObject);
     }
@@ -195,6 +199,7 @@ fn of_effects(stacks: &[&Content]) -> Option<String> {
     let stated: IndexSet<_> = stacks.iter().filter_map(|it| it.event).collect();
     let mut clauses: Vec<_> = stated.into_iter().map(str::to_owned).collect();
     for (event, effects) in &events {
+        // A new number of tasks is named even if the sentence is full.
         let has_scaling = *event <= Event::Scales && effects.iter().any(|it| it.tasks.is_some());
         if clauses.len() < MAX_CLAUSES || has_scaling {
             clauses.push(clause(*event, effects));

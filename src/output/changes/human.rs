@@ -120,6 +120,7 @@ pub(super) fn body(
     view: View,
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
+    // The edits get the lines that the findings leave, so count those first.
     let mut measured = NoColor::new(Vec::new());
     findings(body, remark, view, &mut measured)?;
     let taken = String::from_utf8_lossy(measured.get_ref()).lines().count();

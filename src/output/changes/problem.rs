@@ -114,6 +114,7 @@ impl Reviewed<'_> {
             problems.push(Problem::of(mask.concern(finding), effect));
         }
 
+        // A failure that no finding explains becomes a problem of its own.
         let is_explained =
             self.sign() < DeploySign::Fails || problems.iter().any(|it| it.sign == Sign::Fails);
         let failure = stop.or_else(|| if is_explained { None } else { self.failure_of_plan() });
@@ -304,8 +305,9 @@ impl<'a> Alike<'a> {
         }
     }
 
-    /// Leaves out the sentences that have been `said`. The first finding that a comment can accept takes the sentence about
-    /// the `acceptance` of all.
+    /// Returns the one entry of the report for these problems. It leaves out the sentences that earlier entries have `said`.
+    ///
+    /// `acceptance` explains how to accept findings with a comment. The first entry to which that applies takes it.
     fn listed(
         self,
         said: &mut FxHashSet<String>,

@@ -166,31 +166,33 @@ impl Table {
         }
     }
 
+    /// Adds a line for each edit of a block: the name of the field, its values and its place in the file.
     fn add_edits(&mut self, block: &Block) {
         let names = names(block);
-        let values = self.column(names.iter().map(|it| it.start + columns(it.text)));
+        let value_column = self.column(names.iter().map(|it| it.start + columns(it.text)));
 
         // The place of the first edit has the name of the file, and so may only fit in the line above.
-        let mut above =
-            self.lines.len().checked_sub(1).filter(|it| self.lines[*it].place.is_none());
-        let mut previous = &Places::default();
+        let last_line = self.lines.len().checked_sub(1);
+        let mut free_line_above = last_line.filter(|index| self.lines[*index].place.is_none());
+        let mut last_shown_places = &Places::default();
+
         for ((edit, places), name) in block.edits.iter().zip(names) {
-            let place = places.after(previous);
+            let place = places.after(last_shown_places);
             if place.is_some() {
-                previous = places;
+                last_shown_places = places;
             }
 
             if let Some(heading) = name.heading {
                 self.lines.push(Line::default());
                 self.append(&Line::of(&[(Style::Plain, heading)]), EDITS, EDITS + GAP);
-                above = Some(self.lines.len() - 1);
+                free_line_above = Some(self.lines.len() - 1);
             }
 
             self.lines.push(Line::default());
             self.append(&Line::of(&[(Style::Plain, name.text)]), name.start, name.start + GAP);
             let lines: Vec<_> = edit.styled_lines().iter().map(|it| Line::of(it)).collect();
-            let start = CellStart { beside: values, below: name.start + GAP };
-            self.add_cell(&lines, start, place.as_deref(), above.take());
+            let start = CellStart { beside: value_column, below: name.start + GAP };
+            self.add_cell(&lines, start, place.as_deref(), free_line_above.take());
         }
     }
 

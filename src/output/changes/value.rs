@@ -13,6 +13,9 @@ pub(super) fn is_saved_as_hash(path: &str, value: &Value) -> bool {
     path.contains("Env[") && value.as_str().and_then(sha256::digits).is_some()
 }
 
+/// The depth from which nested values are shown as JSON.
+const MAX_DEPTH: usize = 4;
+
 /// Formats a value without a unit. Ports, mounts and the like are recognized by their keys in the Engine API.
 fn plain(value: &Value, depth: usize) -> String {
     match value {
@@ -23,7 +26,7 @@ fn plain(value: &Value, depth: usize) -> String {
             // Docker stores these fields as 32-bit floats, so more digits would be noise.
             it.as_f64().map_or(String::new(), |it| (it as f32).to_string())
         }
-        Value::Array(items) if depth < 4 => {
+        Value::Array(items) if depth < MAX_DEPTH => {
             let items: Vec<_> = items.iter().map(|it| plain(it, depth + 1)).collect();
             format!("[{}]", items.join(", "))
         }
@@ -43,7 +46,7 @@ fn plain(value: &Value, depth: usize) -> String {
             let name = map.get("SecretName").or(map.get("ConfigName")).and_then(Value::as_str);
             name.unwrap_or_default().to_owned()
         }
-        Value::Object(map) if depth < 4 => {
+        Value::Object(map) if depth < MAX_DEPTH => {
             let parts = map.iter().map(|(key, it)| {
                 let key = key.to_lowercase();
                 format!("{key}={}", plain(it, depth + 1))

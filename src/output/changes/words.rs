@@ -114,6 +114,7 @@ pub(super) fn field(field: &Field, whole: Outcome) -> Option<String> {
     }
 }
 
+/// Returns the sentence that explains the effect of a changed field.
 fn field_note(note: FieldNote) -> String {
     let text = match note {
         FieldNote::ScaledByHand => "The new number of replicas undoes a `docker service scale`.",

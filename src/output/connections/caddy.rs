@@ -13,36 +13,58 @@ pub(super) struct Route {
 
 /// Returns a route for each host of each site that forwards to the tasks of the service.
 pub(super) fn routes(service: &Service) -> Vec<Route> {
-    let labels = service.deploy.iter().flat_map(|it| &it.labels);
-    let labels = labels.map(|it| (it.name.value.as_str(), it.value.value.as_str()));
-    let labels: Vec<_> = labels.filter(|(name, _)| name.starts_with("caddy")).collect();
-    let value =
-        |wanted: &str| labels.iter().find(|(name, _)| *name == wanted).map(|(_, value)| *value);
+    let labels = Labels::of(service);
 
-    let mut found = Vec::new();
-    for (name, upstreams) in labels.iter().filter(|(_, value)| value.contains("upstreams")) {
+    let mut routes = Vec::new();
+    for (name, upstreams) in labels.pairs.iter().filter(|(_, value)| value.contains("upstreams")) {
         let Some((site, _)) = name.split_once('.').filter(|(site, _)| is_site(site)) else {
             continue;
         };
 
         // The directive, or a block around it such as `handle`, can start with a matcher.
         let blocks = name.rmatch_indices('.').map(|(dot, _)| &name[..dot]).filter(|it| *it != site);
-        let texts = [*upstreams].into_iter().chain(blocks.filter_map(value));
-        let mut matchers = texts.filter_map(|it| it.split_whitespace().next());
-        let path = matchers.clone().find(|it| it.starts_with('/'));
-        let path = path.map(|it| it.trim_end_matches(['*', '/'])).filter(|it| !it.is_empty());
+        let texts = [*upstreams].into_iter().chain(blocks.filter_map(|block| labels.get(block)));
+        let mut matchers = texts.filter_map(|text| text.split_whitespace().next());
+        let path = matchers.clone().find(|it| it.starts_with('/')).and_then(path_prefix);
 
         // The hosts of a named matcher take the place of those of the site.
-        let hosts = matchers.find(|it| it.starts_with('@')).and_then(|matcher| {
-            let name = format!("{site}.{matcher}");
-            value(&format!("{name}.host")).or_else(|| value(&name)?.strip_prefix("host "))
-        });
-        let addresses = hosts.or_else(|| value(site)).unwrap_or_default().split([',', ' ']);
+        let named_matcher = matchers.find(|it| it.starts_with('@'));
+        let hosts = named_matcher.and_then(|matcher| labels.hosts_of_matcher(site, matcher));
+        let addresses = hosts.or_else(|| labels.get(site)).unwrap_or_default().split([',', ' ']);
 
         let route = |host: &str| Route { host: host.to_owned(), path: path.map(str::to_owned) };
-        found.extend(addresses.filter_map(host).map(route));
+        routes.extend(addresses.filter_map(host).map(route));
     }
-    found
+    routes
+}
+
+/// The names and values of the `caddy` labels of a service.
+struct Labels<'a> {
+    pairs: Vec<(&'a str, &'a str)>,
+}
+
+impl<'a> Labels<'a> {
+    fn of(service: &'a Service) -> Self {
+        let labels = service.deploy.iter().flat_map(|it| &it.labels);
+        let pairs = labels.map(|it| (it.name.value.as_str(), it.value.value.as_str()));
+        Self { pairs: pairs.filter(|(name, _)| name.starts_with("caddy")).collect() }
+    }
+
+    fn get(&self, wanted: &str) -> Option<&'a str> {
+        self.pairs.iter().find(|(name, _)| *name == wanted).map(|(_, value)| *value)
+    }
+
+    /// Returns the hosts in `caddy.@api.host: HOSTS` or `caddy.@api: host HOSTS`.
+    fn hosts_of_matcher(&self, site: &str, matcher: &str) -> Option<&'a str> {
+        let name = format!("{site}.{matcher}");
+        self.get(&format!("{name}.host")).or_else(|| self.get(&name)?.strip_prefix("host "))
+    }
+}
+
+/// Returns `/api` for the matcher `/api/*`, and `None` for `/*`.
+fn path_prefix(matcher: &str) -> Option<&str> {
+    let prefix = matcher.trim_end_matches(['*', '/']);
+    (!prefix.is_empty()).then_some(prefix)
 }
 
 fn is_site(name: &str) -> bool {

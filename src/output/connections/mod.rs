@@ -251,27 +251,31 @@ impl Router {
         has_own_table: &dyn Fn(&str) -> bool,
     ) -> Vec<ShownRoute> {
         let neighbors = own.stack.neighborhood();
-        let mut all: Vec<_> = own.stack.services.iter().map(|it| (own.name, it)).collect();
+        let mut targets: Vec<_> = own.stack.services.iter().map(|it| (own.name, it)).collect();
 
+        // The proxy is named only if the swarm has exactly one. Two from other stacks are enough to tell.
         let mut proxies: Vec<_> =
-            all.iter().filter(|(_, service)| self.proxy.runs_in(service)).copied().collect();
-        let has_proxy = !proxies.is_empty();
-        let others = neighbors.services(self.proxy).take(2);
-        proxies.extend(others.map(|it| (it.stack.name.as_str(), &it.service.service)));
+            targets.iter().filter(|(_, service)| self.proxy.runs_in(service)).copied().collect();
+        let runs_proxy = !proxies.is_empty();
+        let other_proxies = neighbors.services(self.proxy).take(2);
+        proxies.extend(other_proxies.map(|it| (it.stack.name.as_str(), &it.service.service)));
         let proxy = if let [only] = proxies[..] { Some(full_name(only)) } else { None };
 
-        let behind = (has_proxy && proxy.is_some()).then(|| neighbors.all());
-        if let Some(behind) = &behind {
-            for stack in behind.0.iter().map(|it| &it.stack).filter(|it| !has_own_table(&it.name)) {
-                all.extend(stack.services.iter().map(|it| (stack.name.as_str(), &it.service)));
+        let runs_only_proxy = runs_proxy && proxy.is_some();
+        let behind_proxy = runs_only_proxy.then(|| neighbors.all());
+        if let Some(behind_proxy) = &behind_proxy {
+            let stacks = behind_proxy.0.iter().map(|neighbor| &neighbor.stack);
+            for stack in stacks.filter(|stack| !has_own_table(&stack.name)) {
+                targets.extend(stack.services.iter().map(|it| (stack.name.as_str(), &it.service)));
             }
         } else {
-            all.extend(
-                callers.iter().filter_map(|it| Some((it.stack.as_str(), it.find(own.stack)?))),
-            );
+            for caller in callers {
+                targets
+                    .extend(caller.find(own.stack).map(|service| (caller.stack.as_str(), service)));
+            }
         }
 
-        let routes = (self.routes_to)(&all, own).into_iter();
+        let routes = (self.routes_to)(&targets, own).into_iter();
         routes.map(|it| ShownRoute { proxy: proxy.clone(), ..it }).collect()
     }
 }

@@ -200,6 +200,7 @@ impl Entry {
         explained
     }
 
+    /// Fills the texts of this entry with the `words` that its pattern has captured in the message `text`.
     fn explain(&'static self, swarm: &SwarmSelection, text: &str, words: &Captures) -> Match {
         let fill = |text: &String| pattern::fill(text, words);
         let causes: Vec<_> = self.causes.iter().map(fill).collect();

@@ -35,7 +35,27 @@ pub(super) struct Pattern {
 /// The name and the captured value of each placeholder.
 pub(super) type Captures<'a> = Vec<(&'a str, &'a str)>;
 
+/// Returns the capture group for a placeholder, given the text `before` and `after` it. Only one at the end is greedy.
+fn capture_group(before: &str, name: &str, after: &str) -> &'static str {
+    if name == "place" {
+        return PLACE;
+    }
+
+    let is_at_end = after.is_empty();
+    if MULTI_WORD_PLACEHOLDERS.contains(&name) {
+        if is_at_end { "(.+)" } else { "(.*?)" }
+    } else if is_at_end {
+        r"(\S+)"
+    } else if before.ends_with(['"', '\'']) {
+        // A value in quotes can be empty.
+        r"(\S*?)"
+    } else {
+        r"(\S+?)"
+    }
+}
+
 impl Pattern {
+    /// Compiles a template into a regular expression with a capture group for each placeholder.
     pub(super) fn new(text: &str) -> Self {
         let text = text.split_whitespace().collect::<Vec<_>>().join(" ");
         let mut regex = String::new();
@@ -51,15 +71,7 @@ impl Pattern {
 
         while let Some((before, name, after)) = placeholder(rest) {
             regex.push_str(&regex::escape(before));
-            regex.push_str(match (MULTI_WORD_PLACEHOLDERS.contains(&name), after.is_empty()) {
-                _ if name == "place" => PLACE,
-                (true, true) => "(.+)",
-                (true, false) => "(.*?)",
-                (false, true) => r"(\S+)",
-                // A value in quotes can be empty.
-                (false, false) if before.ends_with(['"', '\'']) => r"(\S*?)",
-                (false, false) => r"(\S+?)",
-            });
+            regex.push_str(capture_group(before, name, after));
             names.push(name.to_owned());
             rest = after;
         }

@@ -208,26 +208,21 @@ fn causes(
     findings: &[Ranked],
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
-    let mut causes: BTreeMap<_, Vec<(usize, &Diagnostic)>> = BTreeMap::new();
-    for it in findings {
-        causes.entry(it.finding.rule).or_default().push((it.stack_index, it.finding));
-    }
+    const MIN_COUNT_WIDTH: usize = 4;
 
-    let worst =
-        |found: &[(usize, &Diagnostic)]| found.iter().map(|(_, finding)| finding.severity).max();
-    let mut causes: Vec<_> = causes.into_iter().collect();
-    causes.sort_by_key(|(_, found)| std::cmp::Reverse((worst(found), found.len())));
-
-    let width = findings.len().to_string().len().max(4);
+    let causes = by_rule(findings);
+    let width = findings.len().to_string().len().max(MIN_COUNT_WIDTH);
     // List every rule with errors, because each error fails the command.
-    let most =
-        causes.iter().filter(|(_, found)| worst(found) == Some(Severity::Error)).count() + MOST;
+    let with_errors =
+        causes.iter().filter(|(_, found)| worst_severity(found) == Some(Severity::Error));
+    let most = with_errors.count() + MOST;
+
     for (rule, found) in causes.iter().take(most) {
         let title = rules::find(rule).map_or(*rule, |it| it.rule.summary);
         let lead = format!("{:>width$}  ", found.len());
         writeln!(out, "{}", words::wrapped(&lead, title, report.text_width()))?;
 
-        let places = match worst(found) {
+        let places = match worst_severity(found) {
             Some(Severity::Error) => format!("{rule} (error): {}", locations(report, found)),
             _ if found.len() <= plural::NAMED => format!("{rule}: {}", locations(report, found)),
             _ => format!("{rule}: {}", places(report, names, found)),
@@ -312,30 +307,66 @@ pub(in crate::output) fn names(report: CheckView, extras: Option<CheckExtras>) -
     (0..report.stacks.len()).map(name).collect()
 }
 
+/// A finding, after the index of its stack.
+type InStack<'a> = (usize, &'a Diagnostic);
+
+/// Groups findings by their rule. The most severe group comes first, and of equally severe ones the largest.
+fn by_rule<'a>(findings: &[Ranked<'a>]) -> Vec<(&'static str, Vec<InStack<'a>>)> {
+    let mut groups: BTreeMap<_, Vec<InStack>> = BTreeMap::new();
+    for &Ranked { finding, stack_index, .. } in findings {
+        groups.entry(finding.rule).or_default().push((stack_index, finding));
+    }
+
+    let mut groups: Vec<_> = groups.into_iter().collect();
+    groups.sort_by_key(|(_, found)| std::cmp::Reverse((worst_severity(found), found.len())));
+    groups
+}
+
+fn worst_severity(found: &[InStack]) -> Option<Severity> {
+    found.iter().map(|(_, finding)| finding.severity).max()
+}
+
+/// A row in the table of stacks.
+struct StackRow {
+    name: String,
+    /// The numbers of errors, of warnings and of milder findings.
+    counts: [usize; 3],
+}
+
+/// Returns a row for each stack with findings to show, the worst first.
+fn stack_rows(report: CheckView, names: &[String]) -> Vec<StackRow> {
+    let least = if report.show.stacks || report.show.info { Severity::Hint } else { report.least };
+
+    let mut rows = Vec::new();
+    for (stack, name) in report.stacks.iter().zip(names) {
+        if stack.diagnostics.iter().any(|it| it.severity >= least) {
+            let [hints, info, warnings, errors] =
+                Severity::ALL.map(|severity| count(stack.diagnostics, severity));
+            let counts = [errors, warnings, info + hints];
+            rows.push(StackRow { name: escaped(name).into_owned(), counts });
+        }
+    }
+
+    rows.sort_by(|a, b| b.counts.cmp(&a.counts).then_with(|| a.name.cmp(&b.name)));
+    rows
+}
+
 /// Writes a table with the number of findings per stack, the worst stack first.
 fn stacks(report: CheckView, names: &[String], out: &mut dyn WriteColor) -> io::Result<()> {
-    let least = if report.show.stacks || report.show.info { Severity::Hint } else { report.least };
-    let found = report
-        .stacks
-        .iter()
-        .zip(names)
-        .filter(|(stack, _)| stack.diagnostics.iter().any(|it| it.severity >= least));
-    let counts = found.map(|(stack, name)| {
-        let [hints, info, warnings, errors] = Severity::ALL.map(|of| count(stack.diagnostics, of));
-        ([errors, warnings, info + hints], escaped(name).into_owned())
-    });
-    let mut rows: Vec<_> = counts.collect();
-    rows.sort_by(|(one, a), (other, b)| other.cmp(one).then_with(|| a.cmp(b)));
+    const MIN_NAME_ROOM: usize = 10;
 
+    let rows = stack_rows(report, names);
     let most = if report.show.stacks { rows.len() } else { MOST };
     let (shown, rest) = rows.split_at(rows.len().min(most));
-    let room = report.width.saturating_sub(COUNTS).max(10);
-    let shown: Vec<_> =
-        shown.iter().map(|(counts, name)| (*counts, words::cut(name, room))).collect();
-    let width = shown.iter().map(|(_, name)| name.chars().count()).max().unwrap_or_default().max(5);
+
+    let name_room = report.width.saturating_sub(COUNTS).max(MIN_NAME_ROOM);
+    let cut_names: Vec<_> = shown.iter().map(|row| words::cut(&row.name, name_room)).collect();
+    let longest = cut_names.iter().map(|name| name.chars().count()).max().unwrap_or_default();
+    let width = longest.max("STACK".len());
 
     Style::Dim.write_line(&format!("{:width$}  ERRORS  WARNINGS  INFO", "STACK"), out)?;
-    for ([errors, warnings, info], name) in &shown {
+    for (row, name) in shown.iter().zip(&cut_names) {
+        let [errors, warnings, info] = row.counts;
         Style::Strong.write(&text::padded(name, width), out)?;
         writeln!(out, "  {errors:6}  {warnings:8}  {info:4}")?;
     }

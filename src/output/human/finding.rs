@@ -44,6 +44,7 @@ pub(super) fn write(
 
     let spans: Vec<Span> =
         std::iter::once(finding.span).chain(labels.iter().map(|it| it.span)).collect();
+    // The margin has room for the highest line number.
     let numbers = spans.iter().map(|it| stack.sources.get(it.source).line_of(it.start()) + 1);
     let margin = numbers.max().unwrap_or_default().to_string().len().max(MARGIN);
     let layout = Layout { report, margin, severity: finding.severity, labels: &labels };
@@ -54,8 +55,9 @@ pub(super) fn write(
             let end = layout.location("-->", stack, finding.span, out)?;
             layout.rule(finding.rule, end, out)?;
         } else {
-            let (first, _) = lines[0].places[0];
-            layout.location(":::", stack, spans[first], out)?;
+            // Another file is introduced by the place of its first span.
+            let (span_index, _) = lines[0].places[0];
+            layout.location(":::", stack, spans[span_index], out)?;
         }
         writeln!(out)?;
         lines.iter().try_for_each(|it| layout.line(it, out))?;
@@ -144,43 +146,46 @@ impl Layout<'_> {
         files.collect()
     }
 
+    /// Renders a source line with the underlines of `labels`.
+    fn draw(
+        &self,
+        line: &Line,
+        labels: &[(LabelStyle, Range<usize>, &str)],
+        out: &dyn WriteColor,
+    ) -> io::Result<String> {
+        let Line { number, text, .. } = line;
+        let severity = codespan::Severity::Error;
+        self.render(out, |renderer| {
+            renderer.render_snippet_source(self.margin, *number, text, severity, labels, 0, &[])
+        })
+    }
+
     /// Writes a source line, and below it one row for each underlined span.
     fn line(&self, line: &Line, out: &mut dyn WriteColor) -> io::Result<()> {
         let Self { margin, report, .. } = *self;
+        let gutter = margin + " | ".len();
+
         // The renderer would put all spans in one row, and color the source. Color codes inside a
         // word would keep the output filter from recognizing a secret.
-        let draw = |labels: &[(LabelStyle, Range<usize>, &str)], out: &dyn WriteColor| {
-            self.render(out, |renderer| {
-                let severity = codespan::Severity::Error;
-                renderer.render_snippet_source(
-                    margin,
-                    line.number,
-                    &line.text,
-                    severity,
-                    labels,
-                    0,
-                    &[],
-                )
-            })
-        };
-        let source = draw(&[], out)?;
+        let source = self.draw(line, &[], out)?;
         writeln!(out, "{}", source.trim_end())?;
 
         for (index, range) in &line.places {
+            // Span 0 is the finding itself. The others belong to its labels.
             let (style, label) = match index.checked_sub(1) {
                 None => (LabelStyle::Primary, String::new()),
                 Some(index) => (LabelStyle::Secondary, escaped(self.labels[index].text()).into()),
             };
 
-            let end_column = margin + 3 + line.text[..range.end].width();
+            let end_column = gutter + line.text[..range.end].width();
             let fits = end_column + 1 + label.chars().count() <= report.width;
             let inline = if fits { label.as_str() } else { "" };
-            let rows = draw(&[(style, visible(&line.text, range), inline)], out)?;
+            let rows = self.draw(line, &[(style, visible(&line.text, range), inline)], out)?;
             let (_source, underline) = rows.split_once('\n').unwrap_or_default();
             write!(out, "{underline}")?;
 
             if !fits {
-                for row in words::wrapped("", &label, report.text_width() - margin - 3).lines() {
+                for row in words::wrapped("", &label, report.text_width() - gutter).lines() {
                     writeln!(out, "{:margin$} | {row}", "")?;
                 }
             }

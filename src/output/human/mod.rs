@@ -33,6 +33,7 @@ use crate::rules::inventory::invalid_inventory;
 const MIN_WIDTH: usize = 40;
 const MAX_WIDTH: usize = 100;
 
+/// Writes the findings or their summary, the verdict, the suggested commands, and what was not checked.
 pub(super) fn write(
     report: CheckView,
     extras: Option<CheckExtras>,
@@ -138,8 +139,10 @@ pub(super) fn findings(
         };
         finding::write(report, &group, &notes, out)?;
         writeln!(out)?;
-        needs_example |= (group.diagnostic.rule, group.diagnostic.severity)
-            == (invalid_inventory::RULE.id, invalid_inventory::RULE.severity);
+
+        let Diagnostic { rule, severity, .. } = *group.diagnostic;
+        needs_example |=
+            rule == invalid_inventory::RULE.id && severity == invalid_inventory::RULE.severity;
     }
 
     if needs_example {
@@ -158,28 +161,40 @@ pub(super) fn findings(
 
 /// Writes the findings below the reported severity, one line for each group.
 fn info(report: CheckView, out: &mut dyn WriteColor) -> io::Result<()> {
-    let mut any = false;
+    let mut has_written = false;
     for stack in report.stacks {
         let groups = stack.diagnostics.iter().zip(repeated::groups(stack.diagnostics));
-        for (it, others) in groups.filter(|(finding, _)| finding.severity < report.least) {
+        for (finding, others) in groups.filter(|(finding, _)| finding.severity < report.least) {
             let Some(others) = others else { continue };
-            let also = repeated::also(stack, it, &others);
-            let also = also.map(|it| format!(", {it}")).unwrap_or_default();
-
-            let name = escaped(&stack.sources.get(it.span.source).name);
-            let (line, column) = place(stack.sources, it.span, it.span.start());
-            let lead = format!("{}: ", it.severity);
-            let text = format!("{} ({name}:{line}:{column}, {}){also}", it.message(), it.rule);
-            let text = words::wrapped(&lead, &text, report.text_width());
-
-            out.set_color(&finding::color(it.severity))?;
-            write!(out, "{}", it.severity)?;
-            out.reset()?;
-            Style::Prose.write_line(&text[it.severity.word().len()..], out)?;
-            any = true;
+            info_line(report, stack, finding, &others, out)?;
+            has_written = true;
         }
     }
-    if any { writeln!(out) } else { Ok(()) }
+    if has_written { writeln!(out) } else { Ok(()) }
+}
+
+/// Writes `info: MESSAGE (FILE:LINE:COLUMN, RULE)`, and where the `others` of the group repeat it.
+fn info_line(
+    report: CheckView,
+    stack: &Checked,
+    finding: &Diagnostic,
+    others: &[usize],
+    out: &mut dyn WriteColor,
+) -> io::Result<()> {
+    let Diagnostic { span, severity, rule, .. } = *finding;
+    let also = repeated::also(stack, finding, others);
+    let also = also.map(|lines| format!(", {lines}")).unwrap_or_default();
+
+    let name = escaped(&stack.sources.get(span.source).name);
+    let (line, column) = place(stack.sources, span, span.start());
+    let text = format!("{} ({name}:{line}:{column}, {rule}){also}", finding.message());
+    let wrapped = words::wrapped(&format!("{severity}: "), &text, report.text_width());
+    let after_severity = &wrapped[severity.word().len()..];
+
+    out.set_color(&finding::color(severity))?;
+    write!(out, "{severity}")?;
+    out.reset()?;
+    Style::Prose.write_line(after_severity, out)
 }
 
 impl CheckView<'_> {

@@ -23,14 +23,14 @@ pub(super) struct Suggestion {
     purpose: String,
 }
 
-/// Returns the commands that help with a report, the most useful first. A summary is `by_cause`.
+/// Returns the commands that help with a report, the most useful first. `by_cause` says that the report is a summary.
 pub(super) fn suggestions(
     report: CheckView,
     extras: Option<CheckExtras>,
     by_cause: bool,
 ) -> Vec<Suggestion> {
-    let all = || report.stacks.iter().flat_map(|it| it.diagnostics);
-    let worst = all().map(|it| it.severity).max().filter(|it| *it >= report.least);
+    let findings = || report.stacks.iter().flat_map(|it| it.diagnostics);
+    let worst = findings().map(|it| it.severity).max().filter(|it| *it >= report.least);
     let (Some(again), Some(worst)) = (report.again, worst) else { return Vec::new() };
 
     let mut commands = Vec::new();
@@ -39,20 +39,21 @@ pub(super) fn suggestions(
     };
 
     // A second command could not read standard input again.
-    if !again.paths.iter().chain(&again.options).any(|it| it == "-") {
+    let reads_stdin = again.paths.iter().chain(&again.options).any(|it| it == "-");
+    if !reads_stdin {
         if let Some(files) = compose_project(report) {
             let command = Command::local("swarm-plan convert").arguments(files).to_string();
             offer(escaped(&command).into_owned(), "write a stack file for Swarm");
         }
 
-        let (safe, to_review) =
-            fixable(all().filter(|it| report.show.info || it.severity >= report.least));
+        let shown = findings().filter(|it| report.show.info || it.severity >= report.least);
+        let (safe, to_review) = fixable(shown);
         let narrowed = for_fixes(again, report, extras);
         if safe > 0 {
             offer(narrowed.with(&["--fix"]), &format!("fix {}", plural::count(safe, "finding")));
         }
 
-        let errors = all().filter(|it| it.severity == Severity::Error).count();
+        let errors = findings().filter(|it| it.severity == Severity::Error).count();
         if errors >= MANY_ERRORS && again.is_of_whole_repository() {
             offer(again.with(&["--new"]), "report only what you add to the last commit");
         }
@@ -71,7 +72,9 @@ pub(super) fn suggestions(
         }
     }
 
-    if let Some(first) = all().find(|it| it.severity == worst && rules::find(it.rule).is_some()) {
+    if let Some(first) =
+        findings().find(|it| it.severity == worst && rules::find(it.rule).is_some())
+    {
         offer(format!("swarm-plan rules {}", first.rule), "explain a rule");
     }
     commands

@@ -15,6 +15,20 @@ use crate::output::{CheckView, Checked, Sign, escaped, not_checked, text};
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::id;
 
+/// Returns the option that shows what the report leaves out, or an empty text.
+fn show_hint(report: CheckView, by_cause: bool) -> &'static str {
+    if by_cause {
+        if report.stacks.len() > 1 { "" } else { " (--show all)" }
+    } else if is_brief(report) {
+        " (--show all)"
+    } else if report.leaves_out_info() {
+        " (--show info)"
+    } else {
+        ""
+    }
+}
+
+/// Writes the verdict and its caveats. `by_cause` says that the report is a summary.
 pub(super) fn write(
     report: CheckView,
     gaps: &NotChecked,
@@ -22,13 +36,9 @@ pub(super) fn write(
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
     let by_stack = by_cause && report.stacks.len() > 1;
-    let hint = match (report.leaves_out_info(), by_cause) {
-        (_, true) if !by_stack => " (--show all)",
-        (_, false) if is_brief(report) => " (--show all)",
-        (true, false) => " (--show info)",
-        _ => "",
-    };
+    let hint = show_hint(report, by_cause);
 
+    // Assumed nodes get a line of their own below.
     let mut short_gaps = gaps.clone();
     short_gaps.remove(Kind::AssumedNodes);
     let text = text(report, by_stack, hint) + &not_checked::clause(&short_gaps);

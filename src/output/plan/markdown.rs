@@ -14,6 +14,7 @@ use crate::output::plan::words::{self, Advice, ProblemText};
 use crate::output::plan::{PlanExtras, human, mermaid};
 use crate::output::signs::Sign;
 
+/// Writes the verdict, the problems, the table of services, the risks and the folded sections.
 pub(super) fn write(
     plan: &Plan,
     swarm: &SwarmSelection,
@@ -31,8 +32,12 @@ pub(super) fn write(
 
     problems(plan, swarm, out)?;
     words::closed_ports(extras).iter().try_for_each(|it| problem(it, out))?;
-    for (at, concern) in PlanExtras::shown(extras, plan).iter().enumerate() {
-        write!(out, "{}{}", if at == 0 { "\n" } else { "" }, concern.markdown())?;
+    let concerns = PlanExtras::shown(extras, plan);
+    if !concerns.is_empty() {
+        writeln!(out)?;
+    }
+    for concern in concerns {
+        write!(out, "{}", concern.markdown())?;
     }
 
     if let Some(failure) = &plan.what_if {
@@ -46,10 +51,10 @@ pub(super) fn write(
         writeln!(out, "\n{}", rich(&advice))?;
     }
 
-    if verdict.sign != Sign::Fails
+    let shows_risks = verdict.sign != Sign::Fails
         && !PlanExtras::has_assumed_nodes(extras)
-        && plan.what_if.is_none()
-    {
+        && plan.what_if.is_none();
+    if shows_risks {
         risks(plan, out)?;
     }
     remarks(plan, extras, out)?;

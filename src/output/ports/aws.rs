@@ -22,6 +22,7 @@ variable \"vpc_id\" {
 }
 ";
 
+/// Writes the security groups, and the rules for each required port.
 pub(super) fn write(matrix: &Matrix, clients: &Clients, out: &mut dyn Write) -> io::Result<()> {
     write!(out, "{HEAD}")?;
     let everybody = Clients { v4: vec!["0.0.0.0/0".to_owned()], v6: vec!["::/0".to_owned()] };

@@ -36,6 +36,7 @@ fn ip_sets(peers: &Peers) -> Vec<IpSet> {
     sets.into_iter().filter(|it| !it.addresses.is_empty()).collect()
 }
 
+/// Writes the script: it fills the IP sets again, and opens the ports of each node to them.
 pub(super) fn write(matrix: &Matrix, peers: &Peers, out: &mut dyn Write) -> io::Result<()> {
     script::head(
         out,

@@ -20,6 +20,7 @@ const HEAD: &str = "\
 
 ";
 
+/// Writes the addresses of the nodes and the clients as Terraform locals, and the firewalls that use them.
 pub(super) fn write(
     matrix: &Matrix,
     peers: &Peers,
@@ -39,11 +40,13 @@ pub(super) fn write(
     arguments(out, "  ", &lists)?;
     writeln!(out, "}}")?;
 
-    let of = |is: fn(&Purpose) -> bool| matrix.rows.iter().filter(move |it| is(&it.purpose));
-    firewall(out, "swarm_manager", of(|it| *it == Purpose::Control))?;
-    firewall(out, "swarm_node", of(|it| !matches!(it, Purpose::Control | Purpose::Host(_))))?;
+    let rows_for = |is_wanted: fn(&Purpose) -> bool| {
+        matrix.rows.iter().filter(move |row| is_wanted(&row.purpose))
+    };
+    firewall(out, "swarm_manager", rows_for(|it| *it == Purpose::Control))?;
+    firewall(out, "swarm_node", rows_for(|it| !matches!(it, Purpose::Control | Purpose::Host(_))))?;
 
-    for row in of(|it| matches!(it, Purpose::Host(_))) {
+    for row in rows_for(|it| matches!(it, Purpose::Host(_))) {
         let to = escaped(&words::to(matrix, row)).into_owned();
         let transport = words::transport(&row.ports).unwrap_or_default();
         writeln!(out, "\n# For the port in host mode. Its tasks now run on: {to}")?;
@@ -62,6 +65,7 @@ fn firewall<'r>(
     block(out, name, rows)
 }
 
+/// Writes an `hcloud_firewall` resource with a rule for each row.
 fn block<'r>(
     out: &mut dyn Write,
     name: &str,
@@ -76,17 +80,18 @@ fn block<'r>(
             continue;
         }
 
-        let mut them =
+        let mut rule =
             vec![("direction", text("in")), ("protocol", text(transport.unwrap_or("esp")))];
         if transport.is_some() {
-            them.push(("port", text(&words::numbers(&row.ports, "-"))));
+            rule.push(("port", text(&words::numbers(&row.ports, "-"))));
         }
-        let who = if row.purpose.is_inner() { "local.swarm_nodes" } else { "local.swarm_clients" };
-        them.push(("source_ips", who.to_owned()));
-        them.push(("description", text(&words::plain(&row.purpose))));
+        let sources =
+            if row.purpose.is_inner() { "local.swarm_nodes" } else { "local.swarm_clients" };
+        rule.push(("source_ips", sources.to_owned()));
+        rule.push(("description", text(&words::plain(&row.purpose))));
 
         writeln!(out, "\n  rule {{")?;
-        arguments(out, "    ", &them)?;
+        arguments(out, "    ", &rule)?;
         writeln!(out, "  }}")?;
     }
     writeln!(out, "}}")

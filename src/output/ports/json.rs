@@ -123,6 +123,7 @@ struct Closed<'a> {
     from: Vec<&'a str>,
 }
 
+/// Writes the nodes and the required ports of one swarm.
 pub(super) fn write(
     matrix: &Matrix,
     extras: &PortsExtras,
@@ -152,15 +153,16 @@ pub(super) fn write(
     writeln!(out)
 }
 
+/// Converts a required port, or a range of them, to its JSON form.
 fn need<'m>(matrix: &'m Matrix, row: &'m Row, extras: &PortsExtras) -> Need<'m> {
     let (first, last) = match &row.ports {
         Ports::Of(_, it) => (Some(*it.start()), Some(*it.end())),
         Ports::Esp | Ports::All => (None, None),
     };
-    let names = |them: &BTreeSet<&'m str>| them.iter().copied().collect();
+    let names = |set: &BTreeSet<&'m str>| set.iter().copied().collect();
     let (services, networks) = match &row.purpose {
-        Purpose::Ingress(them) | Purpose::Host(them) => (names(them), Vec::new()),
-        Purpose::Encryption(them) => (Vec::new(), names(them)),
+        Purpose::Ingress(services) | Purpose::Host(services) => (names(services), Vec::new()),
+        Purpose::Encryption(networks) => (Vec::new(), names(networks)),
         _ => (Vec::new(), Vec::new()),
     };
 

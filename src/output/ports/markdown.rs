@@ -8,6 +8,7 @@ use crate::output::markdown::{plain, with_code};
 use crate::output::plan::markdown_table;
 use crate::output::ports::{PortsExtras, words};
 
+/// Writes a heading, a list of the problems, the table of ports and the notes.
 pub(super) fn write(matrix: &Matrix, extras: &PortsExtras, out: &mut dyn Write) -> io::Result<()> {
     let PortsExtras { assumed, problem, .. } = *extras;
     let what = extras.title(matrix);

@@ -33,25 +33,24 @@ pub(super) fn write(
     out: &mut dyn Write,
 ) -> io::Result<()> {
     write!(out, "{HEAD}")?;
-    let text = |it: &dyn ToString| it.to_string();
-    set(out, "nodes4", "ipv4_addr", &peers.v4.iter().map(|it| text(it)).collect::<Vec<_>>())?;
-    set(out, "nodes6", "ipv6_addr", &peers.v6.iter().map(|it| text(it)).collect::<Vec<_>>())?;
-    let is_closed = !clients.is_everybody();
-    if is_closed {
+    set(out, "nodes4", "ipv4_addr", &peers.v4.iter().map(ToString::to_string).collect::<Vec<_>>())?;
+    set(out, "nodes6", "ipv6_addr", &peers.v6.iter().map(ToString::to_string).collect::<Vec<_>>())?;
+    let limits_clients = !clients.is_everybody();
+    if limits_clients {
         set(out, "clients4", "ipv4_addr; flags interval; auto-merge", &clients.v4)?;
         set(out, "clients6", "ipv6_addr; flags interval; auto-merge", &clients.v6)?;
     }
 
     let (inner, outer): (Vec<&Row>, Vec<&Row>) =
         matrix.rows.iter().partition(|it| it.purpose.is_inner());
-    let limited = if is_closed { &outer[..] } else { &[] };
+    let limited = if limits_clients { &outer[..] } else { &[] };
     input(&inner, limited, forbidden, out)?;
     if !limited.is_empty() || !forbidden.is_empty() {
         published(matrix, limited, forbidden, out)?;
     }
     writeln!(out, "}}")?;
 
-    if !is_closed && !outer.is_empty() {
+    if !limits_clients && !outer.is_empty() {
         writeln!(
             out,
             "\n# Everyone can use the published ports: Docker forwards them, so `input` does not see them.\n\

@@ -42,12 +42,10 @@ pub(super) fn published(matrix: &Matrix, tool: &str, out: &mut dyn Write) -> io:
 /// Writes the commands that open some ports, with the given indentation.
 type Part<'p> = dyn Fn(&[&Row], &str, &mut dyn Write) -> io::Result<()> + 'p;
 
-/// Writes a `case` statement on the host name, with one branch for all nodes that need the same
-/// ports.
-pub(super) fn each_role(matrix: &Matrix, out: &mut dyn Write, part: &Part) -> io::Result<()> {
-    let inner: Vec<&Row> = matrix.rows.iter().filter(|it| it.purpose.is_inner()).collect();
+/// Groups the quoted host names by the indexes of the `rows` that their nodes need.
+fn hosts_by_needs(matrix: &Matrix, rows: &[&Row]) -> IndexMap<Vec<usize>, Vec<String>> {
     let mut needs: Vec<Vec<usize>> = vec![Vec::new(); matrix.cluster.nodes.len()];
-    for (index, row) in inner.iter().enumerate() {
+    for (index, row) in rows.iter().enumerate() {
         for &node in &row.to {
             if let Some(ports) = needs.get_mut(node as usize) {
                 ports.push(index);
@@ -61,7 +59,14 @@ pub(super) fn each_role(matrix: &Matrix, out: &mut dyn Write, part: &Part) -> io
         let host = if host.is_empty() { &node.name.value } else { host };
         groups.entry(needs).or_default().push(quoted(host));
     }
+    groups
+}
 
+/// Writes a `case` statement on the host name, with one branch for all nodes that need the same
+/// ports.
+pub(super) fn each_role(matrix: &Matrix, out: &mut dyn Write, part: &Part) -> io::Result<()> {
+    let inner: Vec<&Row> = matrix.rows.iter().filter(|it| it.purpose.is_inner()).collect();
+    let mut groups = hosts_by_needs(matrix, &inner);
     // If two nodes share a host name, the branch with more ports must match first.
     groups.sort_by(|one, _, other, _| other.len().cmp(&one.len()));
 

@@ -2,11 +2,12 @@
 
 use std::io::{self, Write};
 
-use swarm_plan_core::ports::Matrix;
+use swarm_plan_core::ports::{Matrix, Row};
 
 use crate::output::ports::peers::Peers;
 use crate::output::ports::{script, words};
 
+/// Writes the script.
 pub(super) fn write(matrix: &Matrix, peers: &Peers, out: &mut dyn Write) -> io::Result<()> {
     script::head(
         out,
@@ -18,22 +19,24 @@ pub(super) fn write(matrix: &Matrix, peers: &Peers, out: &mut dyn Write) -> io::
 
     let addresses: Vec<String> = peers.all().map(|it| it.to_string()).collect();
     writeln!(out, "\nnodes='{}'\n", addresses.join(" "))?;
-    script::each_role(matrix, out, &|rows, indent, out| {
-        writeln!(out, "{indent}for node in $nodes; do")?;
-        for row in rows {
-            let comment = words::plain(&row.purpose);
-            match words::transport(&row.ports) {
-                Some(transport) => writeln!(
-                    out,
-                    "{indent}\tufw allow from \"$node\" to any port {} proto {transport} comment '{comment}'",
-                    words::numbers(&row.ports, ":")
-                )?,
-                None => writeln!(
-                    out,
-                    "{indent}\tufw allow proto esp from \"$node\" comment '{comment}'"
-                )?,
+    script::each_role(matrix, out, &allow_nodes)
+}
+
+/// Writes a loop that opens the ports of the `rows` to each address in `$nodes`.
+fn allow_nodes(rows: &[&Row], indent: &str, out: &mut dyn Write) -> io::Result<()> {
+    writeln!(out, "{indent}for node in $nodes; do")?;
+    for row in rows {
+        let comment = words::plain(&row.purpose);
+        match words::transport(&row.ports) {
+            Some(transport) => writeln!(
+                out,
+                "{indent}\tufw allow from \"$node\" to any port {} proto {transport} comment '{comment}'",
+                words::numbers(&row.ports, ":")
+            )?,
+            None => {
+                writeln!(out, "{indent}\tufw allow proto esp from \"$node\" comment '{comment}'")?;
             }
         }
-        writeln!(out, "{indent}done")
-    })
+    }
+    writeln!(out, "{indent}done")
 }

@@ -28,17 +28,19 @@ impl Group<'_> {
     }
 }
 
-/// Groups the rows of the matrix, keeping their order.
+/// Whether a `row` differs from the `first` of a group only in its transport, as 7946/udp does from 7946/tcp.
+fn differs_only_in_transport(first: &Row, row: &Row) -> bool {
+    numbers(&first.ports, "-") == numbers(&row.ports, "-")
+        && transport(&row.ports).is_some()
+        && first.purpose == row.purpose
+        && first.to == row.to
+}
+
+/// Groups the rows of the matrix that differ only in their transport, keeping their order.
 pub(super) fn groups<'m>(matrix: &'m Matrix) -> Vec<Group<'m>> {
     let mut groups: Vec<Group> = Vec::new();
     for row in &matrix.rows {
-        let is_same = |group: &&mut Group| {
-            let other = group.rows[0];
-            numbers(&other.ports, "-") == numbers(&row.ports, "-")
-                && transport(&row.ports).is_some()
-                && (&other.purpose, &other.to) == (&row.purpose, &row.to)
-        };
-        match groups.iter_mut().find(is_same) {
+        match groups.iter_mut().find(|group| differs_only_in_transport(group.rows[0], row)) {
             Some(same) => same.rows.push(row),
             None => groups.push(Group {
                 purpose: &row.purpose,
@@ -66,10 +68,12 @@ pub(super) fn table(matrix: &Matrix, groups: &[Group], extras: &PortsExtras) -> 
     let is_for_later = |it: &Group| has_one_node(matrix) && it.purpose.is_inner();
     let groups = groups.iter().filter(|it| !is_for_later(it));
     let is_brief = has_one_node(matrix) && groups.clone().all(|it| !it.to.is_empty());
-    let first = if is_brief { 2 } else { 0 };
-    let mut table = Table::new(&["FROM", "TO", "PORT", "USED FOR"][first..], &[]);
+
+    // A brief table starts at PORT.
+    let first_column = if is_brief { 2 } else { 0 };
+    let mut table = Table::new(&["FROM", "TO", "PORT", "USED FOR"][first_column..], &[]);
     let mut add = |cells: [&str; 4]| {
-        table.rows.push(cells[first..].iter().copied().map(Cell::from).collect());
+        table.rows.push(cells[first_column..].iter().copied().map(Cell::from).collect());
     };
 
     for group in groups {

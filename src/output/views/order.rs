@@ -49,6 +49,7 @@ pub(crate) struct UpdateOrder {
 }
 
 impl UpdateOrder {
+    /// Finds a safe order for the updates, and renders the timeline and the steps if the `options` ask for them.
     pub(super) fn of(
         comparison: &Comparison,
         review: &Review,
@@ -70,8 +71,8 @@ impl UpdateOrder {
         }
 
         if steps.len() > 1 {
-            order.steps =
-                steps.iter().map(|it| it.iter().map(|&it| it.to_owned()).collect()).collect();
+            let owned = steps.iter().map(|step| step.iter().map(|&name| name.to_owned()).collect());
+            order.steps = owned.collect();
         }
 
         let shows_both = sections.if_needed && steps.len() > 1;

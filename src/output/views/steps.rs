@@ -109,20 +109,21 @@ fn in_words(steps: &[Step], deploy: &StackDeploy, reason: &str) -> Listing {
     }
 }
 
+/// Returns the steps as one shell command, joined by `&&`, and the sentence that introduces it.
 fn as_commands(steps: &[Step], diff: &Diff, stack: &Stack, deploy: &StackDeploy) -> Listing {
+    // The commands have the variable `STACK` in place of a guessed name.
     let is_guessed = stack.unknown.name && !diff.running.is_whole;
     let name = (!is_guessed).then_some(diff.name);
+    let guessed_name = is_guessed.then_some(diff.name);
 
     let mut lines = Vec::new();
-    for (at, step) in steps.iter().enumerate() {
-        let link = if at + 1 < steps.len() { " &&" } else { "" };
+    for (index, step) in steps.iter().enumerate() {
+        let is_last = index + 1 == steps.len();
+        let link = if is_last { "" } else { " &&" };
         match step {
             Step::Remove { names, wait } => {
                 let wait = wait.map(|it| format!(" && sleep {it}")).unwrap_or_default();
-                lines.push(format!(
-                    "{}{wait}{link}",
-                    remove_part(deploy, names, is_guessed.then_some(diff.name))
-                ));
+                lines.push(format!("{}{wait}{link}", remove_part(deploy, names, guessed_name)));
             }
             Step::Deploy(keys) => {
                 lines.push(format!("{} |", print_part(deploy, name, keys)));
@@ -157,17 +158,29 @@ fn remove_part(deploy: &StackDeploy, names: &[&str], guessed_stack: Option<&str>
     command
 }
 
+/// Whether the stack uses values that only its real deploy provides.
+fn supplies_values(deploy: &StackDeploy, stack: &Stack) -> bool {
+    if !stack.unknown.marks.is_empty() {
+        return true;
+    }
+
+    let mut variables = stack.services.iter().flat_map(|it| &it.environment);
+    let takes_values =
+        !stack.variables.is_empty() || variables.any(|it| it.from_shell || it.value.is_none());
+
+    let method = &deploy.method;
+    let loads_files = !deploy.sourced.is_empty() || !method.loaded.files.is_empty();
+    let has_outside_values = !deploy.given.is_empty() || !stack.unknown_variables.is_empty();
+    let script_may_set_values = deploy.script().is_some() && has_outside_values;
+    let gives_values = loads_files || !method.variables.is_empty() || script_may_set_values;
+
+    takes_values && gives_values
+}
+
 /// Returns the reason why plain commands would not do what the real deploy does.
 fn obstacle(deploy: &StackDeploy, stack: &Stack) -> Option<String> {
     let method = &deploy.method;
     let script = deploy.script();
-    let mut variables = stack.services.iter().flat_map(|it| &it.environment);
-    let takes_values =
-        !stack.variables.is_empty() || variables.any(|it| it.from_shell || it.value.is_none());
-    let gives_values = !deploy.sourced.is_empty()
-        || !method.variables.is_empty()
-        || !method.loaded.files.is_empty()
-        || script.is_some() && !(deploy.given.is_empty() && stack.unknown_variables.is_empty());
 
     let prepares_files = !stack.unknown.is_final()
         || method.interpolates_twice
@@ -180,7 +193,7 @@ fn obstacle(deploy: &StackDeploy, stack: &Stack) -> Option<String> {
 
     let action = if method.tool() != Tool::Docker {
         "deploys it through another tool"
-    } else if takes_values && gives_values || !stack.unknown.marks.is_empty() {
+    } else if supplies_values(deploy, stack) {
         "supplies its values"
     } else if prepares_files {
         "prepares its files"

@@ -35,6 +35,40 @@ struct Position {
     at: usize,
 }
 
+/// The findings of `check`, arranged for looking up those of `diff`.
+#[derive(Default)]
+struct CheckIndex {
+    positions: FxHashMap<Key, Vec<Position>>,
+    /// The key of each conflict, by its fingerprint.
+    conflicts: FxHashMap<String, Key>,
+}
+
+impl CheckIndex {
+    fn of(checked: &[Listed]) -> Self {
+        let mut index = Self::default();
+        for (stack, (sources, findings, marks)) in checked.iter().enumerate() {
+            for (at, finding) in findings.iter().enumerate() {
+                let key = key_of(finding, sources);
+                if let Some(conflict) = &marks[at].conflict {
+                    index.conflicts.insert(conflict.clone(), key.clone());
+                }
+                index.positions.entry(key).or_default().push(Position { stack, at });
+            }
+        }
+        index
+    }
+
+    /// Returns the key under which `check` would list a finding of `diff`. It can list a conflict on its other side.
+    fn key_for(&self, concern: &ShownConcern) -> Key {
+        if let Some((rule, _, subject)) = &concern.copies.conflict
+            && let Some(key) = self.conflicts.get(&fingerprint::of_conflict(rule, subject))
+        {
+            return key.clone();
+        }
+        key_of_concern(concern)
+    }
+}
+
 fn key_of(finding: &Diagnostic, sources: &Sources) -> Key {
     let (line, _) = place(sources, finding.span, finding.span.start());
     (finding.rule, full_path(sources.get(finding.span.source).name.as_ref()), line)
@@ -96,30 +130,18 @@ impl GateReport {
 
     /// Pairs each finding of the changes with that of `check`, and gives both the higher level.
     fn match_findings(&mut self, checked: &mut [Listed]) {
-        let mut positions: FxHashMap<Key, Vec<Position>> = FxHashMap::default();
-        let mut conflicts = FxHashMap::default();
-        for (stack, (sources, findings, marks)) in checked.iter().enumerate() {
-            for (at, finding) in findings.iter().enumerate() {
-                positions.entry(key_of(finding, sources)).or_default().push(Position { stack, at });
-                if let Some(conflict) = &marks[at].conflict {
-                    conflicts.insert(conflict.clone(), key_of(finding, sources));
-                }
-            }
-        }
+        let mut index = CheckIndex::of(checked);
 
         for Problem { sign, finding, .. } in problems_of_change(&mut self.stacks) {
             let Some(concern) = finding else { continue };
 
-            // `check` can list a conflict on its other side.
-            let conflict = concern.copies.conflict.as_ref();
-            let listed = conflict
-                .and_then(|(rule, _, it)| conflicts.get(&fingerprint::of_conflict(rule, it)));
-            let key = listed.cloned().unwrap_or_else(|| key_of_concern(concern));
-            if !positions.contains_key(&key) && concern.is_new {
-                positions.insert(key.clone(), add(concern, checked).into_iter().collect());
+            // A new finding that only `diff` has joins those of `check`.
+            let key = index.key_for(concern);
+            if !index.positions.contains_key(&key) && concern.is_new {
+                index.positions.insert(key.clone(), add(concern, checked).into_iter().collect());
             }
 
-            if let Some(candidates) = positions.get(&key)
+            if let Some(candidates) = index.positions.get(&key)
                 && let Some(same) = best_match(concern, candidates, checked)
             {
                 concern.severity = concern.severity.max(same.severity);
@@ -154,6 +176,7 @@ impl GateReport {
         let stacks: Vec<_> =
             stacks.map(|(it, diagnostics)| Checked { diagnostics, ..*it }).collect();
         let others = CheckView { stacks: &stacks, ..check };
+
         let levels = findings.iter().flatten().map(|it| it.severity);
         let failing: Vec<_> = levels.clone().filter(|it| *it >= self.fail_on).collect();
 

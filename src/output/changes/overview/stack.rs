@@ -102,6 +102,7 @@ impl StackChange {
             State::Unchanged
         };
 
+        // The buffer is used twice: for the report, and then for the reasons why tasks stay pending.
         reviewed.write(&document, &answer, format, view, &mut out)?;
         let report = out.as_slice().to_vec();
         out.clear();
@@ -115,6 +116,8 @@ impl StackChange {
         }
 
         let plan_in_comment = if format == PlanFormat::Markdown { reviewed.plan } else { None };
+        let is_untouched_with_problems =
+            reviewed.review.is_untouched && !answer.content.problems.is_empty();
         Ok(Self {
             report,
             problems: out.into_inner(),
@@ -124,7 +127,7 @@ impl StackChange {
             } else {
                 None
             },
-            is_untouched: reviewed.review.is_untouched && !answer.content.problems.is_empty()
+            is_untouched: is_untouched_with_problems
                 || has_only_old_risks(reviewed, &answer.content),
             content: answer.content,
             gaps: answer.gaps,

@@ -83,17 +83,18 @@ impl Map {
     /// Returns `None` if there is no arrow to draw, or if the swarm is too large for a map.
     pub(super) fn of(plan: &Plan, extras: PlanExtras) -> Option<Self> {
         let connections = extras.connections;
-        let own = (0..plan.services.len()).filter(|at| plan.services[*at].key.is_some());
-        if own.clone().count() > MAX_SERVICES {
+        let of_stack =
+            plan.services.iter().enumerate().filter(|(_, planned)| planned.key.is_some());
+        if of_stack.clone().count() > MAX_SERVICES {
             return None;
         }
 
         let mut builder = Builder::default();
-        for at in own {
-            let index = builder.index(Kind::Service, plan.services[at].name);
-            builder.boxes[index] = service(plan, extras, at);
-            for port in ports(plan.services[at].spec) {
-                builder.entrance(Kind::Port, plan.services[at].name, port, None);
+        for (service_index, planned) in of_stack {
+            let box_index = builder.index(Kind::Service, planned.name);
+            builder.boxes[box_index] = service(plan, extras, service_index);
+            for port in ports(planned.spec) {
+                builder.entrance(Kind::Port, planned.name, port, None);
             }
         }
         for route in &connections.routes {
@@ -191,6 +192,7 @@ fn service(plan: &Plan, extras: PlanExtras, at: usize) -> Item {
     }
 }
 
+/// Returns the badge of the service with the index `at`: why it fails, or else what the deploy does to it.
 fn mark(plan: &Plan, extras: Option<PlanExtras>, at: usize) -> Option<Mark> {
     let service = &plan.services[at];
     let mark = |kind, text: &str| Some(Mark { kind, text: text.to_owned() });

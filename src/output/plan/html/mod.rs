@@ -104,16 +104,13 @@ pub(in crate::output) fn write_pages(
 ) -> io::Result<()> {
     let pages: Vec<_> = swarms.iter().filter_map(|(name, it)| Some((name, it.as_ref()?))).collect();
     let Some((_, first)) = pages.first() else { return Ok(()) };
+
     let is_one = swarms.len() == 1;
     let title = if is_one { first.title.clone() } else { count(swarms.len(), "swarm") };
     let data: Vec<&str> = pages.iter().map(|(_, page)| page.data.as_str()).collect();
     let data = if is_one { data.concat() } else { format!("[{}]", data.join(",")) };
 
-    let answers = swarms.iter().map(|(name, page)| {
-        let verdict = verdict_word(page.as_ref().map_or(Sign::Fails, |it| it.sign));
-        json!({ "name": name, "verdict": verdict, "answer": page.as_ref().map(|it| &it.answer) })
-    });
-    let answers = answers.collect::<Value>().to_string();
+    let answers = answers_json(swarms);
 
     let mut gaps = Vec::new();
     let mut text = Vec::new();
@@ -151,6 +148,15 @@ fn fill_template(
         rest = after;
     }
     write!(out, "{rest}")
+}
+
+/// Returns the name, the verdict and the answer of each swarm as a JSON array.
+fn answers_json(swarms: &[(String, Option<SwarmPage>)]) -> String {
+    let answers = swarms.iter().map(|(name, page)| {
+        let verdict = verdict_word(page.as_ref().map_or(Sign::Fails, |it| it.sign));
+        json!({ "name": name, "verdict": verdict, "answer": page.as_ref().map(|it| &it.answer) })
+    });
+    answers.collect::<Value>().to_string()
 }
 
 /// Returns the problems, the service table and the map for the page's script, worded as in the terminal.

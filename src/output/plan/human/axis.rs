@@ -59,11 +59,18 @@ pub(in crate::output) fn time_axis(
     chart(plan, updates, 0, columns)
 }
 
-/// Like [`time_axis`], with the tasks of the first `with_tasks` updates.
+/// The columns of a line that are left free besides its label and its bar.
+const SPACING: usize = 4;
+
+/// The fewest columns of a bar.
+const MIN_BAR_WIDTH: usize = 10;
+
+/// Draws a bar for each update, the time axis and a legend. The first `with_tasks` updates also get bars for their tasks.
 fn chart(plan: &Plan, updates: &[&Update], with_tasks: usize, columns: usize) -> Vec<String> {
     let shown = &updates[..updates.len().min(MOST)];
-    let last = |it: &&Update| it.course.done_at.or(it.steps.last().map(|it| it.at));
-    let end = shown.iter().filter_map(last).max().unwrap_or_default();
+    let end_of =
+        |update: &&Update| update.course.done_at.or(update.steps.last().map(|step| step.at));
+    let end = shown.iter().filter_map(end_of).max().unwrap_or_default();
 
     let mut labeled = Vec::new();
     for (index, update) in shown.iter().enumerate() {
@@ -75,7 +82,7 @@ fn chart(plan: &Plan, updates: &[&Update], with_tasks: usize, columns: usize) ->
     }
 
     let width = labeled.iter().map(|(label, _)| label.chars().count()).max().unwrap_or_default();
-    let room = columns.saturating_sub(width + 4).clamp(10, DRAWN);
+    let room = columns.saturating_sub(width + SPACING).clamp(MIN_BAR_WIDTH, DRAWN);
     let mut lines = Vec::new();
     for (label, line) in labeled {
         let bar = match line {
@@ -129,17 +136,17 @@ fn task_name(plan: &Plan, update: &Update, place: Place) -> String {
     }
 }
 
-/// Like [`drawn`], for a task of an update that is `done` at this millisecond.
-fn drawn_task(track: &Track, done: u64, end: u64, room: u64) -> String {
-    // Whether a new task runs at a time, or only an old one. `None` if neither does.
-    let is_new_at = |at: u64| {
-        let running = track
-            .runs
-            .iter()
-            .filter(|&&(start, stop, _)| start <= at && (at < stop || stop >= done));
-        running.map(|&(_, _, is_new)| is_new).max()
-    };
+/// Whether a new task runs at a `time`, or only an old one. Returns `None` if neither does.
+///
+/// A task that runs until the update is `done` keeps running after it.
+fn runs_new_task(track: &Track, done: u64, time: u64) -> Option<bool> {
+    let started = track.runs.iter().filter(|&&(start, _, _)| start <= time);
+    let running = started.filter(|&&(_, stop, _)| time < stop || stop >= done);
+    running.map(|&(_, _, is_new)| is_new).max()
+}
 
+/// Draws the bar of a task in `room` columns, for the time up to `end`. Its update ends at `done`. Times are milliseconds.
+fn drawn_task(track: &Track, done: u64, end: u64, room: u64) -> String {
     let mut bar = String::new();
     for column in 0..room {
         let from = end.saturating_mul(column) / room;
@@ -147,9 +154,11 @@ fn drawn_task(track: &Track, done: u64, end: u64, room: u64) -> String {
         let stops =
             track.runs.iter().map(|&(_, stop, _)| stop).filter(|it| (from..=until).contains(it));
 
-        if stops.chain([from]).any(|it| is_new_at(it).is_none()) {
+        // Looking at each stop finds a gap that is shorter than a column too.
+        let is_down = stops.chain([from]).any(|time| runs_new_task(track, done, time).is_none());
+        if is_down {
             bar.push('·');
-        } else if is_new_at(until) == Some(true) {
+        } else if runs_new_task(track, done, until) == Some(true) {
             bar.push('█');
         } else {
             bar.push('▒');

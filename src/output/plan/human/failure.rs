@@ -27,6 +27,8 @@ pub(super) fn write_asked(
     dependents: &Dependents,
     page: &mut Page,
 ) -> io::Result<()> {
+    const MAX_NAME_WIDTH: usize = 30;
+
     let is_affected = |it: &&Failure| !it.hits.is_empty();
     let Some(failure) = plan.what_if.as_ref().filter(is_affected) else { return Ok(()) };
 
@@ -44,7 +46,7 @@ pub(super) fn write_asked(
         ];
         rows.extend(details.into_iter().flatten().map(|it| (String::new(), it)));
     }
-    page.items(2, &rows, 30)?;
+    page.items(2, &rows, MAX_NAME_WIDTH)?;
 
     if failure.hits.len() > MOST {
         page.line(2, &format!("and {} more services", failure.hits.len() - MOST))?;

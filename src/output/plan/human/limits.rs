@@ -23,28 +23,27 @@ pub(super) fn write_addresses(plan: &Plan, fault: Sign, page: &mut Page) -> io::
 pub(in crate::output::plan) fn addresses(plan: &Plan, fault: Sign) -> Table {
     let mut table = Table::new(&["NETWORK", "ADDRESSES USED", "DURING AN UPDATE"], &[]);
     for network in &plan.addresses {
-        let of = |used: u64| match network.size {
-            Some(size) => format!("{used} of {size}"),
-            None => used.to_string(),
-        };
-        let cell = |used: u64| match network.size {
-            Some(size) if used > size => {
-                Cell::signed(&format!("{} {}", of(used), fault.sign()), fault)
-            }
-            Some(size) if used * 100 > size * NEARLY => {
-                Cell::signed(&format!("{} ! nearly full", of(used)), Sign::Risk)
-            }
-            _ => Cell::from(of(used)),
-        };
-
-        let row = vec![
+        table.rows.push(vec![
             Cell::from(network.name.as_str()),
-            cell(network.used()),
-            cell(network.used() + network.surge),
-        ];
-        table.rows.push(row);
+            usage_cell(network.used(), network.size, fault),
+            usage_cell(network.used() + network.surge, network.size, fault),
+        ]);
     }
     table
+}
+
+/// Returns a cell such as `250 of 254 ! nearly full`, or only the number if the `size` of the network is unknown.
+fn usage_cell(used: u64, size: Option<u64>, fault: Sign) -> Cell {
+    let Some(size) = size else { return Cell::from(used.to_string()) };
+
+    let usage = format!("{used} of {size}");
+    if used > size {
+        Cell::signed(&format!("{usage} {}", fault.sign()), fault)
+    } else if used * 100 > size * NEARLY {
+        Cell::signed(&format!("{usage} ! nearly full"), Sign::Risk)
+    } else {
+        Cell::from(usage)
+    }
 }
 
 pub(super) fn write_capacities(plan: &Plan, page: &mut Page) -> io::Result<()> {

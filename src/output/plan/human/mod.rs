@@ -29,6 +29,7 @@ use crate::output::plan::view::{PlanSection, PlanView};
 use crate::output::plan::words;
 use crate::output::signs::Sign;
 
+/// Writes the verdict, the problems, the table of services, the risks, and the sections that the `view` asks for.
 pub(super) fn write(
     plan: &Plan,
     swarm: &SwarmSelection,
@@ -58,12 +59,13 @@ pub(super) fn write(
     }
 
     let has_risks = plan.what_if.is_none() || view.shows(PlanSection::Failures);
-    if verdict.sign != Sign::Fails && has_failures && has_risks {
+    let works = verdict.sign != Sign::Fails;
+    if works && has_failures && has_risks {
         risks(plan, view, has_all_rows, page)?;
     }
 
     optional_sections(plan, swarm, extras, view, page)?;
-    footer(plan, extras, view, verdict.sign != Sign::Fails, page)
+    footer(plan, extras, view, works, page)
 }
 
 /// Writes the sections that the `view` asks for.
@@ -153,30 +155,27 @@ fn footer(
     works: bool,
     page: &mut Page,
 ) -> io::Result<()> {
-    let quorum = words::about_nodes(plan, extras);
     let is_last = extras.is_none_or(|it| !it.is_followed);
-    let more = PlanSection::ALL.into_iter().filter(|it| is_last && !view.shows(*it));
-    let more: Vec<&str> = more.map(PlanSection::word).collect();
-    let left_out = words::left_out(plan);
 
-    let mut remarks = Vec::from_iter(words::after_deploy(plan));
-    remarks.extend(words::resumed(plan));
+    let mut lines = Vec::from_iter(words::after_deploy(plan));
+    lines.extend(words::resumed(plan));
     if works {
-        remarks.extend(words::partly_known(plan));
+        lines.extend(words::partly_known(plan));
     }
     if works && is_last {
-        remarks.extend(words::one_possibility(plan));
+        lines.extend(words::one_possibility(plan));
+    }
+    lines.extend(words::left_out(plan).map(|text| format!("{text}.")));
+    lines.extend(words::about_nodes(plan, extras));
+
+    let unshown = PlanSection::ALL.into_iter().filter(|section| !view.shows(*section));
+    let unshown: Vec<&str> = unshown.map(PlanSection::word).collect();
+    if is_last && !unshown.is_empty() {
+        lines.push(format!("More: --show {}", unshown.join(",")));
     }
 
-    if quorum.is_some() || left_out.is_some() || !remarks.is_empty() || !more.is_empty() {
+    if !lines.is_empty() {
         page.blank()?;
     }
-    remarks.iter().try_for_each(|it| page.line(0, it))?;
-    if let Some(text) = left_out {
-        page.line(0, &format!("{text}."))?;
-    }
-    if let Some(text) = quorum {
-        page.line(0, &text)?;
-    }
-    if more.is_empty() { Ok(()) } else { page.line(0, &format!("More: --show {}", more.join(","))) }
+    lines.iter().try_for_each(|line| page.line(0, line))
 }

@@ -61,11 +61,11 @@ pub(super) fn write(
     }
 
     let mut rows = words::rows(plan, extras);
-    let all = rows.len();
-    if all == 0 {
+    let total = rows.len();
+    if total == 0 {
         return Ok(true);
     }
-    if all > MANY && !whole {
+    if total > MANY && !whole {
         rows.retain(|it| it.is_bad);
     }
 
@@ -74,6 +74,7 @@ pub(super) fn write(
         if let Some(table) = for_terminal(&rows, columns, page.width) {
             page.table(&table)?;
         } else {
+            // No table fits the width. Blocks take more lines, so fewer services are shown.
             if !whole && rows.len() > BLOCKS {
                 rows.retain(|it| it.is_bad);
             }
@@ -81,8 +82,8 @@ pub(super) fn write(
         }
     }
 
-    write_rest(rows.len(), all, page)?;
-    Ok(rows.len() == all)
+    write_rest(rows.len(), total, page)?;
+    Ok(rows.len() == total)
 }
 
 /// Counts the services that have no row.

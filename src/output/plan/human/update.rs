@@ -37,6 +37,7 @@ pub(super) fn write(plan: &Plan, extras: Option<PlanExtras>, page: &mut Page) ->
     page.line(0, &words::assumed(plan.assumptions))
 }
 
+/// Writes the title of one update. `has_details` adds what changes, its risks, and what a crash would lead to.
 fn one(
     plan: &Plan,
     extras: Option<PlanExtras>,

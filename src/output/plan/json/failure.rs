@@ -88,6 +88,7 @@ struct AffectedService<'a> {
 }
 
 impl<'a> Failure<'a> {
+    /// Converts a simulated failure to its JSON form.
     pub(super) fn new(plan: &'a Plan, failure: &'a plan::Failure) -> Self {
         let kind = match failure.lost {
             Lost::Node(_) => FailureKind::Node,

@@ -272,6 +272,7 @@ fn job<'a>(plan: &'a Plan, job: &plan::Job) -> Job<'a> {
     }
 }
 
+/// Converts each part of a plan to its JSON form.
 fn plan_fields<'a>(
     plan: &'a Plan,
     swarm: &SwarmSelection,

@@ -200,6 +200,7 @@ pub(super) fn leaving<'p>(plan: &'p Plan) -> Vec<Leaving<'p>> {
     leaving
 }
 
+/// Converts the services of a plan to their JSON form.
 pub(super) fn services<'p>(plan: &'p Plan) -> Vec<Service<'p>> {
     let service = |planned: &'p swarm_plan_core::plan::Service| Service {
         name: planned.name,

@@ -143,6 +143,7 @@ struct Crash<'a> {
     old_running: u64,
 }
 
+/// Converts a simulated update to its JSON form.
 pub(super) fn update<'p>(
     plan: &'p Plan,
     swarm: &SwarmSelection,

@@ -7,6 +7,7 @@ use crate::output::markdown::{block, code, plain, with_code};
 use crate::output::plan::maintenance::step::{Action, Step};
 use crate::output::plan::maintenance::{MaintenanceReport, SPREAD};
 
+/// Writes the headline, the notes, the steps, and the services that end up on other nodes.
 pub(super) fn write(report: &MaintenanceReport, out: &mut dyn Write) -> io::Result<()> {
     let sign = if report.sign == DeploySign::Works { "✅ " } else { mark(report.sign) };
     writeln!(out, "### {sign}{}", with_code(&report.headline()))?;

@@ -201,27 +201,28 @@ fn spread_commands(plan: &Plan, swarm: &SwarmSelection, maintenance: &Maintenanc
     commands.collect()
 }
 
+/// Returns the text of the headline, such as `maintenance of 3 nodes; services are down in the step of w1`.
 fn summary(swarm: &SwarmSelection, steps: &[Step], deploy_fails: bool) -> String {
-    let nodes = |is_wanted: fn(&Step) -> bool| -> Vec<&str> {
-        steps.iter().filter(|it| is_wanted(it)).map(|it| it.node).collect()
+    let nodes_where = |is_wanted: fn(&Step) -> bool| -> Vec<&str> {
+        steps.iter().filter(|step| is_wanted(step)).map(|step| step.node).collect()
     };
-    let clauses = [
-        ("tasks or their data are lost", nodes(|it| it.sign() == DeploySign::Fails)),
-        ("services are down", nodes(|it| it.services.iter().any(|it| it.at_once == 0))),
+    let harms = [
+        ("tasks or their data are lost", nodes_where(|step| step.sign() == DeploySign::Fails)),
+        ("services are down", nodes_where(|step| step.services.iter().any(|it| it.at_once == 0))),
         (
             "ports change their address",
-            nodes(|it| it.services.iter().any(|it| !it.moved_ports.is_empty())),
+            nodes_where(|step| step.services.iter().any(|it| !it.moved_ports.is_empty())),
         ),
-        ("services wait for the node", nodes(|it| it.is_awaited)),
-        ("the quorum is lost", nodes(|it| !it.has_quorum && !it.is_only_node)),
+        ("services wait for the node", nodes_where(|step| step.is_awaited)),
+        ("the quorum is lost", nodes_where(|step| !step.has_quorum && !step.is_only_node)),
     ];
 
-    let clauses = clauses.iter().filter(|(_, nodes)| !nodes.is_empty());
-    let mut parts: Vec<String> = clauses
-        .map(|(text, nodes)| {
-            format!("{text} in the {} of {}", plural(nodes.len(), "step"), few(nodes))
-        })
-        .collect();
+    let mut parts = Vec::new();
+    for (text, nodes) in &harms {
+        if !nodes.is_empty() {
+            parts.push(format!("{text} in the {} of {}", plural(nodes.len(), "step"), few(nodes)));
+        }
+    }
 
     if deploy_fails {
         let plan = Command::swarm_plan(swarm, "plan").with_same_stacks();
@@ -233,6 +234,7 @@ fn summary(swarm: &SwarmSelection, steps: &[Step], deploy_fails: bool) -> String
     format!("maintenance of {}; {}", count(steps.len(), "node"), parts.join("; "))
 }
 
+/// Returns what to know before the first step.
 fn notes(
     plan: &Plan,
     swarm: &SwarmSelection,
@@ -245,9 +247,26 @@ fn notes(
         notes.push(format!("The steps start after a deploy, which changes {names}."));
     }
 
-    let all = 0..plan.cluster.nodes.len() as u32;
-    let absent = all.filter(|node| maintenance.steps.iter().all(|it| it.node != *node));
-    let absent: Vec<u32> = absent.collect();
+    notes.extend(unready_nodes(plan, maintenance));
+    notes.extend(drained_nodes(plan, swarm, maintenance));
+
+    let mut moves = maintenance.steps.iter().flat_map(|it| &it.drain.moves);
+    if moves.any(|it| !plan.moved_ports(it).is_empty()) {
+        notes.push(words::KEEP_ADDRESS.to_owned());
+    }
+
+    notes.extend(manager_notes(plan, swarm, managers));
+    notes.extend(uncertainties(plan, maintenance, extras));
+    notes
+}
+
+/// Returns the notes on nodes that get no step, or whose state is not known.
+fn unready_nodes(plan: &Plan, maintenance: &Maintenance) -> Vec<String> {
+    let has_step = |node: u32| maintenance.steps.iter().any(|step| step.node == node);
+    let indexes = 0..plan.cluster.nodes.len() as u32;
+    let absent: Vec<u32> = indexes.filter(|node| !has_step(*node)).collect();
+
+    let mut notes = Vec::new();
     if !absent.is_empty() {
         notes.push(format!("Not ready, and so left out: {}.", words::nodes(plan, &absent)));
     }
@@ -257,13 +276,12 @@ fn notes(
                 .to_owned(),
         );
     }
-    notes.extend(drained_nodes(plan, swarm, maintenance));
+    notes
+}
 
-    let mut moves = maintenance.steps.iter().flat_map(|it| &it.drain.moves);
-    if moves.any(|it| !plan.moved_ports(it).is_empty()) {
-        notes.push(words::KEEP_ADDRESS.to_owned());
-    }
-
+/// Returns the notes on the leader and on autolock.
+fn manager_notes(plan: &Plan, swarm: &SwarmSelection, managers: Managers) -> Vec<String> {
+    let mut notes = Vec::new();
     if managers.leader.is_none() && plan.quorum.reachable.len() > 1 {
         notes.push(format!(
             "Take the leader last. `{}` shows it, and `--live` uses it.",
@@ -276,7 +294,12 @@ fn notes(
             Command::docker(swarm, "swarm unlock-key")
         ));
     }
+    notes
+}
 
+/// Returns the reasons why the real maintenance can differ from the simulated one.
+fn uncertainties(plan: &Plan, maintenance: &Maintenance, extras: PlanExtras) -> Vec<String> {
+    let mut notes = Vec::new();
     let limited: Vec<&str> = maintenance.limited.iter().map(|it| plan.services[*it].name).collect();
     if !limited.is_empty() {
         notes.push(format!(
@@ -300,27 +323,35 @@ fn notes(
 fn drained_nodes(plan: &Plan, swarm: &SwarmSelection, maintenance: &Maintenance) -> Vec<String> {
     let drained = (0..).zip(&plan.cluster.nodes);
     let drained = drained.filter(|(_, it)| it.availability.value == Availability::Drain);
-    let note = |(index, _): (u32, _)| {
-        let name = plan.node(index);
-        let Some(step) = maintenance.steps.iter().find(|it| it.node == index) else {
-            return Some(format!("If {name} is rebooting, wait until it is Ready, and ask again."));
-        };
+    drained.filter_map(|(index, _)| drained_note(plan, swarm, maintenance, index)).collect()
+}
 
-        // Many swarms keep their managers drained.
-        let how = if plan.quorum.managers.contains(&index) {
-            "make it active".to_owned()
-        } else {
-            format!("run `{}`", set_availability(plan, swarm, index, Availability::Active))
-        };
-
-        step.awaited_by.is_empty().then(|| {
-            format!(
-                "{name} stays drained, as no task waits for it. If you drained it for this \
-                 maintenance, {how} after its reboot, and ask again."
-            )
-        })
+/// Says what to do about the drained node with this `index`, unless its step makes it active.
+fn drained_note(
+    plan: &Plan,
+    swarm: &SwarmSelection,
+    maintenance: &Maintenance,
+    index: u32,
+) -> Option<String> {
+    let name = plan.node(index);
+    let Some(step) = maintenance.steps.iter().find(|it| it.node == index) else {
+        return Some(format!("If {name} is rebooting, wait until it is Ready, and ask again."));
     };
-    drained.filter_map(note).collect()
+    if !step.awaited_by.is_empty() {
+        return None;
+    }
+
+    // Many swarms keep their managers drained.
+    let how = if plan.quorum.managers.contains(&index) {
+        "make it active".to_owned()
+    } else {
+        format!("run `{}`", set_availability(plan, swarm, index, Availability::Active))
+    };
+
+    Some(format!(
+        "{name} stays drained, as no task waits for it. If you drained it for this \
+         maintenance, {how} after its reboot, and ask again."
+    ))
 }
 
 #[test]

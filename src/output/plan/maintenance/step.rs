@@ -81,7 +81,7 @@ pub(super) struct Effect<'a> {
 }
 
 impl<'a> Step<'a> {
-    /// `start` has the placement of each service before the first step.
+    /// Describes the drain and the reboot of one node. `start` has the placement of each service before the first step.
     pub(super) fn new(
         plan: &'a Plan,
         swarm: &SwarmSelection,
@@ -94,40 +94,27 @@ impl<'a> Step<'a> {
         let effect = |(hit, restored): (&Hit, &usize)| {
             let moves = step.drain.moves_of(hit.service);
             let drain = Drain { plan, hit, moves, restored: *restored, dependents };
-            Effect::new(plan, drain, swarm, start[hit.service].len() > 1)
+            let was_spread = start[hit.service].len() > 1;
+            Effect::new(plan, drain, swarm, was_spread)
         };
         let services: Vec<Effect> = hits.map(effect).collect();
 
-        let is_manager = plan.quorum.managers.contains(&step.node);
-        let loss = advice::Action::Reboot(step.node, &plan.quorum).losses().pop();
-        let has_quorum = loss.is_none();
-        let is_only_node = plan.cluster.nodes.len() == 1;
-        let quorum = match loss {
-            None if is_manager => {
-                let left = plan.quorum.without(&[step.node]);
-                let all = count(plan.quorum.managers.len(), "manager");
-                Some(format!("The quorum holds, with {left} of {all}."))
-            }
-            None => None,
-            Some(_) if !plan.quorum.is_kept() => {
-                Some("The swarm has no quorum, so it cannot drain a node.".to_owned())
-            }
-            Some(_) if is_only_node => {
-                Some("This is the only node: no task runs until it is active again.".to_owned())
-            }
-            Some(loss) => Some(loss.sentence()),
-        };
+        let quorum_loss = advice::Action::Reboot(step.node, &plan.quorum).losses().pop();
+        let has_quorum = quorum_loss.is_none();
+        let quorum = quorum_sentence(plan, step.node, quorum_loss.as_ref());
 
         let role = if managers.leader == Some(step.node) {
             "leader"
-        } else if is_manager {
+        } else if plan.quorum.managers.contains(&step.node) {
             "manager"
         } else {
             "worker"
         };
 
-        let actions =
-            actions(plan, swarm, step, managers, &services, &without_callee(&services, dependents));
+        let blocked = without_callee(&services, dependents);
+        let actions = actions(plan, swarm, step, managers, &services, &blocked);
+
+        let is_only_node = plan.cluster.nodes.len() == 1;
         let node = plan.node(step.node);
         let is_awaited = !step.awaited_by.is_empty();
         Self { node, role, has_quorum, quorum, services, actions, is_awaited, is_only_node }
@@ -209,6 +196,25 @@ fn reboot(
     ))
 }
 
+/// Says what the reboot of a node does to the quorum. Returns `None` for a worker whose reboot has no `loss`.
+fn quorum_sentence(plan: &Plan, node: u32, loss: Option<&Loss>) -> Option<String> {
+    match loss {
+        None if plan.quorum.managers.contains(&node) => {
+            let left = plan.quorum.without(&[node]);
+            let total = count(plan.quorum.managers.len(), "manager");
+            Some(format!("The quorum holds, with {left} of {total}."))
+        }
+        None => None,
+        Some(_) if !plan.quorum.is_kept() => {
+            Some("The swarm has no quorum, so it cannot drain a node.".to_owned())
+        }
+        Some(_) if plan.cluster.nodes.len() == 1 => {
+            Some("This is the only node: no task runs until it is active again.".to_owned())
+        }
+        Some(loss) => Some(loss.sentence()),
+    }
+}
+
 /// Returns what to do for one node. The `blocked` services are awaited only once it is back.
 fn actions(
     plan: &Plan,
@@ -220,11 +226,14 @@ fn actions(
 ) -> Vec<Action> {
     let availability = plan.cluster.nodes[step.node as usize].availability.value;
     let set = |to: Availability| Action::Run(set_availability(plan, swarm, step.node, to).into());
+    // The number of tasks of a service that can be expected to run while the node is drained.
     let while_drained =
         |it: &Effect| if blocked.contains(it.service) { it.at_once } else { it.drained };
 
     let is_drained = availability == Availability::Drain;
     let mut actions = Vec::new();
+
+    // Drain the node, and wait until its tasks have moved.
     if !is_drained {
         actions.push(set(Availability::Drain));
     }
@@ -236,6 +245,7 @@ fn actions(
         actions.push(Action::Wait(format!("Wait until `{tasks}` shows no running task{moved}.")));
     }
 
+    // Reboot it, and restore its availability. A node that was drained before becomes active only if tasks wait for it.
     actions.push(reboot(plan, swarm, step.node, managers, is_drained));
     if !is_drained {
         actions.push(set(availability));
@@ -243,6 +253,7 @@ fn actions(
         actions.push(set(Availability::Active));
     }
 
+    // Wait for the tasks that could not run without it.
     let returning = services.iter().filter(|it| it.restored > while_drained(it));
     let returning = returning.map(|it| (it.service, it.restored));
     let awaiting = step.awaited_by.iter().map(|(at, tasks)| (plan.services[*at].name, *tasks));
@@ -253,7 +264,7 @@ fn actions(
 }
 
 impl<'a> Effect<'a> {
-    /// `was_spread` is whether the service ran on several nodes before the first step.
+    /// Describes what a drain does to one service. `was_spread` is whether it ran on several nodes before the first step.
     fn new(plan: &'a Plan, drain: Drain, swarm: &SwarmSelection, was_spread: bool) -> Self {
         let Drain { hit, moves, restored, .. } = drain;
         let service = &plan.services[hit.service];
@@ -291,7 +302,9 @@ impl<'a> Effect<'a> {
         }
         sentences.dedup();
 
-        if was_spread && hit.at_once == 0 && hit.after > 1 {
+        // Earlier steps have moved all its tasks to this node.
+        let is_down_needlessly = was_spread && hit.at_once == 0 && hit.after > 1;
+        if is_down_needlessly {
             sentences.extend(
                 advice::Action::Spread(service, moves)
                     .offer(format!("To avoid this, run `{restart}` first.")),
@@ -329,8 +342,8 @@ impl<'a> Effect<'a> {
 
         if self.drained < self.before {
             let reason = moves.iter().find_map(|it| match it.outcome {
-                Outcome::Pending(_, true) => Some(", as the other nodes are full"),
-                Outcome::Pending(_, false) => Some(", as no other node is suitable"),
+                Outcome::Pending(_, is_full) if is_full => Some(", as the other nodes are full"),
+                Outcome::Pending(..) => Some(", as no other node is suitable"),
                 _ => None,
             });
             let end = if self.restored > self.drained {

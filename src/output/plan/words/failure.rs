@@ -140,6 +140,7 @@ struct BreachText {
 }
 
 impl BreachText {
+    /// Names the setting that is broken, what happens instead, for how long, and in which failure.
     fn of(plan: &Plan, breach: &Breach) -> Self {
         let name = |failure: usize| plan.failures.get(failure).map(|it| lost_short(plan, &it.lost));
         let duration = |lasts: Option<u64>| {

@@ -47,6 +47,7 @@ pub(in crate::output::plan) fn advice(
     advice
 }
 
+/// Returns the wording of a fix, or the commands that apply it.
 fn of(plan: &Plan, swarm: &SwarmSelection, fix: &Fix) -> Advice {
     let text = match fix {
         Fix::Activate { nodes } => {
@@ -168,6 +169,7 @@ fn label<'a>(
     }
 
     let update = label_command(swarm, labels);
+    // A service with data needs the label on the node that has the data, so the user has to fill in `NODE`.
     let with_data = waiting
         .filter(|it| it.running() == 0)
         .find_map(|it| Workload::of_spec(it.spec).node_with_data());

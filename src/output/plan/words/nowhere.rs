@@ -38,6 +38,7 @@ fn is_alike(a: &Lack, b: &Lack) -> bool {
     }
 }
 
+/// Says that every node lacks the same thing, such as `no node has 2 CPUs free`.
 fn none_has(lack: &Lack) -> String {
     match lack {
         Lack::Constraint { text } => {

@@ -153,6 +153,7 @@ fn refused(plan: &Plan, swarm: &SwarmSelection, at: usize) -> ProblemText {
     }
 }
 
+/// Describes a service whose tasks the nodes reject. Returns `None` for any other.
 fn rejected(swarm: &SwarmSelection, service: &Service) -> Option<ProblemText> {
     if service.lacks_image() {
         let name = service.name;
@@ -262,47 +263,18 @@ fn reasons(
     rows
 }
 
+/// Describes an update that cannot finish, and its fixes.
 fn stuck(plan: &Plan, swarm: &SwarmSelection, update: &Update) -> ProblemText {
-    let service = &plan.services[update.service];
-    let name = service.name;
     let kind = update.dead_ends.iter().map(|it| it.kind).find(|it| *it != DeadEndKind::Overlap);
-    let first = format!(
-        "{name} uses `order: start-first`, so Swarm starts a new task before it stops an old one."
-    );
-    let all = || reasons(plan, &update.reasons, lacks);
-
-    let (lead, rows) = match kind {
-        Some(DeadEndKind::StartFirstNoRoom) => {
-            let needs = missing(&update.reasons).unwrap_or_else(|| "more resources".to_owned());
-            let lead = format!("{first} The new task needs {needs}, and no node has it:");
-            (lead, reasons(plan, &update.reasons, free))
-        }
-        Some(DeadEndKind::StartFirstHostPort) => {
-            let ports = service.spec.endpoint_spec.iter().flat_map(|it| &it.ports);
-            let ports = ports.filter(|it| it.publish_mode == "host");
-            let ports: Vec<String> =
-                ports.map(|it| format!("{}/{}", it.published_port, it.transport())).collect();
-            let lead = format!(
-                "{first} Both need port {} of the node, and only 1 task can use it.",
-                few(&ports)
-            );
-            (lead, Vec::new())
-        }
-        Some(DeadEndKind::StartFirstMaxReplicas) => {
-            let placement = service.spec.task_template.placement.as_ref();
-            let most = placement.map_or(0, |it| it.max_replicas);
-            let lead = format!(
-                "{first} `max_replicas_per_node: {most}` does not allow 1 more task on any node."
-            );
-            (lead, Vec::new())
-        }
-        Some(DeadEndKind::Silent) => {
-            (format!("The new task of {name} neither starts nor fails."), Vec::new())
-        }
-        _ if update.start_first => {
-            (format!("{first} No node is suitable for the new task:"), all())
-        }
-        _ => (format!("No node is suitable for the new task of {name}:"), all()),
+    let lead = why_stuck(&plan.services[update.service], update, kind);
+    let rows = match kind {
+        Some(DeadEndKind::StartFirstNoRoom) => reasons(plan, &update.reasons, free),
+        Some(
+            DeadEndKind::StartFirstHostPort
+            | DeadEndKind::StartFirstMaxReplicas
+            | DeadEndKind::Silent,
+        ) => Vec::new(),
+        _ => reasons(plan, &update.reasons, lacks),
     };
 
     let next = if update.is_deploy { "Swarm" } else { "In the next update, Swarm" };
@@ -312,6 +284,41 @@ fn stuck(plan: &Plan, swarm: &SwarmSelection, update: &Update) -> ProblemText {
         end: format!("{next} waits forever and does not roll back."),
         fixes: update.remedies.iter().map(|it| advice(plan, swarm, it)).collect(),
         ..ProblemText::default()
+    }
+}
+
+/// Says why the new task of an update does not start. The text ends with a colon if the reasons of the nodes follow.
+fn why_stuck(service: &Service, update: &Update, kind: Option<DeadEndKind>) -> String {
+    let name = service.name;
+    let order = format!(
+        "{name} uses `order: start-first`, so Swarm starts a new task before it stops an old one."
+    );
+
+    match kind {
+        Some(DeadEndKind::StartFirstNoRoom) => {
+            let needs = missing(&update.reasons).unwrap_or_else(|| "more resources".to_owned());
+            format!("{order} The new task needs {needs}, and no node has it:")
+        }
+        Some(DeadEndKind::StartFirstHostPort) => {
+            let ports = service.spec.endpoint_spec.iter().flat_map(|it| &it.ports);
+            let ports = ports.filter(|it| it.publish_mode == "host");
+            let ports: Vec<String> =
+                ports.map(|it| format!("{}/{}", it.published_port, it.transport())).collect();
+            format!(
+                "{order} Both need port {} of the node, and only 1 task can use it.",
+                few(&ports)
+            )
+        }
+        Some(DeadEndKind::StartFirstMaxReplicas) => {
+            let placement = service.spec.task_template.placement.as_ref();
+            let most = placement.map_or(0, |it| it.max_replicas);
+            format!(
+                "{order} `max_replicas_per_node: {most}` does not allow 1 more task on any node."
+            )
+        }
+        Some(DeadEndKind::Silent) => format!("The new task of {name} neither starts nor fails."),
+        _ if update.start_first => format!("{order} No node is suitable for the new task:"),
+        _ => format!("No node is suitable for the new task of {name}:"),
     }
 }
 

@@ -33,14 +33,17 @@ impl Entrances {
         )
     }
 
+    /// Returns how long requests fail during an update, given the way in which they reach the service.
     fn downtime_at_entrance(&self, plan: &Plan, update: &Update) -> Option<Downtime> {
         let service = &plan.services[update.service];
-        if update.never_ends() || update.course.initial_running == 0 || service.wanted() == 0 {
+        let runs_before_and_after = update.course.initial_running > 0 && service.wanted() > 0;
+        if update.never_ends() || !runs_before_and_after {
             return None;
         }
 
         let entrance = self.of(service.spec);
         let Some(Outage { all, some }) = entrance.outage(update, plan.assumptions) else {
+            // The outage outlasts the update.
             return Some(match entrance.way {
                 Way::ResolvedOnce(proxy) => Downtime::Whole(format!("until {proxy} restarts")),
                 _ => Downtime::PortMoves,
@@ -50,7 +53,9 @@ impl Entrances {
             return None;
         }
 
-        let lasts = time(if all > 0 { all } else { some });
+        let fails_every_request = all > 0;
+        let lasts = time(if fails_every_request { all } else { some });
+        // Without a health check, a new task gets requests before it listens.
         let is_only_unready = entrance.has_health_check == Some(false)
             && entrance.lag().is_none()
             && update.course.min_running > 0;
@@ -63,7 +68,11 @@ impl Entrances {
             _ => format!("for {lasts}"),
         };
 
-        Some(if all > 0 { Downtime::Whole(how_long) } else { Downtime::Partial(how_long) })
+        Some(if fails_every_request {
+            Downtime::Whole(how_long)
+        } else {
+            Downtime::Partial(how_long)
+        })
     }
 
     /// Like [`Self::downtime`], for an update that was not simulated, and in which some task always runs.

@@ -51,6 +51,7 @@ pub(in crate::output::plan) fn rows(plan: &Plan, extras: Option<PlanExtras>) -> 
     rows
 }
 
+/// Returns the row of the service with the index `at`. `worst` is the node failure that harms it most.
 fn row(plan: &Plan, extras: Option<PlanExtras>, at: usize, is_deploy: bool, worst: Worst) -> Row {
     let service = &plan.services[at];
     let tasks = task_count(plan, extras, at);
@@ -72,8 +73,9 @@ fn row(plan: &Plan, extras: Option<PlanExtras>, at: usize, is_deploy: bool, wors
     Row {
         name: service.name.to_owned(),
         nodes: places(plan, nodes_of(service)),
-        is_lost_in_failure: worst.is_some_and(|(it, hit)| hit.after == 0 || loses_data(it, at)),
-        is_bad: [&tasks, &update].iter().any(|it| it.sign.is_some()),
+        is_lost_in_failure: worst
+            .is_some_and(|(failure, hit)| hit.after == 0 || loses_data(failure, at)),
+        is_bad: tasks.sign.is_some() || update.sign.is_some(),
         tasks,
         update,
         failure,
@@ -195,6 +197,8 @@ fn places(plan: &Plan, nodes: impl Iterator<Item = u32>) -> Vec<String> {
     counts.into_iter().map(place).collect()
 }
 
+/// Returns the cell about the update of the service with the index `at`. With `is_deploy`, the column is about this
+/// deploy, and otherwise about a later update.
 fn update(plan: &Plan, extras: Option<PlanExtras>, at: usize, is_deploy: bool) -> Cell {
     let fault = PlanExtras::fault(extras);
     let service = &plan.services[at];
@@ -228,8 +232,9 @@ fn update(plan: &Plan, extras: Option<PlanExtras>, at: usize, is_deploy: bool) -
     let Some(done) = update.course.done_at else { return Cell::from(running) };
 
     // Next to an outage, the total duration adds little.
-    let has_outage = update.course.min_running == 0 && update.course.initial_running > 0
-        || PlanExtras::entrances(extras).lost_requests(plan, update).is_some();
+    let stops_all_tasks = update.course.min_running == 0 && update.course.initial_running > 0;
+    let has_outage =
+        stops_all_tasks || PlanExtras::entrances(extras).lost_requests(plan, update).is_some();
     if has_outage {
         Cell::from(running)
     } else {
@@ -299,38 +304,44 @@ fn outcome(plan: &Plan, failure: &Failure, hit: &Hit) -> String {
 pub(in crate::output::plan) fn unrecovered(plan: &Plan, with_pinned: bool) -> Vec<String> {
     let mut found: IndexMap<_, (&Move, Vec<&str>)> = IndexMap::new();
     let worst = worst(plan);
-    for (at, service) in
-        plan.services.iter().enumerate().filter(|(_, service)| service.key.is_some())
-    {
-        let Some((failure, hit)) = worst[at] else { continue };
-        let is_lost = loses_data(failure, at);
-        if !failure.has_quorum || service.spec.mode.is_job() || (hit.after > 0 && !is_lost) {
+    let of_stack = plan.services.iter().enumerate().filter(|(_, service)| service.key.is_some());
+    for (index, service) in of_stack {
+        let Some((failure, hit)) = worst[index] else { continue };
+        let is_data_lost = loses_data(failure, index);
+        let recovers = hit.after > 0 && !is_data_lost;
+        if recovers || !failure.has_quorum || service.spec.mode.is_job() {
             continue;
         }
 
-        let mut own = failure.moves_of(at).iter();
-        let Some((task, why)) = own.find_map(|it| Some((it, reason(plan, it, 1)?))) else {
+        let mut moves = failure.moves_of(index).iter();
+        let Some((task, why)) = moves.find_map(|task| Some((task, reason(plan, task, 1)?))) else {
             continue;
         };
-        let is_pinned = matches!(task.outcome, Outcome::Pending(.., false));
+        let is_pinned = matches!(task.outcome, Outcome::Pending(_, is_full) if !is_full);
         if is_pinned && !with_pinned {
             continue;
         }
 
-        let key = (is_lost, name(plan, failure), why);
+        let key = (is_data_lost, name(plan, failure), why);
         let (_, names) = found.entry(key).or_insert((task, Vec::new()));
         names.push(service.name);
     }
 
-    let lines = found.into_iter().filter_map(|((is_lost, node, _), (task, names))| {
-        let verb = match (is_lost, names.len() == 1) {
-            (false, true) => "does not recover",
-            (false, false) => "do not recover",
-            (true, true) => "starts without its data",
-            (true, false) => "start without their data",
-        };
-        let why = reason(plan, task, names.len())?;
-        Some(format!("{} {verb} if {node} fails: {why}.", few(&names)))
-    });
-    lines.collect()
+    let mut warnings = Vec::new();
+    for ((is_data_lost, node, _), (task, names)) in found {
+        // The reason is worded again, for the number of services that share it.
+        let Some(why) = reason(plan, task, names.len()) else { continue };
+        let verb = unrecovered_verb(is_data_lost, names.len());
+        warnings.push(format!("{} {verb} if {node} fails: {why}.", few(&names)));
+    }
+    warnings
+}
+
+fn unrecovered_verb(is_data_lost: bool, services: usize) -> &'static str {
+    match services {
+        1 if is_data_lost => "starts without its data",
+        _ if is_data_lost => "start without their data",
+        1 => "does not recover",
+        _ => "do not recover",
+    }
 }

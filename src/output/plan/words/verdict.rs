@@ -66,7 +66,8 @@ fn all_causes(plan: &Plan, extras: Option<PlanExtras>) -> Vec<(Cause, String)> {
     all
 }
 
-/// Like [`causes`], with what the `plan` command knows besides the simulation.
+/// Returns the clauses for the headline: the [`causes`] of the simulation, and what the `plan` command knows besides.
+/// Each of the latter borrows a [`Cause`] that is as serious.
 fn causes_with(plan: &Plan, extras: PlanExtras) -> Vec<(Cause, String)> {
     let mut all = Vec::new();
 
@@ -108,31 +109,35 @@ fn headline(
     causes: &[(Cause, String)],
     sign: outcome::DeploySign,
 ) -> String {
-    let fatal = causes.iter().filter(|(cause, _)| cause.is_fatal()).count();
+    let fatal_count = causes.iter().filter(|(cause, _)| cause.is_fatal()).count();
     let runs_nowhere = tasks(plan) == 0 && plan.without_node().next().is_some();
-    let all = success(plan);
+    let what_works = success(plan);
+    let stops = || format!("the deploy stops; `{}` shows where", diff_command(swarm));
 
-    match (causes.first(), sign) {
-        (Some((_, text)), _) if fatal > 1 => {
-            format!("{text}, and {}", count(fatal - 1, "more problem"))
+    let Some((cause, text)) = causes.first() else {
+        return match sign {
+            outcome::DeploySign::Fails => stops(),
+            outcome::DeploySign::Works => what_works,
+            _ if plan.cluster.down_nodes().next().is_some() => what_works,
+            _ => format!("{what_works}, but `{}` shows a risk", diff_command(swarm)),
+        };
+    };
+
+    if fatal_count > 1 {
+        format!("{text}, and {}", count(fatal_count - 1, "more problem"))
+    } else if cause.is_fatal() {
+        text.clone()
+    } else if *cause == Cause::OrderMatters {
+        match extras.and_then(|it| it.half_read_inventory) {
+            Some(path) => format!("{text}, unless the unknown keys of {path} change that"),
+            None => text.clone(),
         }
-        (Some((cause, text)), _) if cause.is_fatal() => text.clone(),
-        (Some((Cause::OrderMatters, text)), _) => {
-            match extras.and_then(|it| it.half_read_inventory) {
-                Some(path) => format!("{text}, unless the unknown keys of {path} change that"),
-                None => text.clone(),
-            }
-        }
-        (_, outcome::DeploySign::Fails) => {
-            format!("the deploy stops; `{}` shows where", diff_command(swarm))
-        }
-        (Some((_, text)), _) if runs_nowhere || loses_variable(extras) => text.clone(),
-        (Some((_, text)), _) => format!("{all}, but {text}"),
-        (None, _) if plan.cluster.down_nodes().next().is_some() => all,
-        (None, outcome::DeploySign::Unknown | outcome::DeploySign::Risk) => {
-            format!("{all}, but `{}` shows a risk", diff_command(swarm))
-        }
-        (None, outcome::DeploySign::Works) => all,
+    } else if sign == outcome::DeploySign::Fails {
+        stops()
+    } else if runs_nowhere || loses_variable(extras) {
+        text.clone()
+    } else {
+        format!("{what_works}, but {text}")
     }
 }
 
@@ -216,18 +221,21 @@ fn causes(plan: &Plan) -> Vec<(Cause, String)> {
     causes
 }
 
-fn clause(plan: &Plan, cause: Cause, them: &[Problem]) -> String {
-    let service = |it: &Problem| match cause {
+/// Describes all `problems` with one cause, such as `the updates of web and api cannot finish`.
+fn clause(plan: &Plan, cause: Cause, problems: &[Problem]) -> String {
+    // The cause decides whether `at` is the index of an update, a service or a network.
+    let service = |problem: &Problem| match cause {
         Cause::UpdateStuck | Cause::NextUpdateStuck => {
-            plan.services[plan.updates[it.at].service].name
+            plan.services[plan.updates[problem.at].service].name
         }
-        _ => plan.services[it.at].name,
+        _ => plan.services[problem.at].name,
     };
-    let services = || few(&them.iter().map(service).collect::<Vec<_>>());
-    let networks = || few(&them.iter().map(|it| &plan.addresses[it.at].name).collect::<Vec<_>>());
-    let update = plural(them.len(), "update");
-    let network = plural(them.len(), "network");
-    let verb = |one: &'static str, many: &'static str| if them.len() == 1 { one } else { many };
+    let services = || few(&problems.iter().map(service).collect::<Vec<_>>());
+    let networks =
+        || few(&problems.iter().map(|it| &plan.addresses[it.at].name).collect::<Vec<_>>());
+    let update = plural(problems.len(), "update");
+    let network = plural(problems.len(), "network");
+    let has = if problems.len() == 1 { "has" } else { "have" };
 
     match cause {
         Cause::NoQuorum => "the managers have no quorum, so Swarm refuses the deploy".to_owned(),
@@ -239,7 +247,7 @@ fn clause(plan: &Plan, cause: Cause, them: &[Problem]) -> String {
         Cause::UpdateStuck => format!("the {update} of {} cannot finish", services()),
         Cause::NextUpdateStuck => format!("the next {update} of {} cannot finish", services()),
         Cause::NoAddresses => {
-            format!("{network} {} {} too few addresses", networks(), verb("has", "have"))
+            format!("{network} {} {has} too few addresses", networks())
         }
         Cause::Policy => "the plan breaks a rule of the settings".to_owned(),
         Cause::NotSurvived => {
@@ -251,7 +259,7 @@ fn clause(plan: &Plan, cause: Cause, them: &[Problem]) -> String {
         Cause::AddressesInUpdate => {
             format!("an update needs more addresses in {network} {}", networks())
         }
-        Cause::NotRunning => match them {
+        Cause::NotRunning => match problems {
             [one] => not_running(&plan.services[one.at]),
             _ => format!("not all tasks of {} run now", services()),
         },
