@@ -34,6 +34,7 @@ pub(super) enum Connection {
 }
 
 impl Connection {
+    /// Connects within the time that the `clock` leaves, and names the cause of a failure.
     pub(super) fn open(transport: &Transport, clock: Clock) -> Result<Self, Kind> {
         let limit = CONNECT_TIMEOUT.min(clock.left().unwrap_or_default());
         let opened = match transport.clone() {
@@ -147,6 +148,7 @@ pub(super) struct Client {
 }
 
 impl Client {
+    /// Starts `docker ARGS system dial-stdio`. Threads read its output and its errors, since a pipe has no timeout.
     fn start(args: &[String]) -> io::Result<Self> {
         let mut child = Command::new("docker")
             .args(args)
@@ -162,7 +164,7 @@ impl Client {
         };
 
         let (sender, chunks) = mpsc::sync_channel(MAX_CHUNKS);
-        let (words, cli_error) = mpsc::sync_channel(1);
+        let (error_sender, cli_error) = mpsc::sync_channel(1);
         let client = Self { child, input, output: chunks, cli_error };
 
         thread::Builder::new().spawn(move || forward(output, &sender))?;
@@ -170,7 +172,7 @@ impl Client {
             let mut text = Vec::new();
             // If the read fails, the output up to that point is still worth reporting.
             let _ = errors.take(CHUNK as u64).read_to_end(&mut text);
-            words.send(String::from_utf8_lossy(&text).into_owned())
+            error_sender.send(String::from_utf8_lossy(&text).into_owned())
         })?;
         Ok(client)
     }

@@ -128,15 +128,16 @@ pub(super) fn quoted(words: &str) -> String {
     secrets.sort_unstable_by_key(|it| it.start);
 
     let mut shown = String::new();
-    let mut at = 0;
-    for it in secrets.into_iter().filter(|it| !it.is_empty()) {
-        if it.start >= at {
-            shown.push_str(&line[at..it.start]);
+    let mut done = 0;
+    for secret in secrets.into_iter().filter(|it| !it.is_empty()) {
+        // Secrets that overlap share their stars.
+        if secret.start >= done {
+            shown.push_str(&line[done..secret.start]);
             shown.push_str("***");
         }
-        at = at.max(it.end);
+        done = done.max(secret.end);
     }
-    shown.push_str(&line[at..]);
+    shown.push_str(&line[done..]);
     shown.chars().take(MAX_SHOWN).collect()
 }
 

@@ -180,17 +180,24 @@ impl BufferedConnection {
         Ok(!read.is_empty())
     }
 
+    /// Reads until the buffer has a byte. Fails with [`RequestFailure::Early`] if the stream ends before.
+    fn await_response(&mut self, clock: Clock) -> Result<(), RequestFailure> {
+        while self.left().is_empty() {
+            match self.more(clock) {
+                Ok(true) => {}
+                Ok(false) | Err(RequestFailure::Closed) => {
+                    return Err(RequestFailure::Early(self.connection.cli_error()));
+                }
+                Err(fault) => return Err(fault),
+            }
+        }
+        Ok(())
+    }
+
+    /// Reads the status line and the headers of the next response.
     fn head(&mut self, clock: Clock) -> Result<Head, RequestFailure> {
         loop {
-            while self.left().is_empty() {
-                match self.more(clock) {
-                    Ok(true) => {}
-                    Ok(false) | Err(RequestFailure::Closed) => {
-                        return Err(RequestFailure::Early(self.connection.cli_error()));
-                    }
-                    Err(fault) => return Err(fault),
-                }
-            }
+            self.await_response(clock)?;
 
             let mut headers = [httparse::EMPTY_HEADER; MAX_HEADERS];
             let mut response = httparse::Response::new(&mut headers);

@@ -35,6 +35,7 @@ pub(super) fn read(
         ids.iter().map(|id| read_one(http, version, id, lines)).collect()
     };
 
+    // The tasks are split into groups, each with its own thread and connection.
     let target = http.target();
     let mut groups = ids.chunks(ids.len().div_ceil(MAX_CONNECTIONS).max(1));
     let first = groups.next().unwrap_or_default();

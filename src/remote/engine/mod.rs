@@ -222,7 +222,7 @@ impl Engine<'_> {
         let ids = attachments.flatten().filter_map(|it| it.get("Target")?.as_str());
 
         let is_listed = |id: &str| networks.iter().any(|it| it["Id"] == id || it["Name"] == id);
-        let is_id = |it: &&str| it.bytes().all(|it| it.is_ascii_alphanumeric());
+        let is_id = |target: &&str| target.bytes().all(|byte| byte.is_ascii_alphanumeric());
         let mut wanted: Vec<&str> = ids.filter(is_id).filter(|it| !is_listed(it)).collect();
         wanted.sort_unstable();
         wanted.dedup();

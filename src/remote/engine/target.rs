@@ -117,13 +117,17 @@ impl Target {
             _ => Ok(ClientConfig::default()),
         };
 
-        let target = match (context, host.or(around.host.as_deref()), &around.context, &config) {
-            (Some(name), ..) => Self::of_context(name, around),
-            (_, Some(host), ..) => Self::of_host(host, around.tls),
-            (_, _, Some(name), _) => Self::of_context(name, around),
-            (.., Ok(config)) => Self::of_context(&config.current_context, around),
-            (.., Err(error)) => Err(Error::at(&shown(&path), Kind::Config(position(error)))),
-        }?;
+        let target = if let Some(name) = context {
+            Self::of_context(name, around)?
+        } else if let Some(host) = host.or(around.host.as_deref()) {
+            Self::of_host(host, around.tls)?
+        } else if let Some(name) = &around.context {
+            Self::of_context(name, around)?
+        } else {
+            // A broken `config.json` is an error only if it has to name the context.
+            let invalid = |error| Error::at(&shown(&path), Kind::Config(position(error)));
+            Self::of_context(&config.as_ref().map_err(invalid)?.current_context, around)?
+        };
 
         let headers = match std::env::var("DOCKER_CUSTOM_HEADERS") {
             Ok(text) if !text.is_empty() => Headers::parse(&text)?,
@@ -141,6 +145,7 @@ impl Target {
         Self { transport, name, authority, base_path, headers: Headers::default() }
     }
 
+    /// Reads the address of a Docker context from its files, whose folder is named by the hash of the `name`.
     fn of_context(name: &str, around: &Surroundings) -> Result<Self, Error> {
         if name.is_empty() || name == "default" {
             return match &around.host {
@@ -183,6 +188,7 @@ impl Target {
         let bad = || Error::at(&name, Kind::Address);
         let (scheme, rest) = host.split_once("://").unwrap_or(("tcp", host));
         let client = |address: String| Transport::Client(vec!["--host".to_owned(), address]);
+        let is_forbidden_in_tcp = |c: char| "@?#".contains(c) || !c.is_ascii_graphic();
 
         match scheme {
             "unix" if rest.is_empty() => Self::of_host(DEFAULT_HOST, tls),
@@ -190,7 +196,7 @@ impl Target {
             // A host name must never be taken for an option.
             _ if rest.starts_with('-') => Err(bad()),
             "ssh" | "npipe" => Ok(Self::new(client(host.to_owned()), name)),
-            "tcp" if !rest.contains(|c: char| "@?#".contains(c) || !c.is_ascii_graphic()) => {
+            "tcp" if !rest.contains(is_forbidden_in_tcp) => {
                 let rest = rest.trim_end_matches('/');
                 let (address, base_path) = rest.split_at(rest.find('/').unwrap_or(rest.len()));
                 let authority = with_port(address);

@@ -33,6 +33,7 @@ impl Results {
         let new: Vec<&String> = names.iter().filter(|it| !known.contains_key(*it)).collect();
         let bar = Bar::new("reading images", new.len(), quiet || new.is_empty());
 
+        // Each worker takes names from the queue until it is empty or the time is up.
         let queue = Mutex::new(new.iter());
         let start = Instant::now();
         let next = || queue.lock().unwrap_or_else(PoisonError::into_inner).next();
@@ -49,6 +50,7 @@ impl Results {
         };
 
         thread::scope(|scope| {
+            // This thread is a worker too.
             let spawn = |_| thread::Builder::new().spawn_scoped(scope, work).ok();
             let threads: Vec<_> = (1..workers.min(new.len())).filter_map(spawn).collect();
             known.extend(work());

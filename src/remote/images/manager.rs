@@ -45,6 +45,7 @@ pub(super) fn ask(
     })
 }
 
+/// Asks the manager about one image. A registry that was too slow once is not asked again.
 fn resolve(resolver: &mut Resolver, image: &Image, sends_login: bool) -> ImageFacts {
     // The deploy gives up on such a registry too, and then drops the digest.
     let too_slow = || ImageFacts {

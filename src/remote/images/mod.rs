@@ -71,6 +71,7 @@ pub(crate) fn look_up(request: Request) -> BTreeMap<String, ImageFacts> {
         exempt_local_images(&mut images, running);
     }
 
+    // An image that was due for a lookup and still has no facts has a confidential name.
     let is_asked = |service: &&Named<Service>| {
         let resolves = |(_, running)| is_resolved(service, request.name, request.flags, running);
         request.reads_registries || request.manager.is_some_and(resolves)

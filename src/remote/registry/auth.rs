@@ -7,7 +7,7 @@ use ureq::http::Uri;
 
 use crate::remote::engine::percent_encoded;
 use crate::remote::registry::Failure;
-use crate::remote::registry::http::{Request, Transport, resolve};
+use crate::remote::registry::http::{Request, Response, Transport, resolve};
 use crate::remote::registry::login::Login;
 
 /// The kind of authorization that a registry requires.
@@ -19,6 +19,21 @@ pub(super) enum Challenge {
         service: Option<String>,
         scope: Option<String>,
     },
+}
+
+/// Returns the token in the response of a token server. `has_login` says whether the request had one.
+fn token_of(response: &Response, has_login: bool) -> Result<String, Failure> {
+    match response.status {
+        200 => {}
+        status if response.is_foreign => return Err(Failure::Status(status)),
+        400 | 401 | 403 if has_login => return Err(Failure::LoginRefused),
+        401 | 403 => return Err(Failure::LoginRequired),
+        status => return Err(Failure::Status(status)),
+    }
+
+    let json: Value = serde_json::from_slice(&response.body).unwrap_or_default();
+    let mut tokens = ["token", "access_token"].into_iter().filter_map(|key| json[key].as_str());
+    tokens.find(|token| !token.is_empty()).map(str::to_owned).ok_or(Failure::Invalid)
 }
 
 impl Challenge {
@@ -63,6 +78,7 @@ impl Challenge {
         let mut fields = vec![("scope", scope.as_str())];
         fields.extend(service.as_deref().map(|it| ("service", it)));
 
+        // An identity token is sent in a form. Otherwise the fields go into the URL, and a password into a header.
         let request =
             Request { is_head: false, accept: "application/json", authorization: None, form: None };
         let response = if let Some(token) = login.and_then(Login::identity_token) {
@@ -77,17 +93,7 @@ impl Challenge {
             transport.send(url, Request { authorization: basic.as_deref(), ..request })?
         };
 
-        match response.status {
-            200 => {}
-            status if response.is_foreign => return Err(Failure::Status(status)),
-            400 | 401 | 403 if login.is_some() => return Err(Failure::LoginRefused),
-            401 | 403 => return Err(Failure::LoginRequired),
-            status => return Err(Failure::Status(status)),
-        }
-
-        let json: Value = serde_json::from_slice(&response.body).unwrap_or_default();
-        let mut tokens = ["token", "access_token"].into_iter().filter_map(|it| json[it].as_str());
-        let token = tokens.find(|it| !it.is_empty()).ok_or(Failure::Invalid)?;
+        let token = token_of(&response, login.is_some())?;
         Ok(format!("Bearer {token}"))
     }
 }

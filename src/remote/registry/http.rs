@@ -119,6 +119,7 @@ impl Transport {
             return self.send(secure, request);
         };
 
+        // Once a scheme has worked for a host, the other one is not tried.
         let host = self.host(&secure);
         if let Some(scheme) = host.scheme.get() {
             return self.send(url(scheme)?, request);
@@ -227,6 +228,7 @@ fn agent(tls: TlsConnector, proxy: Option<Proxy>) -> Agent {
     Agent::with_parts(config, connector, DefaultResolver::default())
 }
 
+/// Sends one request and reads its response. The status 429, too many requests, is a failure.
 fn exchange(agent: &Agent, url: &Uri, request: Request) -> Result<Response, Failure> {
     let mut builder =
         http::Request::builder().method(request.method()).uri(url).header("Accept", request.accept);

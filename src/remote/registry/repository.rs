@@ -31,6 +31,15 @@ pub(super) struct Repository<'a> {
     pub(super) is_private: bool,
 }
 
+/// Whether an anonymous request with this failure could succeed with a login. Some registries answer 404 for a private
+/// image, and an account has a higher limit.
+fn login_may_help(failure: &Failure) -> bool {
+    matches!(
+        failure,
+        Failure::LoginRequired | Failure::Missing | Failure::NoRepository | Failure::Limited
+    )
+}
+
 impl<'a> Repository<'a> {
     pub(super) fn new(client: &'a Client, image: &'a Image) -> Self {
         Self {
@@ -48,16 +57,9 @@ impl<'a> Repository<'a> {
     pub(super) fn find(&mut self, image: &Image) -> Result<String, Failure> {
         let reference = image.digest.as_ref().or(image.tag.as_ref());
         let path = format!("manifests/{}", reference.map_or("latest", |it| &it.text));
-        let anonymous = self.find_anonymously(&path);
-        // Some registries answer 404 for a private image, and an account has a higher limit.
-        let Err(
-            refusal @ (Failure::LoginRequired
-            | Failure::Missing
-            | Failure::NoRepository
-            | Failure::Limited),
-        ) = anonymous
-        else {
-            return anonymous;
+        let refusal = match self.find_anonymously(&path) {
+            Err(failure) if login_may_help(&failure) => failure,
+            answer => return answer,
         };
 
         if refusal == Failure::Limited && self.challenge.is_none() {
@@ -67,6 +69,7 @@ impl<'a> Repository<'a> {
 
         let with_login = match self.log_in() {
             Ok(true) => self.digest(&path),
+            // The registry asks for no login, so it does not hide the repository either.
             Ok(false) if refusal == Failure::NoRepository && self.challenge.is_none() => {
                 return Err(Failure::Missing);
             }
@@ -74,6 +77,7 @@ impl<'a> Repository<'a> {
             Err(failure) => Err(failure),
         };
 
+        // If only the pull limit called for the login, nothing shows that the image is private.
         self.is_private = refusal != Failure::Limited;
         with_login.map_err(|failure| match failure {
             Failure::NoRepository => Failure::Missing,

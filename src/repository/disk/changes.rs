@@ -14,30 +14,50 @@ pub(crate) fn changes_below(
 ) -> impl Iterator<Item = PathBuf> {
     let files = old.committed(path);
     let committed: BTreeSet<PathBuf> = files.iter().cloned().collect();
-    let mut pending = if files.is_empty() { Vec::new() } else { vec![path.to_owned()] };
-
-    let added = std::iter::from_fn(move || {
-        loop {
-            let next = pending.pop()?;
-            if committed.contains(&next)
-                || next.ends_with(".git")
-                || next.is_symlink()
-                || new.is_ignored(&next)
-            {
-                continue;
-            }
-            if new.size(&next).is_ok() {
-                return Some(next);
-            }
-            let names = new.file_names(&next);
-            let entries = names.iter().rev().map(|name| next.join(name.trim_end_matches('/')));
-            pending.extend(entries.filter(|it| !it.join(".git").exists()));
-        }
-    });
+    let start = if files.is_empty() { Vec::new() } else { vec![path.to_owned()] };
 
     let edited = files.into_iter().filter(|file| match (old.read(file), new.read_hint(file)) {
         (Err(_), Err(_)) => old.hides_change(file),
         (before, after) => before.ok() != after.ok(),
     });
-    edited.chain(added)
+    edited.chain(AddedFiles { tree: new, committed, pending: start })
+}
+
+/// A depth-first search for the files of a tree that are not committed.
+struct AddedFiles<'a> {
+    tree: &'a dyn Files,
+    committed: BTreeSet<PathBuf>,
+    /// The paths that are still to visit, the next one last.
+    pending: Vec<PathBuf>,
+}
+
+impl AddedFiles<'_> {
+    fn skips(&self, path: &Path) -> bool {
+        self.committed.contains(path)
+            || path.ends_with(".git")
+            || path.is_symlink()
+            || self.tree.is_ignored(path)
+    }
+}
+
+impl Iterator for AddedFiles<'_> {
+    type Item = PathBuf;
+
+    fn next(&mut self) -> Option<PathBuf> {
+        while let Some(path) = self.pending.pop() {
+            if self.skips(&path) {
+                continue;
+            }
+            let is_file = self.tree.size(&path).is_ok();
+            if is_file {
+                return Some(path);
+            }
+
+            // A directory with its own `.git` is another repository.
+            let names = self.tree.file_names(&path);
+            let entries = names.iter().rev().map(|name| path.join(name.trim_end_matches('/')));
+            self.pending.extend(entries.filter(|entry| !entry.join(".git").exists()));
+        }
+        None
+    }
 }

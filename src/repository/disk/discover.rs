@@ -51,8 +51,8 @@ pub fn discover(folder: &Path) -> Found {
     seen.sort();
 
     let mut found = Found::default();
-    for it in seen {
-        match it {
+    for candidate in seen {
+        match candidate {
             Candidate::File(path) => found.files.push(path),
             Candidate::Skipped(path, reason) => found.skipped.push((path, reason)),
             Candidate::Unreadable(text) => found.unreadable.push(text),

@@ -172,13 +172,16 @@ pub(crate) fn is_shallow(root: &Path) -> bool {
 
 /// Returns a message that says why Git cannot read a revision, and what helps.
 pub(crate) fn why_unknown(root: &Path, name: &str) -> String {
+    /// The length to which Git abbreviates a hash.
+    const SHORT_HASH: usize = 7;
+
     let start = format!("git does not know the revision `{name}`");
     if let Some(message) = why_unusable(root, &start) {
         return message;
     }
 
     let is_relative = name.contains(['~', '^']);
-    let is_hash = name.len() >= 7 && name.bytes().all(|it| it.is_ascii_hexdigit());
+    let is_hash = name.len() >= SHORT_HASH && name.bytes().all(|it| it.is_ascii_hexdigit());
     if commit_of(root, "HEAD").is_none() {
         format!("{start}, because the repository has no commit yet")
     } else if commit_of(root, &format!("refs/remotes/origin/{name}")).is_some() {

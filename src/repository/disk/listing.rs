@@ -125,10 +125,14 @@ impl Staged {
                 staged.renamed.insert(new_path.to_owned(), path.to_owned());
                 staged.unpassed.insert(path.to_owned());
             }
-            if !mode.starts_with("100") {
+
+            let is_regular_file = mode.starts_with("100");
+            if !is_regular_file {
                 staged.unpassed.insert(new_path.to_owned());
             }
-            if !path.contains(char::REPLACEMENT_CHARACTER) {
+
+            let was_utf8 = !path.contains(char::REPLACEMENT_CHARACTER);
+            if was_utf8 {
                 replaced.extend(Entry::new(old_mode, old_hash).map(|it| (path.to_owned(), it)));
             }
         }

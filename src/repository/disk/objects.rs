@@ -55,6 +55,17 @@ struct Process {
     responses: BufReader<ChildStdout>,
 }
 
+/// Reads one response of `git check-attr -z`, and returns the value with its closing NUL.
+fn read_attribute_value(responses: &mut impl BufRead) -> io::Result<Vec<u8>> {
+    // The path and the name of the attribute come first.
+    responses.skip_until(0)?;
+    responses.skip_until(0)?;
+
+    let mut value = Vec::new();
+    responses.read_until(0, &mut value)?;
+    Ok(value)
+}
+
 impl Objects {
     pub(super) fn new(root: &Path) -> Self {
         Self { root: root.to_owned(), ..Self::default() }
@@ -103,8 +114,10 @@ impl Objects {
         if self.excessive_size(name).is_some() {
             return Err(too_large());
         }
+
         let mut slot = locked(&self.contents);
         let git = self.started(&mut slot, &["cat-file", "--batch"])?;
+        // A line break would end the request early.
         if name.contains('\n') {
             return Err(ErrorKind::NotFound.into());
         }
@@ -119,6 +132,7 @@ impl Objects {
 
         // A line break follows the content.
         if size > LARGEST {
+            // Skip the content, so that the next response can be read.
             io::copy(&mut git.responses.by_ref().take(size + 1), &mut io::sink())?;
             locked(&self.oversized).insert(hash.to_owned(), size);
             return Err(too_large());
@@ -141,12 +155,18 @@ impl Objects {
         conversion.normalizes.unwrap_or_else(by_default)
     }
 
+    /// Whether a file with attributes for this path is not a regular file, such as a named pipe.
+    fn has_irregular_attribute_file(&self, path: &str) -> bool {
+        let in_tree =
+            Path::new(path).ancestors().skip(1).map(|folder| folder.join(".gitattributes"));
+        let mut files = in_tree.chain([".git/info/attributes".into()]);
+        files.any(|file| self.root.join(file).metadata().is_ok_and(|it| !it.is_file()))
+    }
+
     /// Asks for the attributes of a path from the root. Fails if Git cannot be run.
     pub(super) fn conversion(&self, path: &str) -> io::Result<Conversion> {
         // Git would wait forever for a named pipe.
-        let lists = Path::new(path).ancestors().skip(1).map(|it| it.join(".gitattributes"));
-        let mut lists = lists.chain([".git/info/attributes".into()]);
-        if lists.any(|list| self.root.join(list).metadata().is_ok_and(|it| !it.is_file())) {
+        if self.has_irregular_attribute_file(path) {
             return Ok(Conversion { is_unknown: true, ..Conversion::default() });
         }
 
@@ -157,16 +177,12 @@ impl Objects {
 
         let mut conversion = Conversion::default();
         for attribute in ATTRIBUTES {
-            // The response is the path, the attribute and its value.
-            let mut value = Vec::new();
-            for _ in 0..3 {
-                value.clear();
-                git.responses.read_until(0, &mut value)?;
-            }
+            let value = read_attribute_value(&mut git.responses)?;
             let is_set = !matches!(&value[..], b"" | b"unspecified\0" | b"unset\0" | b"lf\0");
             match attribute {
                 "filter" => conversion.is_filtered = is_set,
                 "text" => conversion.normalizes = (value != b"unspecified\0").then_some(is_set),
+                // This implies `text`, unless that attribute says otherwise.
                 "eol" if value == b"lf\0" => {
                     conversion.normalizes = conversion.normalizes.or(Some(true));
                 }

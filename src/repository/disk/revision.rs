@@ -298,16 +298,7 @@ impl Revision {
             if let Some(commit) = self.commit()
                 && self.is_compared_by_git()
             {
-                let index = git::listed_index(&self.root);
-                let staged = self.later.since(&self.root, commit);
-
-                // Another process can write the index in between.
-                if let Some(index) = index
-                    && git::listed_index(&self.root).is_some_and(|it| Arc::ptr_eq(&it, &index))
-                {
-                    self.compared_index.get_or_init(|| index);
-                }
-                return staged;
+                return self.compare_by_git(commit);
             }
 
             let (later_paths, _) = self.later.files(&self.root);
@@ -390,9 +381,29 @@ impl Revision {
         })
     }
 
-    /// Follows the symbolic links of the tree in an absolute path.
+    /// Asks Git for the differences between a commit and the later tree, and remembers the index that they lead to.
+    fn compare_by_git(&self, commit: &str) -> Arc<Staged> {
+        let index = git::listed_index(&self.root);
+        let staged = self.later.since(&self.root, commit);
+
+        // Another process can write the index in between.
+        if let Some(index) = index
+            && git::listed_index(&self.root).is_some_and(|it| Arc::ptr_eq(&it, &index))
+        {
+            self.compared_index.get_or_init(|| index);
+        }
+        staged
+    }
+
+    /// Returns the absolute path to which a symbolic link of the tree points.
+    fn link_target(&self, link: &str) -> io::Result<PathBuf> {
+        let target = String::from_utf8_lossy(&self.show(link)?).into_owned();
+        Ok(self.root.join(link).with_file_name(target))
+    }
+
+    /// Finds where the content of an absolute path comes from. It follows the symbolic links of the tree.
     fn origin(&self, path: &Path) -> io::Result<Origin<'_>> {
-        let mut path = clean(path);
+        let path = clean(path);
         if let TreeSource::Directory(overlay) = &self.source {
             let source = overlay.source_of(&path).unwrap_or_else(|| path.clone());
             if source.exists() && !self.unversioned.contains(&path) {
@@ -400,7 +411,11 @@ impl Revision {
             }
             return Ok(self.origin_of_unlisted(path));
         }
+        self.origin_in_listing(path)
+    }
 
+    /// Looks up a clean absolute path among the entries that Git lists. Each link starts the lookup again.
+    fn origin_in_listing(&self, mut path: PathBuf) -> io::Result<Origin<'_>> {
         let entries = self.entries()?;
         for _ in 0..MAX_LINKS {
             // Files outside the repository have no history.
@@ -408,30 +423,28 @@ impl Revision {
             let text = inside.to_str().ok_or(ErrorKind::NotFound)?;
             let text = if cfg!(windows) { text.replace('\\', "/") } else { text.to_owned() };
 
-            // The shortest listed start of the path decides, because it can be a link or a submodule.
-            let mut ends = text.match_indices('/').map(|(at, _)| at).chain([text.len()]);
-            match ends.find_map(|end| Some((end, entries.get(&text[..end])?.kind))) {
-                Some((end, EntryKind::File)) if end == text.len() => {
-                    return Ok(Origin::Commit(text));
+            let Some((length, kind)) = listed_prefix(entries, &text) else {
+                let Some(listed) = self.in_other_case(&text) else {
+                    return Ok(self.origin_of_unlisted(path));
+                };
+                path = self.root.join(listed);
+                continue;
+            };
+
+            let (prefix, rest) = text.split_at(length);
+            match kind {
+                EntryKind::File if rest.is_empty() => return Ok(Origin::Commit(text)),
+                // Nothing is below a file.
+                EntryKind::File => return Ok(Origin::Missing),
+                EntryKind::Link => {
+                    path = clean(&self.link_target(prefix)?.join(rest.trim_start_matches('/')));
                 }
-                Some((_, EntryKind::File)) => break,
-                Some((end, EntryKind::Link)) => {
-                    let target = String::from_utf8_lossy(&self.show(&text[..end])?).into_owned();
-                    let link = self.root.join(&text[..end]);
-                    path = clean(
-                        &link.with_file_name(target).join(text[end..].trim_start_matches('/')),
-                    );
-                }
-                Some((end, EntryKind::Submodule)) => {
-                    return Ok(match self.submodules().get(&text[..end]) {
+                EntryKind::Submodule => {
+                    return Ok(match self.submodules().get(prefix) {
                         Some(submodule) => Origin::Submodule(submodule, path),
                         None => Origin::Disk(path),
                     });
                 }
-                None => match self.in_other_case(&text) {
-                    Some(listed) => path = self.root.join(listed),
-                    None => return Ok(self.origin_of_unlisted(path)),
-                },
             }
         }
         Ok(Origin::Missing)
@@ -513,9 +526,10 @@ impl Revision {
             Ok((blob, conversion)) => self.convert(path, blob, conversion, today),
             Err(error) if error.kind() == ErrorKind::FileTooLarge => Err(error),
             Err(_) => {
-                let matters = today.is_ok()
+                // Content that Git cannot give matters only if the file still exists, or has changed.
+                let is_changed =
                     || self.is_compared_by_git() && self.staged().changed.contains(path);
-                if matters {
+                if today.is_ok() || is_changed() {
                     self.lost.get_or_init(|| path.to_owned());
                 }
                 Err(self.lacks(path))
@@ -586,6 +600,12 @@ impl Revision {
 fn differs_only_by_crlf(content: &[u8], blob: &[u8]) -> bool {
     let kept = content.iter().enumerate().filter(|(at, _)| !content[*at..].starts_with(b"\r\n"));
     content.contains(&b'\r') && kept.map(|(_, byte)| byte).eq(blob)
+}
+
+/// Returns the length and the kind of the shortest start of a `path` that is listed. It can be a link or a submodule.
+fn listed_prefix(entries: &Listing, path: &str) -> Option<(usize, EntryKind)> {
+    let mut lengths = path.match_indices('/').map(|(slash, _)| slash).chain([path.len()]);
+    lengths.find_map(|length| Some((length, entries.get(&path[..length])?.kind)))
 }
 
 impl Files for Revision {

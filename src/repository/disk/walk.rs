@@ -28,6 +28,7 @@ pub fn files(folder: &Path) -> (Vec<String>, Vec<String>) {
 
     let mut found = Vec::new();
     let mut unreadable = Vec::new();
+    // Each round lists the directories of one depth.
     while !pending.is_empty() {
         let directories = std::mem::take(&mut pending);
         let contents = if directories.len() > MAX_IN_SEQUENCE {

@@ -19,6 +19,7 @@ const BEGINNING: usize = 8;
 /// Adds the forms in which a message can quote a secret: unquoted, escaped, by line and by word.
 pub(super) fn add_forms(text: &str, found: &mut BTreeSet<String>) {
     let mut values = vec![text.to_owned()];
+    // A quoted or block scalar of YAML is also shown as its value.
     if text.starts_with(['"', '\'', '|', '>']) {
         let read = yaml::parse(SourceId::default(), text);
         if let Value::Text(value) = read.root.value {

@@ -124,6 +124,7 @@ impl Matcher {
         ranges
     }
 
+    /// Returns the byte ranges of the words to hide: confidential words, and those that overlap a confidential value.
     fn find_words(&self, text: &str, kind: TextKind, public: &mut Public) -> Vec<Range<usize>> {
         if self.words.is_empty() && self.values.is_empty() {
             return Vec::new();
@@ -131,13 +132,14 @@ impl Matcher {
         let words = Words::new(text);
         let place = |index: usize| words.place(index);
 
-        let mut hidden = Vec::new();
+        let mut hidden = BTreeSet::new();
         for (index, word) in words.iter().enumerate() {
             if self.has_word(word) && !public.has(Found::Word(word), text, &place(index), kind) {
-                hidden.push(index..index + 1);
+                hidden.insert(index);
             }
         }
 
+        // Searching the joined words finds a value whatever separates them.
         let finder = self.value_finder.get_or_init(|| searcher(self.values.keys(), Matching::All));
         for hit in finder.iter().flat_map(|it| it.find_overlapping_iter(&words.joined)) {
             let value = &words.joined[hit.range()];
@@ -147,11 +149,10 @@ impl Matcher {
             let indexes = words.overlapping(hit.range());
             let range = place(indexes.start).start..place(indexes.end - 1).end;
             if !public.has(found, text, &range, kind) {
-                hidden.push(indexes);
+                hidden.extend(indexes);
             }
         }
 
-        let hidden: BTreeSet<usize> = hidden.into_iter().flatten().collect();
         hidden.into_iter().map(place).filter(|it| !is_json_number(text, it)).collect()
     }
 
@@ -160,13 +161,18 @@ impl Matcher {
             || word.as_bytes().windows(FRAGMENT).any(|it| self.fragments.contains(&hash(it)))
     }
 
+    /// Returns the byte ranges of the secrets that appear with their punctuation, whole or cut off.
     fn find_literals(&self, text: &str, kind: TextKind, public: &mut Public) -> Vec<Range<usize>> {
         let mut ranges: Vec<Range<usize>> = Vec::new();
         for hit in self.literal_finder.iter().flat_map(|it| it.find_overlapping_iter(text)) {
-            if ranges.last().is_some_and(|it| it.start <= hit.start() && hit.end() <= it.end) {
+            let is_covered = ranges
+                .last()
+                .is_some_and(|last| last.start <= hit.start() && hit.end() <= last.end);
+            if is_covered {
                 continue;
             }
 
+            // The hit is only the beginning of a secret, so extend it as far as one agrees.
             let length = self.shared_length(&text[hit.start()..]).max(hit.len());
             let mut range = hit.start()..hit.start() + length;
             let literal = &text[range.clone()];

@@ -90,28 +90,41 @@ pub(super) fn ranges(text: &str) -> impl Iterator<Item = Range<usize>> {
     })
 }
 
+/// Returns the end of the `count` hexadecimal digits at the offset `from`, if they are there.
+fn hex_end(text: &[u8], from: usize, count: usize) -> Option<usize> {
+    let end = from + count;
+    text.get(from..end)?.iter().all(u8::is_ascii_hexdigit).then_some(end)
+}
+
+/// Returns the offset after the `closer` that follows the hexadecimal digits at the offset `from`.
+fn closed_hex_end(text: &[u8], from: usize, closer: u8) -> Option<usize> {
+    const MAX_DIGITS: usize = 8;
+
+    let count = text[from..].iter().take(MAX_DIGITS + 1).position(|byte| *byte == closer)?;
+    Some(hex_end(text, from, count)? + 1)
+}
+
 /// Returns the length in bytes of the escape sequence at the start of `text`, if there is one.
 fn escape_length(text: &[u8]) -> Option<usize> {
-    let hex = |from: usize, count: usize| {
-        text.get(from..from + count)?.iter().all(u8::is_ascii_hexdigit).then_some(from + count)
-    };
-    let digits_until = |from: usize, end: u8| {
-        let length = text[from..].iter().take(9).position(|it| *it == end)?;
-        Some(hex(from, length)? + 1)
-    };
-
     match text {
+        // For a terminal: `ESC[`, parameters such as `1;31`, and a letter.
         [0x1b, b'[', rest @ ..] => {
-            let length = rest.iter().position(|it| !matches!(it, b'0'..=b'9' | b';'))?;
-            rest[length].is_ascii_alphabetic().then_some(length + 3)
+            let parameters = rest.iter().position(|it| !matches!(it, b'0'..=b'9' | b';'))?;
+            rest[parameters].is_ascii_alphabetic().then_some("\x1b[".len() + parameters + 1)
         }
-        [b'\\', b'u', b'{', ..] => digits_until(3, b'}'),
-        [b'\\', b'u', ..] => hex(2, 4),
-        [b'\\', b'x', ..] => hex(2, 2),
+
+        // In a string: `\u{e4}`, `\u00e4`, `\xe4` or `\n`.
+        [b'\\', b'u', b'{', ..] => closed_hex_end(text, 3, b'}'),
+        [b'\\', b'u', ..] => hex_end(text, 2, 4),
+        [b'\\', b'x', ..] => hex_end(text, 2, 2),
         [b'\\', b'\\' | b'n' | b'r' | b't' | b'b' | b'f', ..] => Some(2),
-        [b'%', ..] => hex(1, 2),
-        [b'&', b'#', b'x', ..] => digits_until(3, b';'),
-        [b'&', b'#', ..] => digits_until(2, b';'),
+
+        // In a URL: `%20`.
+        [b'%', ..] => hex_end(text, 1, 2),
+
+        // In HTML or XML: `&#xe4;`, `&#228;` or `&amp;`.
+        [b'&', b'#', b'x', ..] => closed_hex_end(text, 3, b';'),
+        [b'&', b'#', ..] => closed_hex_end(text, 2, b';'),
         [b'&', ..] => {
             let entities = ["&amp;", "&lt;", "&gt;", "&quot;", "&apos;"];
             entities.iter().find(|it| text.starts_with(it.as_bytes())).map(|it| it.len())
