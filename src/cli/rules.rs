@@ -86,8 +86,6 @@ pub(super) fn run(
     };
 
     let width = terminal.width().clamp(40, 100);
-    // In a pipe, a rule has one line if possible.
-    let list_width = terminal.room().clamp(40, 100);
     let out = terminal.out();
     match (args.format, exact) {
         (ListFormat::Json, _) => {
@@ -98,7 +96,7 @@ pub(super) fn run(
             let id = escaped(query.unwrap_or_default());
             writeln!(out, "`{id}` was a rule in an earlier release, and has no effect any more")?;
         }
-        (ListFormat::Human, None) => list(&chosen, list_width, out)?,
+        (ListFormat::Human, None) => list(&chosen, width, out)?,
     }
     Ok(Outcome::Clean)
 }
