@@ -171,8 +171,14 @@ fn with_running_values(
     }
 
     let mut specs = specs.clone();
-    let before = (running, context.earlier);
-    swarm_plan_core::plan::assume(&mut specs, facts, names, before, context.request.stack_name);
+    swarm_plan_core::plan::assume(
+        &mut specs,
+        facts,
+        names,
+        running,
+        context.earlier,
+        context.request.stack_name,
+    );
     Some(specs)
 }
 

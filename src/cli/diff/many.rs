@@ -177,7 +177,7 @@ impl Comparer<'_> {
         self.clean &= is_accepted;
 
         let entry = |format, view, out| {
-            StackChange::reviewed(about.clone(), is_new, reviewed, (format, view), out)
+            StackChange::reviewed(about.clone(), is_new, reviewed, format, view, out)
         };
         if self.args.is_saved() {
             self.as_json.push(entry(PlanFormat::Json, View::default(), Buffer::no_color())?);

@@ -18,7 +18,8 @@ pub fn assume(
     specs: &mut Specs,
     facts: &mut SpecFacts,
     names: &Placeholders,
-    (running, earlier): (&Running, &SpecFacts),
+    running: &Running,
+    earlier: &SpecFacts,
     namespace: &str,
 ) {
     if names.is_empty() {

@@ -6,7 +6,7 @@
 //! the data path port (4789/udp). If a port is blocked, or the protocol ESP of encrypted networks,
 //! nodes go down, names do not resolve, or connections hang.
 //!
-//! A node without `firewall` in the inventory counts as open. A rule with `from: cluster`, or from a
+//! A node without `firewall` in the inventory counts as open; a rule with `from: cluster`, or from a
 //! node, opens no published port to clients.
 //!
 //! ## Example

@@ -244,7 +244,6 @@ fn content_field(old: &Content, new: &Content, span: Option<Span>) -> Option<Fie
     })
 }
 
-/// Returns the secrets or configs that the deploy sends, in a form that is common to both.
 /// Returns the hash and size of the content, for display.
 fn shown(content: &Content) -> Option<Value> {
     match content {
@@ -285,6 +284,7 @@ pub(super) fn unreadable(request: &Request) -> BTreeSet<(Object, String)> {
     found
 }
 
+/// Returns the secrets or configs that the deploy sends, in a form that is common to both.
 fn sent<'a>(request: &Request<'a>, kind: DataKind) -> Vec<SentObject<'a>> {
     match kind {
         DataKind::Secret => (request.specs.secrets.iter())

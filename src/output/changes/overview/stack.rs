@@ -85,7 +85,8 @@ impl StackChange {
         about: About,
         is_new: bool,
         reviewed: &Reviewed,
-        (format, view): (PlanFormat, View),
+        format: PlanFormat,
+        view: View,
         mut out: Buffer,
     ) -> io::Result<Self> {
         let mask = Mask::of(reviewed.hidden);
