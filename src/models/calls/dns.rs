@@ -471,13 +471,13 @@ impl<'a> Dns<'a> {
             keys.into_iter().any(|key| stack.neighborhood().services(key).next().is_some())
         };
 
+        // Under the real name of the stack, another may have joined one of its networks.
         matches!(caller.home, Home::Own(_))
-&& is_isolated(caller.service, stack)
-&& !stack.tool.adds_networks
-&& stack.unknown.partial.is_none()
-&& caller.service.dns.is_none()
-// Under the real name of the stack, another may have joined one of its networks.
-&& !(stack.unknown.name && is_in_other_stack())
+            && is_isolated(caller.service, stack)
+            && !stack.tool.adds_networks
+            && stack.unknown.partial.is_none()
+            && caller.service.dns.is_none()
+            && !(stack.unknown.name && is_in_other_stack())
     }
 }
 
