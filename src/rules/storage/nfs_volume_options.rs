@@ -114,7 +114,8 @@ fn check_nfs(kind: &Text, options: Option<&Text>, name: &str, found: &mut Findin
     }
 
     if words.any(|it| it == "soft") {
-        let start = options.value.find("soft").unwrap_or_default();
+        let earlier_words = options.value.split(',').take_while(|it| *it != "soft");
+        let start: usize = earlier_words.map(|it| it.len() + ",".len()).sum();
         let patch = if is_known {
             Patch::part(options.place, &(start..start + "soft".len()), "hard")
         } else {

@@ -49,7 +49,7 @@ pub(super) fn write_asked(
     page.items(2, &rows, MAX_NAME_WIDTH)?;
 
     if failure.hits.len() > MOST {
-        page.line(2, &format!("and {} more services", failure.hits.len() - MOST))?;
+        page.line(2, &format!("and {}", count(failure.hits.len() - MOST, "more service")))?;
     }
     if plan.first_moved_port().is_some() {
         page.line(0, words::KEEP_ADDRESS)?;
