@@ -5,7 +5,7 @@ use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 
 use rustc_hash::FxHashMap;
-use swarm_plan_core::cluster::{Cluster, Kind, Problem, inventory};
+use swarm_plan_core::cluster::{Cluster, Kind, Problem, inventory, snapshot};
 use swarm_plan_core::source::{Files, SourceId};
 
 use crate::repository::discovery::settings::{SettingsFile, is_repository};
@@ -181,6 +181,11 @@ fn classify(path: PathBuf, files: &dyn Files) -> Nearest {
 /// Returns whether a file is meant to describe a swarm, whatever mistakes it has. Other programs also
 /// use the name `nodes.yml`.
 fn describes_swarm(text: &str, cluster: &Cluster, problems: &[Problem]) -> bool {
+    // No nodes are assumed for a snapshot, so one without any would leave each task pending.
+    if cluster.nodes.is_empty() && text.contains(snapshot::SCHEMA) {
+        return false;
+    }
+
     // The file is ours if more is understood than not. Each node counts at least once.
     let foreign = problems.iter().filter(|it| is_foreign_key(it)).count();
     let facts = cluster.nodes.iter().map(|node| {
