@@ -36,7 +36,7 @@
 //!
 //! Reported in moby/moby#34351.
 
-use swarm_plan_core::image::facts::{Access, Expiry, ScriptLogin};
+use swarm_plan_core::image::facts::{Access, DeployImages, Expiry, ScriptLogin};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::model::Text;
@@ -70,9 +70,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(expiry) = login.and_then(|it| it.expiry.as_ref()) else { return };
 
     let moves = stack.surroundings.nodes.let_move(service);
-    let is_public = image.value.starts_with("public.ecr.aws/")
-        || stack.images.facts(service).is_some_and(|it| it.access == Access::Readable);
-    if moves == Holds::No || is_public {
+    if moves == Holds::No || may_be_public(image, deploy) {
         return;
     }
 
@@ -84,6 +82,17 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
              cannot pull a private image.",
         )
         .help(help(expiry));
+}
+
+/// Whether an image is, or with some value of its variables can be, one that is known to need no login.
+fn may_be_public(image: &Text, deploy: &DeployImages) -> bool {
+    let mut public = deploy.images.iter().filter(|(_, facts)| facts.access == Access::Readable);
+    let can_be = |name: &str| match image.value.split_once('$') {
+        Some((known_start, _)) => !known_start.is_empty() && name.starts_with(known_start),
+        None => name == image.value,
+    };
+
+    image.value.starts_with("public.ecr.aws/") || public.any(|(name, _)| can_be(name))
 }
 
 /// Whether a login is for the registry of an image. Either can have the registry in a variable.
