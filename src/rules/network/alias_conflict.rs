@@ -200,14 +200,15 @@ fn in_stack(stack: &Stack, found: &mut Findings) {
         }
     }
 
-    let calls = found.calls();
-    let called = LazyCell::new(|| called_names(calls));
+    let mut called = None;
     for service in &stack.services {
         for (network, alias) in known_aliases(service) {
             let key = (network, alias.value.as_str());
             let (other, span) = *names.entry(key).or_insert((service, alias.span()));
             if other.name.value == service.name.value
-                || called.contains(&alias.to_ascii_lowercase())
+                || called
+                    .get_or_insert_with(|| called_names(found.calls()))
+                    .contains(&alias.to_ascii_lowercase())
             {
                 continue;
             }
