@@ -71,11 +71,13 @@ impl StackChange {
         how: (PlanFormat, View),
         out: Buffer,
     ) -> io::Result<Self> {
+        let (format, view) = how;
         Self::reviewed(
             about,
             is_new,
             &Reviewed { comparison: *it, review: &Review::of(it) },
-            how,
+            format,
+            view,
             out,
         )
     }
