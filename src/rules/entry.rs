@@ -39,7 +39,7 @@ impl Entry {
             if self.traits.can_be_info { Severity::Info } else { usual.min(Severity::Warning) };
         let highest = self.traits.can_rise_to.unwrap_or(usual);
 
-        let all = [Severity::Info, Severity::Warning, Severity::Error];
+        let all = [Severity::Hint, Severity::Info, Severity::Warning, Severity::Error];
         all.into_iter().filter(|level| (lowest..=highest).contains(level)).collect()
     }
 

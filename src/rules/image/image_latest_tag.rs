@@ -71,7 +71,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
+pub(crate) const TRAITS: Traits =
+    Traits { can_rise_to: Some(Severity::Warning), ..Traits::STOPS_NOTHING };
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some((written, image)) = reference(service) else { return };

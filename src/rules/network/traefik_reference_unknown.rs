@@ -56,5 +56,9 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits =
-    Traits { suggests_spelling: true, needs_all_files: true, ..Traits::BREAKS };
+pub(crate) const TRAITS: Traits = Traits {
+    suggests_spelling: true,
+    needs_all_files: true,
+    can_rise_to: Some(Severity::Error),
+    ..Traits::BREAKS
+};
