@@ -168,12 +168,14 @@ fn unpublish(
 
     let mut commands = Vec::new();
     if !removed.is_empty() {
-        let update = Command::docker(swarm, "service update");
-        commands.push(removed.iter().fold(update, |it, port| it.option("--publish-rm", port)));
+        commands.push(removed.iter().fold(Command::docker(swarm, "service update"), |it, port| {
+            it.option("--publish-rm", port)
+        }));
     }
     if !kept.is_empty() {
-        let update = Command::docker(swarm, "service update");
-        commands.push(kept.iter().fold(update, |it, port| it.option("--publish-add", port)));
+        commands.push(kept.iter().fold(Command::docker(swarm, "service update"), |it, port| {
+            it.option("--publish-add", port)
+        }));
     }
     commands
 }
