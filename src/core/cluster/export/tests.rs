@@ -158,3 +158,12 @@ fn a_machine_that_joined_again_has_its_address_once() {
     let addresses: Vec<_> = again.nodes.iter().map(|it| it.value.address.value.as_str()).collect();
     assert_eq!(addresses, ["", "10.1.0.11"]);
 }
+
+#[test]
+fn a_reservation_that_is_no_whole_mebibyte_reads_back() {
+    let snapshot = snapshot().to_string().replace("268435456", "107374182");
+    let again = cluster(&inventory(&cluster(&snapshot), "here"));
+
+    let spec = serde_json::to_value(&again.service("redis").expect("redis").spec).expect("JSON");
+    assert_eq!(spec["TaskTemplate"]["Resources"]["Reservations"]["MemoryBytes"], 107_374_182);
+}

@@ -246,10 +246,11 @@ pub(super) static SERVICE: [Key; 8] = [
     key("networks", Shape::Texts, "The names of the networks."),
 ];
 
-pub(super) static RESERVATIONS: [Key; 4] = [
+pub(super) static RESERVATIONS: [Key; 5] = [
     key("cpus", Shape::Cpus, "The number of CPUs."),
     key("nano_cpus", COUNT, "The number of CPUs in billionths."),
     key("memory", Shape::Memory, "The memory, such as 256MiB."),
+    key("memory_bytes", COUNT, "The memory in bytes."),
     key("generic_resources", Shape::Generic, "Other resources with a number, such as GPU: 1."),
 ];
 
