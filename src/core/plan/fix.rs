@@ -298,8 +298,9 @@ pub(super) fn fewer_replicas(service: &Service) -> Option<Remedy> {
 /// Returns the largest multiple of `step` below `now` that `fits`, or `None` if even one step does
 /// not. The binary search assumes that if an amount fits, every smaller one does.
 pub(super) fn largest_fitting(now: i64, step: i64, fits: impl Fn(i64) -> bool) -> Option<i64> {
+    // Both count steps: `low` fits, and `high` is too much.
     let mut low = 1;
-    let mut high = now / step;
+    let mut high = now / step + i64::from(now % step > 0);
     if high <= low || !fits(low * step) {
         return None;
     }
@@ -348,4 +349,17 @@ pub(super) fn copy_of_node(node: &Named<Node>, number: usize) -> Named<Node> {
         ..node.value.clone()
     };
     Named { name, value }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::largest_fitting;
+
+    #[test]
+    fn the_last_step_below_the_present_amount_is_tried() {
+        assert_eq!(largest_fitting(35, 10, |it| it <= 32), Some(30));
+        assert_eq!(largest_fitting(15, 10, |it| it <= 12), Some(10));
+        assert_eq!(largest_fitting(30, 10, |it| it <= 29), Some(20));
+        assert_eq!(largest_fitting(10, 10, |it| it <= 9), None);
+    }
 }
