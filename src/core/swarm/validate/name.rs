@@ -26,8 +26,8 @@ pub(crate) fn dns(name: &str, of: fn(NameFault) -> Refused) -> Vec<Refusal> {
 pub(crate) fn object(name: &str, object: Object) -> Vec<Refusal> {
     let fault = match name.len() {
         0 => NameFault::Missing,
-        65.. => NameFault::Characters,
         _ if !fits(name, b"-_.") => NameFault::Characters,
+        65.. => NameFault::TooLong,
         _ => return Vec::new(),
     };
     vec![Refusal::new(Field::of("Name"), Refused::ObjectName(object, fault))]
