@@ -162,6 +162,8 @@ fn xargs_arguments(words: &[String]) -> Option<(&str, &[String])> {
     {
         rest = after;
         match option.strip_prefix("-I").or_else(|| option.strip_prefix("-i")) {
+            // The value of `-i` is optional, so it is never the next word.
+            Some("") if option == "-i" => {}
             Some("") => {
                 mark = after.first()?;
                 rest = &after[1..];

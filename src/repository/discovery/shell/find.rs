@@ -79,7 +79,11 @@ fn condition<'w>(folder: &'w str, option: &str, value: &str) -> Option<Condition
     let limit = value.parse::<usize>().ok();
 
     match option {
-        "-name" | "-iname" => {
+        "-iname" => {
+            let fits = fits(&value.to_lowercase());
+            Some(Box::new(move |path| fits(&path::name(path).to_lowercase())))
+        }
+        "-name" => {
             let fits = fits(value);
             Some(Box::new(move |path| fits(path::name(path))))
         }
@@ -108,6 +112,7 @@ mod tests {
             ("-name *.yml", vec!["./a.yml", "./old/a.yml"]),
             ("-name *.yml -not -path ./old/*", vec!["./a.yml"]),
             ("-name *.yml -o -name *.yaml", vec!["./a.yml", "./old/a.yml", "./x/y/a.yaml"]),
+            ("-iname A.Y?ML", vec!["./x/y/a.yaml"]),
             ("-maxdepth 1", vec!["./a.yml"]),
             ("-mindepth 2 -type f ! -name ?.txt", vec!["./old/a.yml", "./x/y/a.yaml"]),
         ] {

@@ -157,7 +157,7 @@ impl Scope<'_, '_> {
             ("foreach", 3) => {
                 let name = part(0);
                 let list = part(1);
-                self.foreach(name, &list, parts[2], depth)
+                self.foreach(name.trim(), &list, parts[2], depth)
             }
             ("notdir", _) => each(&self.expand(words, depth), &|it| path::name(it).to_owned()),
             ("dir", _) => each(&self.expand(words, depth), &|it| format!("{}/", path::folder(it))),
@@ -189,21 +189,21 @@ impl Scope<'_, '_> {
     }
 
     /// Evaluates `$(foreach name,list,body)`. The name and the list are already expanded.
-    fn foreach(&mut self, name: String, list: &str, body: &str, depth: usize) -> String {
-        let shadowed = self.automatic.get(name.trim()).cloned();
+    fn foreach(&mut self, name: &str, list: &str, body: &str, depth: usize) -> String {
+        let shadowed = self.automatic.get(name).cloned();
 
         let mut results = Vec::new();
         for word in list.split_whitespace().take(TARGETS) {
             if !self.budget.spend(64 + name.len() + word.len()) {
                 break;
             }
-            self.automatic.insert(name.trim().to_owned(), word.to_owned());
+            self.automatic.insert(name.to_owned(), word.to_owned());
             results.push(self.expand(body, depth));
         }
 
         match shadowed {
-            Some(value) => self.automatic.insert(name, value),
-            None => self.automatic.remove(name.trim()),
+            Some(value) => self.automatic.insert(name.to_owned(), value),
+            None => self.automatic.remove(name),
         };
         results.join(" ")
     }
