@@ -25,7 +25,7 @@
 //!
 //! SwarmKit, `manager/scheduler/filter.go`.
 
-use swarm_plan_core::cluster::Availability;
+use swarm_plan_core::cluster::{Availability, NodeStatus};
 
 use crate::deployers::command::Command;
 use crate::models::words::code;
@@ -46,23 +46,28 @@ pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 fn check(deployment: &Deployment, found: &mut Findings) {
     let nodes = &deployment.cluster.nodes;
-    let Some(first) = nodes.first() else { return };
     if nodes.iter().any(|it| it.is_ready()) {
         return;
     }
 
-    let is_inactive = first.availability.value != Availability::Active;
-    let at = if is_inactive { first.availability.place } else { first.state.place };
-    let how = match first.availability.value {
-        Availability::Drain => "drained",
-        Availability::Pause => "paused",
-        Availability::Active => first.state.value.as_str(),
+    // A node that is up needs only a command.
+    let node_up = nodes.iter().find(|it| it.state.value == NodeStatus::Ready);
+    let Some(node) = node_up.or(nodes.first()) else { return };
+    let (at, how) = match node.availability.value {
+        Availability::Drain => (node.availability.place, "drained"),
+        Availability::Pause => (node.availability.place, "paused"),
+        Availability::Active => (node.state.place, node.state.value.as_str()),
     };
     let rest = if nodes.len() == 1 { "" } else { ", and no other node accepts new tasks" };
 
-    let swarm = found.swarm();
-    found.report(at, format!("node {} is {how}{rest}", code(&first.name.value))).help(format!(
-        "run `{}`",
-        Command::docker(&swarm, "node update --availability active NODE")
-    ));
+    let activate = Command::docker(&found.swarm(), "node update --availability active NODE");
+    let help = if node_up.is_some() {
+        format!("run `{activate}`")
+    } else if node.availability.value == Availability::Active {
+        "bring the node back up".to_owned()
+    } else {
+        format!("bring the node back up, and run `{activate}`")
+    };
+
+    found.report(at, format!("node {} is {how}{rest}", code(&node.name.value))).help(help);
 }
