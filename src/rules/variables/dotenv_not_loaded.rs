@@ -33,6 +33,8 @@
 //!
 //! Docker CLI 28.2.2: `docker stack config` next to a `.env` file. Reported in moby/moby#29133.
 
+use std::collections::BTreeSet;
+
 use swarm_plan_core::source::Place;
 use swarm_plan_core::stack::{Stack, VariableUse};
 
@@ -60,8 +62,8 @@ fn check(stack: &Stack, found: &mut Findings) {
     let mut lost = stack.variables.iter().filter(is_lost);
     let Some(first) = lost.next() else { return };
 
-    let others = lost.filter(|it| it.name != first.name).count();
-    let names = match others {
+    let others: BTreeSet<_> = lost.map(|it| &it.name).filter(|name| **name != first.name).collect();
+    let names = match others.len() {
         0 => format!("{} is", code(&first.name)),
         1 => format!("{} and 1 more variable are", code(&first.name)),
         others => format!("{} and {others} more variables are", code(&first.name)),
