@@ -144,8 +144,9 @@ const tests = {
   async "a stack that Docker refuses shows located problems instead of a plan"() {
     await page.locator(".squiggly-error").first().waitFor();
     await command("Swarm Plan: Show plan");
-    const refusal = note("stack.yml:5:7: Docker's error: services.web.depends_on must be a list");
+    const refusal = note("Docker refuses shop");
     await refusal.waitFor();
+    assert.match(await refusal.innerText(), /`depends_on` must be a list.*stack\.yml:5\b/s);
     await picture("refused");
     await refusal.getByRole("button", { name: "Show problems" }).click();
     const row = problems().filter({ hasText: "depends-on-long-form" });
