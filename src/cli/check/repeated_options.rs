@@ -14,17 +14,23 @@ pub(super) fn collect(args: &Arguments, global: &Global) -> Again {
     let mut add = |name: &str, value: &str| options.extend([name.to_owned(), value.to_owned()]);
     let path = |it: &Path| it.display().to_string();
 
-    args.stack.options().iter().for_each(|(name, value)| add(name, value));
-    global.settings.iter().for_each(|it| add("--settings", &path(it)));
-    global.docker.iter().for_each(|it| add("--docker", &it.to_string()));
-    args.live.engine.host.iter().for_each(|it| add("--host", it));
-    args.live.engine.context.iter().for_each(|it| add("--context", it));
-    args.engine.iter().for_each(|it| add("--engine", &it.to_string()));
-    args.baseline.iter().for_each(|it| add("--baseline", &path(it)));
+    for (name, value) in &args.stack.options() {
+        add(name, value);
+    }
 
     let preset = args.rules.preset.and_then(|it| it.to_possible_value());
-    if let Some(preset) = &preset {
-        add("--preset", preset.get_name());
+    for (name, value) in [
+        ("--settings", global.settings.as_deref().map(path)),
+        ("--docker", global.docker.as_ref().map(ToString::to_string)),
+        ("--host", args.live.engine.host.clone()),
+        ("--context", args.live.engine.context.clone()),
+        ("--engine", args.engine.as_ref().map(ToString::to_string)),
+        ("--baseline", args.baseline.as_deref().map(path)),
+        ("--preset", preset.map(|it| it.get_name().to_owned())),
+    ] {
+        if let Some(value) = value {
+            add(name, &value);
+        }
     }
     for (name, rules) in [("--select", &args.rules.select), ("--ignore", &args.rules.ignore)] {
         if !rules.is_empty() {
@@ -33,8 +39,8 @@ pub(super) fn collect(args: &Arguments, global: &Global) -> Again {
     }
 
     // `--fix` changes only what the report shows.
-    let sections = args.show.iter().filter(|it| matches!(it, Section::Info | Section::All));
-    if global.verbose || sections.count() > 0 {
+    let shows_infos = args.show.iter().any(|it| matches!(it, Section::Info | Section::All));
+    if global.verbose || shows_infos {
         add("--show", "info");
     }
 

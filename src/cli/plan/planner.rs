@@ -192,16 +192,18 @@ impl Verdict {
         let is_certain =
             is_simulation_certain && knows_nodes && !outcome::fails_only_for(plan, doubted);
 
+        let has_unknown =
+            !unknown.is_empty() || recovery_varies || plan.without_node().next().is_some();
+        let worst_stack = planned.accepted.iter().map(|it| it.sign).max().unwrap_or_default();
         let basis = PlanBasis {
-            stacks: planned.accepted.iter().map(|it| it.sign).max().unwrap_or_default(),
+            stacks: worst_stack,
             has_refused: !refused.is_empty(),
-            has_unknown: !unknown.is_empty()
-                || recovery_varies
-                || plan.without_node().next().is_some(),
+            has_unknown,
             is_certain,
         };
         let mut sign = outcome::sign_of_plan(plan, basis);
 
+        // A closed port takes the tick away, but keeps no task from running.
         let has_closed_ports = planned.closed_ports().is_some();
         if has_closed_ports {
             let fails = false;

@@ -98,15 +98,8 @@ impl Reach {
         let stack_files: BTreeSet<_> = stacks().flat_map(|it| it.files.clone()).collect();
         let overview = Arc::clone(&project.overview);
 
-        let is_named = |file: &str| {
-            let name = memchr::memmem::Finder::new(path::name(file));
-            overview.scripts.values().any(|it| name.find(it.as_bytes()).is_some())
-        };
-        let rewriters = project.declarations.rewriters();
-        let may_be_input =
-            |file: &String| !is_content(file) || is_named(file) || rewriters.contains(file);
-        changed.retain(|file| !stack_files.contains(file) && kind(file) != Some(Kind::Document));
-        changed.retain(may_be_input);
+        changed.retain(|file| !stack_files.contains(file));
+        keep_possible_inputs(&mut changed, project);
         if changed.is_empty() {
             return None;
         }
@@ -268,6 +261,18 @@ impl Reach {
             Arc::new(Versions::new(file, old, self.text(self.base.later(), file)))
         })
     }
+}
+
+/// Drops documents, and content that neither a script nor the settings name.
+fn keep_possible_inputs(files: &mut BTreeSet<String>, project: &Project) {
+    let rewriters = project.declarations.rewriters();
+    let is_in_script = |file: &str| {
+        let name = memchr::memmem::Finder::new(path::name(file));
+        project.overview.scripts.values().any(|script| name.find(script.as_bytes()).is_some())
+    };
+
+    files.retain(|file| kind(file) != Some(Kind::Document));
+    files.retain(|file| !is_content(file) || is_in_script(file) || rewriters.contains(file));
 }
 
 /// Returns the value for a key, and computes it the first time. Other threads do not wait for that.

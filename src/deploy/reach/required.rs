@@ -26,18 +26,23 @@ pub(in crate::deploy) fn is_required(
     };
     let name = path::name(file);
     let text = read(new, script);
+
+    // The script may be prepared for the file to be missing.
     let mut mentions = text.lines().filter(|it| it.contains(name));
     if mentions.any(|line| GUARDS.iter().any(|it| line.contains(it))) {
         return false;
     }
 
-    let after = Outline::of(script, &text, true);
+    // It may write the file itself.
+    let is_script = true;
+    let after = Outline::of(script, &text, is_script);
     let is_target = after.parts.iter().any(|it| path::name(&it.name) == name);
     if is_target || after.writers.keys().any(|it| path::name(it) == name) {
         return false;
     }
 
-    let before = Outline::of(script, &read(old, script), true);
+    // So may an unknown program, if its step is new or leads to the name of the file.
+    let before = Outline::of(script, &read(old, script), is_script);
     let old_steps: BTreeSet<_> = before.statements.iter().map(|it| &it.text).collect();
     let is_helper_naming_file = |helper: String| {
         !old.committed(&root.join(&helper)).is_empty() && read(new, &helper).contains(name)

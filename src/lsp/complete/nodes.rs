@@ -39,20 +39,17 @@ fn constraints(cluster: Option<&Cluster>, sign: &str) -> Vec<Item> {
         found.extend(values.iter().map(|it| condition(&key, it)));
     }
 
-    for node in cluster.iter().flat_map(|it| &it.nodes) {
-        if !node.hostname.value.is_empty() {
-            found.push(condition("node.hostname", &node.hostname.value));
+    let nodes = cluster.map_or(&[][..], |it| &it.nodes);
+    let platforms = || nodes.iter().filter_map(|node| node.value.platform.as_ref());
+    let hostnames = nodes.iter().map(|it| ("node.hostname", &it.hostname.value));
+    let systems: BTreeSet<_> = platforms().map(|it| ("node.platform.os", &it.os)).collect();
+    let architectures: BTreeSet<_> =
+        platforms().map(|it| ("node.platform.arch", &it.arch)).collect();
+    for (key, value) in hostnames.chain(systems).chain(architectures) {
+        if !value.is_empty() {
+            found.push(condition(key, value));
         }
     }
-
-    let nodes = cluster.iter().flat_map(|it| &it.nodes);
-    let platforms = nodes.filter_map(|node| node.value.platform.as_ref());
-    let os: BTreeSet<&str> =
-        platforms.clone().map(|it| it.os.as_str()).filter(|it| !it.is_empty()).collect();
-    let arch: BTreeSet<&str> =
-        platforms.map(|it| it.arch.as_str()).filter(|it| !it.is_empty()).collect();
-    found.extend(os.iter().map(|it| condition("node.platform.os", it)));
-    found.extend(arch.iter().map(|it| condition("node.platform.arch", it)));
 
     for (name, values) in labels(cluster, |it| &it.engine_labels) {
         let key = format!("engine.labels.{name}");
@@ -60,7 +57,7 @@ fn constraints(cluster: Option<&Cluster>, sign: &str) -> Vec<Item> {
     }
 
     // Without known nodes, offer forms to fill in.
-    if cluster.is_none_or(|it| it.nodes.is_empty()) {
+    if nodes.is_empty() {
         let label = Item::word(&format!("node.labels.NAME {sign} VALUE"));
         found.push(label.snippet(format!("node.labels.${{1:zone}} {sign} ${{2:a}}")));
         let host = Item::word(&format!("node.hostname {sign} NAME"));

@@ -246,16 +246,19 @@ impl View {
         let is_redirected =
             !points.is_empty() && points.iter().all(|it| point_has(it, "http.redirections"));
         let leads_to_https = !has_tls && (redirects || is_redirected);
+        let may_lead_away =
+            has_unknown_redirect || parts.middlewares().any(|it| it.is("redirectregex"));
 
         let is_read = entry.is_none_or(|it| it.selection == Selection::Read);
         let filter_in_rule = if requests.has_client_filter { Presence::Yes } else { Presence::No };
+        let target = self.target_of(router, service, name);
+        let uses_file = parts.known.iter().any(|it| it.entry.is_none())
+            || points.iter().any(|it| point_has(it, "http"));
 
         Route {
             rule: object.node.child("rule").map_or("", Node::written).to_owned(),
             address: address(object, &requests, points),
-            target: self
-                .target_of(router, service, name)
-                .map_or_else(|| service.to_owned(), |it| it.full_name()),
+            target: target.map_or_else(|| service.to_owned(), |it| it.full_name()),
             is_redirection: service == "noop@internal" || leads_to_https,
             presence: if is_read { Presence::Yes } else { Presence::Maybe },
             login: has_guard(parts, LOGIN),
@@ -264,15 +267,13 @@ impl View {
             requests,
             has_unknown_rule: false,
             unknown_middlewares: unknown_middlewares(parts),
-            may_lead_away: has_unknown_redirect
-                || parts.middlewares().any(|it| it.is("redirectregex")),
+            may_lead_away,
             router: object.name().to_owned(),
             owner: entry.map(|it| it.id(name)),
             suppliers: parts.known.iter().filter_map(|it| it.entry).map(|it| it.id(name)).collect(),
             proxy: self.proxy_id(name),
             ports: points.iter().filter_map(|it| Some(it.address?.port)).collect(),
-            uses_file: parts.known.iter().any(|it| it.entry.is_none())
-                || points.iter().any(|it| point_has(it, "http")),
+            uses_file,
         }
     }
 

@@ -5,6 +5,7 @@ use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::check::{Segment, Violation};
 use swarm_plan_core::stack::keys::{self, Record, SERVICE};
 use swarm_plan_core::stack::problem::Problem;
+use swarm_plan_core::yaml::Node;
 
 use crate::deployers::convert::{CPU_PERIOD, MOVED_KEYS};
 use crate::models::subject::Subject;
@@ -168,13 +169,7 @@ fn shown(path: &str) -> String {
 /// Describes a service without an image. Returns `None` if it has a misspelled `image` key or a
 /// value of the wrong type, which other rules report.
 pub(super) fn no_image(problem: &Problem, found: &Findings) -> Option<Words> {
-    let map = found.site(problem.span).and_then(|it| it.node().as_map());
-    let keys = map.iter().flat_map(|it| &it.entries).map(|it| it.key.text.as_str());
-    let mut unknown = keys.filter(|it| SERVICE.key(it).is_none() && !it.starts_with("x-"));
-    let image = map.and_then(|it| it.get("image"));
-    let is_misspelled = unknown.any(|it| nearest(it, &SERVICE) == Some("image"));
-    let has_wrong_type = image.is_some_and(|it| it.as_list().is_some() || it.as_map().is_some());
-    if is_misspelled || has_wrong_type {
+    if found.site(problem.span).is_some_and(|it| has_faulty_image_key(it.node())) {
         return None;
     }
 
@@ -188,11 +183,14 @@ pub(super) fn no_image(problem: &Problem, found: &Findings) -> Option<Words> {
 
     let service = problem.service.as_deref().unwrap_or_default();
     let message = format!("service {} has no `image`", code(service));
+
     // It may be meant to override a service of another file.
-    let services = found.tops().filter_map(|it| it.node().get("services")?.as_map());
-    let entries = services.flat_map(|it| &it.entries).filter(|it| it.node.get("image").is_some());
-    let others = entries.filter(|it| it.key.span.source != problem.span.source);
-    if let Some(meant) = near(service, others.map(|it| it.key.text.as_str())) {
+    let sections = found.tops().filter_map(|it| it.node().get("services")?.as_map());
+    let in_other_files = sections
+        .flat_map(|it| &it.entries)
+        .filter(|it| it.node.get("image").is_some() && it.key.span.source != problem.span.source)
+        .map(|it| it.key.text.as_str());
+    if let Some(meant) = near(service, in_other_files) {
         return Some(words(message, guess(meant)));
     }
 
@@ -200,4 +198,17 @@ pub(super) fn no_image(problem: &Problem, found: &Findings) -> Option<Words> {
         message,
         "add `image`; if another file of the stack has it, pass both files with `-c`",
     ))
+}
+
+/// Whether a service has a misspelled `image`, or one that is a list or a mapping.
+fn has_faulty_image_key(service: &Node) -> bool {
+    let Some(map) = service.as_map() else { return false };
+
+    let keys = map.entries.iter().map(|it| it.key.text.as_str());
+    let mut unknown = keys.filter(|key| SERVICE.key(key).is_none() && !key.starts_with("x-"));
+    if unknown.any(|key| nearest(key, &SERVICE) == Some("image")) {
+        return true;
+    }
+
+    map.get("image").is_some_and(|image| image.as_list().is_some() || image.as_map().is_some())
 }

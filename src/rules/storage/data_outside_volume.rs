@@ -131,35 +131,49 @@ fn check_directories(
     let program = known.program();
     let Some(data) = program.data.iter().find(|it| it.path == path) else { return };
 
-    let targets = || service.volumes.iter().filter_map(|it| it.target.as_ref());
-    let above = |path: &str| targets().find(|it| holds(it, path));
-    // A mount under the data directory may hold the part that matters.
     let is_kept = |path: &str| {
-        let is_in_mount = data.is_plain && above(path).is_some();
-        is_in_mount || could_mount(service, path) || targets().any(|it| holds(path, it))
+        let is_in_mount = data.is_plain && mount_above(service, path).is_some();
+        // A mount under the data directory may hold the part that matters.
+        let has_mount_below = mount_targets(service).any(|target| holds(path, target));
+        is_in_mount || has_mount_below || could_mount(service, path)
     };
 
+    // Of the directories of one version, any will do.
     let has_data = program.data.iter().any(|it| it.since == data.since && is_kept(&it.path));
     let mut lost = if has_data { Vec::new() } else { vec![path] };
     lost.extend(program.more_data.iter().map(String::as_str).filter(|it| !is_kept(it)));
     let Some(path) = lost.first() else { return };
 
-    let mut files = targets().chain(service.configs.iter().filter_map(|it| it.target.as_ref()));
-    let is_provisioned = program.provisioning.as_ref().is_some_and(|directory| {
-        known.is_copy() || files.any(|it| holds(directory, it) || holds(it, directory))
-    });
-
+    let may_need_no_data = data.is_optional || is_provisioned(service, known);
+    let at = mount_above(service, path).map_or_else(|| head(service), |it| it.place);
     let places: Vec<_> = lost.iter().map(|it| code(it)).collect();
     let message =
         format!("{} is not on a volume, so each new task starts without the data", code(path));
-    found
-        .draft()
-        .assuming_if(data.is_optional || is_provisioned, Assumption::Possible)
-        .report(above(path).map_or_else(|| head(service), |it| it.place), message)
-        .help(
-            Action::AddVolume(service, stack)
-                .advise(format!("mount a named volume at {}", places.join(", and one at "))),
-        );
+    found.draft().assuming_if(may_need_no_data, Assumption::Possible).report(at, message).help(
+        Action::AddVolume(service, stack)
+            .advise(format!("mount a named volume at {}", places.join(", and one at "))),
+    );
+}
+
+fn mount_targets(service: &Service) -> impl Iterator<Item = &Text> {
+    service.volumes.iter().filter_map(|it| it.target.as_ref())
+}
+
+/// Returns the target of the first mount that contains `path`.
+fn mount_above<'a>(service: &'a Service, path: &str) -> Option<&'a Text> {
+    mount_targets(service).find(|target| holds(target, path))
+}
+
+/// Whether the program may get files from which it creates its data at each start.
+fn is_provisioned(service: &Service, known: &Known) -> bool {
+    let Some(directory) = &known.program().provisioning else { return false };
+    if known.is_copy() {
+        return true;
+    }
+
+    let configs = service.configs.iter().filter_map(|it| it.target.as_ref());
+    let mut targets = mount_targets(service).chain(configs);
+    targets.any(|target| holds(directory, target) || holds(target, directory))
 }
 
 /// Returns whether a word of the command might move the data: it names a directory, a configuration

@@ -131,8 +131,8 @@ pub(crate) fn convert(request: &mut Request, sources: &mut Sources) -> Result<Co
     let left_out: Vec<_> = left_out.iter().map(String::as_str).collect();
 
     // What the rules find in the first result can lead to one more attempt.
-    let notes = converter.notes.len();
-    let mut is_last = false;
+    let notes_before_attempts = converter.notes.len();
+    let mut is_second_attempt = false;
     loop {
         let mut root = merged.clone();
         converter.translate(&mut root)?;
@@ -141,14 +141,15 @@ pub(crate) fn convert(request: &mut Request, sources: &mut Sources) -> Result<Co
         let text = text::write(&converter, &project.documents, root.clone(), &left_out);
 
         let findings = converter.check(&text, &root);
-        if is_last || !converter.learn(&findings) {
+        let needs_another_attempt = !is_second_attempt && converter.learn(&findings);
+        if !needs_another_attempt {
             converter.report(findings);
             let text = text::finish(&converter, &text);
             return Ok(converter.finish(text));
         }
 
-        converter.forget_translations(notes);
-        is_last = true;
+        converter.forget_translations(notes_before_attempts);
+        is_second_attempt = true;
     }
 }
 

@@ -27,10 +27,7 @@ impl Written {
     /// the files that it runs.
     pub(super) fn by_step(step: &Node, world: &World, budget: &Budget) -> Self {
         let text = |key: &str| step.get(key).and_then(Node::as_text).unwrap_or_default();
-        let words = text("run").split(|it: char| it.is_whitespace() || "\"';&|()".contains(it));
-        let words = words.map(|it| if it == "make" { "./Makefile" } else { it });
-        let paths = words.filter(|it| it.contains(['.', '/']));
-        let mut files: Vec<_> = paths.map(|it| path::join(text("working-directory"), it)).collect();
+        let mut files = possible_files(text("run"), text("working-directory"));
 
         let mut written = Self::default();
         if let Some(action) = own_path(text("uses")) {
@@ -39,11 +36,7 @@ impl Written {
                 world.below(&folder, false).take(MAX_FILES).map(|it| path::join(&folder, it)),
             );
         } else {
-            // The code of another repository's action is not here, so judge by its name and its `script` input.
-            let script = step.get("with").and_then(|it| it.get("script")?.as_text());
-            let name = path::name(text("uses").split('@').next().unwrap_or_default());
-            written.is_open = name.split(['-', '_']).any(|it| matches!(it, "env" | "dotenv"))
-                || script.is_some_and(|it| it.contains("exportVariable"));
+            written.is_open = may_export(text("uses"), step);
         }
 
         let files = files.iter().filter(|it| world.has_file(it)).take(MAX_FILES);
@@ -79,4 +72,24 @@ impl Written {
             state.forget_literals();
         }
     }
+}
+
+/// Returns the words of a script that look like paths, as seen from the root. The script runs in `directory`.
+fn possible_files(script: &str, directory: &str) -> Vec<String> {
+    script
+        .split(|it: char| it.is_whitespace() || "\"';&|()".contains(it))
+        .map(|word| if word == "make" { "./Makefile" } else { word })
+        .filter(|word| word.contains(['.', '/']))
+        .map(|word| path::join(directory, word))
+        .collect()
+}
+
+/// Whether an action of another repository may export variables. Its code is not here, so its name and the input
+/// `script` of its `step` decide.
+fn may_export(action: &str, step: &Node) -> bool {
+    let name = path::name(action.split('@').next().unwrap_or_default());
+    let script = step.get("with").and_then(|it| it.get("script")?.as_text());
+
+    name.split(['-', '_']).any(|word| matches!(word, "env" | "dotenv"))
+        || script.is_some_and(|it| it.contains("exportVariable"))
 }
