@@ -217,6 +217,8 @@ fn convert(
 
     let verdict = certain_verdict(stack, &specs, facts, sources);
     drop_consequences(&mut stack.problems);
+
+    // A problem that only an unset variable causes is no fault of the file.
     (stack.incomplete, stack.problems) = std::mem::take(&mut stack.problems)
         .into_iter()
         .partition(|it| it.lacks_variable && !is_independent_of_variables(&it.fact));

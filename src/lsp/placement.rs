@@ -40,30 +40,32 @@ const MAX_NAMED_NODES: usize = 4;
 pub(super) fn of(snapshot: &Snapshot) -> Vec<Placement> {
     let inputs = snapshot.with_unknown_variables();
     let mut sources = inputs.sources.clone();
+
+    // Without an inventory, the stack itself suggests the nodes.
     let assumed = inputs.cluster.is_none().then(|| {
         let nodes = assume([(&snapshot.analysis.stack, inputs.deploy.node_signs)].into_iter());
         let (cluster, _) = inventory::read(SourceId::default(), &nodes.inventory());
         cluster
     });
-    let prepared = prepare(
-        &mut sources,
-        assumed.as_ref().map_or_else(|| inputs.context(), |it| inputs.context_on(it)),
-    );
+    let context = match &assumed {
+        Some(cluster) => inputs.context_on(cluster),
+        None => inputs.context(),
+    };
+    let prepared = prepare(&mut sources, context);
 
+    let is_refused = prepared.verdict.is_some();
     let nodes = prepared.context.request.cluster.map_or(0, |it| it.nodes.len());
-    if prepared.verdict.is_some()
-        || nodes.saturating_mul(prepared.specs.services.len()) > MAX_PLACED_IN_EDITOR
-    {
+    let is_too_large = nodes.saturating_mul(prepared.specs.services.len()) > MAX_PLACED_IN_EDITOR;
+    if is_refused || is_too_large {
         return Vec::new();
     }
 
     let scope = Scope { rules: Rules::Verdict, simulation: Some(PlanRequest::default()) };
     let entrances = Entrances::new(&prepared, &sources);
-    let mut placements = judge(&prepared, &sources, scope)
-        .plan
-        .as_ref()
-        .map(|it| of_plan(it, &entrances))
-        .unwrap_or_default();
+    let judgment = judge(&prepared, &sources, scope);
+    let Some(plan) = &judgment.plan else { return Vec::new() };
+
+    let mut placements = of_plan(plan, &entrances);
     for placement in &mut placements {
         placement.is_assumed = assumed.is_some();
     }

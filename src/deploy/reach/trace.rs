@@ -304,6 +304,7 @@ impl<'a> Trace<'a> {
 
         let decides = match need {
             Need::Variable(_) => true,
+            // Pipelines write their own expressions in double braces, so these count only next to `sed`.
             Need::Mark(mark) => !mark.starts_with("{{") || text.contains("sed "),
             Need::Step(_) | Need::Output(_) => is_own(),
             Need::Product(name) => {
@@ -316,6 +317,7 @@ impl<'a> Trace<'a> {
                 let has_input = [" <", "$("].iter().any(|it| text.contains(it));
                 pipes_to_deploy || (has_input && mentions_deploy(text))
             }
+            // Only the words before the deploy command can give it variables.
             Need::Environment if is_own() => return text.split(" docker stack").next(),
             Need::Environment => false,
             Need::Arguments(callee) => {
