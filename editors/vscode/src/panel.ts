@@ -5,6 +5,7 @@ import * as path from "node:path";
 import { ColorThemeKind, ViewColumn, commands, window, workspace } from "vscode";
 import type { Disposable, WebviewPanel } from "vscode";
 import { nonce, page } from "./page";
+import { readRefusal } from "./refusal";
 import * as run from "./run";
 
 /** The title of a report and the command that generates it. */
@@ -95,7 +96,7 @@ function make(order: Order): Promise<run.Result> {
 
 /** Shows why a report failed. If the error suggests `swarm-plan check`, adds a button for the Problems view. */
 async function complain(refusal: string): Promise<void> {
-  const [text = "", check] = refusal.replace(/^swarm-plan: /, "").split(/\n(?=run `swarm-plan check )/);
-  const answer = await window.showErrorMessage(text, ...(check ? ["Show problems"] : []));
+  const { text, hasProblems } = readRefusal(refusal);
+  const answer = await window.showErrorMessage(text, ...(hasProblems ? ["Show problems"] : []));
   if (answer) await commands.executeCommand("workbench.actions.view.problems");
 }

@@ -144,9 +144,8 @@ const tests = {
   async "a stack that Docker refuses shows located problems instead of a plan"() {
     await page.locator(".squiggly-error").first().waitFor();
     await command("Swarm Plan: Show plan");
-    const refusal = note("Docker refuses shop");
+    const refusal = note("Docker refuses shop: `depends_on` must be a list in a stack file, not a mapping (stack.yml:5)");
     await refusal.waitFor();
-    assert.match(await refusal.innerText(), /`depends_on` must be a list.*stack\.yml:5\b/s);
     await picture("refused");
     await refusal.getByRole("button", { name: "Show problems" }).click();
     const row = problems().filter({ hasText: "depends-on-long-form" });
@@ -294,7 +293,7 @@ const tests = {
     await page.locator(".monaco-hover", { hasText: "Swarm ignores" }).first().waitFor();
     await page.waitForTimeout(1000);
     const { x, y } = await page.locator(".editor-group-container").first().boundingBox();
-    await page.screenshot({ path: join(pictures, "editor.png"), clip: { x, y, width: 760, height: 520 } });
+    await page.screenshot({ path: join(pictures, "editor.png"), clip: { x, y, width: 880, height: 520 } });
   },
   async "a missing configured executable is reported until it appears"() {
     const later = join(work, "later");
