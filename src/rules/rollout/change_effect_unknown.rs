@@ -79,6 +79,7 @@ const BY_HAND: &str = "check by hand which services need it";
 /// The ends of the messages about one changed file, and about several.
 const HAS_CHANGED: &str = " has changed, and was not checked";
 const HAVE_CHANGED: &str = " have changed, and were not checked";
+const HAS_SYNTAX_ERROR: &str = " has a syntax error in line ";
 
 /// The most files, and the most other reasons, that the line of a `?` names.
 const MAX_NAMED: usize = 3;
@@ -220,6 +221,11 @@ pub(crate) fn join_doubts(messages: impl IntoIterator<Item = String>) -> Option<
         };
     }
 
+    // A syntax error already says that its file was not checked.
+    for (file, _) in reasons.iter().filter_map(|it| it.split_once(HAS_SYNTAX_ERROR)) {
+        files.shift_remove(file);
+    }
+
     let mut clauses = match &shortened(files)[..] {
         [] => Vec::new(),
         [only] => vec![format!("{only}{HAS_CHANGED}")],
@@ -245,7 +251,7 @@ fn shortened(items: IndexSet<String>) -> Vec<String> {
 pub(crate) fn of_file(file: String, refused_line: Option<usize>) -> Diagnostic {
     let (message, help) = match refused_line {
         Some(line) => (
-            format!("{} has a syntax error in line {line}, and was not checked", path(&file)),
+            format!("{}{HAS_SYNTAX_ERROR}{line}, and was not checked", path(&file)),
             "correct that line, or close the block or the quote that starts there",
         ),
         None => {
