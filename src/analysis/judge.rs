@@ -335,7 +335,8 @@ fn join_by_cause(findings: &mut Vec<Finding>, stack_name: &str, change: Option<&
     causes::join_port_ranges(findings);
 
     if let Some(change) = change {
-        // Unless old and new findings are told apart later, an error stands for the routes that it breaks.
+        // Report each lost route with the finding that causes it. If old findings are filtered out later, only a
+        // finding about the change can be that cause here.
         let is_cause =
             |it: &Finding| it.origin == Origin::Change || it.is_certain && !change.is_asked;
         causes::join_routes(findings, stack_name, &change.routes, is_cause);

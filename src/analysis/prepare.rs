@@ -218,7 +218,7 @@ fn convert(
     let verdict = certain_verdict(stack, &specs, facts, sources);
     drop_consequences(&mut stack.problems);
 
-    // A problem that only an unset variable causes is no fault of the file.
+    // Set aside the problems that unset variables cause, because the file itself may be correct.
     (stack.incomplete, stack.problems) = std::mem::take(&mut stack.problems)
         .into_iter()
         .partition(|it| it.lacks_variable && !is_independent_of_variables(&it.fact));

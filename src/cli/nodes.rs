@@ -218,7 +218,7 @@ impl CheckedInventory {
     }
 }
 
-/// Writes a text for each inventory, or one report of all for a program.
+/// Writes one report for each inventory, or a combined report if the format is machine-readable.
 fn write_all(
     all: &[CheckedInventory],
     format: CheckFormat,

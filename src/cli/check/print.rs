@@ -33,7 +33,7 @@ pub(super) struct Printer<'a> {
     levels: Levels,
     /// The absolute current directory.
     directory: PathBuf,
-    /// The same, relative to the root of its repository.
+    /// The current directory, relative to the root of its repository.
     below_root: String,
     /// In columns.
     width: usize,

@@ -139,7 +139,7 @@ fn compared(
         return Ok(Drifted::No);
     }
 
-    // The history of the files tells which revision each differing service runs.
+    // Search the Git history for the revision from which each differing service was deployed.
     let on_swarm = StackDeploy { live: deploy.live.clone(), ..deploy.without_nodes() };
     let swarm = on_swarm.read()?.cluster.unwrap_or_default();
     let differing: Vec<_> = now.keys().map(String::as_str).collect();

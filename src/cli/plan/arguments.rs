@@ -70,7 +70,7 @@ pub(in crate::cli) enum Section {
     Updates,
     /// What happens when a node, a zone or 2 managers fail
     Failures,
-    /// What runs on each node, and why there
+    /// The tasks on each node, and why they run there
     Nodes,
     /// How many addresses the networks have
     Addresses,

@@ -45,7 +45,7 @@ pub(super) fn run(
     Ok(Outcome::clean_if(succeeds))
 }
 
-/// Returns the stacks that the arguments name. Fails if there is none.
+/// Returns the stacks selected on the command line. Fails if no stack is found.
 fn choose_stacks(
     args: &Arguments,
     global: &Global,

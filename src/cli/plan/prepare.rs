@@ -28,7 +28,7 @@ pub(super) struct Prepared {
     pub what_if: WhatIf,
     /// The path of the inventory, as reports show it.
     pub inventory: Option<String>,
-    /// The same for an inventory that was skipped because its nodes are only assumed.
+    /// The path of an inventory that was skipped because its nodes are only assumed.
     pub draft_inventory: Option<String>,
     /// The swarm that suggested commands reach.
     pub selection: Arc<SwarmSelection>,

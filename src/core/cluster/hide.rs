@@ -143,7 +143,7 @@ fn collect(value: &Value, key: &str, parent: &str, depth: usize, found: &mut Vec
 /// variables of the enclosing spec.
 fn walk(value: &mut Value, key: &str, parent: &str, depth: usize, known: &[String]) {
     let Some(depth) = depth.checked_sub(1) else {
-        // What is nested too deeply to search is dropped.
+        // Drop a value beyond the depth limit, because it could contain a secret.
         *value = Value::Null;
         return;
     };
