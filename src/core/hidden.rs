@@ -7,6 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use crate::memo::{Matching, Memo, searcher};
+use crate::secret::repeated::is_repetition;
 use crate::secret::{self, Context};
 use crate::source::{SourceId, Sources, Span};
 use crate::stack::environment::Environment;
@@ -86,6 +87,8 @@ pub struct Clues {
     values: Vec<String>,
     resolved: Vec<Resolved>,
     naming: NamingVariables,
+    /// The names and images of the stack, which stay readable even if one is also a password.
+    names: String,
 }
 
 /// A value of a service into which variables were inserted. Its place can show that one of them is a secret.
@@ -207,6 +210,7 @@ impl Clues {
             values: values.cloned().collect(),
             resolved: Resolved::all(stack, environment),
             naming,
+            names: names_and_images(stack),
         }
     }
 
@@ -250,9 +254,43 @@ impl Clues {
         // What is masked in one place must not show in another.
         let mut values = self.values.clone();
         values.extend(resolved.into_iter().map(str::to_owned));
-        spans.extend(other_occurrences(sources, &spans, &values));
+        spans.extend(occurrences(sources, &self.searched_secrets(sources, &spans, &values)));
         Hidden { spans: merge_spans(spans), values }
     }
+
+    /// Returns the secrets that are masked wherever they appear. A value that is only suspected, as some of the
+    /// `masked` spans are, must look generated.
+    fn searched_secrets<'a>(
+        &self,
+        sources: &'a Sources,
+        masked: &[Span],
+        values: &'a [String],
+    ) -> BTreeSet<&'a str> {
+        let text = |span: &Span| sources.get(span.source).text.get(span.range());
+        let values = values.iter().map(String::as_str);
+        let generated =
+            masked.iter().filter_map(text).chain(values.clone()).filter(|it| is_unmistakable(it));
+
+        let detected: BTreeSet<_> =
+            self.spans.iter().filter_map(text).chain(values).take(MAX_SEARCHED_SECRETS).collect();
+        let others = detected.into_iter().filter(|it| {
+            !is_unmistakable(it) && secret::is_distinctive(it) && !self.names.contains(it)
+        });
+        generated.chain(others).take(MAX_SEARCHED_SECRETS).collect()
+    }
+}
+
+/// Returns the images of a stack and the names of its objects, one per line.
+fn names_and_images(stack: &Stack) -> String {
+    let services = stack.services.iter().map(|it| (&it.name, it.value.image.as_ref()));
+    let networks = stack.networks.iter().map(|it| (&it.name, it.value.name.as_ref()));
+    let volumes = stack.volumes.iter().map(|it| (&it.name, it.value.name.as_ref()));
+    let files =
+        stack.secrets.iter().chain(&stack.configs).map(|it| (&it.name, it.value.name.as_ref()));
+
+    let pairs = services.chain(networks).chain(volumes).chain(files);
+    let texts = pairs.flat_map(|(key, other)| [Some(key), other]).flatten();
+    texts.flat_map(|it| [it.value.as_str(), "\n"]).collect()
 }
 
 /// Whether a `value` that looks like a credential only names or describes Docker secrets, as in `secrets: [api_key]` or
@@ -404,21 +442,19 @@ fn is_harmless(kind: &Fact) -> bool {
     )
 }
 
-/// Finds all other occurrences of the secrets that are too distinctive to match by chance.
-fn other_occurrences(sources: &Sources, spans: &[Span], values: &[String]) -> Vec<Span> {
-    let texts = spans.iter().filter_map(|it| sources.get(it.source).text.get(it.range()));
-    let texts = texts.chain(values.iter().map(String::as_str));
-    let texts: BTreeSet<&str> =
-        texts.filter(|it| is_unmistakable(it)).take(MAX_SEARCHED_SECRETS).collect();
+/// Finds the occurrences of secrets in all files.
+fn occurrences(sources: &Sources, texts: &BTreeSet<&str>) -> Vec<Span> {
     if texts.is_empty() {
         return Vec::new();
     }
 
-    let Some(finder) = searcher(&texts, Matching::Longest) else {
+    let Some(finder) = searcher(texts, Matching::Longest) else {
         return Vec::new();
     };
     let found = sources.all().flat_map(|(id, source)| {
-        finder.find_iter(&source.text).map(move |it| Span::new(id, it.start(), it.end()))
+        let matches =
+            finder.find_iter(&source.text).filter(|it| is_repetition(&source.text, it.range()));
+        matches.map(move |it| Span::new(id, it.start(), it.end()))
     });
     found.collect()
 }

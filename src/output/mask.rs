@@ -3,10 +3,12 @@
 use std::ops::Range;
 use std::sync::LazyLock;
 
+use swarm_plan_core::cluster::hide::distinctive_secrets;
 use swarm_plan_core::hidden::Hidden;
 use swarm_plan_core::secret;
 use swarm_plan_core::source::{SourceId, Span};
 
+use crate::output::Comparison;
 use crate::output::{Checked, ShownConcern};
 use crate::rules;
 use crate::rules::framework::diagnostic::{Diagnostic, Fix};
@@ -74,6 +76,17 @@ impl Mask {
         versions.map_or_else(Self::default, |all| {
             Self::new(all.iter().map(|it| (it.sources, it.hidden)), &VOCABULARY)
         })
+    }
+
+    /// Returns the mask for both sides of a comparison. A running service has no files, so its secrets come from its spec.
+    pub(super) fn of_comparison(comparison: &Comparison) -> Self {
+        let Some([new]) = comparison.hidden else { return Self::of(comparison.hidden) };
+
+        let edited = comparison.diff.changes().filter(|it| !it.fields.is_empty());
+        let running = edited.filter_map(|it| comparison.diff.running.services.get(&it.name));
+        let mut hidden = new.hidden.clone();
+        hidden.values.extend(running.flat_map(|it| distinctive_secrets(&it.spec)));
+        Self::of(Some(&[Checked { hidden: &hidden, ..*new }]))
     }
 
     /// Masks a finding. A rule about changes may quote the old side, whose secrets its analysis does not know.

@@ -2,7 +2,10 @@
 //! that values can still be compared.
 
 use crate::hidden::is_odd;
+use crate::secret::repeated::may_be_word;
 use crate::secret::{self, Context, Text};
+use crate::swarm::convert::NAMESPACE_LABEL;
+use crate::swarm::spec::ServiceSpec;
 use crate::value::quote::quote;
 use crate::value::sha256::{digits, hashed, sha256};
 use base64::Engine;
@@ -49,7 +52,26 @@ fn secret_variables(spec: &Value) -> Vec<String> {
     let secrets = variables.flat_map(|(name, value)| {
         secret::in_variable(name, value).into_iter().map(|it| &value[it])
     });
-    secrets.filter(|it| it.len() >= MIN_REPEATED && is_odd(it)).map(str::to_owned).collect()
+
+    let names =
+        [&task["ContainerSpec"]["Image"], &task["ContainerSpec"]["Labels"][NAMESPACE_LABEL]];
+    let is_name = |text: &str| {
+        may_be_word(text) || names.iter().any(|it| it.as_str().is_some_and(|it| it.contains(text)))
+    };
+    let is_searched = |it: &&str| {
+        it.len() >= MIN_REPEATED && (is_odd(it) || secret::is_distinctive(it) && !is_name(it))
+    };
+    secrets.filter(is_searched).map(str::to_owned).collect()
+}
+
+/// Returns the secrets of a running service that a report must also mask where another field repeats them.
+#[doc(hidden)]
+pub fn distinctive_secrets(spec: &ServiceSpec) -> Vec<String> {
+    let image = &spec.task_template.container_spec.image;
+    let mut secrets = secrets_of(&serde_json::to_value(spec).unwrap_or_default());
+    secrets
+        .retain(|it| secret::is_distinctive(it) && !spec.name.contains(it) && !image.contains(it));
+    secrets
 }
 
 /// Returns the ranges of the `known` secrets in a string.

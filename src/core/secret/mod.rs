@@ -27,6 +27,7 @@ mod programs;
 mod published;
 mod purpose;
 mod reference;
+pub(crate) mod repeated;
 mod segments;
 mod shell;
 mod strength;
@@ -36,6 +37,7 @@ mod text;
 mod token;
 pub(crate) mod unmistakable;
 mod url;
+mod userinfo;
 mod value;
 mod words;
 mod written;
@@ -53,6 +55,8 @@ pub(crate) use named::may_replace_path;
 #[doc(hidden)]
 pub use purpose::takes_value;
 pub(crate) use purpose::{is_plain_setting, looks_like_name};
+#[doc(hidden)]
+pub use repeated::is_distinctive;
 pub use text::{Context, Text};
 
 use std::collections::BTreeMap;

@@ -47,6 +47,9 @@ const PATTERNS: &[(&str, Before, Level)] = &[
     ("root key", OneOf(&["providers"]), Level::None),
     // These options of `docker service update` take the name of a secret.
     ("secret add|rm", Anything, Level::None),
+    // Browser features in a `Permissions-Policy` header.
+    ("digital|identity|otp|publickey credentials", Anything, Level::None),
+    ("state|trust token issuance|redemption", Anything, Level::None),
     // These nginx directives take the address of an upstream server.
     ("fastcgi|grpc|scgi|uwsgi pass", Anything, Level::None),
     ("key|keystore|truststore credentials", OneOf(&["kafka"]), Level::None),

@@ -3,6 +3,7 @@
 
 use crate::secret::name::{Level, level};
 use crate::secret::segments::segments;
+use crate::secret::unmistakable::is_odd;
 
 /// Whether the value is a placeholder.
 pub(super) fn is_placeholder(value: &str) -> bool {
@@ -38,7 +39,11 @@ fn is_wrapped(value: &str) -> bool {
         close.is_some_and(|close| close > 2 && value.as_bytes()[open + 1].is_ascii_alphabetic())
     });
 
-    tag || inside("[", "]").is_some_and(|it| free(it, ']'))
+    // A generated password such as `Kx9<Tq27>Lm4` can contain both brackets.
+    let is_generated = is_odd(value) && !value.starts_with('<') && !value.ends_with('>');
+
+    tag && !is_generated
+        || inside("[", "]").is_some_and(|it| free(it, ']'))
         || inside("#{", "}").is_some()
         || inside("#{", "}#").is_some()
         || inside("((", "))").is_some()
@@ -72,7 +77,7 @@ fn is_phrase(value: &str) -> bool {
         "your" => at == 0 || words[at + 1..].iter().any(|it| WHAT.contains(it)),
         "replace" => matches!(next(at), "me" | "this" | "with" | "by"),
         "change" => asks_for_change(&words[at + 1..]),
-        "changeme" => matches!(next(at), "to" | "please" | "now" | "before" | "in"),
+        "changeme" => has_instruction(&words[at + 1..]),
         "not" => next(at) == "set",
         "here" => at > 0 && WHAT.contains(&words[at - 1]),
         word if VERBS.contains(&word) => at == 0 && WHAT.contains(&next(at)),
@@ -83,10 +88,17 @@ fn is_phrase(value: &str) -> bool {
 /// Whether the words after `change` make it a request, as in `change-me-now` or `change-in-production`.
 fn asks_for_change(words: &[&str]) -> bool {
     match words {
-        ["me" | "this" | "it", "to" | "please" | "now" | "before", ..] => true,
-        ["me" | "this" | "it", "in", stage, ..] | ["in", stage, ..] => stage.starts_with("prod"),
+        ["me" | "this", rest @ ..] => has_instruction(rest),
+        ["it", "to" | "please" | "now" | "before", ..] => true,
+        ["it", "in", stage, ..] | ["in", stage, ..] => stage.starts_with("prod"),
         _ => false,
     }
+}
+
+/// Whether more words follow "change me", as in `CHANGE_ME_32_CHARS`. Without any, it is a weak password that people
+/// really deploy, like `changeme123`.
+fn has_instruction(words: &[&str]) -> bool {
+    words.iter().any(|it| it.contains(char::is_alphabetic))
 }
 
 /// Whether a word is a phrase without separators, such as `yourapikeyhere`.
@@ -119,6 +131,8 @@ mod tests {
             "replaceme",
             "insert-token-here",
             "change_me_please",
+            "CHANGE_ME_32_CHARS",
+            "changeme-db-password",
             "TODO",
             "redacted",
             "PLACEHOLDER",

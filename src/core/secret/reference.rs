@@ -5,6 +5,7 @@ use crate::secret::expression::is_lookup;
 use crate::secret::name::{Level, level};
 use crate::secret::reference::Mark::{Begins, Holds, Within};
 use crate::secret::strength::looks_random;
+use crate::secret::unmistakable::is_odd;
 use crate::secret::written::UNKNOWN;
 
 /// A pattern that identifies a reference.
@@ -83,6 +84,17 @@ pub(super) fn is_reference(value: &str) -> bool {
         || starts_with_variable(value)
         || is_tagged(value)
         || is_format(value)
+}
+
+/// Whether a generated password such as `Kx9{{Tq27` opens a template expression that it never closes. The value must
+/// be complete, and not just the first word of `{{ name }}`.
+pub(super) fn only_resembles_template(value: &str) -> bool {
+    const DELIMITERS: [(&str, &str); 6] =
+        [("{{", "}}"), ("{%", "%}"), ("%(", ")"), ("$(", ")"), ("<%", "%>"), ("<|", "|>")];
+
+    is_odd(value)
+        && !value.contains(UNKNOWN)
+        && DELIMITERS.iter().any(|(open, close)| value.contains(open) && !value.contains(close))
 }
 
 /// Whether the value is a conversion of `printf`, such as `%s` or `%s:%s`.

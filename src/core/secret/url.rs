@@ -6,13 +6,13 @@ use crate::secret::leak::{Confidence, Gravity, LeakKind};
 use crate::secret::lines::is_comment;
 use crate::secret::name::{Level, level};
 use crate::secret::named::credential;
+use crate::secret::reference::is_reference;
 use crate::secret::strength::looks_random;
-use crate::secret::value::judge_password;
+use crate::secret::unmistakable::is_odd;
+use crate::secret::userinfo::{is_delimiter, password_after, password_before, rest_of_url};
+use crate::secret::value::judge_url_password;
 use crate::secret::written::Written;
 use std::ops::Range;
-
-/// The maximum number of bytes of a URL that are examined.
-const LONGEST: usize = 512;
 
 /// Finds the passwords of all URLs in a text.
 pub(super) fn find(written: &Written, found: &mut LeakCollector) {
@@ -38,14 +38,19 @@ pub(super) fn find(written: &Written, found: &mut LeakCollector) {
 fn in_connection_strings(written: &Written, found: &mut LeakCollector) {
     let text: &str = &written.text;
     for (at, sign) in text.match_indices("oracle:thin:") {
-        if let Some(range) = of_oracle(text, at + sign.len()) {
+        if let Some(range) = password_after(text, at + sign.len(), '/')
+            && !text[at..range.start].contains('@')
+        {
             report(range, written, found);
         }
     }
 
     for (sign, open) in [("@tcp(", ':'), ("@unix(", ':'), ("@//", '/'), ("@(", ':')] {
         for (at, _) in text.match_indices(sign) {
-            if let Some(range) = before_at(text, at, open) {
+            // A regular expression such as `mailto:(.*)@(.*)` has no host.
+            let is_pattern =
+                sign == "@(" && text[at + sign.len()..].starts_with(['.', '[', '?', '*', '\\']);
+            if !is_pattern && let Some(range) = password_before(text, at, open) {
                 report(range, written, found);
             }
         }
@@ -59,16 +64,6 @@ fn signs(text: &str) -> impl Iterator<Item = usize> {
     slashes
         .filter(|at| bytes[at + 1..].starts_with(b"/") && bytes[..*at].ends_with(b":"))
         .map(|at| at - 1)
-}
-
-/// Returns the range of the password in `jdbc:oracle:thin:user/password@host`.
-fn of_oracle(text: &str, at: usize) -> Option<Range<usize>> {
-    let rest = head(&text[at..]);
-    let word = rest.find(ends_url).map_or(rest, |end| &rest[..end]);
-    let (login, _) = word.split_once('@')?;
-    let (user, password) = login.split_once('/')?;
-    let start = at + user.len() + 1;
-    (!password.is_empty()).then(|| start..start + password.len())
 }
 
 /// Returns the range of a token used as the user name, as in `discord://token@channel`.
@@ -119,8 +114,8 @@ fn in_paths(signs: &[usize], written: &Written, found: &mut LeakCollector) {
         }
 
         let mut at = sign + 3;
-        let rest = head(&text[at..]);
-        let end = rest.find(|it| ends_url(it) || it == '?').unwrap_or(rest.len());
+        let rest = rest_of_url(text, at);
+        let end = rest.find(|it| is_delimiter(it) || it == '?').unwrap_or(rest.len());
         for part in rest[..end].split('/') {
             let is_plain =
                 part.bytes().all(|it| it.is_ascii_alphanumeric() || b"._-".contains(&it));
@@ -137,10 +132,9 @@ fn in_paths(signs: &[usize], written: &Written, found: &mut LeakCollector) {
 fn in_queries(signs: &[usize], written: &Written, found: &mut LeakCollector) {
     let text: &str = &written.text;
     for &sign in signs {
-        let rest = head(&text[sign..]);
-        let end = rest.find(|it| ends_url(it) || it == '#').unwrap_or(rest.len());
-        if let Some(question_mark) = rest[..end].find('?') {
-            in_query(sign + question_mark + 1..sign + end, written, found);
+        let rest = rest_of_url(text, sign);
+        if let Some(question_mark) = rest.find('?') {
+            in_query(sign + question_mark + 1..sign + rest.len(), written, found);
         }
     }
 }
@@ -157,15 +151,31 @@ fn in_query(range: Range<usize>, written: &Written, found: &mut LeakCollector) {
         let (name, value) = pair.split_once('=').unwrap_or((pair, ""));
         let name = if has_user && name == "p" { "password" } else { name };
         if level(name) >= Level::Secret {
-            credential(name, end - value.len()..end, LeakKind::ConnectionString, written, found);
+            let start = end - value.len();
+            let value = start..start + parameter_length(value);
+            credential(name, value, LeakKind::ConnectionString, written, found);
         }
         start = end + "&".len();
     }
 }
 
+/// Returns the length of the parameter value at the start of `text`. Punctuation is part of a password such as
+/// `Kx9)Tq27`, but a fragment such as `#top` or a pipe such as `|jq` is not.
+fn parameter_length(text: &str) -> usize {
+    let Some(end) = text.find(|it| is_delimiter(it) || it == '#') else { return text.len() };
+    let (value, rest) = text.split_at(end);
+
+    let continues = if value.is_empty() {
+        is_odd(rest)
+    } else {
+        !is_reference(value) && rest.contains(|it: char| it.is_ascii_digit() || it.is_uppercase())
+    };
+    if continues { text.trim_end_matches(is_delimiter).len() } else { end }
+}
+
 fn report(range: Range<usize>, written: &Written, found: &mut LeakCollector) {
     let line = written.text[..range.start].rsplit('\n').next().unwrap_or_default();
-    let gravity = judge_password(&written.text[range.clone()]);
+    let gravity = judge_url_password(&written.text[range.clone()]);
     // Ignore commented-out examples such as `# url = mysql://name:password@server`.
     let is_sample = |it: &Gravity| *it < Gravity::Major && is_comment(line);
     if let Some(gravity) = gravity.filter(|it| !is_sample(it)) {
@@ -180,58 +190,8 @@ fn report(range: Range<usize>, written: &Written, found: &mut LeakCollector) {
 
 /// Returns the range of the password in the URL whose authority starts at `at`.
 fn password(text: &str, at: usize) -> Option<Range<usize>> {
-    let rest = head(&text[at..]);
-    let word = rest.find(ends_url).map_or(rest, |end| &rest[..end]);
-    let authority = word.find(['/', '?', '#']).unwrap_or(word.len());
-    let sign = match word[..authority].rfind('@') {
-        Some(sign) => sign,
-        None => stray_sign(word, authority)?,
-    };
-    let Some(colon) = word[..sign].find(':') else {
-        return token(word).map(|it| at + it.start..at + it.end);
-    };
-    (colon + 1 < sign).then(|| at + colon + 1..at + sign)
-}
-
-/// Finds the `@` after a password that contains an unescaped `/`, `?` or `#`. Returns `None` if a
-/// port number follows the colon.
-fn stray_sign(word: &str, authority: usize) -> Option<usize> {
-    let (_, port) = word[..authority].split_once(':')?;
-    let is_port = !port.is_empty() && port.bytes().all(|it| it.is_ascii_digit());
-    let sign = word[authority..].find('@')? + authority;
-    let host = word[sign + 1..].chars().next()?;
-    (!is_port && (host.is_alphanumeric() || host == '[')).then_some(sign)
-}
-
-/// Returns the range of the password before the `@` at offset `at`, in Go's
-/// `user:password@tcp(host)` or Oracle's `user/password@//host`.
-fn before_at(text: &str, at: usize, separator: char) -> Option<Range<usize>> {
-    let from = (at.saturating_sub(LONGEST / 4)..at).find(|it| text.is_char_boundary(*it))?;
-    let before = &text[from..at];
-    let word = before.rsplit(|it| ends_url(it) || it == '=').next()?;
-    let from = at - word.len();
-    if word.contains("://") {
-        return None;
-    }
-
-    let separator_at = match separator {
-        // In an Oracle URL, the password follows the last slash.
-        '/' => word.rfind(separator)?,
-        _ => word.find(separator)?,
-    };
-    let start = from + separator_at + 1;
-    (separator_at > 0 && start < at).then_some(start..at)
-}
-
-fn ends_url(letter: char) -> bool {
-    letter.is_whitespace() || matches!(letter, '"' | '\'' | '`' | '<' | '>' | '|' | '\\' | ')')
-}
-
-/// Truncates `text` to at most [`LONGEST`] bytes, at a character boundary.
-fn head(text: &str) -> &str {
-    let end = text.len().min(LONGEST);
-    let end = (0..=end).rev().find(|it| text.is_char_boundary(*it)).unwrap_or(0);
-    &text[..end]
+    password_after(text, at, ':')
+        .or_else(|| token(rest_of_url(text, at)).map(|it| at + it.start..at + it.end))
 }
 
 #[cfg(test)]

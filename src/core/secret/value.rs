@@ -5,8 +5,9 @@ use crate::secret::leak::Gravity;
 use crate::secret::name::Level;
 use crate::secret::path::{is_path, is_store_path};
 use crate::secret::placeholder::is_placeholder;
-use crate::secret::reference::is_reference;
+use crate::secret::reference::{is_reference, only_resembles_template};
 use crate::secret::strength::{is_weak, looks_random};
+use crate::secret::unmistakable::is_odd;
 use crate::secret::words::words;
 
 /// The maximum length of a password, in bytes. Longer values are only searched for tokens.
@@ -22,6 +23,7 @@ const HARMLESS: &[(Test, Level)] = &[
     (is_plain_url, Level::Password),
     (is_socket, Level::Password),
     (is_path, Level::Password),
+    (is_allowlist, Level::Secret),
     (is_duration, Level::Password),
     (is_about_password, Level::Password),
     (is_description, Level::Secret),
@@ -52,9 +54,18 @@ pub(super) fn judge(value: &str, level: Level) -> Option<Gravity> {
     Some(weight(value))
 }
 
-/// Like [`judge`], for a position that can only hold a password, such as in a URL.
+/// Like [`judge`], for a position that can only hold a password.
 pub(super) fn judge_password(value: &str) -> Option<Gravity> {
     (!value.is_empty() && !is_reference(value)).then(|| weight(value))
+}
+
+/// Like [`judge_password`], for the password in a URL.
+pub(super) fn judge_url_password(value: &str) -> Option<Gravity> {
+    // Documentation writes `mysql://app:<password>@db`.
+    if value.starts_with('<') && value.ends_with('>') && !is_odd(value) {
+        return None;
+    }
+    if only_resembles_template(value) { Some(weight(value)) } else { judge_password(value) }
 }
 
 fn weight(value: &str) -> Gravity {
@@ -80,6 +91,15 @@ fn is_switch(value: &str) -> bool {
 fn is_query_key(value: &str) -> bool {
     let is_part = |it: u8| it.is_ascii_hexdigit() || b"-.".contains(&it);
     value.strip_prefix("Q-").is_some_and(|it| it.contains('-') && it.bytes().all(is_part))
+}
+
+/// Whether the value is an allowlist in a `Permissions-Policy` header, such as `()` or `(self "https://example.org")`.
+fn is_allowlist(value: &str) -> bool {
+    let Some(list) = value.strip_prefix('(') else { return false };
+    let first = list.split([' ', ')']).next().unwrap_or_default().trim_matches(['"', '\'', '\\']);
+    matches!(first, "self" | "src" | "*")
+        || is_plain_url(first)
+        || !list.contains(char::is_alphanumeric)
 }
 
 /// Whether the value names a licence, such as `BSD-2-Clause`.

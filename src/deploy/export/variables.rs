@@ -27,6 +27,8 @@ pub(super) struct Variables {
     taken: BTreeSet<String>,
     /// The key of the service that is being written.
     service: String,
+    /// The names and images of all services.
+    public_names: Vec<String>,
     /// Finds the known passwords in any value.
     finder: Option<AhoCorasick>,
 }
@@ -37,14 +39,23 @@ impl Variables {
         let entries = services.iter().flat_map(|it| &it.task_template.container_spec.env);
         let bare = entries.map(String::as_str).filter(|it| !it.contains('='));
         let taken = bare.chain(SHELL_VARIABLES).map(str::to_owned).collect();
-        Self { is_enabled: true, taken, ..Self::disabled() }
+        let names =
+            services.iter().flat_map(|it| [&it.name, &it.task_template.container_spec.image]);
+        Self { is_enabled: true, taken, public_names: names.cloned().collect(), ..Self::disabled() }
     }
 
     /// Leaves all passwords in the file.
     pub(super) fn disabled() -> Self {
         let names = BTreeMap::new();
         let taken = BTreeSet::new();
-        Self { is_enabled: false, names, taken, service: String::new(), finder: None }
+        Self {
+            is_enabled: false,
+            names,
+            taken,
+            service: String::new(),
+            public_names: Vec::new(),
+            finder: None,
+        }
     }
 
     pub(super) fn set_service(&mut self, key: &str) {
@@ -57,7 +68,13 @@ impl Variables {
         // A plain word such as `postgres` is also a name.
         let is_word =
             |value: &str| value.chars().all(|c| c.is_ascii_lowercase() || "_-".contains(c));
-        let found = self.names.keys().filter(|it| it.len() >= MIN_SEARCHED && !is_word(it));
+        let is_distinctive = |value: &str| {
+            secret::is_distinctive(value) && !self.public_names.iter().any(|it| it.contains(value))
+        };
+        let found = self
+            .names
+            .keys()
+            .filter(|it| it.len() >= MIN_SEARCHED && !is_word(it) || is_distinctive(it));
         let of_process = if self.is_enabled { stream::secrets_of_process() } else { Vec::new() };
         let known: Vec<&String> = found.chain(&of_process).collect();
         if !known.is_empty() {

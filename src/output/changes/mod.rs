@@ -92,7 +92,7 @@ impl Reviewed<'_> {
         view: View,
         out: &mut dyn WriteColor,
     ) -> io::Result<()> {
-        let mask = Mask::of(self.hidden);
+        let mask = Mask::of_comparison(self);
         let document = Document::of(self, &mask);
         self.write(&document, &Answer::of(self, &document, &mask), format, view, out)
     }
@@ -121,7 +121,7 @@ impl Reviewed<'_> {
         standalone: &[String],
         out: &mut dyn WriteColor,
     ) -> io::Result<()> {
-        let mask = Mask::of(self.hidden);
+        let mask = Mask::of_comparison(self);
         let mut document = Document::of(self, &mask);
         document.undeclared = Undeclared::all(undeclared);
         document.standalone_services = standalone.iter().map(String::as_str).collect();

@@ -3,6 +3,7 @@
 
 mod certainty;
 mod example;
+mod punctuation;
 
 use crate::secret::leak::{Gravity, LeakKind};
 use crate::secret::token::{Shape, table};

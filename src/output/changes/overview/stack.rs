@@ -91,7 +91,7 @@ impl StackChange {
         view: View,
         mut out: Buffer,
     ) -> io::Result<Self> {
-        let mask = Mask::of(reviewed.hidden);
+        let mask = Mask::of_comparison(reviewed);
         let document = Document::of(reviewed, &mask);
         let answer = Answer::of(reviewed, &document, &mask);
 

@@ -1,0 +1,157 @@
+//! Locates the password in `user:password@host`.
+//!
+//! Generated passwords are often pasted into a URL without percent-encoding, so a password can contain any punctuation.
+//! Whether a character ends the URL therefore depends on the text around it.
+
+use std::net::Ipv4Addr;
+use std::ops::Range;
+
+use crate::secret::unmistakable::is_odd;
+use crate::secret::written::UNKNOWN;
+
+/// The maximum number of bytes that are examined in each direction.
+const MAX_LENGTH: usize = 512;
+
+/// Whether a character usually ends a URL in a script or in prose.
+pub(super) fn is_delimiter(character: char) -> bool {
+    character.is_whitespace() || "\"'`<>|\\)".contains(character)
+}
+
+/// Returns the rest of the URL that continues at byte `at`. It ends at whitespace, or at the closing quote or bracket
+/// if it is enclosed, as in `{"url":"http://web","mail":"ann@example.org"}`.
+pub(super) fn rest_of_url(text: &str, at: usize) -> &str {
+    let rest = (at..=text.len().min(at + MAX_LENGTH)).rev().find_map(|end| text.get(at..end));
+    let word = rest.unwrap_or_default().split(char::is_whitespace).next().unwrap_or_default();
+
+    let mut delimiters = word.char_indices().filter(|(_, it)| is_delimiter(*it)).peekable();
+    if delimiters.peek().is_none() {
+        return word;
+    }
+    let before = line_before(text, at);
+    let end = delimiters.find(|(offset, it)| is_closing(*it, before, &word[offset + 1..]));
+    end.map_or(word, |(end, _)| word[..end].trim_end_matches('\\'))
+}
+
+/// Returns the part of the line that precedes byte `at`.
+fn line_before(text: &str, at: usize) -> &str {
+    let before = (at.saturating_sub(MAX_LENGTH)..at).find_map(|start| text.get(start..at));
+    before.unwrap_or_default().rsplit('\n').next().unwrap_or_default()
+}
+
+/// Whether `delimiter` closes something that was opened `before` the URL.
+fn is_closing(delimiter: char, before: &str, after: &str) -> bool {
+    if after.starts_with(|it: char| it.is_alphanumeric() || it == '@' || it == delimiter) {
+        return false;
+    }
+
+    let before_scheme =
+        || before.trim_end_matches(|it: char| it.is_alphanumeric() || "+:/".contains(it));
+    match delimiter {
+        '"' | '\'' | '`' => before.contains(delimiter),
+        '|' => before_scheme().ends_with('|'),
+        ')' => before_scheme().ends_with('('),
+        '>' => before_scheme().ends_with('<'),
+        '<' => before.contains('>') && after.starts_with('/'),
+        _ => false,
+    }
+}
+
+/// Returns the range of the password in a URL whose user name starts at byte `at` and ends with `separator`.
+pub(super) fn password_after(text: &str, at: usize, separator: char) -> Option<Range<usize>> {
+    let (user, rest) = without_next_url(rest_of_url(text, at)).split_once(separator)?;
+    let password = &rest[..end_of_password(rest)?];
+    if password.is_empty() || user.contains(['/', '?', '#', '|']) {
+        return None;
+    }
+
+    let is_http = text[..at].ends_with("http://") || text[..at].ends_with("https://");
+    let is_ipv6 = user.contains('[') && !user.contains(']');
+    let is_drive =
+        user.len() == 1 && user.contains(char::is_uppercase) && rest.starts_with(['/', '\\']);
+    // As in `ssh://git@host:team/app@v1`.
+    let is_repository = user.contains('@') && password.contains('/') && !is_odd(password);
+    let is_port = !user.is_empty() && starts_with_port(password, is_http);
+
+    let start = at + user.len() + 1;
+    (!(is_ipv6 || is_drive || is_repository || is_port)).then(|| start..start + password.len())
+}
+
+/// Returns the range of the password that ends at byte `at`, in an address without a scheme: Go's
+/// `user:password@tcp(host)` or Oracle's `user/password@//host`.
+pub(super) fn password_before(text: &str, at: usize, separator: char) -> Option<Range<usize>> {
+    let word = line_before(text, at).rsplit(char::is_whitespace).next()?;
+    let is_in_name = |it: char| it.is_alphanumeric() || ['_', '}', UNKNOWN].contains(&it);
+
+    let separators =
+        word.match_indices(separator).filter(|(it, _)| word[..*it].ends_with(is_in_name));
+    let mut candidates = separators.map(|(it, _)| at - word.len() + it + 1..at);
+    candidates.find(|range| {
+        let password = &text[range.clone()];
+        let spans_addresses = password.starts_with("//")
+            || ["@tcp(", "@unix(", "@//"].iter().any(|it| password.contains(it));
+        !password.is_empty()
+            && !spans_addresses
+            && !starts_with_port(password, false)
+            && rest_of_url(text, range.start).len() > password.len()
+    })
+}
+
+/// Removes all URLs but the first from a list such as `a:80,http://ann:password@b`.
+fn without_next_url(rest: &str) -> &str {
+    let Some((first, _)) = rest.split_once("://") else { return rest };
+    let first = first.trim_end_matches(|it: char| it.is_ascii_lowercase() || it.is_ascii_digit());
+    if first.ends_with(char::is_alphabetic) && !first.contains('@') { rest } else { first }
+}
+
+/// Returns the offset of the `@` that ends the password at the start of `rest`. That is the last one, unless it is
+/// clearly in the path or the query.
+fn end_of_password(rest: &str) -> Option<usize> {
+    let mut end = rest.find('@')?;
+    while let Some((between, _)) = rest[end + 1..].split_once('@') {
+        if starts_with_host(between) {
+            break;
+        }
+        end += between.len() + 1;
+    }
+    Some(end)
+}
+
+/// Whether the text between two `@` is a host and more, as in `db/shop?owner=ann` or `example.org/app.git`.
+fn starts_with_host(text: &str) -> bool {
+    let Some(end) = text.find(|it| "/?#,;".contains(it) || is_delimiter(it)) else { return false };
+    let (address, rest) = text.split_at(end);
+    let (host, port) = address.rsplit_once(':').unwrap_or((address, ""));
+
+    let is_word =
+        |it: &str| it.len() > 1 && it.bytes().all(|it| it.is_ascii_lowercase() || it == b'-');
+    let is_domain = host.rsplit_once('.').is_some_and(|(_, last)| is_word(last));
+    let has_query = rest.contains(['?', ';']) && has_parameter(rest);
+    is_domain
+        || host.parse::<Ipv4Addr>().is_ok()
+        || host.contains(UNKNOWN)
+        || port.parse::<u16>().is_ok()
+        || has_query
+        || is_word(host) && rest.matches('/').count() > 1
+}
+
+/// Whether the text between `:` and `@` is a port and more, as in `8080/packages/` or `1433;user=ann`.
+fn starts_with_port(text: &str, is_http: bool) -> bool {
+    let rest = text.trim_start_matches(|it: char| it.is_ascii_digit());
+    if text[..text.len() - rest.len()].parse::<u16>().is_err() {
+        return false;
+    }
+
+    match rest.chars().next() {
+        Some('/') => is_http || has_parameter(rest) || !is_odd(rest),
+        Some(',' | ';') => has_parameter(rest),
+        Some(it) if it == '?' || it == '#' || is_delimiter(it) => {
+            has_parameter(rest) || is_http && !is_odd(rest)
+        }
+        _ => false,
+    }
+}
+
+/// Whether the text contains `name=value`. A final `=` can be Base64 padding.
+fn has_parameter(text: &str) -> bool {
+    text.trim_end_matches('=').contains('=')
+}
