@@ -12,7 +12,7 @@ use crate::cli::diff::arguments::Arguments;
 use crate::cli::diff::compare::{Compared, IfSame, compare};
 use crate::cli::diff::drift::{drift, undeclared};
 use crate::cli::diff::pair::{Old, Pair, Remainder};
-use crate::cli::diff::saved;
+use crate::cli::diff::saved::{self, CurrentChanges};
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
 use crate::cli::terminal::Terminal;
@@ -66,7 +66,7 @@ pub(super) fn run(
 pub(super) struct Changes {
     pub stacks: Vec<StackChange>,
     /// The same for `--output` and `--check`.
-    as_json: Vec<StackChange>,
+    as_json: CurrentChanges<Vec<StackChange>>,
     /// Whether the command passes.
     pub clean: bool,
 }
@@ -91,7 +91,7 @@ pub(super) fn compare_all(
         colors,
         gaps: &rest.gaps,
         has_one_stack: pairs.len() == 1,
-        as_json: Vec::new(),
+        as_json: CurrentChanges::default(),
         clean,
     };
 
@@ -117,7 +117,7 @@ struct Comparer<'a> {
     gaps: &'a NotChecked,
     has_one_stack: bool,
     /// The entries so far, for `--output` and `--check`.
-    as_json: Vec<StackChange>,
+    as_json: CurrentChanges<Vec<StackChange>>,
     /// Whether the command passes so far.
     clean: bool,
 }
@@ -176,15 +176,18 @@ impl Comparer<'_> {
         let is_accepted = self.args.accepts(reviewed);
         self.clean &= is_accepted;
 
-        let entry = |format, view, out| {
+        let entry = |reviewed: &Reviewed, format, view, out| {
             StackChange::reviewed(about.clone(), is_new, reviewed, format, view, out)
         };
         if self.args.is_saved() {
-            self.as_json.push(entry(PlanFormat::Json, View::default(), Buffer::no_color())?);
+            let json =
+                |it: &Reviewed| entry(it, PlanFormat::Json, View::default(), Buffer::no_color());
+            self.as_json.masked.push(json(reviewed)?);
+            self.as_json.unmasked.push(json(&saved::unmasked(reviewed))?);
         }
 
         let out = if self.colors { Buffer::ansi() } else { Buffer::no_color() };
-        Ok(entry(self.args.format.into(), self.view, out)?.excused_if(is_accepted))
+        Ok(entry(reviewed, self.args.format.into(), self.view, out)?.excused_if(is_accepted))
     }
 
     /// Returns the entry of a stack that Docker refuses.

@@ -7,6 +7,7 @@ use serde_json::{Value, json};
 
 use crate::cluster::running::{Content, RunningNetwork, RunningObject, is_of};
 use crate::plan::diff::compare::{Difference, compare};
+use crate::plan::diff::reveal::reveal;
 use crate::plan::diff::services::{self, name};
 use crate::plan::diff::steps::problems;
 use crate::plan::diff::users::users;
@@ -88,7 +89,7 @@ fn network_fields(
     let new = normal::network(new, new);
     let a = services::json(&old);
     let b = services::json(&new);
-    let all = compare(&a, &b, &effect::keyed).into_iter();
+    let all = compare(&reveal(&a, &b), &b, &effect::keyed).into_iter();
     let all = all.map(|it| field(effect::NETWORK, it, span));
     all.map(|it| Field { note: Some(FieldNote::NetworkKept), ..it }).collect()
 }
@@ -209,7 +210,7 @@ fn object_fields(old: &RunningObject, new: &SentObject, span: Option<Span>) -> V
         "Templating": driver(new.templating) });
 
     let mut fields = Vec::from_iter(content_field(&old.content, &new.content, span));
-    for difference in compare(&before, &after, &effect::keyed) {
+    for difference in compare(&reveal(&before, &after), &after, &effect::keyed) {
         let mut field = field(effect::OBJECT, difference, span);
         if field.outcome == Outcome::Ignored {
             field.note = Some(FieldNote::ObjectKept);

@@ -1,0 +1,164 @@
+//! `diff --output` and `diff --check`: saves the changes, and later verifies that a deploy would
+//! still make them.
+
+mod changes;
+
+use std::collections::BTreeMap;
+use std::path::Path;
+
+use serde::Deserialize;
+use serde_json::Value;
+use swarm_plan_core::source::read_json;
+use swarm_plan_core::value::shell;
+use termcolor::NoColor;
+
+use crate::cli::diff::arguments::Arguments;
+use crate::cli::diff::saved::changes::{Counterparts, SavedDiff};
+use crate::cli::error::Error;
+use crate::cli::error::shown;
+use crate::cli::{terminal, write};
+use crate::deploy;
+use crate::output::{Comparison, Overview, PlanFormat, Reviewed, StackChange, View};
+use crate::secrecy::mask::stream;
+
+/// The current changes in both forms that `--check` needs.
+#[derive(Default)]
+pub(super) struct CurrentChanges<T> {
+    /// The form that `--output` saves.
+    pub masked: T,
+    /// The form with the real values, which is only compared.
+    pub unmasked: T,
+}
+
+/// Verifies the changes in `document` against those of `--check`, and then writes them atomically to
+/// `--output`. Returns `false`, after saying why, if they differ.
+pub(super) fn check_and_save(
+    args: &Arguments,
+    document: &CurrentChanges<String>,
+) -> Result<bool, Error> {
+    if let Some(path) = &args.check {
+        let differences = differences(path, document)?;
+        for difference in &differences {
+            terminal::complain(difference);
+        }
+        if !differences.is_empty() {
+            return Ok(false);
+        }
+    }
+
+    if let Some(path) = &args.output {
+        write::private(path, &document.masked)?;
+    }
+    Ok(true)
+}
+
+/// Returns a tip if the name of the `--output` file shows that the user expects the report in it.
+pub(super) fn tip_for_report(args: &Arguments) -> Option<String> {
+    let path = args.output.as_ref()?;
+    let format = match path.extension()?.to_ascii_lowercase().to_str()? {
+        "html" | "htm" => "--format html ",
+        "md" | "markdown" => "--format markdown ",
+        "txt" | "log" => "",
+        _ => return None,
+    };
+    Some(format!(
+        "`--output` saves JSON for a later `--check`; to write the report to a file, use `{format}> {}` instead",
+        shell::word(&path.to_string_lossy())
+    ))
+}
+
+/// Returns a message for each difference between the saved changes and the current ones.
+fn differences(path: &Path, document: &CurrentChanges<String>) -> Result<Vec<String>, Error> {
+    let text = deploy::read_text(path)?;
+    let no_changes = |why: &str| {
+        let text = format!("{} was not written by `diff --output`{why}", shown(path));
+        Error::usage(text)
+    };
+    let saved: Value = read_json(&text).map_err(|it| no_changes(&format!(": {it}")))?;
+    let masked: Value = serde_json::from_str(&document.masked).unwrap_or_default();
+    let unmasked: Value = serde_json::from_str(&document.unmasked).unwrap_or_default();
+    if saved["schema"] != masked["schema"] {
+        return Err(no_changes(""));
+    }
+
+    let documents = Counterparts { saved: &saved, masked: &masked, unmasked: &unmasked };
+    let differences = if masked["stacks"].is_array() {
+        differences_of_several(&documents)
+    } else {
+        differences_of_stack(&documents)
+    };
+    // Serde's message could quote a secret.
+    differences.map_err(|_| no_changes(""))
+}
+
+fn differences_of_several(documents: &Counterparts<Value>) -> serde_json::Result<Vec<String>> {
+    let saved = stack_indexes(documents.saved);
+    let now = stack_indexes(documents.masked);
+    if saved.keys().ne(now.keys()) {
+        return Ok(vec!["the saved changes are for other stacks".to_owned()]);
+    }
+
+    let mut messages = Vec::new();
+    for (saved, now) in saved.into_values().zip(now.into_values()) {
+        let differences = differences_of_stack(&Counterparts {
+            saved: &documents.saved["stacks"][saved]["diff"],
+            masked: &documents.masked["stacks"][now]["diff"],
+            unmasked: &documents.unmasked["stacks"][now]["diff"],
+        })?;
+        let name = documents.masked["stacks"][now]["name"].as_str().unwrap_or_default();
+        messages.extend(differences.iter().map(|it| format!("{name}: {it}")));
+    }
+    Ok(messages)
+}
+
+/// Returns the index of each stack in a document, by its name and files. Staging and production can share both, so
+/// the key also counts the earlier stacks that do.
+fn stack_indexes(document: &Value) -> BTreeMap<(String, usize), usize> {
+    let mut counts: BTreeMap<String, usize> = BTreeMap::new();
+    let mut indexes = BTreeMap::new();
+    for (index, stack) in document["stacks"].as_array().into_iter().flatten().enumerate() {
+        let key = format!("{} {}", stack["name"], stack["files"]);
+        let count = counts.entry(key.clone()).or_default();
+        indexes.insert((key, *count), index);
+        *count += 1;
+    }
+    indexes
+}
+
+fn differences_of_stack(diffs: &Counterparts<Value>) -> serde_json::Result<Vec<String>> {
+    Ok(changes::differences(&Counterparts {
+        saved: &SavedDiff::deserialize(diffs.saved)?,
+        masked: &SavedDiff::deserialize(diffs.masked)?,
+        unmasked: &SavedDiff::deserialize(diffs.unmasked)?,
+    }))
+}
+
+/// Returns the comparison as `--show-secrets` would show it.
+pub(super) fn unmasked<'a>(reviewed: &Reviewed<'a>) -> Reviewed<'a> {
+    Reviewed { comparison: Comparison { hidden: None, ..reviewed.comparison }, ..*reviewed }
+}
+
+/// Returns the document for the changes of several stacks, whose reports are JSON.
+pub(super) fn of_several(
+    stacks: &CurrentChanges<Vec<StackChange>>,
+) -> Result<CurrentChanges<String>, Error> {
+    render(stacks, |stacks, out| Overview { stacks }.write(PlanFormat::Json, View::default(), out))
+}
+
+/// Returns the document for the changes of one stack.
+pub(super) fn of_one(reviewed: &Reviewed) -> Result<CurrentChanges<String>, Error> {
+    let changes = CurrentChanges { masked: reviewed, unmasked: &unmasked(reviewed) };
+    render(&changes, |it, out| it.show(PlanFormat::Json, View::default(), out))
+}
+
+fn render<T>(
+    changes: &CurrentChanges<T>,
+    write: impl Fn(&T, &mut NoColor<Vec<u8>>) -> std::io::Result<()>,
+) -> Result<CurrentChanges<String>, Error> {
+    let text = |changes| {
+        let mut out = NoColor::new(Vec::new());
+        write(changes, &mut out).map(|()| String::from_utf8_lossy(out.get_ref()).into_owned())
+    };
+    let masked = stream::without_secrets(&text(&changes.masked)?).into_owned();
+    Ok(CurrentChanges { masked, unmasked: text(&changes.unmasked)? })
+}

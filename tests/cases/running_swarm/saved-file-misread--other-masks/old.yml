@@ -1,0 +1,1 @@
+services: {app: {image: "example/app:2"}}
