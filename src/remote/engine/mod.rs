@@ -35,7 +35,7 @@ use crate::remote::engine::http::Http;
 use crate::remote::engine::keep::{CONFIG, INFO, Keep, NETWORK, NODE, SECRET, SERVICE, TASK};
 use crate::remote::engine::manager_time::ManagerTime;
 
-/// The total time limit for reading a swarm, or for one request of a [`Session`].
+/// The time limit for one request.
 pub const TIME: Duration = Duration::from_secs(10);
 
 /// The oldest supported API version: Docker 20.10.
@@ -86,19 +86,19 @@ pub fn read(target: &Target) -> Result<Found, Error> {
     let mut http = Http::new(target, clock);
     let version = negotiate(&mut http)?;
     let mut engine = Engine { http, version, unknown: Vec::new() };
-    let mut info = engine.info()?;
+    let mut info = engine.with_new_deadline().info()?;
     let time = ManagerTime::take_from(&mut info);
 
     let mut snapshot = Snapshot {
         schema: SCHEMA.to_owned(),
         source: target.to_string(),
         info,
-        nodes: engine.list("nodes", &NODE)?,
-        services: engine.list("services", &SERVICE)?,
-        tasks: engine.list("tasks", &TASK)?,
-        networks: engine.list("networks", &NETWORK)?,
-        configs: engine.list("configs", &CONFIG)?,
-        secrets: engine.list("secrets", &SECRET)?,
+        nodes: engine.with_new_deadline().list("nodes", &NODE)?,
+        services: engine.with_new_deadline().list("services", &SERVICE)?,
+        tasks: engine.with_new_deadline().list("tasks", &TASK)?,
+        networks: engine.with_new_deadline().list("networks", &NETWORK)?,
+        configs: engine.with_new_deadline().list("configs", &CONFIG)?,
+        secrets: engine.with_new_deadline().list("secrets", &SECRET)?,
         ..Snapshot::default()
     };
 
@@ -150,6 +150,12 @@ struct Engine<'a> {
 }
 
 impl Engine<'_> {
+    /// Gives the next request the full time limit, so that a slow but healthy manager can be read.
+    fn with_new_deadline(&mut self) -> &mut Self {
+        self.http.renew(Clock::start());
+        self
+    }
+
     fn get(&mut self, path: &str) -> Result<Answer, Error> {
         self.http.get(&format!("/v{}{path}", self.version))
     }
@@ -229,7 +235,7 @@ impl Engine<'_> {
 
         for id in wanted.into_iter().take(MAX_EXTRA_NETWORKS) {
             let path = format!("/networks/{id}");
-            let answer = self.get(&path)?;
+            let answer = self.with_new_deadline().get(&path)?;
             if answer.status == 200 {
                 networks.push(answer.pruned(&path, &NETWORK, &self.http)?);
             }
