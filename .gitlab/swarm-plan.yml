@@ -47,10 +47,20 @@ swarm-plan:
         set -- swarm-plan "$@"
         for _name in PATH HOME CI_PROJECT_DIR DOCKER_HOST DOCKER_CONTEXT DOCKER_CONFIG DOCKER_CERT_PATH \
           DOCKER_TLS_VERIFY SSH_AUTH_SOCK SSL_CERT_FILE SSL_CERT_DIR HTTP_PROXY HTTPS_PROXY NO_PROXY \
-          http_proxy https_proxy no_proxy $SWARM_PLAN_VARIABLES; do
+          http_proxy https_proxy no_proxy SWARM_PLAN_LOG $SWARM_PLAN_VARIABLES; do
           if _value=$(printenv "$_name"); then set -- "$_name=$_value" "$@"; fi
         done
-        env -i "$@"
+        # Of the job's Git settings, pass only `safe.directory`. The others can contain tokens.
+        _index=0 _count=0
+        while [ "$_index" -lt "${GIT_CONFIG_COUNT:-0}" ]; do
+          if printenv "GIT_CONFIG_KEY_$_index" | grep -qixF safe.directory; then
+            _value=$(printenv "GIT_CONFIG_VALUE_$_index") || true
+            set -- "GIT_CONFIG_KEY_$_count=safe.directory" "GIT_CONFIG_VALUE_$_count=$_value" "$@"
+            _count=$((_count + 1))
+          fi
+          _index=$((_index + 1))
+        done
+        env -i GIT_CONFIG_COUNT="$_count" "$@"
       }
   script:
     - images="--images=${SWARM_PLAN_CHECK_IMAGES:-false}"

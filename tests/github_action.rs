@@ -323,6 +323,22 @@ fn the_gitlab_job_passes_only_its_variables_and_starts_no_pipeline() {
 }
 
 #[test]
+fn the_gitlab_job_passes_safe_directory_and_no_other_git_setting() {
+    let settings = [
+        ("GIT_CONFIG_COUNT", "2"),
+        ("GIT_CONFIG_KEY_0", "http.extraHeader"),
+        ("GIT_CONFIG_VALUE_0", "X-Job: private"),
+        ("GIT_CONFIG_KEY_1", "safe.directory"),
+        ("GIT_CONFIG_VALUE_1", "/builds/my shop"),
+    ];
+    let calls = calls("sh", &gitlab_script(), &settings);
+    for variable in ["COUNT=1", "KEY_0=safe.directory", "VALUE_0=/builds/my shop"] {
+        assert!(calls.contains(&format!("GIT_CONFIG_{variable}\n")), "{calls}");
+    }
+    assert!(!calls.contains("X-Job"), "{calls}");
+}
+
+#[test]
 fn only_the_workflow_lets_registries_be_asked() {
     let of_action = calls("bash", &action_step("Check"), &[]);
     assert!(of_action.starts_with("check --images=false "), "{of_action}");

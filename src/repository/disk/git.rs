@@ -209,6 +209,15 @@ pub(crate) fn run(root: &Path, args: &[&str]) -> Result<(), String> {
     }
 
     let errors = String::from_utf8_lossy(&output.stderr);
+    // For a checkout of another user, Git prints its remedy after an empty line.
+    if let Some(remedy) = errors
+        .lines()
+        .map(str::trim)
+        .find(|it| it.starts_with("git config") && it.contains("safe.directory"))
+    {
+        return Err(format!("another user owns the repository; if you trust it, run `{remedy}`"));
+    }
+
     let lines = errors.lines().take_while(|it| !it.is_empty()).take(3);
     let reasons: Vec<_> =
         lines.map(|it| it.trim_start_matches("fatal: ").trim_end_matches('.')).collect();
