@@ -285,6 +285,9 @@ impl WatchView {
             }
             State::Pending => format!("{task} is pending: {error}"),
             State::Crashing => format!("keeps failing{because}"),
+            State::Failed if details.is_some_and(|it| it.has_next_run) => {
+                format!("failed, and is waiting for its next run{because}")
+            }
             State::Failed => format!("failed, and Swarm does not restart it{because}"),
             State::NoImage => format!("{task} cannot start: {error}"),
             State::NoNetwork => {

@@ -23,6 +23,8 @@ pub(crate) struct Release {
     pub(crate) untouched: BTreeSet<String>,
     /// The services that someone else may have changed while it ran.
     pub(crate) unattributed: BTreeSet<String>,
+    /// The services whose update was already paused before `watch` ran the command.
+    pub(crate) paused_before: BTreeSet<String>,
     /// Whether `watch` ran the command, so that each change is a part of this deploy.
     pub(crate) was_run: bool,
     /// The command that repeats the deploy.
@@ -88,6 +90,7 @@ impl Evidence {
             // Swarm marks a task as given up only a moment after it has failed.
             let has_no_attempt = progress.state == State::Failed
                 && !service.spec.mode.is_job()
+                && self.details.get(name).is_none_or(|it| !it.has_next_run)
                 && versions.has_failed_slot();
             if versions.current() == VersionState::Failed && versions.serving().next().is_some() {
                 sentences.push(format!("While {name} fails, each deploy of this version stops an old task that still serves."));
@@ -129,6 +132,12 @@ impl Evidence {
             page.line(0, "To undo it:")?;
         }
         commands.iter().try_for_each(|it| page.command(2, it))?;
+        if !commands.is_empty() {
+            page.line(
+                0,
+                "Then revert the stack file too, or the next deploy will repeat this release.",
+            )?;
+        }
         reasons.iter().try_for_each(|it| page.line(0, it))
     }
 }

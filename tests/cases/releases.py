@@ -2,6 +2,7 @@
 from __future__ import annotations
 
 import copy
+from typing import Any
 
 from mocks import Engine, Json, timestamp
 
@@ -33,3 +34,10 @@ def dated(task: Json, created: float, changed: float) -> None:
     """Sets how many seconds ago a task was created, and reached its state."""
     task["CreatedAt"] = timestamp(created)
     task["Status"]["Timestamp"] = timestamp(changed)
+
+
+def past_task(engine: Engine, name: str, state: str, created: float, changed: float, **options: Any) -> Json:
+    """Adds a task that was created, and reached its state, so many seconds ago."""
+    task = engine.add_task(name, state, state if state in ("running", "ready") else "shutdown", **options)
+    dated(task, created, changed)
+    return task

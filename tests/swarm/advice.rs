@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use crate::swarm::command_kinds::{FOR_NODES, FOR_OBJECTS, FOR_RELEASES, FOR_SERVICES};
+use crate::swarm::command_kinds::{FOR_IMAGES, FOR_NODES, FOR_OBJECTS, FOR_RELEASES, FOR_SERVICES};
 use crate::swarm::docker::{Swarm, list, text};
 use crate::swarm::user::{User, eventually};
 
@@ -32,7 +32,7 @@ fn the_commands_for_services_do_what_they_promise() {
     user.follow(&report, "service update --force");
     user.sees("shop_web", 1, ONE);
 
-    // A release whose update fails is undone, and its new service, which fails too, is removed.
+    // A release whose update fails is undone. Its new service fails too, and is left alone.
     user.write(&[("api", "init: true")], "");
     user.deploy();
     user.sees("shop_api", 1, ONE);
@@ -41,9 +41,9 @@ fn the_commands_for_services_do_what_they_promise() {
     user.write(&[("api", "image: 'lab/crash:1'"), ("new", "image: 'lab/absent:1'")], "");
     let report = user.watch_deploy();
     user.follow(&report, "service rollback");
-    user.follow(&report, "service rm");
+    assert!(report.contains("shop_new is new") && !report.contains("service rm"), "{report}");
     user.sees("shop_api", 1, ONE);
-    assert!(!user.has("/services", "shop_new"));
+    user.swarm.docker(&["service", "rm", "shop_new"]).unwrap();
 
     // The missing objects are created, and the deploy then waits for a migration that is a job.
     let job = "command: ['true'], secrets: [key], configs: [page], networks: [edge], deploy: {mode: replicated-job}";
@@ -206,11 +206,12 @@ fn the_way_back_keeps_the_order_of_the_update() {
     });
 
     std::fs::remove_file(user.repository.file("2")).unwrap();
-    user.follow(&report, "service update --detach --image");
+    user.follow(&report, "service update --image");
     user.sees("shop_site", 2, ONE);
     let service = user.swarm.get("/services/shop_site");
     assert!(!text(&service["UpdateStatus"]["State"]).starts_with("rollback"));
     assert_eq!(service["Spec"]["Labels"]["com.docker.stack.image"], ONE);
+    user.has_followed(FOR_IMAGES);
     user.swarm.reset();
 }
 

@@ -24,6 +24,8 @@ pub const FOR_SERVICES: &[&str] = &[
 
 pub const FOR_RELEASES: &[&str] = &["service update --detach", "stack deploy"];
 
+pub const FOR_IMAGES: &[&str] = &["service update --image"];
+
 pub const FOR_OBJECTS: &[&str] = &[
     "network create --driver overlay",
     "network disconnect",
@@ -146,7 +148,8 @@ fn no_docker_command_is_filled_in_by_format() {
 fn every_printed_command_that_changes_a_swarm_is_run_in_the_lab() {
     let objects = "config|network|node|plugin|secret|service|stack|swarm|system|volume";
     let command = Regex::new(&format!(r#"\bdocker ((?:{objects}) [a-z][^`")\]]*)"#)).unwrap();
-    let tested = [FOR_SERVICES, FOR_RELEASES, FOR_OBJECTS, FOR_NODES, FOR_MEMBERS].concat();
+    let tested =
+        [FOR_SERVICES, FOR_RELEASES, FOR_IMAGES, FOR_OBJECTS, FOR_NODES, FOR_MEMBERS].concat();
     let kinds = [&tested, READING, FOR_ONE_ENGINE].concat();
     let (mut unknown, mut seen) = (BTreeSet::new(), BTreeSet::<&str>::new());
     for path in printing_files() {

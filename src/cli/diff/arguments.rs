@@ -28,7 +28,8 @@ pub(in crate::cli) struct Arguments {
     /// With a revision, leave out the stacks whose files have not changed, even if they have errors
     #[arg(long)]
     pub changed: bool,
-    /// With a revision, fail only for what the change adds, and not for a stack that failed before
+    /// Fail only for what the change adds: not for a stack that failed in the old revision, or for
+    /// an unchanged service that is already down
     #[arg(long)]
     pub new: bool,
     /// Compare with a swarm that `swarm-plan snapshot` saved to this file

@@ -136,6 +136,7 @@ fn options(args: &Arguments, global: &Global) -> Result<Options, Error> {
         order: args.order_sections(global),
         show_secrets: args.stack.show_secrets,
         fail_on: args.fail_on.map(Into::into),
+        excuses_outage: args.new,
     })
 }
 

@@ -43,9 +43,11 @@ pub(super) fn resolve<'a>(args: &mut Arguments, global: &'a Global) -> Result<Pr
         new_tree = take_sides(args, &root, &mut projects)?;
     }
 
-    if (args.changed || args.new) && !args.has_old_tree() {
-        let option = if args.changed { "--changed" } else { "--new" };
-        return Err(Error::usage(format!("`{option}` needs `--git REVISION`")));
+    if args.changed && !args.has_old_tree() {
+        return Err(Error::usage("`--changed` needs `--git REVISION`"));
+    }
+    if args.new && !has_old && !args.has_old_tree() {
+        return Err(Error::usage("`--new` needs `--git REVISION`, `--live` or `--snapshot FILE`"));
     }
 
     match new_tree.or_else(|| end_of_range(&root, args.git.as_ref()?)) {

@@ -102,6 +102,7 @@ impl<'a> WatchedDeploy<'a> {
     pub(super) fn release(&self, scope: Scope, services: &[Service], before: &Versions) -> Release {
         let was_run = self.has_command();
         let created = services.iter().filter(|it| !before.has(it));
+        let paused = before.services.iter().filter(|it| was_run && it.update == "paused");
         let swarm = self.engine.selection();
         let title = self.title(services);
 
@@ -109,6 +110,7 @@ impl<'a> WatchedDeploy<'a> {
             created: created.map(|it| it.name.clone()).collect(),
             untouched: if was_run { scope.untouched } else { BTreeSet::new() },
             unattributed: scope.unattributed.into_iter().map(|it| it.name).collect(),
+            paused_before: paused.map(|it| it.name.clone()).collect(),
             was_run,
             again: again::command(&swarm, &self.args.command, self.stack.as_ref(), &title),
         }

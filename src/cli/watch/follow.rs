@@ -1,6 +1,6 @@
 //! Polls a manager until the services converge, fail, stall or time out.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::thread::sleep;
 use std::time::{Duration, Instant};
 
@@ -168,6 +168,9 @@ pub(super) struct Manager<'a> {
     nodes: Vec<Value>,
     services: Vec<Value>,
     tasks: Vec<Value>,
+    /// The ended tasks that Swarm has dropped from its history since the first response. A crash loop pushes the last
+    /// good task out within seconds.
+    forgotten_tasks: Vec<Value>,
 }
 
 impl<'a> Manager<'a> {
@@ -184,6 +187,7 @@ impl<'a> Manager<'a> {
             nodes: Vec::new(),
             services: Vec::new(),
             tasks: Vec::new(),
+            forgotten_tasks: Vec::new(),
         })
     }
 
@@ -208,7 +212,7 @@ impl<'a> Manager<'a> {
         let cluster = live::cluster(&snapshot).unwrap_or_default();
 
         snapshot.services = Some(self.services.clone());
-        snapshot.tasks = Some(self.tasks.clone());
+        snapshot.tasks = Some([&self.forgotten_tasks[..], &self.tasks].concat());
         snapshot.reduce_tasks(self.session.now());
         if with_objects {
             self.session.set_deadline(Instant::now().checked_add(LAST_POLL));
@@ -255,13 +259,24 @@ impl<'a> Manager<'a> {
         self.context.set_tasks(&tasks);
         self.context.set_time(self.session.now());
         self.services = values;
-        self.tasks = tasks;
+        self.replace_tasks(tasks);
 
         Ok(Answers {
             services,
             tasks: self.tasks.iter().filter_map(Task::read).collect(),
             current: current.iter().filter_map(|it| text(it, "/ID")).collect(),
         })
+    }
+
+    fn replace_tasks(&mut self, tasks: Vec<Value>) {
+        let listed: BTreeSet<_> = tasks.iter().map(|it| text(it, "/ID")).collect();
+        let is_history = |task: Task| task.has_ended() && !task.is_wanted();
+
+        let mut dropped = std::mem::replace(&mut self.tasks, tasks);
+        dropped.retain(|it| {
+            !listed.contains(&text(it, "/ID")) && Task::read(it).is_some_and(is_history)
+        });
+        self.forgotten_tasks.append(&mut dropped);
     }
 
     /// Adds the previous and the current spec of each service to those that it had.

@@ -7,7 +7,7 @@
 //! returns the content of a secret.
 
 use crate::cluster::hide;
-use crate::cluster::running::crashes::mark_crash_loops;
+use crate::cluster::running::crashes::mark_tasks;
 use crate::source::read_json;
 use crate::value::sha256::hashed;
 use rustc_hash::{FxHashMap, FxHashSet};
@@ -70,20 +70,41 @@ impl Snapshot {
     /// since 1970.
     #[doc(hidden)]
     pub fn reduce_tasks(&mut self, now: u64) {
-        mark_crash_loops(self, now);
+        self.drop_unstarted_tasks();
+        mark_tasks(self, now);
         self.keep_old_task_specs();
         self.keep_needed_times();
     }
 
+    /// Removes the tasks that Swarm shut down before they had a container, which would otherwise seem to have served.
+    /// The status of the other containers is not needed afterwards.
+    fn drop_unstarted_tasks(&mut self) {
+        let Some(tasks) = &mut self.tasks else { return };
+        tasks.retain_mut(|task| {
+            let Some(Value::Object(status)) = task.get_mut("Status") else { return true };
+            let container = status.shift_remove("ContainerStatus").unwrap_or_default();
+            container["ContainerID"] != "" || task["Status"]["State"] != "shutdown"
+        });
+    }
+
     /// Removes the specs of up-to-date tasks and of ended tasks. If a task of a service has an error or has exited,
     /// its ended tasks keep their specs, to identify the versions that failed and those that worked.
+    /// So do those of a service whose mounts have changed, to show where its data was.
     pub fn keep_old_task_specs(&mut self) {
-        let troubled = self.services_with_task(|it| {
-            !text(it, "/Status/Err").is_empty() || it["Status"]["State"] == "complete"
-        });
         let templates: FxHashMap<String, &Value> = (self.services.iter().flatten())
             .filter_map(|it| Some((text(it, "/ID"), it.pointer("/Spec/TaskTemplate")?)))
             .collect();
+        let has_other_mounts = |task: &Value| {
+            let specs = task.get("Spec").zip(templates.get(&text(task, "/ServiceID")));
+            specs.is_some_and(|(own, current)| {
+                own["ContainerSpec"]["Mounts"] != current["ContainerSpec"]["Mounts"]
+            })
+        };
+        let troubled = self.services_with_task(|it| {
+            !text(it, "/Status/Err").is_empty()
+                || it["Status"]["State"] == "complete"
+                || has_other_mounts(it)
+        });
 
         let end_states = ["complete", "shutdown", "failed", "rejected", "remove", "orphaned"];
         for task in self.tasks.iter_mut().flatten() {

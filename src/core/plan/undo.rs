@@ -1,55 +1,194 @@
-//! Decides whether going back to its previous spec would repair a service.
+//! Finds the version to which a failed release should return, and the commands that can restore it.
 
 use std::collections::BTreeSet;
 
 use crate::cluster::Cluster;
 use crate::cluster::running::shortfall::constraints;
+use crate::cluster::running::versions::{is_same_version, sorted_mounts};
 use crate::cluster::running::{Running, RunningService, VersionState};
-use crate::plan::left_behind;
+use crate::plan::diff::changed_keys;
 use crate::plan::moved::{allowed_nodes, is_return, names_node};
 use crate::stack::Object;
-use crate::swarm::spec::{Mode, ServiceSpec};
-use crate::value::shared_paths::SharedPaths;
+use crate::swarm::spec::{Mode, ServiceSpec, TaskSpec};
 
-/// The reason why a rollback would not repair a service.
+/// The reason why a service has no version to return to.
 #[doc(hidden)]
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum RollbackObstacle {
-    /// The previous spec has the same tasks, as after a repeated deploy.
-    SameVersion,
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum UndoObstacle {
+    /// No release has caused the failure, or Swarm remembers no version before it.
+    NoOtherVersion,
     PreviousFailed,
     /// The last update was itself the way back.
     IsUndo,
-    /// The previous spec needs an object that has been removed.
+    /// The version needs an object that has been removed.
     Missing(Object),
-    /// A task could start without the data in this volume or directory.
-    LeavesData(String),
 }
 
-impl RollbackObstacle {
-    /// Returns the first obstacle for a service of `swarm`. `cluster` has no nodes if they are unknown.
-    pub fn find(service: &RunningService, swarm: &Running, cluster: &Cluster) -> Option<Self> {
-        let Some(previous) =
-            service.previous.as_ref().filter(|it| !has_same_tasks(it, &service.spec))
-        else {
-            return Some(Self::SameVersion);
+/// A command that restores an earlier version.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum UndoMethod {
+    /// `docker service update --image`, which is safe to run twice.
+    SetImage,
+    /// `docker service rollback`. It swaps two specs, so a second run restores the failed one.
+    RollBack,
+}
+
+/// The last version of a service that served, or else its previous one.
+#[doc(hidden)]
+#[derive(Clone, Debug)]
+pub struct UndoTarget<'a> {
+    pub service: &'a RunningService,
+    pub spec: ServiceSpec,
+    /// Whether `spec` is the previous spec of the service.
+    pub is_previous: bool,
+    /// Whether Swarm remembers a task that served with it.
+    pub has_served: bool,
+}
+
+impl<'a> UndoTarget<'a> {
+    /// Returns the target for a failing service of `swarm`. `cluster` has no nodes if they are unknown.
+    ///
+    /// # Errors
+    ///
+    /// If there is none, or if it can no longer start.
+    pub fn find(
+        service: &'a RunningService,
+        swarm: &Running,
+        cluster: &Cluster,
+    ) -> Result<Self, UndoObstacle> {
+        let versions = service.versions();
+        let target = Self::choose(service, cluster).ok_or(UndoObstacle::NoOtherVersion)?;
+
+        match versions.state(&target.spec.task_template) {
+            VersionState::Failed => return Err(UndoObstacle::PreviousFailed),
+            VersionState::Serves => {}
+            _ if versions.is_undo() => return Err(UndoObstacle::IsUndo),
+            _ => {}
+        }
+        match missing_object(&target.spec, swarm) {
+            Some(object) => Err(UndoObstacle::Missing(object)),
+            None => Ok(target),
+        }
+    }
+
+    fn choose(service: &'a RunningService, cluster: &Cluster) -> Option<Self> {
+        let previous = service.previous.as_ref().filter(|it| !has_same_tasks(it, &service.spec));
+        let to_previous = |spec: &ServiceSpec, has_served| Self {
+            service,
+            spec: spec.clone(),
+            is_previous: true,
+            has_served,
         };
 
-        let versions = service.versions();
-        if versions.state(&previous.task_template) == VersionState::Failed {
-            return Some(Self::PreviousFailed);
+        let Some(good) = replaced_version(service) else {
+            let versions = service.versions();
+            let serves = versions.state(&previous?.task_template) == VersionState::Serves;
+            return Some(to_previous(previous?, serves));
+        };
+
+        // A task survives new constraints that its node meets, so it can have older ones than its spec had.
+        let mut spec = ServiceSpec { task_template: good.clone(), ..service.spec.clone() };
+        let homes = service.versions().nodes_of(good);
+        let is_placed_alike = |other: &ServiceSpec| {
+            constraints(other) == constraints(&spec)
+                || homes.is_subset(&allowed_nodes(other, cluster))
+        };
+
+        if let Some(previous) = previous
+            && is_same_version(&previous.task_template, good)
+            && is_placed_alike(previous)
+        {
+            return Some(to_previous(previous, true));
         }
-        if versions.is_undo() {
-            return Some(Self::IsUndo);
+        if is_placed_alike(&service.spec) {
+            spec.task_template.placement.clone_from(&service.spec.task_template.placement);
         }
-        if let Some(object) = missing_object(previous, swarm) {
-            return Some(Self::Missing(object));
+        Some(Self { service, spec, is_previous: false, has_served: true })
+    }
+
+    /// Returns its image, if that differs from the current one.
+    pub fn other_image(&self) -> Option<&str> {
+        let image = &self.spec.task_template.container_spec.image;
+        (*image != self.service.spec.task_template.container_spec.image).then_some(image.as_str())
+    }
+
+    /// Returns the keys of the stack file, besides the image, in which it differs from the current version.
+    pub fn other_keys(&self) -> Vec<String> {
+        changed_keys(&self.service.spec, &self.spec)
+    }
+
+    /// Returns the commands that restore it, the safest first.
+    pub fn methods(&self) -> Vec<UndoMethod> {
+        let mut methods = Vec::new();
+        if self.other_image().is_some() && self.other_keys().is_empty() {
+            methods.push(UndoMethod::SetImage);
+        }
+        if self.is_previous {
+            methods.push(UndoMethod::RollBack);
+        }
+        methods
+    }
+
+    /// Returns the number of tasks that serve now and keep running if `method` restores the target.
+    pub fn kept_tasks(&self, method: UndoMethod) -> usize {
+        let mut restored = self.spec.task_template.clone();
+        if method == UndoMethod::SetImage {
+            restored.container_spec.mounts = sorted_mounts(&restored.container_spec);
+            restored.force_update = self.service.spec.task_template.force_update;
         }
 
-        let storage = dropped_storage(service, previous)
-            .or_else(|| storage_on_other_node(service, previous, cluster));
-        storage.map(Self::LeavesData)
+        let is_kept = |version: &&TaskSpec| {
+            is_same_version(version, &restored)
+                && version.container_spec.mounts == restored.container_spec.mounts
+                && version.force_update == restored.force_update
+        };
+        let versions = self.service.versions();
+        versions.serving().map(|it| versions.version_of(it)).filter(is_kept).count()
     }
+
+    /// Whether restoring it changes the placement constraints.
+    pub fn has_other_constraints(&self) -> bool {
+        constraints(&self.spec) != constraints(&self.service.spec)
+    }
+
+    /// Whether `method` can start a task on a node on which the target did not run.
+    pub fn may_change_node(&self, method: UndoMethod, cluster: &Cluster) -> bool {
+        let Self { service, spec, .. } = self;
+        let Mode::Replicated(mode) = &spec.mode else { return false };
+        if self.kept_tasks(method) as u64 >= mode.replicas.unwrap_or(1) {
+            return false;
+        }
+
+        let allowed = allowed_nodes(spec, cluster);
+        let homes: BTreeSet<&str> = service.versions().nodes_of(&spec.task_template);
+        let stays_home = !allowed.is_empty() && allowed.is_subset(&homes)
+            || homes.is_empty() && allowed.len() == 1;
+        if !self.has_other_constraints() {
+            return !stays_home && !names_node(spec);
+        }
+
+        // The update may have brought the service back from a node with an empty volume.
+        let mut targets = allowed_nodes(&service.spec, cluster).into_iter();
+        let has_served_on = |node: &str| service.versions().served().any(|it| it.node == node);
+        !stays_home
+            || targets.any(|it| has_served_on(it) && is_return(service, &service.spec, it, cluster))
+    }
+}
+
+/// Returns the last good version, if a release is the reason why it no longer serves everywhere.
+///
+/// If the last deploy left the tasks as they were, the current version may have worked for months. An older task in
+/// the history is then no version to return to.
+fn replaced_version(service: &RunningService) -> Option<&TaskSpec> {
+    let versions = service.versions();
+    let good = versions.last_good()?;
+
+    let has_new_tasks =
+        service.previous.as_ref().is_some_and(|it| it.task_template != service.spec.task_template);
+    let is_unfinished =
+        service.update.ends_with("paused") || versions.state(good) == VersionState::Serves;
+    (has_new_tasks || is_unfinished).then_some(good)
 }
 
 fn has_same_tasks(one: &ServiceSpec, other: &ServiceSpec) -> bool {
@@ -80,52 +219,4 @@ fn missing_object(spec: &ServiceSpec, swarm: &Running) -> Option<Object> {
     unlisted
         .any(|network| in_use().all(|it| it.target != network.target))
         .then_some(Object::Network)
-}
-
-/// Returns a volume or a directory that may have the data, and that the previous spec does not mount.
-fn dropped_storage(service: &RunningService, previous: &ServiceSpec) -> Option<String> {
-    let versions = service.versions();
-    let kept = storage(previous);
-    let dropped = storage(&service.spec).into_iter().find(|it| !kept.contains(it))?;
-
-    // It is empty if the tasks show that only the failed version has used it.
-    let tasks = service.tasks.iter().flat_map(|it| &it.all);
-    let mut served = tasks.filter(|it| it.serves() || it.was_stopped()).peekable();
-    let is_empty = served.peek().is_some()
-        && served
-            .all(|it| !storage(&service.made_from(versions.version_of(it))).contains(&dropped));
-    (!is_empty).then_some(dropped)
-}
-
-/// Returns a local volume or directory, unless the tasks of the previous spec can only start where their data is.
-fn storage_on_other_node(
-    service: &RunningService,
-    previous: &ServiceSpec,
-    cluster: &Cluster,
-) -> Option<String> {
-    let Mode::Replicated(mode) = &previous.mode else { return None };
-    let local = storage(previous).into_iter().next()?;
-
-    let versions = service.versions();
-    let serving = versions.tasks_of(&previous.task_template).into_iter().filter(|it| it.serves());
-    if serving.count() as u64 >= mode.replicas.unwrap_or(1) {
-        // The rollback keeps these tasks, and starts none.
-        return None;
-    }
-
-    let allowed = allowed_nodes(previous, cluster);
-    let homes: BTreeSet<&str> = versions.nodes_of(&previous.task_template);
-    let stays_home = !allowed.is_empty() && allowed.is_subset(&homes);
-    let is_safe = if constraints(previous) == constraints(&service.spec) {
-        stays_home || homes.is_empty() && allowed.len() == 1 || names_node(previous)
-    } else {
-        // The update may have brought the service back from a node with an empty volume.
-        let mut targets = allowed_nodes(&service.spec, cluster).into_iter();
-        stays_home && !targets.any(|it| is_return(service, &service.spec, it, cluster))
-    };
-    (!is_safe).then_some(local)
-}
-
-fn storage(spec: &ServiceSpec) -> Vec<String> {
-    left_behind(spec, &SharedPaths::NONE)
 }

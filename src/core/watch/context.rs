@@ -5,12 +5,13 @@ use std::sync::Arc;
 
 use serde_json::Value;
 
+use crate::cluster::running::expectation::{TaskExpectation, restart_delay};
 use crate::cluster::running::times::{between, deployed_at, predates, unix_millis};
 use crate::cluster::running::{Activity, activity, without_nulls};
 use crate::swarm::lifetime::{Lifetime, has_health_check};
 use crate::swarm::spec::ServiceSpec;
 use crate::watch::rollback::Rollback;
-use crate::watch::{Earlier, Service, Task};
+use crate::watch::{Earlier, Restart, Service, Task};
 
 /// Docker's default `stop_grace_period`, in milliseconds.
 const STOP_GRACE_PERIOD: u64 = 10_000;
@@ -127,6 +128,14 @@ impl Context {
 
     pub(super) fn program(&self, service: &Service) -> Program {
         self.programs.get(&service.id).copied().unwrap_or_default()
+    }
+
+    pub(super) fn expectation(&self, service: &Service) -> TaskExpectation {
+        TaskExpectation {
+            lifetime: self.program(service).lifetime,
+            always_restarts: !service.is_job() && matches!(service.restart, Restart::Always(_)),
+            restart_delay: self.specs.get(&service.id).map_or(0, |it| restart_delay(it)),
+        }
     }
 
     /// Whether an update is under way or has stopped, or was completed shortly before the tasks last changed.

@@ -1,10 +1,14 @@
-//! Decides which ended tasks are failures, and records them.
+//! Records the failed tasks of a service, and tells which of them belong to this deploy.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::cluster::TaskState;
-use crate::cluster::running::crashes;
+use crate::cluster::running::expectation::{ReplacedTask, TaskExpectation};
+use crate::cluster::running::times::between;
 use crate::watch::{Answers, Cause, Context, History, Kind, Restart, Service, Slot, Task};
+
+/// The longest restart delay that `watch` waits for after a script has failed, in milliseconds.
+const MAX_AWAITED_DELAY: u64 = 2 * 60_000;
 
 /// Returns the slot of a task. Swarm counts restart attempts for each slot.
 pub(super) fn slot(service: &Service, task: &Task) -> Slot {
@@ -22,16 +26,37 @@ pub(super) fn name(service: &Service, task: &Task) -> String {
     }
 }
 
-/// Whether a task ended although it should have kept running or completed.
-pub(super) fn is_failure(service: &Service, task: &Task) -> bool {
-    let must_keep_running = !service.is_job() && matches!(service.restart, Restart::Always(_));
-    crashes::is_failure(task.state, &task.error, must_keep_running)
+/// Returns the failed ones among the `tasks` of a service.
+pub(super) fn failed_tasks<'a>(
+    service: &Service,
+    tasks: &[&'a Task],
+    expectation: TaskExpectation,
+) -> Vec<&'a Task> {
+    let was_interrupted = |task: &Task| {
+        let own_slot = slot(service, task);
+        let later =
+            tasks.iter().filter(|it| it.created > task.created && slot(service, it) == own_slot);
+        let replaced_after = later.filter_map(|it| between(&task.created, &it.created)).min();
+        replaced_after.is_some_and(|replaced_after| {
+            let replaced = ReplacedTask {
+                state: task.state,
+                error: &task.error,
+                life: task.age,
+                replaced_after,
+            };
+            expectation.was_interrupted(replaced)
+        })
+    };
+
+    let failed = tasks.iter().copied().filter(|it| expectation.is_failure(it.state, &it.error));
+    failed.filter(|it| !was_interrupted(it)).collect()
 }
 
-/// Whether a node could not pull the image.
-pub(super) fn lacks_image(task: &Task) -> bool {
-    let errors = ["No such image", "pull access denied", "manifest unknown", "failed to resolve"];
-    task.state == TaskState::Rejected && errors.iter().any(|it| task.error.contains(it))
+/// Whether a task is the next run of a scheduled script, and is too far off to wait for.
+pub(super) fn is_distant_run(task: &Task, expectation: TaskExpectation) -> bool {
+    task.desired == TaskState::Ready
+        && expectation.is_scheduled()
+        && expectation.restart_delay > MAX_AWAITED_DELAY
 }
 
 /// Whether a node still has another network with the same subnet, as just after the removal of a stack.
@@ -62,17 +87,26 @@ impl History {
         &mut self,
         service: &Service,
         tasks: &[&Task],
+        failed: &[&Task],
         answers: &Answers,
         context: &Context,
     ) {
         let is_current = |task: &Task| answers.is_up_to_date(service, task);
-        let failed = || tasks.iter().copied().filter(|it| is_failure(service, it));
+        let expectation = context.expectation(service);
+        let failed = || failed.iter().copied();
         let at_start =
             self.failed_at_start.get_or_insert_with(|| failed().map(|it| it.id.clone()).collect());
 
-        let retried = tasks.iter().filter(|it| it.is_wanted() || it.state == TaskState::Complete);
-        let retried: BTreeSet<Slot> =
-            retried.filter(|it| !is_failure(service, it)).map(|it| slot(service, it)).collect();
+        // An earlier successful run of a scheduled script does not make up for its latest one.
+        let is_done =
+            |task: &Task| task.state == TaskState::Complete && !expectation.is_scheduled();
+        let retried = tasks.iter().filter(|it| it.is_wanted() || is_done(it));
+        let retried: BTreeSet<Slot> = retried
+            .filter(|it| {
+                !expectation.is_failure(it.state, &it.error) && !is_distant_run(it, expectation)
+            })
+            .map(|it| slot(service, it))
+            .collect();
 
         // If Swarm has given up on a slot, its last failure is still the reason why no task runs.
         let is_earlier = |task: &&Task| {
@@ -91,12 +125,12 @@ impl History {
         context: &Context,
         now: u64,
     ) {
-        self.record_earlier_failures(service, tasks, answers, context);
+        let failed = failed_tasks(service, tasks, context.expectation(service));
+        self.record_earlier_failures(service, tasks, &failed, answers, context);
 
         let is_current = |task: &Task| answers.is_up_to_date(service, task);
-        let failed = tasks.iter().copied().filter(|it| is_failure(service, it));
         let (earlier, of_deploy): (Vec<&Task>, Vec<&Task>) =
-            failed.partition(|it| self.earlier_failures.contains(&it.id));
+            failed.into_iter().partition(|it| self.earlier_failures.contains(&it.id));
 
         for task in of_deploy.iter().filter(|it| is_current(it)) {
             self.failed.entry(task.id.clone()).or_insert_with(|| (slot(service, task), now));

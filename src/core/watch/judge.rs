@@ -8,10 +8,11 @@ use rustc_hash::{FxHashMap, FxHasher};
 use crate::cluster::TaskState;
 use crate::cluster::running::Activity;
 use crate::cluster::running::activity::{NO_NODE, NODE_DOWN};
-use crate::swarm::lifetime::Lifetime;
-use crate::watch::failure::{
-    FailureCount, awaits_subnet, is_failure, lacks_image, max_tasks, name, slot,
+use crate::cluster::running::expectation::{
+    STARTUP, TaskExpectation, has_recovered, is_failed_pull,
 };
+use crate::swarm::lifetime::Lifetime;
+use crate::watch::failure::{FailureCount, awaits_subnet, is_distant_run, max_tasks, name, slot};
 use crate::watch::{
     Answers, AwaitedTask, Cause, Context, Details, Earlier, EndedServer, History, Kind, Progress,
     Restart, Service, Slot, Stall, State, Task, Watch,
@@ -19,9 +20,6 @@ use crate::watch::{
 
 /// The minimum time for which new tasks are monitored.
 const MIN_MONITOR: u64 = 5_000;
-
-/// A task that ran for longer than this before it failed is not in a crash loop.
-const MAX_CRASH_AGE: u64 = 60_000;
 
 /// How long a task may wait for a node.
 const MAX_PENDING: u64 = 3_000;
@@ -146,6 +144,8 @@ fn has_lasted(since: Option<u64>, duration: u64, now: u64) -> bool {
 struct ServiceView<'a> {
     service: &'a Service,
     context: &'a Context,
+    answers: &'a Answers,
+    expectation: TaskExpectation,
     tasks: Vec<&'a Task>,
     /// The starting and running tasks of the current version.
     fresh: Vec<&'a Task>,
@@ -178,14 +178,15 @@ impl<'a> ServiceView<'a> {
     fn new(
         service: &'a Service,
         tasks: Vec<&'a Task>,
-        answers: &Answers,
+        answers: &'a Answers,
         context: &'a Context,
     ) -> Self {
         let active = tasks.iter().copied().filter(|it| context.activity(it).is_active());
         let (fresh, old): (Vec<&Task>, Vec<&Task>) =
             active.partition(|it| answers.is_up_to_date(service, it));
 
-        let mut ended = completed_tasks(service, &tasks);
+        let expectation = context.expectation(service);
+        let mut ended = completed_tasks(service, &tasks, expectation);
         let mut completed = BTreeSet::new();
         if context.program(service).lifetime == Lifetime::Server {
             let is_missing =
@@ -199,7 +200,19 @@ impl<'a> ServiceView<'a> {
         let filled = running.map(|it| slot(service, it)).chain(completed.iter().cloned()).collect();
         let is_claim = |task: &&&Task| task.is_wanted() && answers.is_up_to_date(service, task);
         let claimed = tasks.iter().filter(is_claim).map(|it| slot(service, it)).collect();
-        Self { service, context, tasks, fresh, old, completed, ended, filled, claimed }
+        Self {
+            service,
+            context,
+            answers,
+            expectation,
+            tasks,
+            fresh,
+            old,
+            completed,
+            ended,
+            filled,
+            claimed,
+        }
     }
 
     fn is_global(&self) -> bool {
@@ -217,7 +230,7 @@ impl<'a> ServiceView<'a> {
     fn has_succeeded(&self, history: &History) -> bool {
         let is_culprit =
             |it: &&Task| it.id == self.service.culprit && it.state == TaskState::Complete;
-        self.must_complete()
+        (self.must_complete() || self.expectation.is_scheduled())
             && self.desired(history) == 1
             && history.settled.is_some()
             && self.tasks.iter().any(is_culprit)
@@ -339,8 +352,11 @@ impl<'a> ServiceView<'a> {
     fn details(&self, history: &History) -> Details {
         let Self { service, context, .. } = *self;
         let lifetime = context.program(service).lifetime;
-        let completed_after =
-            if lifetime == Lifetime::Unknown { self.completed_after() } else { None };
+        let completed_after = if lifetime == Lifetime::Unknown && !self.expectation.is_scheduled() {
+            self.completed_after()
+        } else {
+            None
+        };
 
         let earlier = context.earlier(service);
         let was_pending = |task: &Task| task.node.is_empty() && context.predates_deploy(task);
@@ -360,6 +376,7 @@ impl<'a> ServiceView<'a> {
             is_one_shot: lifetime == Lifetime::OneShot || !self.completed.is_empty(),
             completed: self.completed.len() as u64,
             completed_after,
+            has_next_run: self.fresh.iter().any(|it| is_distant_run(it, self.expectation)),
             earlier_failure: history.earlier_cause.clone(),
             ..Details::default()
         }
@@ -386,7 +403,7 @@ impl<'a> ServiceView<'a> {
 
     /// Returns the longest life of a task that has completed, and is not replaced.
     fn completed_after(&self) -> Option<u64> {
-        completed_tasks(self.service, &self.tasks).iter().map(|it| it.age).max()
+        completed_tasks(self.service, &self.tasks, self.expectation).iter().map(|it| it.age).max()
     }
 
     /// Counts the running tasks of each image.
@@ -426,7 +443,9 @@ impl<'a> ServiceView<'a> {
         }
 
         if history.settled.is_some() {
-            let is_over = !is_updating && has_lasted(history.settled, self.monitor(), now);
+            let is_over = !is_updating
+                && has_lasted(history.settled, self.monitor(), now)
+                && self.fresh.iter().all(|it| self.has_recovered(it, history, now));
             return if is_over { State::Converged } else { State::Watched };
         }
         if !history.failed.is_empty() {
@@ -447,9 +466,17 @@ impl<'a> ServiceView<'a> {
         }
 
         let failing = self.failing_slots(history);
-        let lacks_image = |task: &&Task| lacks_image(task) && history.failed.contains_key(&task.id);
+        let lacks_image = |task: &&Task| {
+            is_failed_pull(task.state, &task.error) && history.failed.contains_key(&task.id)
+        };
         if !swarm_decides && self.tasks.iter().any(lacks_image) {
             return (!failing.is_empty()).then_some(State::NoImage);
+        }
+
+        let mut distant_runs = self.fresh.iter().filter(|it| is_distant_run(it, self.expectation));
+        let is_failing = |own: Slot| failing.iter().any(|(slot, _)| **slot == own);
+        if !swarm_decides && distant_runs.any(|it| is_failing(slot(self.service, it))) {
+            return Some(State::Failed);
         }
 
         if let Some(max) = max_tasks(self.service) {
@@ -470,32 +497,38 @@ impl<'a> ServiceView<'a> {
         failing.iter().any(|(_, count)| is_crash_loop(*count)).then_some(State::Crashing)
     }
 
-    /// Returns how long all tasks have to run: at least as long as any task that failed soon after its start.
+    /// Returns how long all tasks have to run.
     fn monitor(&self) -> u64 {
         if self.service.is_job() {
             return 0;
         }
         let was_monitored = self.service.update == "completed" && self.service.reacts;
-        let monitor =
-            if was_monitored { MIN_MONITOR } else { self.service.monitor.max(MIN_MONITOR) };
-
-        let failed = self.tasks.iter().filter(|it| is_failure(self.service, it));
-        let failed = failed.filter(|it| !self.is_outlived(it));
-        let ages = failed.map(|it| it.age).filter(|it| *it < MAX_CRASH_AGE);
-        ages.max().map_or(monitor, |age| monitor.max(age + 1_000))
+        if was_monitored { MIN_MONITOR } else { self.service.monitor.max(MIN_MONITOR) }
     }
 
-    /// Whether a later task has run for far longer than a `failed` one lived, so that no crash loop is under way.
-    fn is_outlived(&self, failed: &Task) -> bool {
-        let life = |task: &Task| match task.state {
-            TaskState::Running => self.context.time_in_state(task),
-            TaskState::Shutdown => task.age,
-            _ => 0,
+    /// Whether a task has outlived the tasks of its version that crashed directly before it.
+    fn has_recovered(&self, task: &Task, history: &History, now: u64) -> bool {
+        let has_crashed = |it: &Task| {
+            let is_recorded =
+                history.failed.contains_key(&it.id) || history.earlier_failures.contains(&it.id);
+            is_recorded && self.answers.is_up_to_date(self.service, it)
         };
-        let mut later = self.tasks.iter().filter(|it| {
-            it.created > failed.created && slot(self.service, it) == slot(self.service, failed)
-        });
-        later.any(|it| life(it) > failed.age.saturating_mul(2).max(MIN_MONITOR))
+        if history.failed.is_empty() && history.earlier_failures.is_empty() {
+            return true;
+        }
+
+        let own_slot = slot(self.service, task);
+        let mut earlier = self.tasks.clone();
+        earlier.retain(|it| it.created < task.created && slot(self.service, it) == own_slot);
+        earlier.sort_by_key(|it| &it.created);
+        let lives: Vec<u64> =
+            earlier.iter().rev().take_while(|it| has_crashed(it)).map(|it| it.age).collect();
+
+        // One crash is not a loop yet, but it is worth a short wait to see whether it becomes one.
+        let min_crashes = if lives.first().is_some_and(|it| *it < STARTUP) { 1 } else { 2 };
+        let watched = history.settled.map_or(0, |since| now.saturating_sub(since));
+        let age = task.age.saturating_add(self.context.time_in_state(task).max(watched));
+        has_recovered(age, &lives, min_crashes)
     }
 
     /// Returns the task that explains a state.
@@ -552,19 +585,24 @@ impl<'a> ServiceView<'a> {
     }
 }
 
-/// Returns the tasks that have completed and are not restarted.
-fn completed_tasks<'a>(service: &Service, tasks: &[&'a Task]) -> Vec<&'a Task> {
+/// Returns the tasks that have completed and need no immediate successor.
+fn completed_tasks<'a>(
+    service: &Service,
+    tasks: &[&'a Task],
+    expectation: TaskExpectation,
+) -> Vec<&'a Task> {
     let is_complete = |task: &&Task| task.state == TaskState::Complete;
     if service.is_job() {
         let current = tasks.iter().copied().filter(|it| it.iteration == service.iteration);
         return current.filter(is_complete).collect();
     }
-    if matches!(service.restart, Restart::Always(_)) {
+    if !expectation.allows_completion() {
         return Vec::new();
     }
 
+    let is_next_run = |task: &Task| expectation.is_scheduled() && task.desired == TaskState::Ready;
     let mut newest: BTreeMap<Slot, &Task> = BTreeMap::new();
-    for &task in tasks {
+    for &task in tasks.iter().filter(|it| !is_next_run(it)) {
         let known = newest.entry(slot(service, task)).or_insert(task);
         if task.created > known.created {
             *known = task;

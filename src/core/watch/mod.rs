@@ -138,6 +138,8 @@ pub struct Details {
     pub image: String,
     /// Whether its tasks are meant to end, so that each update runs them again.
     pub is_one_shot: bool,
+    /// Whether its restart policy runs it at intervals, and a task is waiting for the next run.
+    pub has_next_run: bool,
     /// Set if a task of a server has exited with 0, and Swarm does not replace it.
     pub ended: Option<EndedServer>,
     /// The number of tasks that count as done because they have exited with 0.

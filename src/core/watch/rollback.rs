@@ -2,9 +2,6 @@
 
 use serde_json::Value;
 
-/// The label in which `docker stack deploy` keeps the image as the file has it.
-const IMAGE_LABEL: &str = "/Labels/com.docker.stack.image";
-
 /// What `docker service rollback` would do to a service.
 #[doc(hidden)]
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -13,8 +10,6 @@ pub struct Rollback {
     pub changes_order: bool,
     /// Whether it replaces all tasks at the same time.
     pub stops_all_tasks: bool,
-    /// The previous image as the stack file had it, if the order changes and nothing but the image differs.
-    pub only_image: Option<String>,
 }
 
 impl Rollback {
@@ -33,24 +28,9 @@ impl Rollback {
 
         let at_once = config["Parallelism"].as_u64().unwrap_or(1);
         let replicas = spec["Mode"]["Replicated"]["Replicas"].as_u64();
-        let image = previous.pointer(IMAGE_LABEL).and_then(Value::as_str).map(str::to_owned);
         Self {
             changes_order: true,
             stops_all_tasks: at_once == 0 || replicas.is_none_or(|it| it <= at_once),
-            only_image: if without_image(spec) == without_image(previous) { image } else { None },
         }
     }
-}
-
-/// Returns a spec without the fields that follow from its image.
-fn without_image(spec: &Value) -> Value {
-    let mut spec = spec.clone();
-    for path in
-        [IMAGE_LABEL, "/TaskTemplate/ContainerSpec/Image", "/TaskTemplate/Placement/Platforms"]
-    {
-        if let Some(value) = spec.pointer_mut(path) {
-            *value = Value::Null;
-        }
-    }
-    spec
 }

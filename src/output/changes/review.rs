@@ -41,6 +41,8 @@ pub(crate) struct Review {
     pub is_untouched: bool,
     /// Whether all that keeps the deploy from succeeding did so before the change.
     pub has_only_old_failures: bool,
+    /// Whether only services that are already down keep it from succeeding, and `--new` excuses them.
+    pub has_only_excused_outage: bool,
     /// Whether other stacks may use one of the stack files.
     pub shares_files: bool,
     /// The level of `--fail-on`, if the change adds a finding of at least that level.
@@ -114,7 +116,8 @@ impl Reviewed<'_> {
         let doubted = self.review.concerns.iter().filter_map(|it| it.doubted_service.as_deref());
         let is_half_read = self.review.is_inventory_half_read;
         let plan = self.plan.filter(|it| !is_half_read && !outcome::fails_only_for(it, doubted));
-        outcome::sign(Some(self.diff), plan, concerns)
+        let sign = outcome::sign(Some(self.diff), plan, concerns);
+        if self.review.has_only_excused_outage { sign.min(DeploySign::Risk) } else { sign }
     }
 
     /// Whether the exit code is 0: the deploy certainly finishes, and its tasks then run.

@@ -183,6 +183,8 @@ struct TaskStatus {
     err: Option<String>,
     /// Not a field of Docker: the tasks before this one have crashed, and it has not outlived them.
     between_crashes: Option<bool>,
+    /// Not a field of Docker: the task worked until something else ended it, such as a reboot of its node.
+    interrupted: Option<bool>,
 }
 
 #[derive(JsonSchema)]

@@ -7,7 +7,7 @@ use swarm_plan_core::stack::Stack;
 use crate::analysis::{Judgment, PlanRequest, Prepared, Rules, Scope};
 use crate::deploy::compare::{Refused, judge_after, judge_refused, judge_unchanged, not_checked};
 use crate::deploy::old_state::{OldStack, OldState};
-use crate::deploy::review::has_only_old_failures;
+use crate::deploy::review::{ExistingOutage, has_only_old_failures};
 use crate::deploy::{Inputs, digests, make_names_relative};
 use crate::output::changes::DraftEdits;
 use crate::output::views::order::{OrderSections, UpdateOrder};
@@ -27,6 +27,8 @@ pub(crate) struct Options {
     pub show_secrets: bool,
     /// The lowest level at which an added finding fails the command.
     pub fail_on: Option<Severity>,
+    /// Whether services that are already down and stay as they are do not fail the command.
+    pub excuses_outage: bool,
 }
 
 /// Compares a deploy with an old state, and passes the result to `show`.
@@ -100,6 +102,13 @@ fn review(new: NewSide, old: &OldState, comparison: Comparison, options: Options
     // After a refused version, each service only seems to start anew.
     concerns.retain(|it| !is_old_refused || it.is_new || it.breaks);
 
+    let is_swarm = diff.running.is_whole && old.stack.is_none();
+    let outage = if options.excuses_outage && is_swarm {
+        ExistingOutage::of(diff)
+    } else {
+        ExistingOutage::default()
+    };
+
     Review {
         order: UpdateOrder::default(),
         routes: if diff.succeeds() { change.routes.clone() } else { Vec::new() },
@@ -116,9 +125,14 @@ fn review(new: NewSide, old: &OldState, comparison: Comparison, options: Options
         draft_edits: draft_edits(old, prepared, named, hidden, is_masked),
         old_gaps: old.effect.as_ref().map(|it| it.old_gaps.clone()),
         is_untouched,
-        has_only_old_failures: is_untouched || has_only_old_failures(outcome),
+        has_only_old_failures: is_untouched || !is_swarm && has_only_old_failures(outcome),
+        has_only_excused_outage: outage.is_only_failure(outcome),
         adds_too_much: options.fail_on.filter(|level| {
-            outcome.report.findings.iter().any(|it| it.is_new && it.severity >= *level)
+            outcome
+                .report
+                .findings
+                .iter()
+                .any(|it| it.is_new && it.severity >= *level && !outage.explains(it))
         }),
         is_inventory_half_read: prepared.context.is_inventory_half_read && !diff.is_empty(),
         shares_files: prepared.stack.may_share_files(),

@@ -86,7 +86,16 @@ pub(super) static TASK: Keep = Of(&[
     ("NodeID", All),
     ("Slot", All),
     ("CreatedAt", All),
-    ("Status", Of(&[("Timestamp", All), ("State", All), ("Message", All), ("Err", All)])),
+    (
+        "Status",
+        Of(&[
+            ("Timestamp", All),
+            ("State", All),
+            ("Message", All),
+            ("Err", All),
+            ("ContainerStatus", Of(&[("ContainerID", All)])),
+        ]),
+    ),
     ("DesiredState", All),
     ("JobIteration", All),
 ]);
@@ -107,7 +116,7 @@ pub(super) static TASK_IN_FULL: Keep = Of(&[
             ("State", All),
             ("Message", All),
             ("Err", All),
-            ("ContainerStatus", Of(&[("ExitCode", All)])),
+            ("ContainerStatus", Of(&[("ContainerID", All), ("ExitCode", All)])),
         ]),
     ),
     ("DesiredState", All),

@@ -76,12 +76,8 @@ pub(crate) enum Loss {
     DataOnDrained { node: String, places: Vec<String> },
     /// The data is in the format of this major version.
     DataOfVersion(u32),
-    /// The old major version may no longer read the data.
-    ConvertedData { service: String, old: u32, new: u32 },
     /// The files that were written so far stay in the old volume.
     FilesOfOldVolume,
-    /// This one-shot runs once more.
-    RunsAgain(String),
     /// A service, a volume or a stack file needs the object.
     Object,
     /// All that the managers store is gone.
@@ -197,14 +193,7 @@ impl fmt::Display for Loss {
             Self::DataOfVersion(major) => {
                 &format!("it might not read the files of version {major}, so dump the data first")
             }
-            Self::ConvertedData { service, old, new } => &format!(
-                "{service} went from version {old} to {new}, which may have converted its data. \
-                 Check that before you go back, or restore a backup"
-            ),
             Self::FilesOfOldVolume => "copy the data that is in the old volume first",
-            Self::RunsAgain(service) => {
-                &format!("{service} cannot be undone: going back would run its old version again")
-            }
             Self::Object => "something still needs it",
             Self::Swarm => "a new swarm has none of the services, secrets and configs",
         };

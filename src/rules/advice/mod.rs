@@ -30,7 +30,7 @@ use swarm_plan_core::stack::{Object, Service, Stack};
 use swarm_plan_core::swarm::lifetime;
 use swarm_plan_core::swarm::spec::{ServiceSpec, Specs};
 use swarm_plan_core::unused::{Unused, Users};
-use swarm_plan_core::watch::{Details, Earlier, Progress};
+use swarm_plan_core::watch::{Details, Progress};
 
 use crate::deployers::command::{Command, SwarmSelection};
 use crate::models::calls::broken::lost_names;
@@ -339,25 +339,16 @@ fn of_anchor(place: Place, key: &'static str) -> Option<Loss> {
     place.via.map(|_| Loss::SharedAnchor(key))
 }
 
-/// Returns the worst cost of a rollback.
+/// Returns the downtime of a rollback that is stop-first although updates are not.
 fn of_rollback(progress: &Progress, details: &Details) -> Option<Loss> {
-    let Earlier::Other(image) = &details.earlier else { return None };
-    let service = progress.service.clone();
-
-    if details.is_one_shot {
-        return Some(Loss::RunsAgain(service));
-    }
-    if let Some((old, new)) = major_of_data(image).zip(major_of_data(&details.image))
-        && old != new
-    {
-        return Some(Loss::ConvertedData { service, old, new });
-    }
-
     // A rollback keeps the tasks of the previous spec.
     if progress.done == 0 || !details.rollback.changes_order {
         return None;
     }
-    Some(Loss::StopsFirst { service, is_down: details.rollback.stops_all_tasks })
+    Some(Loss::StopsFirst {
+        service: progress.service.clone(),
+        is_down: details.rollback.stops_all_tasks,
+    })
 }
 
 /// Returns the major version of an image, if it is that of a data store.

@@ -64,7 +64,7 @@ use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 use crate::rules::image::image_data_path_moved::refuses_target;
-use crate::rules::shared::data::{chosen_directory, gets_same_data};
+use crate::rules::shared::data::{chosen_directory, data_writer, gets_same_data, major_jump};
 
 pub(crate) const RULE: Rule = Rule {
     id: "image-major-jump",
@@ -96,9 +96,11 @@ fn check_change(change: &Change, diff: &Diff, deployment: &Deployment, found: &m
 
     let image_change =
         change.fields.iter().find(|it| it.path == "TaskTemplate.ContainerSpec.Image");
-    let predecessors = match diff.running.services.get(&change.name) {
+    let running = diff.running.services.get(&change.name);
+    let writer = running.map(data_writer);
+    let predecessors = match writer.as_deref() {
         Some(_) if image_change.is_none() => return,
-        Some(running) => vec![&running.spec],
+        Some(writer) => vec![writer],
         // Under a new name, it can get the data of a service that has left.
         None => removed_services(diff),
     };
@@ -113,10 +115,14 @@ fn check_change(change: &Change, diff: &Diff, deployment: &Deployment, found: &m
         .filter(|old| keeps_unknown_mount || gets_same_data(old, new))
         .filter(|old| can_start(old));
 
-    if let Some(jump) = writers.find_map(|old| jump(&old.task_template.container_spec.image, image))
+    if let Some(jump) =
+        writers.find_map(|old| major_jump(&old.task_template.container_spec.image, image))
     {
         let span = image_change.and_then(|it| it.span).unwrap_or(image.span());
-        report(span, &known, &jump, found).service.clone_from(&change.key);
+        // Swarm may have forgotten the version before a failed upgrade, which this deploy would restore.
+        let may_be_return =
+            jump.to < jump.from && running.is_some_and(|it| it.versions().has_never_worked());
+        report(span, &known, &jump, may_be_return, found).service.clone_from(&change.key);
     }
 }
 
@@ -133,6 +139,7 @@ fn report<'f>(
     span: Span,
     known: &image::Known,
     jump: &Jump,
+    may_be_return: bool,
     found: &'f mut Findings,
 ) -> &'f mut Diagnostic {
     let Jump { from: was, to: is, skipped } = jump;
@@ -149,7 +156,7 @@ fn report<'f>(
     found
         .draft()
         .giving_up([version])
-        .assuming_if(known.is_copy(), Assumption::Likely)
+        .assuming_if(known.is_copy() || may_be_return, Assumption::Likely)
         .report(span, message)
         .help(help)
 }
@@ -160,21 +167,4 @@ fn can_start(spec: &ServiceSpec) -> bool {
     let Some(known) = image::known(&container.image) else { return true };
     chosen_directory(spec).is_some()
         || !container.mounts.iter().any(|it| refuses_target(&known, &it.target))
-}
-
-/// Returns why the image `new` does not start with the data of the image `old`.
-fn jump(old: &str, new: &str) -> Option<Jump> {
-    let was = image::known(old)?;
-    let is = image::known(new)?;
-    if was.program().origin() != is.program().origin() {
-        return None;
-    }
-
-    let from = image::version(was.tag?);
-    let to = match image::newest(new) {
-        // `latest` may be newer than the table says, so it is never a step back.
-        Some(newest) => vec![newest.max(*from.first()?)],
-        None => image::version(is.tag?),
-    };
-    is.program().upgrade.as_ref()?.jump(&from, &to)
 }

@@ -56,6 +56,7 @@
 use std::collections::BTreeSet;
 
 use rustc_hash::FxHashSet;
+use swarm_plan_core::cluster::running::{RunningService, VersionState};
 use swarm_plan_core::plan::diff::{Diff, Object, Outcome, Remark};
 use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::Stack;
@@ -132,7 +133,11 @@ fn check_lost_names(diff: &Diff, stack: &Stack, found: &mut Findings) {
 /// Reports each service whose replicas go to 0 while one that keeps its tasks calls it.
 fn check_stopped(diff: &Diff, stack: &Stack, found: &mut Findings) {
     for (key, spec) in diff.specs.services.iter().filter(|(_, spec)| is_stopped(spec)) {
-        let has_run = diff.running.services.get(&spec.name).is_some_and(|it| !is_stopped(&it.spec));
+        let has_run = diff
+            .running
+            .services
+            .get(&spec.name)
+            .is_some_and(|it| !is_stopped(&it.spec) && !is_down(it));
         if !has_run {
             continue;
         }
@@ -155,6 +160,12 @@ fn check_stopped(diff: &Diff, stack: &Stack, found: &mut Findings) {
         finding.service = Some(key.clone());
         finding.help("stop or change the caller too, or keep a task");
     }
+}
+
+/// Whether all tasks of a service fail, so that its callers already get no answer.
+fn is_down(service: &RunningService) -> bool {
+    let versions = service.versions();
+    versions.current() == VersionState::Failed && versions.serving().next().is_none()
 }
 
 fn is_stopped(spec: &ServiceSpec) -> bool {

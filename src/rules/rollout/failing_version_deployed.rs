@@ -51,8 +51,18 @@
 //!     image: example/shop:4.1
 //! ```
 //!
-//! If the cause was elsewhere, such as a database that was down, wait until a new task stays up. The finding is a warning
-//! while one might be about to, and if a tag that was not looked up might point to a new image.
+//! The finding is an error only if another failure is certain: Swarm keeps starting the version, it keeps crashing, and the deploy
+//! changes nothing that it depends on. If the cause was elsewhere, such as a database that was down, wait until a new task stays up.
+//!
+//! | Situation | Severity |
+//! |---|---|
+//! | The deploy creates a service that the failing one calls, or changes one that is down. | info |
+//! | The image could not be pulled, and the deploy uses `--with-registry-auth`. | info |
+//! | The deploy changes a running service that it calls or a migration, or adds a data store. | warning |
+//! | The image could not be pulled, or its tag was not looked up and might have moved. | warning |
+//! | Swarm has used up `max_attempts`, or a new task might be about to work. | warning |
+//!
+//! If you have fixed the cause of a warning, deploy once without `--fail-on warning`.
 //!
 //! ## Source
 //!
@@ -64,6 +74,7 @@ use crate::models::words::{advice, code};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::rollout::prospect::{IF_FIXED, Prospect};
 
 pub(crate) const RULE: Rule = Rule {
     id: "failing-version-deployed",
@@ -75,33 +86,43 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
+pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::STOPS_TASKS };
 
 fn check(diff: &Diff, _: &Deployment, found: &mut Findings) {
     for change in diff.changes() {
-        let is_certain = match change.retry() {
+        let keeps_failing = match change.retry() {
             Some(RetryKind::StopsServing) => true,
             Some(RetryKind::MayStopServing) => false,
             _ => continue,
         };
         let Some(span) = change.span else { continue };
 
+        let prospect = Prospect::find(change, diff, found);
+        let is_certain = keeps_failing && prospect.is_none();
+        let is_likely_fixed = prospect.as_ref().is_some_and(|it| it.is_likely_fix);
+
         let name = code(&change.name);
         let message = format!(
             "this version of {name} has failed, and deploying it again stops an old task that still serves"
         );
-        let finding =
-            found.draft().assuming_if(!is_certain, Assumption::Likely).report(span, message);
+        let finding = found
+            .draft()
+            .assuming_if(!is_certain, Assumption::Likely)
+            .assuming_if(is_likely_fixed, Assumption::Possible)
+            .report(span, message);
         finding.service.clone_from(&change.key);
         finding.note(
             "Any deploy of the stack resumes the update, even if it changes only another service.",
         );
-        finding.help(help(diff, &change.name));
+        finding.notes.extend(prospect.map(|it| it.note));
+
+        let help = help(diff, &change.name);
+        finding.help(if is_certain { help } else { format!("{help}; {IF_FIXED}") });
     }
 }
 
 fn help(diff: &Diff, service: &str) -> String {
-    let help = "deploy a repair, or the files of the version that serves";
+    let help = "deploy a fix, or the files of the version that serves";
     let good = diff.running.services.get(service).and_then(|it| it.versions().last_good());
 
     match good.and_then(|it| it.container_spec.image.split('@').next()) {

@@ -45,6 +45,9 @@
 //!     image: example/shop:4.2.1
 //! ```
 //!
+//! The finding is only info if the deploy supplies what the service lacks, such as a service that it calls or new registry
+//! credentials. `diff --live --new` does not fail for a service that the deploy leaves as it is.
+//!
 //! ## Source
 //!
 //! The tasks of the running swarm, as `docker service ps` lists them.
@@ -52,10 +55,13 @@
 use swarm_plan_core::plan::diff::{Change, Diff, Outcome, Remark, RetryKind, ServiceNote};
 use swarm_plan_core::plural::count;
 
+use crate::deployers::command::Command;
 use crate::models::words::code;
 use crate::rules::advice::try_again;
+use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::rollout::prospect::{IF_FIXED, Prospect};
 
 pub(crate) const RULE: Rule = Rule {
     id: "service-not-running",
@@ -71,14 +77,14 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::BREAKS;
-
-const SEE_CAUSE: &str = "run `swarm-plan watch` to see the cause";
+pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::BREAKS };
 
 /// Why a service is down after the deploy. The errors of tasks are left out, because they can quote a secret.
 struct Trouble {
     message: String,
     help: String,
+    /// Whether Swarm will start another task, which can work if its surroundings change.
+    is_retried: bool,
 }
 
 fn check(diff: &Diff, _: &Deployment, found: &mut Findings) {
@@ -88,22 +94,33 @@ fn check(diff: &Diff, _: &Deployment, found: &mut Findings) {
             continue;
         }
 
-        let trouble = of_new_tasks(change).or_else(|| of_kept_tasks(change, diff, found));
-        let Some((Trouble { message, help }, span)) = trouble.zip(change.span) else { continue };
+        let trouble = of_new_tasks(change, found).or_else(|| of_kept_tasks(change, diff, found));
+        let Some((Trouble { message, help, is_retried }, span)) = trouble.zip(change.span) else {
+            continue;
+        };
+
+        let prospect = Prospect::find(change, diff, found);
+        let is_likely_fixed = prospect.as_ref().is_some_and(|it| it.is_likely_fix);
 
         let is_old = !diff.running.is_whole && change.fields.is_empty();
-        let finding = found.draft().of_every_restart_if(is_old).report(span, message);
+        let finding = found
+            .draft()
+            .of_every_restart_if(is_old)
+            .assuming_if(is_likely_fixed && is_retried, Assumption::Possible)
+            .report(span, message);
+        finding.notes.extend(prospect.filter(|_| is_retried).map(|it| it.note));
         finding.help(help).service.clone_from(&change.key);
     }
 }
 
 /// Returns why the tasks that the deploy asks for are not expected to run.
-fn of_new_tasks(change: &Change) -> Option<Trouble> {
+fn of_new_tasks(change: &Change, found: &Findings) -> Option<Trouble> {
     let name = code(&change.name);
     if change.service_notes.contains(&ServiceNote::NoNode) {
         return Some(Trouble {
             message: format!("no node matches {name}, so no task runs"),
             help: "correct its constraints".to_owned(),
+            is_retried: false,
         });
     }
 
@@ -111,7 +128,10 @@ fn of_new_tasks(change: &Change) -> Option<Trouble> {
         RetryKind::RolledBack => format!("this version of {name} was rolled back before"),
         _ => format!("this version of {name} has failed before"),
     };
-    Some(Trouble { message, help: SEE_CAUSE.to_owned() })
+    // `watch` only explains the current version, and this one may have been replaced.
+    let tasks = Command::docker(&found.swarm(), "service ps --no-trunc").argument(&change.name);
+    let help = format!("run `{tasks}` to see why; {IF_FIXED}");
+    Some(Trouble { message, help, is_retried: true })
 }
 
 /// Describes the tasks that are missing now, and that the deploy does not bring back.
@@ -135,7 +155,11 @@ fn of_kept_tasks(change: &Change, diff: &Diff, found: &Findings) -> Option<Troub
         0 => format!("no task of {name} runs now"),
         _ => format!("{name} runs only {running} of {} now", count(desired, "task")),
     };
-    let help =
-        if is_given_up { try_again(&found.swarm(), &service.spec) } else { SEE_CAUSE.to_owned() };
-    Some(Trouble { message, help })
+    let help = if is_given_up {
+        try_again(&found.swarm(), &service.spec)
+    } else {
+        let watch = Command::reading_swarm(&found.swarm(), "watch").argument(diff.name);
+        format!("run `{watch}` to see the cause")
+    };
+    Some(Trouble { message, help, is_retried: !is_given_up })
 }

@@ -1,5 +1,9 @@
 //! Where a service keeps its data. Each side of a change is asked on its own, because the image can change too.
 
+use std::borrow::Cow;
+
+use swarm_plan_core::cluster::running::RunningService;
+use swarm_plan_core::image::upgrade::Jump;
 use swarm_plan_core::image::{self, Known};
 use swarm_plan_core::plan::host_directory;
 use swarm_plan_core::swarm::spec::{Mount, ServiceSpec};
@@ -126,4 +130,46 @@ pub(crate) fn gets_same_data(old: &ServiceSpec, new: &ServiceSpec) -> bool {
 /// Returns the data directory that the variables of a known program choose.
 pub(crate) fn chosen_directory(spec: &ServiceSpec) -> Option<&str> {
     moved_directory(spec, &image::known(&spec.task_template.container_spec.image)?)
+}
+
+/// Returns why the image `new` does not start with the data of the image `old`.
+pub(crate) fn major_jump(old: &str, new: &str) -> Option<Jump> {
+    let was = image::known(old)?;
+    let is = image::known(new)?;
+    if was.program().origin() != is.program().origin() {
+        return None;
+    }
+
+    let from = image::version(was.tag?);
+    let to = match image::newest(new) {
+        // `latest` may be newer than the table says, so it is never a step back.
+        Some(newest) => vec![newest.max(*from.first()?)],
+        None => image::version(is.tag?),
+    };
+    is.program().upgrade.as_ref()?.jump(&from, &to)
+}
+
+/// Returns the version of a running service that last wrote its data. That is the current one, unless it has never
+/// started because it cannot read the data, as after a change from `postgres:16` to `postgres:17`.
+pub(crate) fn data_writer(service: &RunningService) -> Cow<'_, ServiceSpec> {
+    let current = &service.spec;
+    let is_unreadable = |earlier: &ServiceSpec| {
+        let [old, new] = [earlier, current].map(|it| &it.task_template.container_spec.image);
+        gets_same_data(earlier, current) && major_jump(old, new).is_some()
+    };
+    before_failed_release(service).filter(is_unreadable).map_or(Cow::Borrowed(current), Cow::Owned)
+}
+
+/// Returns the version before the current one, if the current one has never worked.
+pub(crate) fn before_failed_release(service: &RunningService) -> Option<ServiceSpec> {
+    let versions = service.versions();
+    if !versions.has_never_worked() {
+        return None;
+    }
+
+    match versions.last_good() {
+        Some(good) => Some(service.made_from(good)),
+        // Swarm also forgets the good tasks of a version that fails months later, but its update is not paused.
+        None => service.previous.clone().filter(|_| service.update == "paused"),
+    }
 }

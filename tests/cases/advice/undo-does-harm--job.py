@@ -11,4 +11,4 @@ for service in engine.services:
 engine.add_task("shop_api", "failed", "shutdown")
 engine.service("shop_api")["UpdateStatus"] = {"State": "paused", "StartedAt": timestamp(), "Message": "paused"}
 engine.add_task("shop_migrate", "complete", "complete", slot=0)
-run("watch shop --timeout 20s").exits(1).lacks(r"service rollback (--detach )?shop_migrate")
+run("watch shop --timeout 20s").exits(1).lacks(r"service (rollback|update) [^#]*shop_migrate")

@@ -1,4 +1,4 @@
-"""A release that half failed is undone by a rollback of its services."""
+"""A release that half failed is undone by restoring the image of the failed service."""
 import copy
 
 from mocks import Engine, run, timestamp
@@ -11,4 +11,4 @@ for service in engine.services:
 engine.add_task("shop_api", "failed", "shutdown")
 engine.service("shop_api")["UpdateStatus"] = {"State": "paused", "StartedAt": timestamp(), "Message": "paused"}
 engine.add_task("shop_web", "running")
-run("watch shop --timeout 20s").exits(1).says("service rollback.*shop_api")
+run("watch shop --timeout 20s").exits(1).says("--image example/app:1.1 .*shop_api")

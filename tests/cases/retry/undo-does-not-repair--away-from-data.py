@@ -20,6 +20,6 @@ def watch(*versions):
 HOME = ("alder", "data")
 for other in (("birch", "data"), ("alder", "empty")):
     watch(HOME, other).says("service rollback")
-    watch(HOME, other, HOME).says("without the data").lacks("service rollback")
-watch(HOME, HOME).says("service rollback")
-watch((None, "data"), (None, "data")).says("without the data").lacks("service rollback")
+    watch(HOME, other, HOME).says("without the data").lacks("To undo")
+watch(HOME, HOME).says("--image example/db:1")
+watch((None, "data"), (None, "data")).says("without the data").lacks("To undo")

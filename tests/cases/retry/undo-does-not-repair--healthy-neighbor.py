@@ -34,4 +34,4 @@ def deploy():
 
 
 threading.Thread(target=deploy, daemon=True).start()
-run("watch shop --timeout 30s -- sh release.sh").exits(0, 1).says("shop_store").lacks(r"service rollback (--\S+ )*shop_site")
+run("watch shop --timeout 30s -- sh release.sh").exits(0, 1).says("shop_store").lacks("shop_site #")

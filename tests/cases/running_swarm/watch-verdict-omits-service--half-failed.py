@@ -35,7 +35,7 @@ result.stdout = result.stdout[result.stdout.index("✗"):]
 result.says("shop_api rolled back.*runs example/api:1 shop_worker the update is paused.*runs example/worker:1")
 result.says("shop_web done: 1/1 tasks run; runs example/web:2").lacks("shop_db|shop_cron")
 result.says("deploy again: docker stack deploy -c stack.yml shop")
-result.says("rollback --detach shop_worker # to example/worker:1").lacks("detach shop_(api|web)")
+result.says("shop_worker # restores image example/worker:1").lacks("shop_(api|web) #")
 
 end = json.loads(run(f"watch shop --format json -H {engine.host}").exits(1).stdout.splitlines()[-1])
 undo = {it["service"]: it["undo"] for it in end["states"]}

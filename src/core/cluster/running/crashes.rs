@@ -1,49 +1,33 @@
-//! Tells which tasks have failed, and which only seem to work because they have not crashed yet.
+//! Records in a snapshot what only the times of its tasks show: which tasks have not crashed yet, and which ended
+//! through no fault of their version.
 
 use std::collections::BTreeMap;
 
-use rustc_hash::FxHashSet;
+use rustc_hash::FxHashMap;
 use serde_json::Value;
 
 use crate::cluster::TaskState;
+use crate::cluster::running::expectation::{
+    ReplacedTask, TaskExpectation, has_recovered, is_crash,
+};
 use crate::cluster::running::times::unix_millis;
+use crate::cluster::running::without_nulls;
 use crate::cluster::snapshot::{Snapshot, is_same, text};
-
-/// The error of a task that Swarm takes off its node before it runs. Another task follows.
-const REASSIGNED: &str = "assigned node no longer meets constraints";
-
-/// The error of a task that stopped normally but could not leave its network.
-const NETWORK_CLEANUP: &str = "error while removing network";
+use crate::swarm::lifetime::Lifetime;
 
 /// The field in the status of a task with which a snapshot marks it as between two crashes.
-pub(super) const MARK: &str = "BetweenCrashes";
+pub(super) const BETWEEN_CRASHES_MARK: &str = "BetweenCrashes";
 
-/// The error shown for such a task. Swarm itself records none.
+/// The field that marks a task which [was interrupted](TaskExpectation::was_interrupted).
+pub(super) const INTERRUPTED_MARK: &str = "Interrupted";
+
+/// The error shown for a task between two crashes. Swarm itself records none.
 pub(super) const BETWEEN_CRASHES: &str = "each task crashes soon after its start";
 
-/// A task that lived for more milliseconds than this before it failed is not in a crash loop.
-const MAX_LIFE: u64 = 10 * 60_000;
-
-/// The milliseconds by which a task has to outlive those before it, at least. This covers the default restart delay.
-const MIN_MARGIN: u64 = 10_000;
-
-/// Whether a task in this state, and with this error, has failed.
-pub(crate) fn is_failure(state: TaskState, error: &str, must_keep_running: bool) -> bool {
-    match state {
-        TaskState::Failed | TaskState::Rejected => {
-            !error.contains(REASSIGNED) && !error.contains(NETWORK_CLEANUP)
-        }
-        TaskState::Complete => must_keep_running,
-        _ => false,
-    }
-}
-
-/// Marks each task that follows crashes of its version, and has not outlived them. It may still run, or may have been
-/// replaced. `now` is the time of the manager, in milliseconds since 1970.
-pub(crate) fn mark_crash_loops(snapshot: &mut Snapshot, now: u64) {
-    let services = snapshot.services.iter().flatten();
-    let paused = services.filter(|it| text(it, "/UpdateStatus/State").ends_with("paused"));
-    let paused: FxHashSet<String> = paused.map(|it| text(it, "/ID")).collect();
+/// Adds both marks to the tasks of a snapshot. `now` is the time of the manager, in milliseconds since 1970.
+pub(crate) fn mark_tasks(snapshot: &mut Snapshot, now: u64) {
+    let services: FxHashMap<String, &Value> =
+        snapshot.services.iter().flatten().map(|it| (text(it, "/ID"), it)).collect();
 
     let mut slots: BTreeMap<_, Vec<&mut Value>> = BTreeMap::new();
     for task in snapshot.tasks.iter_mut().flatten() {
@@ -51,18 +35,37 @@ pub(crate) fn mark_crash_loops(snapshot: &mut Snapshot, now: u64) {
         slots.entry((text(task, "/ServiceID"), slot)).or_default().push(task);
     }
 
-    for ((service, _), mut tasks) in slots {
+    for ((id, _), mut tasks) in slots {
+        let Some(service) = services.get(&id) else { continue };
         tasks.sort_by_cached_key(|it| text(it, "/CreatedAt"));
+
         for at in 1..tasks.len() {
-            if is_between_crashes(tasks[at], &tasks[..at], paused.contains(&service), now) {
-                tasks[at]["Status"][MARK] = Value::Bool(true);
+            if was_interrupted(tasks[at - 1], tasks[at], service) {
+                tasks[at - 1]["Status"][INTERRUPTED_MARK] = Value::Bool(true);
+            } else if is_between_crashes(tasks[at], &tasks[..at], service, now) {
+                tasks[at]["Status"][BETWEEN_CRASHES_MARK] = Value::Bool(true);
             }
         }
     }
 }
 
-/// Judges a task by the `earlier` ones of its slot.
-fn is_between_crashes(task: &Value, earlier: &[&mut Value], is_paused: bool, now: u64) -> bool {
+fn was_interrupted(task: &Value, successor: &Value, service: &Value) -> bool {
+    let state = state(task);
+    if !matches!(state, TaskState::Failed | TaskState::Complete) {
+        return false;
+    }
+
+    let replaced_after =
+        unix_millis(&text(successor, "/CreatedAt")).and_then(|it| age_at(task, it));
+    let Some((life, replaced_after)) = life(task).zip(replaced_after) else { return false };
+    let error = &text(task, "/Status/Err");
+    expectation(task, service).was_interrupted(ReplacedTask { state, error, life, replaced_after })
+}
+
+/// Whether a task follows crashes of its version among the `earlier` ones of its slot, and has not outlived them. It
+/// may still run, or may have been replaced.
+fn is_between_crashes(task: &Value, earlier: &[&mut Value], service: &Value, now: u64) -> bool {
+    let is_paused = text(service, "/UpdateStatus/State").ends_with("paused");
     let (age, min_crashes) = match state(task) {
         // A single crash is no loop, unless it has stopped the update.
         TaskState::Running => (age_at(task, now), if is_paused { 1 } else { 2 }),
@@ -70,16 +73,29 @@ fn is_between_crashes(task: &Value, earlier: &[&mut Value], is_paused: bool, now
         _ => return false,
     };
 
-    let life_until_crash = |other: &Value| {
-        let has_crashed = is_failure(state(other), &text(other, "/Status/Err"), false);
-        if has_crashed && is_same(&other["Spec"], &task["Spec"]) { life(other) } else { None }
-    };
-    let lives = earlier.iter().rev().map_while(|it| life_until_crash(it));
-    let lives: Vec<u64> = lives.take_while(|it| *it <= MAX_LIFE).collect();
+    let crashed = earlier.iter().rev();
+    let crashed =
+        crashed.take_while(|it| has_crashed(it, service) && is_same(&it["Spec"], &task["Spec"]));
+    let lives: Vec<u64> = crashed.map_while(|it| life(it)).collect();
+    age.is_some_and(|it| !has_recovered(it, &lives, min_crashes))
+}
 
-    let longest = lives.iter().copied().max().unwrap_or_default();
-    let proven_after = longest + MIN_MARGIN.max(longest / 2);
-    lives.len() >= min_crashes && age.is_some_and(|it| it <= proven_after)
+fn has_crashed(task: &Value, service: &Value) -> bool {
+    match state(task) {
+        _ if task["Status"][INTERRUPTED_MARK] == true => false,
+        // A server exits with 0 when Swarm stops it after a failed health check.
+        TaskState::Complete => expectation(task, service).lifetime == Lifetime::Server,
+        state => is_crash(state, &text(task, "/Status/Err")),
+    }
+}
+
+/// Returns the expectation for the version that a task was created from.
+fn expectation(task: &Value, service: &Value) -> TaskExpectation {
+    let mut spec = without_nulls(&service["Spec"]);
+    if let Some((template, own)) = spec.get_mut("TaskTemplate").zip(task.get("Spec")) {
+        *template = without_nulls(own);
+    }
+    TaskExpectation::of_spec(&serde_json::from_value(spec).unwrap_or_default())
 }
 
 fn state(task: &Value) -> TaskState {

@@ -3,10 +3,11 @@
 
 pub(crate) mod activity;
 pub(crate) mod crashes;
+pub(crate) mod expectation;
 pub(crate) mod shortfall;
 mod task;
 pub(crate) mod times;
-mod versions;
+pub(crate) mod versions;
 
 #[doc(hidden)]
 pub use activity::Activity;

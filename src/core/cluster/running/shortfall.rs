@@ -8,6 +8,9 @@ use crate::swarm::lifetime::{Lifetime, has_health_check};
 use crate::swarm::spec::{Mode, ServiceSpec};
 use crate::value::constraint;
 
+/// The error shown for a server that exits with 0 and is restarted. Swarm itself records none.
+const EXITED: &str = "exited with 0, for example after a failed health check";
+
 /// A service that runs fewer tasks than it should.
 #[doc(hidden)]
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -83,7 +86,8 @@ impl RunningService {
 
         // A completed task fills its slot, unless the service is a server, which should keep running.
         let others = swarm.iter().flat_map(|it| it.services.values()).map(|it| &it.spec);
-        let has_ended = slots.iter().any(|tasks| has_state(tasks, VersionState::Completed))
+        let has_ended = self.may_complete()
+            && slots.iter().any(|tasks| has_state(tasks, VersionState::Completed))
             && Lifetime::of_spec(&self.spec, others) == Lifetime::Server;
         let is_filled = |tasks: &Vec<&RunningTask>| match versions.state_of_tasks(tasks) {
             VersionState::Serves => true,
@@ -94,6 +98,11 @@ impl RunningService {
         let (filled, missing): (Vec<_>, Vec<_>) = slots.into_iter().partition(is_filled);
         let running = filled.len() as u64;
         let error = most_common_error(missing.iter().flat_map(|tasks| explaining(tasks)));
+        let error = error.or_else(|| {
+            let keeps_exiting = missing.iter().any(|it| has_state(it, VersionState::Failed))
+                && Lifetime::of_spec(&self.spec, []) == Lifetime::Server;
+            keeps_exiting.then_some(EXITED)
+        });
         let is_healthy_job = self.spec.mode.is_job() && error.is_none();
         if running >= desired || is_healthy_job {
             return None;
@@ -117,7 +126,7 @@ impl RunningService {
     }
 
     /// Whether Swarm stops replacing tasks that fail. Each deploy gives a job new attempts.
-    fn limits_attempts(&self) -> bool {
+    pub(crate) fn limits_attempts(&self) -> bool {
         let Some(policy) = &self.spec.task_template.restart_policy else { return false };
         !self.spec.mode.is_job() && (policy.condition == "none" || policy.max_attempts > Some(0))
     }

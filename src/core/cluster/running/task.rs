@@ -6,7 +6,8 @@ use serde_json::Value;
 
 use crate::cluster::TaskState;
 use crate::cluster::running::activity::{self, Activity, FORGOTTEN, NODE_DOWN};
-use crate::cluster::running::crashes::{self, BETWEEN_CRASHES};
+use crate::cluster::running::crashes::{BETWEEN_CRASHES, BETWEEN_CRASHES_MARK, INTERRUPTED_MARK};
+use crate::cluster::running::expectation::{is_crash, is_failed_pull};
 use crate::swarm::spec::TaskSpec;
 
 /// The tasks of one service, including the ended tasks that Swarm still lists.
@@ -68,9 +69,14 @@ impl RunningTask {
 
     /// Whether it worked, as far as is known, until Swarm stopped it or lost its node.
     pub(crate) fn was_stopped(&self) -> bool {
-        let has_exited = self.state == TaskState::Complete
-            || crashes::is_failure(self.state, &self.error, false);
+        let has_exited = self.state == TaskState::Complete || is_crash(self.state, &self.error);
         self.has_started() && !self.is_wanted() && !has_exited && !self.is_between_crashes()
+    }
+
+    /// Whether its node could not pull the image.
+    #[doc(hidden)]
+    pub fn lacks_image(&self) -> bool {
+        is_failed_pull(self.state, &self.error)
     }
 
     /// Whether the scheduler has found no node for the task.
@@ -87,7 +93,7 @@ impl RunningTask {
 
     /// Whether Swarm still counts on the task. This includes a task that was rejected while it waited
     /// for its restart delay.
-    pub(super) fn is_desired(&self) -> bool {
+    pub(crate) fn is_desired(&self) -> bool {
         activity::is_desired(self.desired)
     }
 
@@ -152,7 +158,8 @@ pub(super) fn read(
         match Activity::new(reported, desired, down_nodes.contains(text("/NodeID"))) {
             Activity::Stranded => (TaskState::Orphaned, NODE_DOWN),
             Activity::Ended if reported <= TaskState::Running => (TaskState::Orphaned, ""),
-            _ if value["Status"][crashes::MARK] == true => (reported, BETWEEN_CRASHES),
+            _ if value["Status"][INTERRUPTED_MARK] == true => (TaskState::Shutdown, ""),
+            _ if value["Status"][BETWEEN_CRASHES_MARK] == true => (reported, BETWEEN_CRASHES),
             _ => (reported, text("/Status/Err")),
         };
 

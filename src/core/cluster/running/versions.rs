@@ -6,11 +6,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::cluster::TaskState;
-use crate::cluster::running::crashes::is_failure;
+use crate::cluster::running::expectation::{TaskExpectation, always_restarts};
 use crate::cluster::running::task::Position;
 use crate::cluster::running::{RunningService, RunningTask};
 use crate::swarm::lifetime::Lifetime;
-use crate::swarm::spec::{Mode, TaskSpec};
+use crate::swarm::spec::{ContainerSpec, Mode, Mount, TaskSpec};
 
 /// What the tasks of one version, or of one slot, show.
 #[doc(hidden)]
@@ -33,8 +33,7 @@ pub struct Versions<'a> {
     service: &'a RunningService,
     /// All its tasks, the oldest first.
     tasks: &'a [RunningTask],
-    /// Whether a task fails even if it exits with 0.
-    must_keep_running: bool,
+    expectation: TaskExpectation,
 }
 
 impl RunningService {
@@ -42,26 +41,21 @@ impl RunningService {
     #[doc(hidden)]
     pub fn versions(&self) -> Versions<'_> {
         let tasks = self.tasks.as_ref().map_or(&[][..], |it| &it.all);
+        // The expectation is slow to compute, and matters only for a task that has exited with 0.
         let has_exited = tasks.iter().any(|it| it.state == TaskState::Complete);
+        let expectation = if has_exited {
+            TaskExpectation::of_spec(&self.spec)
+        } else {
+            TaskExpectation::default()
+        };
 
-        Versions { service: self, tasks, must_keep_running: has_exited && self.must_keep_running() }
+        Versions { service: self, tasks, expectation }
     }
 
     /// Whether Swarm starts no successor for a task that exits with 0.
     #[doc(hidden)]
     pub fn may_complete(&self) -> bool {
-        let policy = self.spec.task_template.restart_policy.as_ref();
-        self.spec.mode.is_job()
-            || policy.is_some_and(|it| matches!(it.condition.as_str(), "none" | "on-failure"))
-    }
-
-    /// Whether its program is known not to end by itself. The restart policy does not show that, because people also
-    /// use it to repeat a script.
-    fn must_keep_running(&self) -> bool {
-        let outlives_successors =
-            self.update.ends_with("paused") && self.outdated_tasks().any(RunningTask::serves);
-        !self.may_complete()
-            && (outlives_successors || Lifetime::of_spec(&self.spec, []) == Lifetime::Server)
+        !always_restarts(&self.spec)
     }
 }
 
@@ -96,7 +90,25 @@ impl<'a> Versions<'a> {
 
     /// Whether a task has ended although it should have kept running, or should have completed.
     pub fn has_failed(self, task: &RunningTask) -> bool {
-        is_failure(task.state, &task.error, self.must_keep_running)
+        // With `condition: on-failure`, a server that exits with 0 after a failed health check gets no successor,
+        // but Swarm still rolls its update back.
+        let caused_rollback = task.state == TaskState::Complete
+            && task.template.is_some()
+            && self.expectation.lifetime == Lifetime::Server
+            && self.service.update.starts_with("rollback");
+        caused_rollback || self.expectation.is_failure(task.state, &task.error)
+    }
+
+    /// Returns the tasks that serve, or that served until they were replaced, the oldest first.
+    pub fn served(self) -> impl DoubleEndedIterator<Item = &'a RunningTask> {
+        self.tasks.iter().filter(|it| it.serves() || it.was_stopped())
+    }
+
+    /// Whether the current version has failed, and none of the tasks that Swarm remembers ever served with it.
+    pub fn has_never_worked(self) -> bool {
+        let current = &self.service.spec.task_template;
+        self.current() == VersionState::Failed
+            && !self.served().any(|it| is_same_version(self.version_of(it), current))
     }
 
     /// Returns the last failed task of each version that has failed, the newest first.
@@ -200,7 +212,9 @@ impl<'a> Versions<'a> {
             return VersionState::NotKnownToFail;
         };
 
-        let has_successor = !self.service.may_complete() || tasks.iter().any(|it| it.is_wanted());
+        // The successor of a scheduled script only waits for its next run.
+        let has_successor =
+            !self.expectation.is_scheduled() && tasks.iter().any(|it| it.is_wanted());
         if self.has_failed(newest) {
             VersionState::Failed
         } else if newest.state == TaskState::Complete && !has_successor {
@@ -213,12 +227,24 @@ impl<'a> Versions<'a> {
 
 /// Whether two templates run the same program in the same way. Neither a new placement nor a forced update makes
 /// a new version.
-fn is_same_version(one: &TaskSpec, other: &TaskSpec) -> bool {
-    one.container_spec == other.container_spec
+pub(crate) fn is_same_version(one: &TaskSpec, other: &TaskSpec) -> bool {
+    is_same_container(&one.container_spec, &other.container_spec)
         && one.resources == other.resources
         && one.restart_policy == other.restart_policy
         && one.networks == other.networks
         && one.log_driver == other.log_driver
+}
+
+fn is_same_container(one: &ContainerSpec, other: &ContainerSpec) -> bool {
+    let sorted = |it: &ContainerSpec| ContainerSpec { mounts: sorted_mounts(it), ..it.clone() };
+    if one.mounts == other.mounts { one == other } else { sorted(one) == sorted(other) }
+}
+
+/// Returns the mounts in the order that every `docker service update` gives them.
+pub(crate) fn sorted_mounts(container: &ContainerSpec) -> Vec<Mount> {
+    let mut mounts = container.mounts.clone();
+    mounts.sort_by(|a, b| (&a.source, &a.target).cmp(&(&b.source, &b.target)));
+    mounts
 }
 
 fn constraints(version: &TaskSpec) -> &[String] {

@@ -24,6 +24,7 @@ mod users;
 pub use retry::{Retry, RetryKind};
 #[doc(hidden)]
 pub use reveal::revealed;
+pub(crate) use services::changed_keys;
 
 #[expect(deprecated, reason = "part of the released API")]
 pub use crate::compat::Note;

@@ -24,7 +24,7 @@ pub struct Retry {
 pub enum RetryKind {
     /// Its tasks still fail, and the deploy stops a task of another version that serves.
     StopsServing,
-    /// Like `StopsServing`, but its newest task or a new image behind its tag may work.
+    /// Like `StopsServing`, but the next task might work.
     MayStopServing,
     /// The service was rolled back from it.
     RolledBack,
@@ -73,27 +73,33 @@ fn kind(pair: &Pair, change: &Change, versions: Versions, failure: &RunningTask)
         return RetryKind::Other;
     }
 
-    if may_work_now(pair, versions, failure) {
-        RetryKind::MayStopServing
-    } else {
+    if fails_again(pair, versions, failure) {
         RetryKind::StopsServing
+    } else {
+        RetryKind::MayStopServing
     }
 }
 
-/// Whether something suggests that the next task does better than the last.
-fn may_work_now(pair: &Pair, versions: Versions, failure: &RunningTask) -> bool {
+/// Whether the tasks prove that the next one will fail too, unless the deploy changes another service.
+fn fails_again(pair: &Pair, versions: Versions, failure: &RunningTask) -> bool {
     let version = versions.version_of(failure);
-    let has_digest = |it: &TaskSpec| it.container_spec.image.contains('@');
-    if has_digest(version) && !has_digest(&pair.new.task_template) {
-        // The tag was not looked up, and may point to the repair.
-        return true;
-    }
-
     let tasks = versions.tasks_of(version);
+
+    // A tag that was not looked up might point to a fixed image by now.
+    let has_digest = |it: &TaskSpec| it.container_spec.image.contains('@');
+    let is_same_image = !has_digest(version) || has_digest(&pair.new.task_template);
+    let was_pulled = !failure.lacks_image();
+
+    // Once Swarm has given up, no task shows whether the cause still exists.
+    let is_still_started = !pair.old.limits_attempts() || tasks.iter().any(|it| it.is_desired());
+
     let has_passed_check = has_health_check(pair.new) && tasks.iter().any(|it| it.is_up());
     let has_failed_once = tasks.iter().filter(|it| versions.has_failed(it)).count() == 1;
-    let is_trying = tasks.iter().any(|it| it.is_wanted() && it.state >= TaskState::Starting);
-    has_passed_check || has_failed_once && is_trying
+    let is_second_try =
+        has_failed_once && tasks.iter().any(|it| it.is_wanted() && it.state >= TaskState::Starting);
+    let still_crashes = !has_passed_check && !is_second_try;
+
+    is_same_image && was_pulled && is_still_started && still_crashes
 }
 
 /// Whether the deploy sends this version.

@@ -199,6 +199,23 @@ impl Pair<'_> {
     }
 }
 
+/// Returns the stack file's keys in which two specs of a running service differ, apart from the image.
+pub(crate) fn changed_keys(old: &ServiceSpec, new: &ServiceSpec) -> Vec<String> {
+    let [before, after] = [old, new].map(|it| json(&normal::service(it, new)));
+    let image_label = format!("Labels[{IMAGE_LABEL}]");
+
+    let mut differences = compare(&before, &after, &effect::keyed);
+    differences.retain(|it| !it.is_order && it.path != IMAGE_PATH && it.path != image_label);
+    let key = |it: &Difference| {
+        effect::find(effect::SERVICE, &it.field)
+            .map_or_else(|| it.path.clone(), |row| name(row, it))
+    };
+
+    let mut keys: Vec<String> = differences.iter().map(key).collect();
+    keys.dedup();
+    keys
+}
+
 /// Returns the effect of changing a field of a service.
 pub(super) fn effect_of(it: &Difference) -> Effect {
     effect::find(effect::SERVICE, &it.field).map_or(Effect::Restart, |it| it.effect)

@@ -306,6 +306,8 @@ fn with_tasks(pair: &Pair, mut change: Change) -> Change {
     let old = pair.old;
     let is_paused = old.update.ends_with("paused");
     let is_known = old.knows_versions();
+    // Such a field also gives a new task to a slot that Swarm has given up on.
+    let has_restarting_field = change.fields.iter().any(|it| it.outcome == Outcome::Restart);
 
     change.replacing = tasks::replaced(pair);
     match change.replacing {
@@ -334,7 +336,6 @@ fn with_tasks(pair: &Pair, mut change: Change) -> Change {
         _ => {}
     }
 
-    let has_restarting_field = change.fields.iter().any(|it| it.outcome == Outcome::Restart);
     if !has_restarting_field {
         change.remarks.extend(not_running(pair));
     }

@@ -36,7 +36,7 @@ const STORAGE: Topic = (
 
 const KEPT: Topic = (
     "a file stays a bind mount, because `check` reports an error for it as a config or secret",
-    "run `swarm-plan explain` with the rule, remove the cause, and convert again",
+    "run `swarm-plan rules ID` for that rule, remove the cause, and convert again",
 );
 
 const ANONYMOUS: Topic = (

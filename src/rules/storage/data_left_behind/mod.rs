@@ -42,6 +42,9 @@
 //! volumes: {data: {}}
 //! ```
 //!
+//! If you are reverting such a change, copy nothing: the earlier volume still has the data. With `--live`, swarm-plan recognizes
+//! the return, and reports it as info if it undoes the last deploy.
+//!
 //! This rule compares two states, so a plain `check` does not report the change. The hook, the editor and `diff` do, and so
 //! does `check` with `--new`, `--live` or a snapshot.
 //!
@@ -53,6 +56,7 @@ mod moved;
 mod replaced;
 mod restart;
 mod returns;
+mod reverted;
 
 use swarm_plan_core::image::repository;
 use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome, Remark};
@@ -90,11 +94,15 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         let previous =
             predecessor(change, diff).or_else(|| in_other_stack(key, new, diff, deployment.stack));
         if let Some(old) = previous {
-            replaced::check(change, old, new, service, found);
+            replaced::check(change, old, new, service, diff, found);
         }
 
         // Data belongs to a volume, whichever service has written it.
         let Some(old) = volume_writer(new, previous, diff).or(previous) else { continue };
+        if returns::stays_with_data(old, new, deployment) {
+            continue;
+        }
+
         let is_reported = returns::to_earlier_node(change, old, service, deployment, found)
             || moved::by_constraint(change, old, new, service, deployment, found);
         if !is_reported {

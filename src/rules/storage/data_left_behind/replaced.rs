@@ -1,7 +1,8 @@
 //! Finds data that a service no longer looks for where it is.
 
+use swarm_plan_core::cluster::running::RunningService;
 use swarm_plan_core::image;
-use swarm_plan_core::plan::diff::Change;
+use swarm_plan_core::plan::diff::{Change, Diff};
 use swarm_plan_core::source::{Named, Span};
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::field::has_unknown;
@@ -11,10 +12,12 @@ use swarm_plan_core::swarm::spec::{Mount, ServiceSpec};
 
 use crate::models::mounts::holds;
 use crate::models::words::{code, path};
+use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::Findings;
 use crate::rules::shared::data::{
     DataDirectory, chosen_directory, data_mounts, gets_same_data, storage,
 };
+use crate::rules::storage::data_left_behind::reverted::RevertedMove;
 
 /// Data that stays behind.
 struct Loss<'a> {
@@ -22,6 +25,8 @@ struct Loss<'a> {
     storage: String,
     /// The mount in which the service now looks.
     after: Option<&'a Mount>,
+    /// The volume or directory in which it now looks, unless that is in the task.
+    destination: Option<String>,
     /// The end of the message.
     reason: String,
     help: String,
@@ -33,6 +38,7 @@ pub(super) fn check(
     old: &ServiceSpec,
     new: &ServiceSpec,
     service: &Named<Service>,
+    diff: &Diff,
     found: &mut Findings,
 ) {
     let has_unknown_mount = may_hold_data_in_unknown_mount(old, new, service);
@@ -58,14 +64,52 @@ pub(super) fn check(
     } else {
         format!("if {} has moved here, it", code(&old.name))
     };
-    for Loss { storage, after, reason, help } in losses {
+    let running = diff.running.services.get(&old.name);
+    for loss in losses {
+        let reverted = running.and_then(|it| reverted_move(it, new, &loss));
+        let (message, help) = match (reverted, &loss.destination) {
+            (Some(RevertedMove::NeverUsed), _) => continue,
+            (Some(_), Some(destination)) => describe_return(&subject, &loss.storage, destination),
+            _ => (format!("{subject} starts without its data{}", loss.reason), loss.help),
+        };
+
+        let undoes_last_deploy =
+            reverted == Some(RevertedMove::Latest) && loss.destination.is_some();
         let finding = found
             .draft()
-            .giving_up([storage])
-            .report(span(after, service), format!("{subject} starts without its data{reason}"));
+            .giving_up([loss.storage])
+            .milder_if(undoes_last_deploy, Severity::Info)
+            .report(span(loss.after, service), message);
         finding.service = Some(service.name.value.clone());
         finding.help(help);
     }
+}
+
+/// Returns the earlier change that a loss reverts, if any.
+fn reverted_move(running: &RunningService, new: &ServiceSpec, loss: &Loss) -> Option<RevertedMove> {
+    let losses = |from: &ServiceSpec, to: &ServiceSpec| -> Vec<String> {
+        let all = replaced_mounts(from, to).into_iter().chain(moved_directory(from, to));
+        all.map(|it| it.storage).collect()
+    };
+
+    // A version uses some storage if switching to that version would not lose it.
+    let is_origin = |spec: &ServiceSpec| !losses(&running.spec, spec).contains(&loss.storage);
+    let is_destination = |spec: &ServiceSpec| {
+        !is_origin(spec)
+            && loss.destination.as_ref().is_none_or(|it| !losses(new, spec).contains(it))
+    };
+    RevertedMove::find(running, is_origin, is_destination)
+}
+
+/// Returns the message and the help for a service that goes back to its earlier data.
+fn describe_return(subject: &str, current: &str, earlier: &str) -> (String, String) {
+    let [current, earlier] = [current, earlier].map(path);
+    (
+        format!(
+            "{subject} will return to its data in {earlier}; what it has written since stays in {current}"
+        ),
+        format!("save what you need from {current}, but do not overwrite {earlier}"),
+    )
 }
 
 /// Whether a mount has a variable, and its target is not known to be elsewhere than the data.
@@ -132,8 +176,11 @@ fn lost_mount<'a>(before: &Mount, after: Option<&'a Mount>) -> Loss<'a> {
     Loss {
         storage: before.source.clone(),
         after,
+        destination: after.map(|it| it.source.clone()).filter(|it| !it.is_empty()),
         reason,
-        help: format!("copy the data before the deploy, or keep {source}"),
+        help: format!(
+            "keep {source}, or copy the data before the deploy if the destination is empty"
+        ),
     }
 }
 
@@ -166,13 +213,13 @@ fn moved_directory<'a>(old: &ServiceSpec, new: &'a ServiceSpec) -> Option<Loss<'
                 path(&old),
                 path(new.as_deref().unwrap_or(is.path))
             ),
-            "copy the data before the deploy, or keep its directory and the target of its mount"
+            "keep its directory and the target of its mount, or copy the data before the deploy if the destination is empty"
                 .to_owned(),
         ),
     };
 
     let storage = was.location().unwrap_or_else(|| was.path.to_owned());
-    Some(Loss { storage, after: is.mount, reason, help })
+    Some(Loss { storage, after: is.mount, destination: is.location(), reason, help })
 }
 
 /// Whether the image has another program, or only a new version. Other rules report what that alone does to the data.

@@ -1,5 +1,8 @@
 //! Finds deploys that bring a task back to a node on which it ran before.
 
+use std::collections::BTreeSet;
+
+use swarm_plan_core::cluster::running::RunningService;
 use swarm_plan_core::plan::diff::{Change, Outcome};
 use swarm_plan_core::plan::local_volumes;
 use swarm_plan_core::plan::moved::{allowed_nodes, is_return};
@@ -10,6 +13,24 @@ use swarm_plan_core::swarm::spec::ServiceSpec;
 use crate::models::services::named;
 use crate::models::words::code;
 use crate::rules::framework::rule::{Deployment, Findings};
+
+/// Whether a service is down, and the `new` spec allows only the node on which it has always served. That reverts a
+/// constraint with which no task could start.
+pub(super) fn stays_with_data(
+    old: &ServiceSpec,
+    new: &ServiceSpec,
+    deployment: &Deployment,
+) -> bool {
+    let cluster = deployment.cluster;
+    let running = cluster.running.as_ref().and_then(|it| it.services.get(&old.name));
+    let Some(versions) = running.map(RunningService::versions) else { return false };
+    if versions.serving().next().is_some() {
+        return false;
+    }
+
+    let homes: BTreeSet<&str> = versions.served().map(|it| it.node.as_str()).collect();
+    homes.len() == 1 && homes == allowed_nodes(new, cluster)
+}
 
 /// Reports that both nodes have a volume if the only node that a service may use is one that it has left.
 /// Returns whether it did. Copying the volume would overwrite the older data there.

@@ -1,0 +1,141 @@
+//! The definition of a failed, a completed and a recovered task, shared by `watch`, `diff` and `unused`.
+//!
+//! All times are in milliseconds.
+
+use crate::cluster::TaskState;
+use crate::swarm::lifetime::Lifetime;
+use crate::swarm::spec::ServiceSpec;
+
+/// The error of a task that Swarm takes off its node before it runs. Another task follows.
+const REASSIGNED: &str = "assigned node no longer meets constraints";
+
+/// The error of a task that stopped normally but could not leave its network.
+const NETWORK_CLEANUP: &str = "error while removing network";
+
+/// Part of the error of a task that failed its health check.
+const UNHEALTHY: &str = "unhealthy container";
+
+/// Parts of the errors with which a node reports that it could not pull an image.
+const PULL_ERRORS: [&str; 4] =
+    ["No such image", "pull access denied", "manifest unknown", "failed to resolve"];
+
+/// A restart delay of at least this length is a schedule, as in `restart_policy: {delay: 1h}` for a backup.
+const MIN_SCHEDULE: u64 = 30_000;
+
+/// A task that fails within this time has failed during its startup.
+pub(crate) const STARTUP: u64 = 60_000;
+
+/// A task that ran for longer than this before it failed is not in a crash loop.
+const MAX_CRASH_LIFE: u64 = 10 * 60_000;
+
+/// The minimum time by which a task must outlive those before it. This covers the default restart delay.
+const RECOVERY_MARGIN: u64 = 10_000;
+
+/// The difference between the clocks of a node and a manager that is tolerated.
+const CLOCK_SKEW: u64 = 5_000;
+
+/// How the tasks of a service are expected to end.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct TaskExpectation {
+    pub(crate) lifetime: Lifetime,
+    /// Whether Swarm also replaces a task that exits with 0.
+    pub(crate) always_restarts: bool,
+    /// The configured restart delay, or 0.
+    pub(crate) restart_delay: u64,
+}
+
+/// A task that has ended and has a successor in its slot.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct ReplacedTask<'a> {
+    pub(crate) state: TaskState,
+    pub(crate) error: &'a str,
+    /// The time from its creation until its node reported its end.
+    pub(crate) life: u64,
+    /// The time from its creation to that of its successor.
+    pub(crate) replaced_after: u64,
+}
+
+impl TaskExpectation {
+    pub(crate) fn of_spec(spec: &ServiceSpec) -> Self {
+        Self {
+            lifetime: Lifetime::of_spec(spec, []),
+            always_restarts: always_restarts(spec),
+            restart_delay: restart_delay(spec),
+        }
+    }
+
+    /// Whether the restart policy runs a script at intervals.
+    pub(crate) fn is_scheduled(self) -> bool {
+        self.always_restarts
+            && self.lifetime != Lifetime::Server
+            && self.restart_delay >= MIN_SCHEDULE
+    }
+
+    /// Whether a task that exits with 0 needs no immediate successor.
+    pub(crate) fn allows_completion(self) -> bool {
+        !self.always_restarts || self.is_scheduled()
+    }
+
+    /// Whether a task in this state, and with this error, has failed.
+    pub(crate) fn is_failure(self, state: TaskState, error: &str) -> bool {
+        is_crash(state, error) || state == TaskState::Complete && !self.allows_completion()
+    }
+
+    /// Whether a task worked until something else ended it, such as a reboot of its node. Its end then says nothing
+    /// about its version.
+    pub(crate) fn was_interrupted(self, task: ReplacedTask) -> bool {
+        let is_candidate = self.is_failure(task.state, task.error)
+            && task.state != TaskState::Rejected
+            && !task.error.contains(UNHEALTHY);
+        if !is_candidate || self.lifetime == Lifetime::OneShot || self.is_scheduled() {
+            return false;
+        }
+
+        let uptime = task.life.min(task.replaced_after).saturating_sub(self.restart_delay);
+        // A node that comes back reports the tasks that Swarm has replaced in the meantime as failed.
+        let is_reported_late = task.state == TaskState::Failed
+            && task.life > task.replaced_after.saturating_add(CLOCK_SKEW);
+        uptime > if is_reported_late { STARTUP } else { MAX_CRASH_LIFE }
+    }
+}
+
+/// Whether Swarm replaces a task of this service even if it exits with 0.
+pub(crate) fn always_restarts(spec: &ServiceSpec) -> bool {
+    let policy = spec.task_template.restart_policy.as_ref();
+    !spec.mode.is_job()
+        && policy.is_none_or(|it| !matches!(it.condition.as_str(), "none" | "on-failure"))
+}
+
+/// Returns the configured restart delay, or 0.
+pub(crate) fn restart_delay(spec: &ServiceSpec) -> u64 {
+    let nanoseconds = spec.task_template.restart_policy.as_ref().and_then(|it| it.delay);
+    nanoseconds.and_then(|it| u64::try_from(it / 1_000_000).ok()).unwrap_or_default()
+}
+
+/// Whether a task ended with an error, which is a failure for every kind of service.
+pub(crate) fn is_crash(state: TaskState, error: &str) -> bool {
+    matches!(state, TaskState::Failed | TaskState::Rejected)
+        && !error.contains(REASSIGNED)
+        && !error.contains(NETWORK_CLEANUP)
+}
+
+/// Whether a node could not pull the image of a task.
+pub(crate) fn is_failed_pull(state: TaskState, error: &str) -> bool {
+    state == TaskState::Rejected && PULL_ERRORS.iter().any(|it| error.contains(it))
+}
+
+/// Whether a task of this `age` has outlived the crash loop before it, or follows none.
+///
+/// `lives` are those of the failed tasks directly before it in its slot, the newest first. It takes `min_crashes` of
+/// a similar length to make a loop. A task that served for eight minutes until its database went down is therefore
+/// not part of the loop of the two that crashed at once afterwards.
+pub(crate) fn has_recovered(age: u64, lives: &[u64], min_crashes: usize) -> bool {
+    let Some(&latest) = lives.first() else { return true };
+    let is_in_loop = |&life: &u64| {
+        life <= MAX_CRASH_LIFE && life.max(latest) <= STARTUP.max(3 * life.min(latest))
+    };
+    let crashes = lives.iter().copied().take_while(is_in_loop);
+
+    let longest = crashes.clone().max().unwrap_or_default();
+    crashes.count() < min_crashes || age > longest + RECOVERY_MARGIN.max(longest / 2)
+}

@@ -1,0 +1,95 @@
+//! Tells whether a deploy can fix a failing service without changing its spec.
+
+use std::collections::BTreeSet;
+
+use swarm_plan_core::image::{self, Known};
+use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome};
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::swarm::lifetime::is_migration;
+
+use crate::models::words::code;
+use crate::rules::framework::rule::Findings;
+
+/// The end of the help for a warning that the user may know to be outdated.
+pub(super) const IF_FIXED: &str =
+    "if you have fixed the cause, deploy once without `--fail-on warning`";
+
+/// Something in a deploy that might let the next task of a failing service work.
+pub(super) struct Prospect {
+    /// Whether the deploy supplies something that the service is known to lack. It must then pass a deploy job.
+    pub is_likely_fix: bool,
+    /// A sentence that says what it is.
+    pub note: String,
+}
+
+impl Prospect {
+    /// Returns the best prospect for the service of a `change`, if it has any.
+    pub(super) fn find(change: &Change, diff: &Diff, found: &Findings) -> Option<Self> {
+        let stack = found.stack()?;
+        let running = diff.running.services.get(&change.name)?;
+        let versions = running.versions();
+        let last_failure =
+            running.tasks.as_ref()?.all.iter().rfind(|it| versions.has_failed(it))?;
+
+        if last_failure.lacks_image() {
+            let sends_credentials = stack.images.deploy.with_registry_auth == Some(true);
+            return sends_credentials.then(|| Self {
+                is_likely_fix: true,
+                note:
+                    "The image could not be pulled, but this deploy sends new registry credentials."
+                        .to_owned(),
+            });
+        }
+
+        let called = called_services(&change.name, found);
+        let others =
+            diff.changes().filter(|it| it.object == Object::Service && it.name != change.name);
+        let changed = others.filter(|it| it.outcome == Outcome::Create || changes_tasks(it));
+        let prospects = changed.filter_map(|other| {
+            let is_called = called.contains(&other.name);
+            let verb = if other.outcome == Outcome::Create { "creates" } else { "changes" };
+            (is_called || may_be_needed(other, diff, stack)).then(|| Self {
+                is_likely_fix: is_called && becomes_available(other, diff),
+                note: format!(
+                    "This deploy {verb} {}, which might fix the failure.",
+                    code(&other.name)
+                ),
+            })
+        });
+        prospects.max_by_key(|it| it.is_likely_fix)
+    }
+}
+
+fn changes_tasks(change: &Change) -> bool {
+    change.fields.iter().any(|it| it.outcome >= Outcome::Scale)
+}
+
+/// Returns the full names of the services that `caller` depends on, also through others.
+fn called_services(caller: &str, found: &Findings) -> BTreeSet<String> {
+    let mut called = BTreeSet::new();
+    let mut pending = vec![caller.to_owned()];
+    while let Some(name) = pending.pop() {
+        let calls = found.calls().iter().filter(|it| it.caller.full_name() == name);
+        let targets = calls.filter_map(|it| Some(it.target()?.service.full_name()));
+        pending.extend(targets.filter(|it| called.insert(it.clone())));
+    }
+    called
+}
+
+/// Whether a changed service does not exist yet, is down, or gets other networks or aliases.
+fn becomes_available(change: &Change, diff: &Diff) -> bool {
+    let running = diff.running.services.get(&change.name);
+    running.is_none_or(|it| it.versions().serving().next().is_none())
+        || change.fields.iter().any(|it| it.path.starts_with("TaskTemplate.Networks"))
+}
+
+/// Whether others can depend on a changed service although the stack shows no call: it is a migration, or a new data
+/// store whose address can be built into an image.
+fn may_be_needed(change: &Change, diff: &Diff, stack: &Stack) -> bool {
+    let Some(key) = &change.key else { return false };
+    let spec = diff.specs.services.get(key);
+    let known = spec.and_then(|it| image::known(&it.task_template.container_spec.image));
+
+    change.outcome == Outcome::Create && known.as_ref().is_some_and(Known::is_stateful)
+        || stack.service(key).is_some_and(is_migration)
+}

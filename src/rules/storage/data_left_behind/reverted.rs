@@ -1,0 +1,53 @@
+//! Recognizes a deploy that takes a running service back to the storage that it used before.
+
+use swarm_plan_core::cluster::running::{RunningService, VersionState};
+use swarm_plan_core::swarm::spec::ServiceSpec;
+
+use crate::rules::shared::data::before_failed_release;
+
+/// The change of storage that a deploy reverts.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum RevertedMove {
+    /// No task has worked with the current storage, so it has no data.
+    NeverUsed,
+    /// The last deploy made it.
+    Latest,
+    /// Other deploys have followed, so the current storage may have a lot of data by now.
+    Older,
+}
+
+impl RevertedMove {
+    /// Returns `None` unless the service came from where the deploy takes it. `is_destination` tells whether a version
+    /// keeps its data there, and `is_origin` whether it keeps it where the current version does.
+    pub(super) fn find(
+        service: &RunningService,
+        is_origin: impl Fn(&ServiceSpec) -> bool,
+        is_destination: impl Fn(&ServiceSpec) -> bool,
+    ) -> Option<Self> {
+        let versions = service.versions();
+        let served: Vec<ServiceSpec> =
+            versions.served().map(|it| service.made_from(versions.version_of(it))).collect();
+
+        // After a rename and its revert, the same rename leads away from the data again.
+        let first_there = served.iter().position(&is_destination);
+        if first_there.is_some_and(|at| served[..at].iter().any(&is_origin)) {
+            return None;
+        }
+
+        if !served.iter().any(&is_origin)
+            && before_failed_release(service).is_some_and(|it| is_destination(&it))
+        {
+            return Some(Self::NeverUsed);
+        }
+
+        // After a rollback, the previous spec is the one that was given up.
+        let previous = service.previous.as_ref().filter(|it| {
+            !service.update.starts_with("rollback")
+                && versions.state(&it.task_template) != VersionState::Failed
+        });
+        if previous.is_some_and(is_destination) {
+            return Some(Self::Latest);
+        }
+        first_there.map(|_| Self::Older)
+    }
+}

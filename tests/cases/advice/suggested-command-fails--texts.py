@@ -1,0 +1,28 @@
+"""No `swarm-plan` command that is written out in a message is a usage error."""
+import os
+import re
+from pathlib import Path
+
+from mocks import Engine, commit, expect, put, run
+
+STACK = "services: {web: {image: 'example/web:1'}}"
+PLACEHOLDERS = {"FILE": "stack.yml", "ID": "unknown-key", "main": "HEAD"}
+# These sentences describe a command, and do not ask anyone to run it.
+DESCRIPTIONS = re.compile(r"`swarm-plan watch` waits|(by|as) `swarm-plan (export|convert)`")
+
+commands = set()
+for path in (Path(os.environ["LIB"]).parents[1] / "src").rglob("*"):
+    if path.suffix in (".rs", ".toml") and path.name != "help.rs":
+        for line in path.read_text(encoding="utf-8").splitlines():
+            if not line.lstrip().startswith("//"):
+                commands |= set(re.findall(r"`swarm-plan ([a-z][^`{|>]+)[`|>]", DESCRIPTIONS.sub("", line)))
+expect(len(commands) > 20, f"found only {commands}")
+
+put("deploy.sh", "docker stack deploy -c stack.yml shop\n")
+put("stack.yml", STACK)
+put("compose.yml", STACK)
+Engine().deploy(STACK)
+run("nodes export -o nodes.yml").exits(0)
+commit()
+for command in sorted(commands):
+    run(" ".join(PLACEHOLDERS.get(it, it) for it in command.split())).exits(0, 1)
