@@ -5,6 +5,7 @@ use std::time::Duration;
 use std::{fs, thread};
 
 use crate::swarm::docker::Swarm;
+use crate::swarm::pipeline::printed_undo;
 use crate::swarm::user::{User, eventually};
 
 const GOOD: &str = "lab/busybox:1";
@@ -49,14 +50,14 @@ fn nothing_that_is_printed_makes_a_bad_release_worse() {
     predicts('✓', "restart");
     let report = user.watch_deploy();
     assert_eq!(run_printed(&user, &report), 1, "{report}");
-    eventually("the rollback ends", || {
-        user.swarm.get("/services/shop_api")["UpdateStatus"]["State"] == "rollback_completed"
+    eventually("the undo ends", || {
+        user.swarm.get("/services/shop_api")["UpdateStatus"]["State"] == "completed"
     });
     user.sees("shop_api", 4, GOOD);
     user.sees("shop_db", 1, REPAIRED);
 
     // The same release pauses again, and this time nobody undoes it.
-    predicts('!', "rolled back before");
+    predicts('!', "has failed before");
     let report = user.watch_deploy();
     assert!(report.contains("stops an old task"), "{report}");
     assert_eq!(serving(&user).len(), 3);
@@ -74,15 +75,16 @@ fn nothing_that_is_printed_makes_a_bad_release_worse() {
         serving(&user).len() < 3
     });
     let report = user.ask("watch --timeout 3m", "-c stack.yml shop");
-    assert_eq!(run_printed(&user, &report), 0, "{report}");
+    let restores_good = |report: &str| {
+        printed_undo(report).is_some_and(|it| it.contains(&format!("--image {GOOD}")))
+    };
+    assert!(restores_good(&report), "{report}");
 
     // After a second bad release, a rollback would lead to the first.
     write(ABSENT, REPAIRED);
     predicts('✓', "api restarts");
     let report = user.watch_deploy();
-    assert!(report.contains("has failed too") && report.contains(GOOD), "{report}");
-    assert_eq!(run_printed(&user, &report), 0, "{report}");
-    assert!(!serving(&user).is_empty());
+    assert!(restores_good(&report) && !serving(&user).is_empty(), "{report}");
 
     write(REPAIRED, REPAIRED);
     predicts('✓', "api restarts");

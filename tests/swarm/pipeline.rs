@@ -1,0 +1,128 @@
+//! A Git repository that releases one service, `app`, with the deploy job of the manual.
+
+use serde_json::Value;
+
+use crate::support::{CommandOutput, Repository, read, root};
+use crate::swarm::docker::{Swarm, list, text};
+use crate::swarm::registry::Registry;
+
+/// The image sets `BUILD`, and a stack file can set `MODE`. Either can make the application crash.
+const COMMAND: &str =
+    "case $BUILD$MODE in *crash*) sleep 1; exit 1;; esac; trap 'exit 0' TERM; sleep 100000 & wait";
+
+/// The keys of `app` that never change. A broken version never passes the health check, and the long timeout keeps a
+/// busy machine from failing a good one.
+const FIXED_KEYS: &str = "networks: [host], healthcheck: {interval: 3s, timeout: 2m, retries: 2, \
+    test: 'case $$BUILD$$MODE in *crash*|*sick*) exit 1;; esac'}";
+
+/// Builds an image, and pushes it as `app:TAG`. It is broken if `build` contains `crash` or `sick`.
+pub fn publish(swarm: &Swarm, build: &str, tag: &str) -> String {
+    let archive = swarm.directory().join("image.tar").display().to_string();
+    let local = format!("lab/app:{build}");
+    let variable = format!("ENV BUILD={build}");
+    let command = format!(r#"CMD ["/bin/sh", "-c", "{COMMAND}"]"#);
+    swarm.docker(&["import", "-c", &variable, "-c", &command, &archive, &local]).unwrap();
+    Registry::public(swarm).push(&local, &format!("app:{tag}"))
+}
+
+pub struct Pipeline<'a> {
+    swarm: &'a Swarm,
+    pub stack: String,
+    pub service: String,
+    pub repository: Repository,
+    /// The commands of the deploy job. The last one deploys.
+    steps: Vec<String>,
+}
+
+impl<'a> Pipeline<'a> {
+    pub fn new(swarm: &'a Swarm, stack: &str) -> Self {
+        let manual = read(&root().join("docs/ci.md"));
+        let section = manual.split_once("## A deploy job").unwrap().1;
+        let workflow = section.split("```").nth(1).unwrap().trim_start_matches("yaml\n");
+        let workflow = workflow
+            .replace("shop", stack)
+            .replace("ssh://deploy@manager.example.org", &swarm.host());
+        let steps = workflow.lines().filter_map(|it| it.trim().strip_prefix("- run: "));
+        let steps: Vec<String> = steps.map(str::to_owned).collect();
+        assert_eq!(steps.len(), 3, "{workflow}");
+
+        let mut repository = Repository::with(&[(".github/workflows/deploy.yml", &workflow)]);
+        repository.set("DOCKER_HOST", &swarm.host());
+        repository.set("COLUMNS", "1000");
+        repository.shell("git init -q").exits(0);
+        Self { swarm, stack: stack.to_owned(), service: format!("{stack}_app"), repository, steps }
+    }
+
+    pub fn image(&self, tag: &str) -> String {
+        format!("{}/app:{tag}", Registry::public(self.swarm).address)
+    }
+
+    /// Commits a stack file in which `app` has this tag and these further keys.
+    pub fn commit(&self, tag: &str, keys: &str, rest: &str) {
+        let app = format!("image: '{}', {FIXED_KEYS}, {keys}", self.image(tag));
+        let stack =
+            format!("services:\n  app: {{{app}}}\nnetworks: {{host: {{external: true}}}}\n{rest}");
+        self.repository.write("stack.yml", stack);
+        self.shell("git add -A && git -c user.name=t -c user.email=t@example.org commit -q --allow-empty -m release").exits(0);
+    }
+
+    /// Runs a command. Repeats it if Swarm wrote to the service at the same moment, or if the manager was too busy to answer.
+    pub fn shell(&self, script: &str) -> CommandOutput {
+        let path = std::env::var("PATH").unwrap();
+        let run = || self.repository.shell(&format!("PATH=$PATH:'{path}'; {script}"));
+        let is_disturbed = |it: &CommandOutput| {
+            it.code != 0
+                && ["update out of sequence", "may have lost its quorum"]
+                    .iter()
+                    .any(|error| it.text().contains(error))
+        };
+        (0..3).map(|_| run()).find(|it| !is_disturbed(it)).unwrap_or_else(run)
+    }
+
+    /// Runs the steps before the deploy, and returns the output of the one that stops the job.
+    pub fn objection(&self) -> Option<String> {
+        let failed = self.steps[..2].iter().map(|it| self.shell(it)).find(|it| it.code != 0)?;
+        Some(failed.exits(1).out)
+    }
+
+    /// Runs the step that deploys and watches.
+    pub fn deploy(&self) -> CommandOutput {
+        self.shell(&self.steps[2].replacen(" -- ", " --timeout 4m -- ", 1))
+    }
+
+    /// Returns the tasks of `app` that Swarm remembers.
+    pub fn tasks(&self) -> Vec<Value> {
+        let filter = format!("%7B%22service%22:%5B%22{}%22%5D%7D", self.service);
+        list(&self.swarm.get(&format!("/tasks?filters={filter}"))).cloned().collect()
+    }
+
+    pub fn healthy_tasks(&self) -> usize {
+        self.tasks().iter().filter(|it| is_healthy(it)).count()
+    }
+
+    pub fn inspect(&self) -> Value {
+        self.swarm.get(&format!("/services/{}", self.service))
+    }
+
+    /// Whether no update is under way, and each replica has a healthy task of the current spec.
+    pub fn works(&self) -> bool {
+        let service = self.inspect();
+        let container = &service["Spec"]["TaskTemplate"]["ContainerSpec"];
+        let mut wanted = self.tasks();
+        wanted.retain(|it| it["DesiredState"] == "running" || it["DesiredState"] == "ready");
+
+        !matches!(text(&service["UpdateStatus"]["State"]).as_str(), "updating" | "rollback_started")
+            && service["Spec"]["Mode"]["Replicated"]["Replicas"] == wanted.len()
+            && wanted.iter().all(|it| is_healthy(it) && it["Spec"]["ContainerSpec"] == *container)
+    }
+}
+
+/// Swarm reports a task as running only after it has passed its health check.
+fn is_healthy(task: &Value) -> bool {
+    task["Status"]["State"] == "running" && task["DesiredState"] == "running"
+}
+
+/// Returns the line with the undo command in a report of `watch`.
+pub fn printed_undo(report: &str) -> Option<&str> {
+    report.split_once("To undo it:\n")?.1.lines().next()
+}
