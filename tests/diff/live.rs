@@ -60,8 +60,9 @@ fn recorded_swarms_match_their_expected_output() {
         let server = Server::start(engine(swarm(&case)));
         let live = diff_output(&case, &["--live", "-H", &server.socket()]);
 
+        let host = format!(" --host {}", server.socket());
         let plan = run(&case, "plan", &["--live", "-H", &server.socket()]);
-        expect_file(&format!("fixtures/live/{case}/plan.txt"), &text(&plan));
+        expect_file(&format!("fixtures/live/{case}/plan.txt"), &text(&plan).replace(&host, ""));
         // A snapshot of the swarm must give the same output.
         let folder = tempfile::tempdir().unwrap();
         let saved = folder.path().join("swarm.json").display().to_string();
@@ -76,7 +77,6 @@ fn recorded_swarms_match_their_expected_output() {
 
         // Only the commands for a live swarm name its host.
         let words = |text: &str| text.split_whitespace().collect::<Vec<_>>().join(" ");
-        let host = format!(" --host {}", server.socket());
         assert_eq!(words(&offline), words(&live).replace(&host, ""), "{case}");
     }
 }

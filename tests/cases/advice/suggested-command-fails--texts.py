@@ -18,9 +18,12 @@ for path in (Path(os.environ["LIB"]).parents[1] / "src").rglob("*"):
                 commands |= set(re.findall(r"`swarm-plan ([a-z][^`{|>]+)[`|>]", DESCRIPTIONS.sub("", line)))
 expect(len(commands) > 20, f"found only {commands}")
 
+put("compose.yml", STACK)
+commands.remove("convert")
+run("convert").exits(0, 1)
+
 put("deploy.sh", "docker stack deploy -c stack.yml shop\n")
 put("stack.yml", STACK)
-put("compose.yml", STACK)
 Engine().deploy(STACK)
 run("nodes export -o nodes.yml").exits(0)
 commit()
