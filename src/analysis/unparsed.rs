@@ -5,12 +5,12 @@ use std::collections::BTreeSet;
 use swarm_plan_core::source::{Sources, Span};
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::value::name::is_in;
-use swarm_plan_core::yaml::Map;
+use swarm_plan_core::yaml::{Document, Map};
 
 use crate::rules;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Diagnostic;
-use crate::rules::framework::finding::Finding;
+use crate::rules::framework::finding::{Finding, Origin};
 use crate::rules::framework::rule::Check;
 use crate::rules::framework::rule::{Group, Rule};
 use crate::rules::framework::suppression::Directive;
@@ -24,13 +24,16 @@ pub(super) struct UnparsedLines<'a> {
     enclosing_keys: BTreeSet<Span>,
     /// The names of the services that contain the lines.
     services: BTreeSet<&'a str>,
+    /// Whether a file has a syntax error. Otherwise, the lines belong to a template.
+    is_broken: bool,
 }
 
 impl<'a> UnparsedLines<'a> {
     pub(super) fn new(stack: &'a Stack, sources: &'a Sources) -> Self {
-        let mut unparsed = Self::default();
+        let mut unparsed = Self { is_broken: stack.is_broken(), ..Self::default() };
         for file in &stack.files {
             let text = sources.get(file.source).text.as_str();
+            unparsed.lines.extend(objects_with_tabs(&file.document, text));
             for &lines in &file.document.guessed {
                 unparsed.lines.push(lines);
                 unparsed.texts.push(text.get(lines.range()).unwrap_or_default());
@@ -95,7 +98,10 @@ impl<'a> UnparsedLines<'a> {
             return;
         }
 
-        for finding in findings {
+        // A template never becomes readable, so hiding what a change does to it would hide that for good.
+        for finding in
+            findings.iter_mut().filter(|it| self.is_broken || it.origin != Origin::Change)
+        {
             if rules::find(finding.rule)
                 .is_some_and(|it| self.might_explain(it.rule, finding, sources))
             {
@@ -131,6 +137,35 @@ impl<'a> UnparsedLines<'a> {
         let marked = sources.get(span.source).text.get(span.range()).unwrap_or_default();
         is_about_name && self.texts.iter().any(|it| is_in(it, marked.trim_matches(['"', '\''])))
     }
+}
+
+/// Returns the services and other objects that have a line indented with a tab, in a file that otherwise uses
+/// spaces. The parser has guessed how deep such a line is, which also decides where the lines after it belong.
+fn objects_with_tabs(document: &Document, text: &str) -> Vec<Span> {
+    let has_tab = |line: &str| line.trim_start_matches(' ').starts_with('\t');
+    let line_start = |offset: usize| text[..offset].rfind('\n').map_or(0, |it| it + 1);
+    let mut errors = document.errors.iter();
+    let Some(error) = errors.find(|it| has_tab(&text[line_start(it.span.start())..])) else {
+        return Vec::new();
+    };
+    // If a file only uses tabs, every width gives the same structure.
+    if !text.contains("\n ") {
+        return Vec::new();
+    }
+
+    let sections = document.root.as_map().into_iter().flat_map(|it| &it.entries);
+    let objects = sections.clone().filter_map(|it| it.node.as_map()).flat_map(|it| &it.entries);
+    let mut starts: Vec<_> =
+        sections.chain(objects).map(|it| line_start(it.key.span.start())).collect();
+    starts.retain(|it| !has_tab(&text[*it..]));
+    starts.push(text.len());
+    starts.sort_unstable();
+
+    let blocks = starts.windows(2).map(|it| (it[0], text[it[0]..it[1]].trim_end()));
+    blocks
+        .filter(|(_, block)| block.lines().any(has_tab))
+        .map(|(start, block)| Span::new(error.span.source, start, start + block.len()))
+        .collect()
 }
 
 /// Returns the indentation of the first non-blank line at or after the line that contains `offset`.

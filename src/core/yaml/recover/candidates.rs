@@ -117,9 +117,38 @@ fn by_problem(text: &str, problem: Problem, at: usize) -> Vec<Candidate> {
     }
 }
 
-/// Tries several tab widths, because the intended one is unknown.
+/// Tries several tab widths, because the intended one is unknown. The most likely one comes first.
 fn tabs(text: &str, at: usize) -> Vec<Candidate> {
-    [1, 2, 4].map(|width| replace_tabs(text, at, width)).into()
+    let widths = likely_tab_width(&Line::at(text, at)).into_iter().chain([1, 2, 4]);
+    widths.map(|width| replace_tabs(text, at, width)).collect()
+}
+
+/// Returns the tab width that fits a line between its neighbors. A smaller one often parses too, but would turn
+/// `image` into a service.
+fn likely_tab_width(line: &Line) -> Option<usize> {
+    /// Limits the size of the repaired text.
+    const MAX_WIDTH: usize = 16;
+
+    let tabs_in = |it: &Line| it.text()[..it.indent()].matches('\t').count();
+    let opens_block = |it: &Line| it.text().trim_end().ends_with(':');
+    let is_item = |it: &Line| it.text().trim_start().starts_with('-');
+
+    let above = || line.above().take(MAX_PARENT_DISTANCE);
+    let step = above().map(|it| it.indent()).filter(|it| *it > 0).min().unwrap_or(2);
+    let previous = above().next()?;
+    let first_child = line.below().next().filter(|it| opens_block(line) && tabs_in(it) == 0);
+
+    let indent = if opens_block(&previous) {
+        previous.indent() + step
+    } else if let Some(child) = first_child {
+        child.indent().checked_sub(step)?
+    } else {
+        above().find(|it| is_item(it) == is_item(line))?.indent()
+    };
+
+    let spaces = line.indent() - tabs_in(line);
+    let width = indent.checked_sub(spaces)?.checked_div(tabs_in(line))?;
+    (1..=MAX_WIDTH).contains(&width).then_some(width)
 }
 
 /// The lines that may have caused a failure.
