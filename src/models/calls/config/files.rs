@@ -6,8 +6,8 @@ use std::path::Path;
 use swarm_plan_core::source::{self, Files, Place};
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::calls::config::Program;
 use crate::models::calls::config::mounts::Mounts;
+use crate::models::calls::config::{Program, grafana};
 
 /// The size of the largest file that is read, in bytes.
 const LARGEST: u64 = 1_024_000;
@@ -66,8 +66,10 @@ fn find(service: &Service, stack: &Stack, list: &dyn Fn(&str) -> Vec<String>) ->
     let named = stack.surroundings.config_targets.iter().map(String::as_str);
     mounted.chain(USUAL_PATHS.iter().copied()).chain(named).for_each(&mut add);
 
-    // nginx also includes all files with a certain ending from some directories.
-    for (directory, ending) in OF_NGINX {
+    // nginx and Grafana also load all files with a certain ending from some directories.
+    let data_sources = grafana::data_source_directory(service);
+    let of_grafana = [".yaml", ".yml"].map(|ending| (data_sources.as_str(), ending));
+    for (directory, ending) in of_grafana.into_iter().chain(OF_NGINX) {
         let source = mounts.holder(directory).and_then(|it| it.source_of(directory));
         let files = source.map(|it| list(&it)).unwrap_or_default();
         for name in files.iter().filter(|it| it.ends_with(ending) && !it.starts_with('.')) {

@@ -1,7 +1,8 @@
-//! Finds the addresses in the configuration files of proxies and of Prometheus.
+//! Finds the addresses in the configuration files of proxies, Prometheus and Grafana.
 
 mod caddy;
 mod files;
+mod grafana;
 mod haproxy;
 pub(crate) mod mounts;
 mod nginx;
@@ -28,6 +29,7 @@ use crate::models::calls::dns::Member;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Program {
     Caddy,
+    Grafana,
     HaProxy,
     Nginx,
     Prometheus,
@@ -37,13 +39,16 @@ pub(crate) enum Program {
 impl Program {
     /// Returns the program that reads the file at `target` in the containers of a service.
     fn of(target: &str, service: &Service) -> Option<Self> {
-        let name = target.rsplit('/').next().unwrap_or(target);
+        let (directory, name) = target.rsplit_once('/').unwrap_or(("", target));
         let image = repository(text(service.image.as_ref()));
         let runs = |program| image.rsplit('/').next() == Some(program);
         match name.rsplit('.').next()? {
             "conf" | "template" if target.starts_with("/etc/nginx/") => Some(Self::Nginx),
             "Caddyfile" => Some(Self::Caddy),
             "cfg" if name == "haproxy.cfg" || runs("haproxy") => Some(Self::HaProxy),
+            "yaml" | "yml" if directory == grafana::data_source_directory(service) => {
+                Some(Self::Grafana)
+            }
             "toml" | "yaml" | "yml" if runs("traefik") => Some(Self::Traefik),
             "yaml" | "yml" if runs("prometheus") || runs("vmagent") || name == "prometheus.yml" => {
                 Some(Self::Prometheus)
@@ -102,6 +107,7 @@ fn readings<'s>(service: &Service, stack: &'s Stack) -> Vec<(Mounted, &'s str, R
     let read = |(file, content): (Mounted, &'s str)| {
         let reading = match file.program {
             Program::Caddy => caddy::read(content),
+            Program::Grafana => grafana::read(content),
             Program::HaProxy => haproxy::read(content),
             Program::Nginx => nginx::read(content, &groups),
             Program::Prometheus => prometheus::read(content),

@@ -27,8 +27,9 @@ pub(crate) struct Directive<'a> {
 
 /// Returns the configuration files of the proxy that a service runs.
 pub(crate) fn config_files<'a>(service: &Service, stack: &'a Stack) -> Vec<ConfigFile<'a>> {
-    let files =
-        mounted(service, stack).into_iter().filter(|(file, _)| file.program != Program::Prometheus);
+    let files = mounted(service, stack)
+        .into_iter()
+        .filter(|(file, _)| !matches!(file.program, Program::Grafana | Program::Prometheus));
     let name = |path: &str| {
         let path =
             stack.surroundings.config_contents.get_key_value(path).map_or("", |(key, _)| key);
@@ -49,7 +50,9 @@ fn directives(content: &str, program: Program) -> Vec<Directive<'_>> {
         Program::Caddy => Syntax::Caddy,
         Program::Nginx => Syntax::Nginx,
         // YAML and TOML have the same lines and comments.
-        Program::HaProxy | Program::Prometheus | Program::Traefik => Syntax::HaProxy,
+        Program::Grafana | Program::HaProxy | Program::Prometheus | Program::Traefik => {
+            Syntax::HaProxy
+        }
     };
 
     let line_of = lines(content);

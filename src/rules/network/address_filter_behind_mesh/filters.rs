@@ -124,7 +124,7 @@ fn is_filter(words: &[&str], file: &ConfigFile, reads_header: bool) -> bool {
             has("remote_ip") && !has("forwarded") || has("client_ip") && !reads_header
         }
         Program::HaProxy => has("src"),
-        Program::Prometheus | Program::Traefik => false,
+        Program::Grafana | Program::Prometheus | Program::Traefik => false,
     }
 }
 
