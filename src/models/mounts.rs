@@ -1,6 +1,7 @@
 //! Queries about mounts and their volumes that several rules share.
 
 use swarm_plan_core::image::Known;
+use swarm_plan_core::image::quirks::sqlite_path;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::{
     Field, could_be_anything, could_start_with, has_unknown, known_items, known_start,
@@ -9,7 +10,7 @@ use swarm_plan_core::stack::model::{Mount, Text, is_true, text};
 use swarm_plan_core::stack::{Service, Stack, Volume};
 
 pub(crate) use crate::models::calls::config::mounts::holds;
-use crate::models::services::{has_unknown_variable, variable};
+use crate::models::services::{has_unknown_variable, image, variable};
 
 /// Returns the top-level declaration of a volume.
 pub(crate) fn volume<'a>(stack: &'a Stack, name: &str) -> Option<&'a Named<Volume>> {
@@ -90,6 +91,19 @@ pub(crate) fn has_one_writer(service: &Service, known: &Known) -> bool {
             .chain(service.configs.iter().filter_map(|it| it.target.as_ref()))
             .any(is_settings);
     known.product.single_writer && (known.program().sqlite.is_none() || !may_have_server)
+}
+
+/// Returns the path at which a well-known image keeps its SQLite database, unless a variable selects another database.
+pub(crate) fn builtin_sqlite_path(service: &Service) -> Option<&str> {
+    let variables =
+        service.environment.iter().map(|it| (it.name.value.as_str(), text(it.value.as_ref())));
+    sqlite_path(&image(service)?.value, variables)
+}
+
+/// Returns the innermost of the mounts that contain `path`, which hides the others.
+pub(crate) fn innermost_mount<'a>(service: &'a Service, path: &str) -> Option<&'a Mount> {
+    let mounts = service.volumes.iter().filter(|it| holds(text(it.target.as_ref()), path));
+    mounts.max_by_key(|it| text(it.target.as_ref()).len())
 }
 
 /// Returns the extension of a file name.

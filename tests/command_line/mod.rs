@@ -439,7 +439,7 @@ fn each_rule_is_listed_and_has_its_page() {
         assert_eq!(row["preset"], rule.preset.word());
         assert_eq!(row["documentation"], page);
     }
-    for id in ["single-manager", "node-service-port"] {
+    for id in ["single-manager", "stop-first-gap"] {
         let rule = rules::find(id).unwrap();
         let output = run(dir.path(), &["rules", id]);
         let page = rule.documentation();

@@ -6,6 +6,9 @@
 //! this port, connections go to the container instead. With port 22, for example, you cannot
 //! connect to the node with SSH.
 //!
+//! - Port 22 in the routing mesh is a warning.
+//! - Ports 53 and 111, and port 22 with `mode: host`, are info.
+//!
 //! ## Example
 //!
 //! ```yaml bad
@@ -31,26 +34,30 @@
 //! The usual ports of OpenSSH, systemd-resolved and rpcbind.
 
 use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::field::Field;
+use swarm_plan_core::stack::model::Port;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
 
+const SSH_PORT: u32 = 22;
+
 /// Ports that nodes commonly use, each with the program that listens on it.
 const NODE_PORTS: &[(u32, &str)] =
-    &[(22, "the SSH server"), (53, "the name server"), (111, "`rpcbind`")];
+    &[(SSH_PORT, "the SSH server"), (53, "the name server"), (111, "`rpcbind`")];
 
 pub(crate) const RULE: Rule = Rule {
     id: "node-service-port",
     summary: "published port is often used by the nodes themselves",
     group: Group::Network,
-    severity: Severity::Info,
-    preset: Preset::Pedantic,
+    severity: Severity::Warning,
+    preset: Preset::Default,
     check: Check::Service(check),
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::STOPS_NOTHING;
+pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::BREAKS };
 
 fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     for port in &service.ports {
@@ -59,10 +66,27 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         else {
             continue;
         };
+
+        if published.value == SSH_PORT && is_tcp_ingress(port) {
+            found
+                .report(published.place, "publishing port 22 will block SSH access to every node")
+                .note("The routing mesh sends new connections on this port to the service, on all nodes.")
+                .help("publish another port, such as 2222, unless SSH on your nodes uses a different one");
+            continue;
+        }
+
         let message = format!("port {} is usually used by {what} of the node", published.value);
         found
+            .draft()
+            .milder(Severity::Info)
             .report(published.place, message)
             .note("If so, connections to this port go to the container instead.")
             .help("publish a different port, unless the nodes do not use this one");
     }
+}
+
+fn is_tcp_ingress(port: &Port) -> bool {
+    !Field::of(&port.mode).may_be(|it| it == "host")
+        && !Field::of(&port.protocol).is_unknown()
+        && port.transport() == "tcp"
 }

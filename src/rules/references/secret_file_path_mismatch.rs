@@ -4,7 +4,7 @@
 //!
 //! Docker mounts each secret at `/run/secrets/` and its name or `target`. A variable or a command names
 //! another file, so the program usually stops. Other paths that nothing mounts get a warning if the image is known to
-//! read the variable.
+//! read the variable, or if only the directory is wrong, as in `/run/secret/db_password`.
 //!
 //! ## Example
 //!
@@ -93,7 +93,33 @@ fn is_missing_file(variable: &str, path: &str, service: &Service, stack: &Stack)
     }
 
     let is_one_path = !path.contains([' ', ':', ',', ';', '{', '*']);
-    is_one_path && (is_secret_path(path) || is_unmounted(variable, path, service, stack))
+    is_one_path
+        && (is_secret_path(path)
+            || has_wrong_directory(path, service)
+            || is_unmounted(variable, path, service, stack))
+}
+
+/// Whether a path has the name of one of the service's secrets in a similar directory, as `/run/secret/site.crt` does.
+fn has_wrong_directory(path: &str, service: &Service) -> bool {
+    let Some((directory, name)) = path.rsplit_once('/') else { return false };
+    let mut mounted = service.secrets.iter().map(secret_path);
+    let Some(real_path) = mounted.find(|it| file_name(it) == name) else { return false };
+
+    // `/var/run` is a link to `/run`.
+    let is_linked = path.starts_with("/var/run/") && may_exist(service, &path["/var".len()..]);
+    let is_similar = directory == "/run" || is_same_secret(file_name(directory), "secrets");
+    if is_linked || !is_similar || !path.starts_with('/') || path.contains("//") {
+        return false;
+    }
+
+    // A start script might copy the secret to that path.
+    let real_directory = real_path.trim_end_matches(name).trim_end_matches('/');
+    let mut values = service.environment.iter().flat_map(|it| &it.value);
+    let may_be_copied = service.entrypoint.is_some()
+        || values.any(|it| it.contains(&real_path))
+        || command_line(service)
+            .any(|it| it.contains(real_directory) || Field::of(it).is_unknown());
+    !may_be_copied
 }
 
 fn is_secret_path(path: &str) -> bool {
@@ -169,14 +195,17 @@ const MAX_PATHS: usize = 100;
 fn check_commands(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let test = service.healthcheck.iter().flat_map(|it| &it.test);
     let words = || command_line(service).chain(test.clone());
-    if !words().any(|it| it.contains(SECRETS)) {
+    if service.secrets.is_empty() && !words().any(|it| it.contains(SECRETS)) {
         return;
     }
 
     let script = words().map(|it| it.as_str()).collect::<Vec<_>>().join(" ");
     let mounted: Vec<_> = service.secrets.iter().map(secret_path).collect();
     let mut reported = BTreeSet::new();
-    let paths = known_items(words()).flat_map(|word| secret_paths(word).map(move |it| (word, it)));
+    let paths =
+        known_items(words()).flat_map(|word| absolute_paths(word).map(move |it| (word, it)));
+    let paths =
+        paths.filter(|(_, path)| is_secret_path(path) || has_wrong_directory(path, service));
     for (word, path) in paths.take(MAX_PATHS) {
         let may_be_there = may_exist(service, path) || mounted.iter().any(|it| holds(path, it));
         if may_be_there || !reported.insert(path) || is_optional(path, &script) {
@@ -202,11 +231,11 @@ fn check_commands(service: &Named<Service>, stack: &Stack, found: &mut Findings)
 /// The directory in which Docker mounts secrets.
 const SECRETS: &str = "/run/secrets/";
 
-/// Returns the paths of secrets that a word or a script has in full.
-fn secret_paths(text: &str) -> impl Iterator<Item = &str> {
+/// Returns the absolute paths that a word or a script has in full.
+fn absolute_paths(text: &str) -> impl Iterator<Item = &str> {
     let words = text.split(|it: char| it.is_whitespace() || "\"'`=<>()|&;,:@".contains(it));
     words.filter(|word| {
-        word.starts_with(SECRETS)
+        word.starts_with('/')
             && !word.ends_with(['/', '.'])
             && word.chars().all(|it| it.is_alphanumeric() || "/._-".contains(it))
     })

@@ -5,7 +5,8 @@
 //! With `order: start-first`, the new task starts while the old one still runs. Both processes then
 //! use the same data: the new one does not start, or the data is damaged.
 //!
-//! The same happens if the service gets a new name, and the deploy has no `--prune`.
+//! - This includes applications with a built-in SQLite database, such as Uptime Kuma.
+//! - The same happens if the service gets a new name, and the deploy has no `--prune`.
 //!
 //! ## Example
 //!
@@ -52,8 +53,10 @@ use swarm_plan_core::value::constraint::{Key, Operator};
 
 use crate::deployers::command::Command;
 use crate::models::constraints::parsed_constraints;
-use crate::models::mounts::{data_mount, has_one_writer};
-use crate::models::services::{self, guessed_stack, replicas, start_first};
+use crate::models::mounts::{
+    builtin_sqlite_path, data_mount, has_one_writer, innermost_mount, is_writable,
+};
+use crate::models::services::{self, guessed_stack, has_unknown_variable, replicas, start_first};
 use crate::models::words::code;
 use crate::rules::advice::Action;
 use crate::rules::framework::assumption::Assumption;
@@ -77,8 +80,12 @@ pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
 
 fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(order) = start_first(service) else { return };
-    let Some(known) = known_or_base(service, stack) else { return };
-    if !has_one_writer(service, &known) || data_mount(service, &known).is_none() {
+    let database = known_or_base(service, stack).filter(|it| it.product.single_writer);
+    let shares_data = match &database {
+        Some(known) => has_one_writer(service, known) && data_mount(service, known).is_some(),
+        None => has_mounted_sqlite(service),
+    };
+    if !shares_data {
         return;
     }
 
@@ -87,13 +94,20 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         format!("an update runs 2 copies of {} on the same data", code(&service.name.value));
     found
         .draft()
-        .assuming_if(is_built(service, stack), Assumption::Likely)
+        .assuming_if(database.is_none() || is_built(service, stack), Assumption::Likely)
         .report(order, message)
         .note(
             "`start-first` starts the new task before the old one stops. This can damage the data.",
         )
         .help(Action::StopFirst(order.place, service).advise("use `order: stop-first`"))
         .fix(Patch::safe(patch, "use `stop-first`"));
+}
+
+/// Whether a well-known application keeps its SQLite database on a mount that the next task gets too.
+fn has_mounted_sqlite(service: &Service) -> bool {
+    let may_use_server = !service.env_file.is_empty() || has_unknown_variable(service);
+    let mount = builtin_sqlite_path(service).and_then(|path| innermost_mount(service, path));
+    !may_use_server && mount.is_some_and(|it| is_writable(it) && it.source.is_some())
 }
 
 /// Reports a service that takes the data of one that has left the file, but keeps running.

@@ -38,14 +38,13 @@
 //!
 //! [SQLite over a network](https://www.sqlite.org/useovernet.html). Reported in Sonarr/Sonarr#1886.
 
-use swarm_plan_core::image::quirks::sqlite_path;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::{Mount, text};
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::mounts::host_path;
-use crate::models::mounts::{holds, is_writable, volume_option};
-use crate::models::services::{image, named};
+use crate::models::mounts::{builtin_sqlite_path, innermost_mount, is_writable, volume_option};
+use crate::models::services::named;
 use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
@@ -67,9 +66,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         return;
     }
 
-    let variables =
-        service.environment.iter().map(|it| (it.name.value.as_str(), text(it.value.as_ref())));
-    let of_image = image(service).and_then(|it| sqlite_path(&it.value, variables));
+    let of_image = builtin_sqlite_path(service);
     let values = service.environment.iter().map(|it| text(it.value.as_ref()));
 
     for path in values.filter_map(database_file).chain(of_image) {
@@ -90,12 +87,6 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             return;
         }
     }
-}
-
-/// Returns the innermost of the mounts that contain `path`, which hides the others.
-fn innermost_mount<'a>(service: &'a Service, path: &str) -> Option<&'a Mount> {
-    let mounts = service.volumes.iter().filter(|it| holds(text(it.target.as_ref()), path));
-    mounts.max_by_key(|it| text(it.target.as_ref()).len())
 }
 
 /// Names the network file system of a mount, if it has one.
