@@ -180,6 +180,17 @@ impl<'a> Uncertainty<'a> {
         // Without a deploy command, the other file may just as well be a stack of its own, so warnings stay.
         let is_unseen = level == Severity::Error && !self.is_forgotten_network(span)
             || !matches!(partial, Partial::SuppliedBy(_));
+
+        // These would stay warnings, although the rest of the stack probably resolves them.
+        let is_probably_resolved = if rules::is_of_absence(rule) {
+            !is_unseen && level == Severity::Warning
+        } else {
+            let stops_deploy = rules::traits(rule.id).stops == Stops::Deploy;
+            is_unseen && stops_deploy && self.stack.unknown.may_be_repaired()
+        };
+        if is_probably_resolved {
+            return Some(Assumption::NotInOtherFiles(partial.reason()));
+        }
         Some(Assumption::WholeStack { reason: partial.reason().clone(), is_unseen })
     }
 

@@ -71,8 +71,26 @@ impl Role {
         let is_whole_name = own.next().is_some_and(|it| is_word(it)) && own.next().is_none();
         let is_environment =
             has_production && (is_whole_name || path::folder(file).split('/').any(is_word));
-        if has_suffix || is_environment { Self::Development } else { Self::Deployed }
+        if has_suffix || is_environment || is_clearly_local(file) {
+            Self::Development
+        } else {
+            Self::Deployed
+        }
     }
+}
+
+/// Whether a path can only mean a developer's machine, as `local-stack.yml`, `local/stack.yml` and
+/// `stack.dev.db.yml` do. `local-ai.yml` and `dev/gitea.yml` can be for a server.
+fn is_clearly_local(file: &str) -> bool {
+    let is_workstation = |word: &str| means(word, Meaning::Workstation);
+    let only_says_local = |words: Vec<String>| {
+        words.iter().any(|it| it.starts_with("local"))
+            && words.iter().all(|it| is_workstation(it) || GENERIC.contains(&it.as_str()))
+    };
+
+    path::name(file).split('.').skip(1).any(is_workstation)
+        || only_says_local(stem_words(file))
+        || only_says_local(words(path::name(path::folder(file))))
 }
 
 /// Whether the path of a file names production or staging.

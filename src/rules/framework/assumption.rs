@@ -39,6 +39,8 @@ pub(crate) enum Assumption {
     /// The files are the whole stack, although `reason` speaks against that. If a file `is_unseen`, it can
     /// have anything that these lack.
     WholeStack { reason: String, is_unseen: bool },
+    /// The files are known to be incomplete for this reason, and the rest of the stack doesn't resolve the finding.
+    NotInOtherFiles(String),
     /// This program, which gets the file before Docker does, does not repair it.
     NotRepairedBy(String),
     /// An override file that is checked alone has no base file.
@@ -80,9 +82,11 @@ impl Assumption {
     /// Returns the highest level of a finding that assumes this, or `None` if it is not worth reporting.
     fn limit(&self, finding: &Finding, rule: Option<Standing>) -> Option<Severity> {
         match self {
-            Self::MoreNodes(_) | Self::Possible | Self::LeftOutStack | Self::Reachable => {
-                Some(Severity::Info)
-            }
+            Self::MoreNodes(_)
+            | Self::Possible
+            | Self::LeftOutStack
+            | Self::Reachable
+            | Self::NotInOtherFiles(_) => Some(Severity::Info),
             Self::NoBaseFile | Self::StandIn | Self::UnreadLinesDoNotMatter => None,
             Self::WholeStack { is_unseen: true, .. } => {
                 let rule = rule?;
@@ -117,7 +121,13 @@ impl Assumption {
 
     /// Whether it is about the values in the files, so that a fix could be wrong.
     pub(crate) fn doubts_text(&self) -> bool {
-        matches!(self, Self::Default { .. } | Self::WholeStack { .. } | Self::NotRepairedBy(_))
+        matches!(
+            self,
+            Self::Default { .. }
+                | Self::WholeStack { .. }
+                | Self::NotInOtherFiles(_)
+                | Self::NotRepairedBy(_)
+        )
     }
 
     /// Returns the note that tells the user of it.
@@ -134,7 +144,7 @@ impl Assumption {
                     "This assumes {from} for `{name}`. The deploy may set another value."
                 ));
             }
-            Self::WholeStack { reason, .. } => {
+            Self::WholeStack { reason, .. } | Self::NotInOtherFiles(reason) => {
                 return Some(format!("The deployed stack may differ: {reason}."));
             }
             Self::NotRepairedBy(program) => {

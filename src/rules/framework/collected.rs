@@ -11,6 +11,7 @@ use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::diagnostic::{ALSO_HERE, Diagnostic, Label};
 use crate::rules::framework::finding::{Finding, Origin};
 use crate::rules::framework::found::{self, Found, MOST, Unlisted, place};
+use crate::rules::framework::shared_cause;
 
 /// The maximum number of related locations that a finding collects when duplicates are merged.
 const MAX_RELATED: usize = 5;
@@ -87,7 +88,7 @@ impl Finding {
 pub(crate) fn listed(findings: Vec<Finding>, with_one_cause: &[&str]) -> Vec<Finding> {
     let (unlisted, listed): (Vec<_>, Vec<_>) =
         findings.into_iter().partition(|it| it.unlisted.is_some());
-    let mut listed = joined(merged(listed), with_one_cause);
+    let mut listed = shared_cause::join(joined(merged(listed), with_one_cause));
     if unlisted.is_empty() {
         return listed;
     }

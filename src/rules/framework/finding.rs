@@ -11,6 +11,7 @@ use crate::rules::framework::copies::{Copies, InFile};
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::identity::Identity;
 use crate::rules::framework::rule::{Harm, Stops};
+use crate::rules::framework::shared_cause::SharedCause;
 
 /// A finding of a rule. Its rule and its identities tell it from others, and no code depends on its wording.
 #[derive(Clone, Debug)]
@@ -34,6 +35,8 @@ pub(crate) struct Finding {
     pub origin: Origin,
     /// The full name of the service whose removal causes it. All findings with one such cause become one.
     pub removed_service: Option<String>,
+    /// Its cause, if other findings of its rule can have the same one.
+    pub shared_cause: Option<SharedCause>,
     /// The words that tell it from a later harm on the same line. A comment that accepts it names them.
     pub losses: Vec<String>,
     /// The messages of the other findings that it stands for.
@@ -97,6 +100,7 @@ impl Finding {
             harm: Harm::Other,
             origin: Origin::State,
             removed_service: None,
+            shared_cause: None,
             losses: Vec::new(),
             effects: Vec::new(),
             outages: Vec::new(),

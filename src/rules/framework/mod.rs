@@ -13,4 +13,5 @@ pub(crate) mod identity;
 pub(crate) mod invisible;
 pub(crate) mod paths;
 pub mod rule;
+pub(crate) mod shared_cause;
 pub mod suppression;

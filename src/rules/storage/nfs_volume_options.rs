@@ -6,6 +6,7 @@
 //! `o`, no node can mount the volume, and each task is rejected. With `soft`, a write fails if the
 //! server is slow, and many programs ignore that.
 //!
+//! - `soft` is only info if no service can write to the volume.
 //! - `credentials=FILE` does not work for CIFS. Only the program `mount.cifs` reads it, and Docker does not run that.
 //!
 //! ## Example
@@ -46,11 +47,13 @@ use swarm_plan_core::stack::Volume;
 use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::model::{Text, is_true, text};
 
+use crate::models::mounts::{is_read_only, is_writable, volume_source};
 use crate::models::words::code;
 use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::shared_cause::SharedCause;
 
 pub(crate) const RULE: Rule = Rule {
     id: "nfs-volume-options",
@@ -62,7 +65,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits::STOPS_TASKS;
+pub(crate) const TRAITS: Traits = Traits { can_be_info: true, ..Traits::STOPS_TASKS };
 
 fn check(stack: &Stack, found: &mut Findings) {
     for volume in stack.volumes.iter().filter(|it| is_local(it)) {
@@ -86,6 +89,9 @@ fn check(stack: &Stack, found: &mut Findings) {
 
         if is_nfs {
             check_nfs(kind, option("o"), &name, found);
+            if let Some(options) = option("o") {
+                check_soft(options, &volume.name, stack, found);
+            }
         } else if let Some(options) = option("o")
             && !Field::of(options).is_unknown()
         {
@@ -107,32 +113,64 @@ fn check_nfs(kind: &Text, options: Option<&Text>, name: &str, found: &mut Findin
 
     let mut words = options.value.split(',');
     let is_known = !Field::of(options).is_unknown();
-    if is_known && !words.clone().any(|it| it.starts_with("addr=")) {
+    if is_known && !words.any(|it| it.starts_with("addr=")) {
         found
             .report(options.place, no_server())
             .help(Action::EditVolume.advise("add `addr=SERVER` to `o`"));
     }
+}
 
-    if words.any(|it| it == "soft") {
-        let earlier_words = options.value.split(',').take_while(|it| *it != "soft");
-        let start: usize = earlier_words.map(|it| it.len() + ",".len()).sum();
-        let patch = if is_known {
-            Patch::part(options.place, &(start..start + "soft".len()), "hard")
-        } else {
-            None
-        };
-        let message = format!("writes to the volume {name} fail if its server is slow");
-        found
-            .draft()
-            .milder(Severity::Warning)
-            .report_known_part(options.place, message)
-            .note(
-                "`soft` makes NFS report an error instead of waiting. Many programs ignore it \
-                     and lose data.",
-            )
-            .help(Action::EditVolume.advise("replace `soft` with `hard`"))
-            .fix(Patch::risky(patch, "use `hard`"));
+/// Reports `soft` among the `options` of an NFS volume.
+fn check_soft(options: &Text, volume: &str, stack: &Stack, found: &mut Findings) {
+    if !options.value.split(',').any(|it| it == "soft") {
+        return;
     }
+
+    let (severity, message, note): (_, fn(&str) -> String, _) = if has_writer(volume, stack) {
+        (
+            Severity::Warning,
+            |names| format!("writes to {names} will fail if the NFS server is slow"),
+            "`soft` makes NFS report an error instead of waiting. Many applications ignore it and lose data.",
+        )
+    } else {
+        (
+            Severity::Info,
+            |names| format!("reads from {names} will fail if the NFS server is slow"),
+            "`soft` makes NFS report an error instead of waiting.",
+        )
+    };
+
+    found
+        .draft()
+        .milder(severity)
+        .caused_by(SharedCause {
+            key: format!("soft {}", severity.word()),
+            affected: volume.to_owned(),
+            message,
+        })
+        .report_known_part(options.place, message(&format!("the volume {}", code(volume))))
+        .note(note)
+        .help(Action::EditVolume.advise("replace `soft` with `hard`"))
+        .fix(Patch::risky(with_hard(options), "use `hard`"));
+}
+
+/// Whether a service mounts the volume, and neither the mount nor the volume is read-only.
+fn has_writer(volume: &str, stack: &Stack) -> bool {
+    let mounts = stack.services.iter().flat_map(|it| &it.volumes);
+    mounts
+        .filter(|mount| volume_source(mount).is_some_and(|it| it.value == volume))
+        .any(|mount| is_writable(mount) && !is_read_only(mount, stack))
+}
+
+/// Returns the patch that replaces `soft` with `hard`.
+fn with_hard(options: &Text) -> Option<Patch> {
+    if Field::of(options).is_unknown() {
+        return None;
+    }
+
+    let earlier_words = options.value.split(',').take_while(|it| *it != "soft");
+    let start: usize = earlier_words.map(|it| it.len() + ",".len()).sum();
+    Patch::part(options.place, &(start..start + "soft".len()), "hard")
 }
 
 /// Reports the options of a CIFS volume if their only login is in a file.

@@ -21,12 +21,15 @@
 //!
 //! ## Fix
 //!
-//! Export the variable. Run `set -a` before `source`, and use `sudo -E` instead of `sudo`:
+//! Export the variable, or run `set -a` before `source`:
 //!
 //! ```sh deploy.sh good
 //! export TAG=1.28
 //! docker stack deploy -c stack.yml shop
 //! ```
+//!
+//! With `sudo`, name each variable, as in `sudo --preserve-env=TAG,PORT`. Avoid `sudo -E`, because sudo-rs, the
+//! default since Ubuntu 25.10, ignores it.
 //!
 //! The rule also reports a variable without a default that the env file of one environment sets, and that
 //! of another does not. And it reports a command that deploys a stack without the env file that another command
@@ -40,12 +43,13 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use swarm_plan_core::plural::count;
 use swarm_plan_core::source::Place;
-use swarm_plan_core::stack::loader::Loss;
+use swarm_plan_core::stack::loader::{Loss, LostVariable};
 use swarm_plan_core::stack::{Stack, VariableUse};
 
 use crate::models::words::{code, listed};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::shared_cause::SharedCause;
 use crate::rules::variables::unset_variable::may_be_secret;
 
 pub(crate) const RULE: Rule = Rule {
@@ -64,38 +68,65 @@ fn check(stack: &Stack, found: &mut Findings) {
     // A line that the shell misreads has its own finding.
     let mut reported: BTreeSet<&str> =
         stack.tool.misread_lines.iter().map(|it| it.name.as_str()).collect();
+    let mut dropped = Vec::new();
     for lost in &stack.tool.lost_variables {
         if matches!(lost.cause, Loss::NotLoaded { .. }) || !reported.insert(&lost.name) {
             continue;
         }
         let Some(used) = stack.variables.iter().find(|it| it.name == lost.name) else { continue };
 
-        let name = code(&lost.name);
-        let command = code(&format!("{}:{}", lost.path, lost.line));
-        let (message, help) = match lost.cause {
-            Loss::NotExported => (
-                format!("variable {name} is set but not exported, so Docker does not see it"),
-                "add `export`, or run `set -a` before it is assigned or sourced",
-            ),
-            Loss::Forgotten => {
-                forgotten(&lost.name, &command, stack, found);
-                continue;
-            }
-            Loss::NotLoaded { .. } => continue,
-            Loss::Sudo => (
-                format!("`sudo` does not pass variable {name} to Docker"),
-                "use `sudo -E`, or name the variable in `--preserve-env`",
-            ),
-        };
-
-        let instead = if used.has_default { "the default" } else { "an empty string" };
-        found
-            .report(Place { span: used.span, ..used.place }, message)
-            .note(format!("The deploy at {command} gets {instead} instead."))
-            .help(help);
+        match lost.cause {
+            Loss::NotExported => not_exported(lost, used, found),
+            Loss::Sudo => dropped.push((lost, used)),
+            Loss::Forgotten => forgotten(&lost.name, &location(lost), stack, found),
+            Loss::NotLoaded { .. } => {}
+        }
     }
 
+    dropped_by_sudo(&dropped, found);
     not_loaded(stack, &reported, found);
+}
+
+fn not_exported(lost: &LostVariable, used: &VariableUse, found: &mut Findings) {
+    let cause = SharedCause {
+        key: format!("export {}", location(lost)),
+        affected: lost.name.clone(),
+        message: |names| format!("variables {names} are set but not exported"),
+    };
+    let message =
+        format!("variable {} is set but not exported, so Docker does not see it", code(&lost.name));
+    found
+        .draft()
+        .caused_by(cause)
+        .report(Place { span: used.span, ..used.place }, message)
+        .note(consequence(lost))
+        .help("add `export`, or run `set -a` before the assignment or `source`");
+}
+
+fn dropped_by_sudo(dropped: &[(&LostVariable, &VariableUse)], found: &mut Findings) {
+    let names: Vec<_> = dropped.iter().map(|(lost, _)| lost.name.as_str()).collect();
+    for (lost, used) in dropped {
+        let cause = SharedCause {
+            key: format!("sudo {}", location(lost)),
+            affected: lost.name.clone(),
+            message: |names| format!("`sudo` does not pass variables {names} to Docker"),
+        };
+        let message = format!("`sudo` does not pass variable {} to Docker", code(&lost.name));
+        found
+            .draft()
+            .caused_by(cause)
+            .report(Place { span: used.span, ..used.place }, message)
+            .note(consequence(lost))
+            .help(format!("add `--preserve-env={}` after `sudo`", names.join(",")));
+    }
+}
+
+fn location(lost: &LostVariable) -> String {
+    code(&format!("{}:{}", lost.path, lost.line))
+}
+
+fn consequence(lost: &LostVariable) -> String {
+    format!("The deploy at {} will use the default or an empty string instead.", location(lost))
 }
 
 /// The commands whose first lost variable is the same.

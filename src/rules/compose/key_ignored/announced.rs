@@ -28,9 +28,11 @@ pub(super) fn check(problem: &Problem, found: &mut Findings) {
     let is_default = value.is_some_and(is_default);
     let is_harmless = is_default || value.is_some_and(|it| is_harmless(key, it));
     let is_replaced = found.seen(problem.span).is_some_and(|it| is_replaced(key, &it));
-    let is_minor = is_harmless || is_replaced;
-    let is_dispensable =
-        key == "security_opt" && found.is_established() && value.is_some_and(only_hardens);
+    let has_only = |test: fn(&str) -> bool| {
+        key == "security_opt" && value.is_some_and(|it| all_options(it, test))
+    };
+    let is_minor = is_harmless || is_replaced || has_only(is_unconfined);
+    let is_dispensable = found.is_established() && has_only(|it| hardens(it) || is_unconfined(it));
 
     let help = match value {
         Some(links) if key == "links" && !is_harmless => as_alias(links),
@@ -58,11 +60,18 @@ pub(super) fn check(problem: &Problem, found: &mut Findings) {
     finding.help(help).fix(fix);
 }
 
-/// Whether `security_opt` only adds a restriction. A service runs without that, but needs an option that lifts one.
-fn only_hardens(options: &Node) -> bool {
-    let hardens =
-        |option: &Node| option.as_text().is_some_and(|it| it.starts_with("no-new-privileges"));
-    options.as_list().is_some_and(|it| it.iter().all(hardens))
+fn all_options(options: &Node, test: fn(&str) -> bool) -> bool {
+    options.as_list().is_some_and(|all| all.iter().all(|it| it.as_text().is_some_and(test)))
+}
+
+/// Whether a security option only adds a restriction, so that the service runs without it.
+fn hardens(option: &str) -> bool {
+    option.starts_with("no-new-privileges")
+}
+
+/// Whether a security option turns a profile off, as `seccomp:unconfined` does. Ignoring it exposes nothing.
+fn is_unconfined(option: &str) -> bool {
+    option.split_once([':', '=']).is_some_and(|(_, profile)| profile == "unconfined")
 }
 
 fn fix(key: &str, site: &Site, is_default: bool, is_harmless: bool) -> Option<Fix> {

@@ -7,6 +7,7 @@
 //!
 //! - If the repository deploys the stack, `depends_on` and `no-new-privileges` are info.
 //! - If a change adds `no-new-privileges`, the hook and `diff` warn about it.
+//! - A `security_opt` of `unconfined` is info, because the container only keeps its default restrictions.
 //! - A key is also info if a mount or a port does its job, as a mount of `/` does for `pid: host`.
 //!
 //! ## Example

@@ -10,6 +10,7 @@ use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity, Spot};
 use crate::rules::framework::finding::Origin;
 use crate::rules::framework::rule::{Findings, Stops};
+use crate::rules::framework::shared_cause::SharedCause;
 
 /// The facts of a finding that differ from those of its rule.
 #[derive(Debug, Default)]
@@ -22,6 +23,7 @@ pub(super) struct Facts {
     pub(super) stops: Option<Stops>,
     pub(super) origin: Option<Origin>,
     pub(super) removed_service: Option<String>,
+    pub(super) shared_cause: Option<SharedCause>,
     pub(super) losses: Vec<String>,
 }
 
@@ -104,6 +106,12 @@ impl<'f> Draft<'f, '_> {
     /// Says that the finding is one effect of taking the service with this full name out of the stack.
     pub(crate) fn of_removed(mut self, service: Option<&str>) -> Self {
         self.facts.removed_service = service.map(str::to_owned);
+        self
+    }
+
+    /// Names the cause of the finding, so that all findings with this cause are reported as one.
+    pub(crate) fn caused_by(mut self, cause: SharedCause) -> Self {
+        self.facts.shared_cause = Some(cause);
         self
     }
 

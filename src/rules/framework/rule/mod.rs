@@ -348,6 +348,7 @@ impl<'a> Findings<'a> {
         finding.level_if_added = facts.is_mild_unless_added.then_some(severity);
         finding.stated_stops = facts.stops;
         finding.removed_service = facts.removed_service;
+        finding.shared_cause = facts.shared_cause;
         finding.losses = facts.losses;
         finding.origin = facts.origin.unwrap_or(self.origin);
         finding.service = self.service.map(str::to_owned);
