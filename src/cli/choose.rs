@@ -337,6 +337,7 @@ pub(super) fn with_options(deploy: &mut StackDeploy, args: &Stack) {
     if args.name.is_some() {
         deploy.name.clone_from(&args.name);
         deploy.unknown.name = false;
+        deploy.unknown.is_name_inferred = false;
     }
     deploy.env_files.retain(|it| !args.env_files.contains(it));
     deploy.env_files.extend(args.env_files.iter().cloned());

@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use rustc_hash::FxHashMap;
 use swarm_plan_core::source::Files;
+use swarm_plan_core::stack::loader::Loss;
 use swarm_plan_core::stack::neighborhood::Neighborhood;
 use swarm_plan_core::stack::unknown::Unknown;
 
@@ -370,7 +371,11 @@ impl StackDeploy {
     /// Both sides then have the same rules, nodes and neighbors, so that their findings differ
     /// only because of the files.
     pub(crate) fn before(mut self, new: &Self, name: &str) -> Self {
-        self.given.names.extend(new.given.names.iter().cloned());
+        // We know that Docker didn't get a variable that `sudo` dropped.
+        let lost = &self.method.lost_variables;
+        let was_dropped =
+            |name: &String| lost.iter().any(|it| it.cause == Loss::Sudo && it.name == *name);
+        self.given.names.extend(new.given.names.iter().filter(|it| !was_dropped(it)).cloned());
         self.rendering.placeholders.extend(new.rendering.placeholders.iter().cloned());
         if self.rendering.rewritten_by.is_none() {
             self.rendering.rewritten_by.clone_from(&new.rendering.rewritten_by);
@@ -380,7 +385,11 @@ impl StackDeploy {
             name: Some(name.to_owned()),
             strict: new.strict,
             // The same variables must be unknown on both sides, or every use would be a change.
-            unknown: Unknown { variables: new.unknown.variables, ..self.unknown.clone() },
+            unknown: Unknown {
+                variables: new.unknown.variables,
+                is_name_inferred: new.is_name_inferred(),
+                ..self.unknown.clone()
+            },
             levels: new.levels.clone(),
             nodes: new.nodes.clone(),
             neighbors: new.neighbors.clone(),
@@ -397,6 +406,7 @@ impl StackDeploy {
         let unknown = |it: &Self| Unknown {
             candidates: None,
             name: false,
+            is_name_inferred: false,
             shared: false,
             ..it.unknown.clone()
         };

@@ -237,11 +237,19 @@ impl StackDeploy {
     pub(crate) fn with_known_inputs(self) -> Self {
         let node_signs =
             NodeSigns { is_complete: self.evidence == Evidence::Deployed, ..self.node_signs };
+        let is_name_inferred = self.is_name_inferred();
         let Unknown { marks, is_template, namesake, doubt, .. } = self.unknown;
         let doubt = doubt.filter(|it| *it == Doubt::GuessedMerge);
         let marks = if is_template { marks } else { Vec::new() };
         Self {
-            unknown: Unknown { namesake, doubt, marks, is_template, ..Unknown::default() },
+            unknown: Unknown {
+                is_name_inferred,
+                namesake,
+                doubt,
+                marks,
+                is_template,
+                ..Unknown::default()
+            },
             node_signs,
             has_known_inputs: true,
             ..self

@@ -36,7 +36,9 @@ impl Inputs {
         self.add_unknown_variables(stack, &mut gaps);
         gaps.add(Kind::NewerEngine, engines::beyond_tables(stack).map(|it| it.to_string()));
 
-        if stack.unknown.name {
+        if stack.unknown.is_name_inferred && has_overlong_name(stack, &self.name) {
+            gaps.add(Kind::StackName, [Gap::from(&self.name)]);
+        } else if stack.unknown.name {
             let knows_services = self.cluster.as_ref().is_some_and(|it| it.services.is_some());
             let is_minor = !knows_services && !depends_on_name(stack, sources);
             gaps.add(Kind::StackName, [Gap { is_minor, ..Gap::from(&self.name) }]);
@@ -181,6 +183,12 @@ impl Inputs {
             }
         }
     }
+}
+
+/// Whether a service's full name exceeds Docker's limit if the stack really has this name.
+fn has_overlong_name(stack: &Stack, stack_name: &str) -> bool {
+    const MAX_LENGTH: usize = 63;
+    stack.services.iter().any(|it| stack_name.len() + "_".len() + it.name.len() > MAX_LENGTH)
 }
 
 /// The longest key that leaves room for any usual name of a stack within the 63 characters of a full name.

@@ -8,6 +8,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::cluster::inventory::read_with_shared_paths;
 use swarm_plan_core::source::{Files, SourceId, Sources};
+use swarm_plan_core::stack::Object;
 use swarm_plan_core::stack::environment::Environment;
 use swarm_plan_core::swarm::convert::Existing;
 use swarm_plan_core::value::shared_paths::SharedPaths;
@@ -103,18 +104,40 @@ impl StackDeploy {
         Ok(Inputs { existing: inputs.deploy.existing_in(Some(cluster)), ..inputs })
     }
 
+    /// Whether the name of the stack comes from a path, because no command, setting or option gives one.
+    pub(super) fn is_name_inferred(&self) -> bool {
+        self.name.is_none() || self.unknown.name || self.unknown.is_name_inferred
+    }
+
     /// The objects that exist in a swarm when this deploy starts.
     pub(super) fn existing_in(&self, cluster: Option<&Cluster>) -> Existing {
         let mut existing = cluster.map(Cluster::existing).unwrap_or_default();
         self.created_earlier.add_to(&mut existing);
-        Created { networks: self.method.created_networks.clone(), ..Created::default() }
-            .add_to(&mut existing);
+        self.add_scripted_objects(&mut existing);
         if cluster.and_then(|it| it.running.as_ref()).is_some_and(|it| may_hide_objects(&it.name)) {
             existing.networks = None;
             existing.secrets = None;
             existing.configs = None;
         }
         existing
+    }
+
+    /// Adds the objects that the deploy script creates first.
+    fn add_scripted_objects(&self, existing: &mut Existing) {
+        let mut created = Created::default();
+        for (object, name) in &self.method.created_objects {
+            // `docker secret create "$name"` might create any secret, so we no longer know which ones exist.
+            let is_unknown = name.chars().all(|it| it == '*');
+            match object {
+                Object::Secret if is_unknown => existing.secrets = None,
+                Object::Config if is_unknown => existing.configs = None,
+                Object::Secret => _ = created.secrets.insert(name.clone()),
+                Object::Config => _ = created.configs.insert(name.clone()),
+                Object::Network => _ = created.networks.insert(name.clone()),
+                Object::Volume => {}
+            }
+        }
+        created.add_to(existing);
     }
 
     /// Reads the inputs from a workspace.
@@ -132,6 +155,7 @@ impl StackDeploy {
 
         let environment = variables::with_templates(environment, &sources);
         let environment = variables::with_rendering(environment, &self.rendering, &sources);
+        let environment = variables::with_jinja(environment, &self, &sources);
 
         let nodes = self.read_nodes(workspace, &mut sources)?;
         let (cluster, inventory) =

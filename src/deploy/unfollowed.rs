@@ -13,6 +13,7 @@ use swarm_plan_core::stack::unknown::Partial;
 use crate::analysis::not_checked::GivenUp;
 use crate::deploy::Inputs;
 use crate::deploy::reach::Unknowns;
+use crate::deployers::jinja;
 use crate::repository::discovery::{Evidence, Origin, path};
 use crate::repository::disk;
 use crate::repository::disk::changes::changes_below;
@@ -91,10 +92,27 @@ impl Inputs {
         facts.unfollowed = unknown.into_iter().filter(|it| !stale.contains(it)).collect();
     }
 
-    /// Returns the paths of the changed files that can set a variable, or whose old content a Git filter hides.
+    /// Returns the paths of the changed files that can set a variable, whose old content a Git filter hides, or
+    /// that might render differently.
     fn hidden_changes(&self, stack: &Stack, old: &dyn Files) -> Vec<String> {
         let filtered = self.needed_files(stack).into_iter().filter(|it| old.hides_change(it));
-        filtered.chain(self.altered_sources(stack, old)).map(|it| self.shown_path(it)).collect()
+        let changed = filtered.chain(self.altered_sources(stack, old));
+        changed.chain(self.altered_templates(old)).map(|it| self.shown_path(it)).collect()
+    }
+
+    /// Returns the Jinja templates in which the change edits a statement, or the lines between two statements.
+    fn altered_templates(&self, old: &dyn Files) -> Vec<PathBuf> {
+        if !self.environment.unknown().is_template {
+            return Vec::new();
+        }
+
+        let if_altered = |file: &PathBuf| {
+            let path = clean(&disk::absolute(file).ok()?);
+            let before = decode(old.read(&path).ok()?).ok()?;
+            let after = decode(self.tree().read(&path).ok()?).ok()?;
+            (jinja::controlled_lines(&before) != jinja::controlled_lines(&after)).then_some(path)
+        };
+        self.deploy.files.iter().filter_map(if_altered).collect()
     }
 
     /// Returns the mounts that have too many files for [`Self::unfollowed_changes`].

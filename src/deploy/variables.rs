@@ -11,6 +11,7 @@ use swarm_plan_core::source::{Files, SourceId, Sources, Span};
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::environment::Environment;
 use swarm_plan_core::stack::unknown::Unknown;
+use swarm_plan_core::yaml;
 
 use crate::analysis::not_checked::GivenUp;
 use crate::analysis::settings::Rendering;
@@ -18,7 +19,7 @@ use crate::deploy::Inputs;
 use crate::deploy::{Error, StackDeploy, Workspace, relative};
 use crate::deployers::loaded::{LoadedFile, Syntax};
 use crate::deployers::shell_file::misread::MisreadFile;
-use crate::deployers::{env_file, shell_file};
+use crate::deployers::{env_file, jinja, shell_file};
 use crate::repository::discovery::{Origin, is_template, template_marks};
 use crate::repository::disk::decode::{Undecodable, decode};
 use crate::repository::disk::{self, Disk, shown};
@@ -56,6 +57,7 @@ pub(super) fn of_deploy(
         deploy.unknown.clone()
     };
     unknown.is_named = deploy.name.is_some() && !deploy.unknown.name;
+    unknown.is_name_inferred = deploy.is_name_inferred();
     environment = environment.with_unknown(unknown);
     let environment = environment.with(deploy.given.clone());
     Ok((deploy.method.environment(misread, environment, &deploy.root, name), given_up))
@@ -109,6 +111,36 @@ pub(super) fn with_templates(environment: Environment, files: &Sources) -> Envir
     }
     let unknown = Unknown { marks, is_template: true, ..Unknown::clone(environment.unknown()) };
     environment.with_unknown(unknown)
+}
+
+/// Adds the statements and expressions of those stack files that are Jinja templates.
+pub(super) fn with_jinja(
+    mut environment: Environment,
+    deploy: &StackDeploy,
+    files: &Sources,
+) -> Environment {
+    let is_listed = matches!(deploy.from, Some(Origin::Settings { .. }));
+    for (id, file) in files.all() {
+        let mut parts = jinja::unread_parts(&file.text);
+        if parts.is_empty() {
+            continue;
+        }
+
+        // A plain stack file can have Jinja in a string, for an application that renders it.
+        let mut unknown = Unknown::clone(environment.unknown());
+        let is_rendered = is_template(&file.name)
+            || unknown.marks.iter().any(|it| it.starts_with("{{") || it.starts_with("{%"))
+            || (is_listed && !yaml::parse(id, &file.text).errors.is_empty());
+        if is_rendered {
+            parts.sort_unstable();
+            parts.dedup();
+            unknown.is_template = true;
+            unknown.marks.extend(parts.into_iter().map(str::to_owned));
+            unknown.marks.extend(template_marks(&file.text));
+            environment = environment.with_unknown(unknown);
+        }
+    }
+    environment
 }
 
 /// Returns the env files of a deploy that have a line whose value does not arrive as it is meant.

@@ -26,6 +26,8 @@ pub(crate) struct Login {
     pub(crate) user: Option<String>,
     /// Why the password expires. `None` if nothing shows that, or if the login belongs to another job.
     pub(crate) expiry: Option<Expiry>,
+    /// The machine whose Docker client stores the credentials. `None` is the one that runs the script.
+    pub(crate) machine: Option<String>,
 }
 
 impl Login {
@@ -37,12 +39,12 @@ impl Login {
             Some(AZURE_USER) => Some(Expiry::Azure),
             _ => job_token(password),
         };
-        Self { registry, user, expiry }
+        Self { registry, user, expiry, machine: None }
     }
 
     /// Creates the login that the tool of a cloud makes to one of its registries.
     pub(crate) fn of_cloud(expiry: Expiry) -> Self {
-        Self { registry: None, user: None, expiry: Some(expiry) }
+        Self { registry: None, user: None, expiry: Some(expiry), machine: None }
     }
 }
 

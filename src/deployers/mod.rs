@@ -9,6 +9,7 @@ pub(crate) mod command;
 pub(crate) mod compose;
 mod dokploy;
 pub(crate) mod env_file;
+pub(crate) mod jinja;
 pub(crate) mod loaded;
 mod login;
 pub(crate) mod names;
@@ -34,7 +35,7 @@ use swarm_plan_core::image::build::Builds;
 use swarm_plan_core::source::{SourceId, Sources};
 use swarm_plan_core::stack::environment::{Environment, Given};
 use swarm_plan_core::stack::loader::{ComposeUse, Loader, LostVariable};
-use swarm_plan_core::stack::{self, Input, Stack};
+use swarm_plan_core::stack::{self, Input, Object, Stack};
 use swarm_plan_core::yaml::Document;
 
 use crate::deployers::command::SwarmSelection;
@@ -159,8 +160,9 @@ pub(crate) struct Method {
     pub(crate) lost_variables: Vec<LostVariable>,
     /// The env files that scripts and tools load, and their values.
     pub(crate) loaded: Arc<Loaded>,
-    /// The overlay networks that the script creates before it deploys.
-    pub(crate) created_networks: BTreeSet<String>,
+    /// The overlay networks, secrets and configs that the script creates before it deploys. The name of a secret or
+    /// a config has `*` for each unknown part.
+    pub(crate) created_objects: BTreeSet<(Object, String)>,
     /// The env files that the deploy loads, but that the repository lacks.
     pub(crate) absent_env_files: Vec<String>,
     /// The scripts with an unfinished merge, by their absolute paths, each with the index of its first such line.
@@ -232,7 +234,7 @@ impl Method {
         };
 
         self.waits_for_tasks |= other.waits_for_tasks;
-        self.created_networks.append(&mut other.created_networks);
+        self.created_objects.append(&mut other.created_objects);
         if self.loaded != other.loaded {
             Arc::make_mut(&mut self.loaded).merge(&other.loaded);
         }

@@ -88,7 +88,10 @@ fn unknown(stack: &Stack, keys: &[&str]) -> Option<String> {
         return Some(format!("its deploy first passes the files to {}", few(&stack.unknown.steps)));
     }
     if !stack.unknown.marks.is_empty() {
-        return Some(format!("its deploy replaces {}", few(&stack.unknown.marks)));
+        return Some(format!(
+            "its deploy replaces {}",
+            few(&Vec::from_iter(stack.unknown.shown_marks()))
+        ));
     }
 
     let names = Vec::from_iter(variables_without_value(stack, keys));

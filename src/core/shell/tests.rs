@@ -30,7 +30,7 @@ fn only_some_wrappers_change_variables() {
     for (line, expected) in [
         ("timeout 5 sudo -E docker", Variables::Kept),
         ("exec /usr/bin/sudo -uEve docker", Variables::Dropped),
-        ("sudo --preserve-env=TAG docker", Variables::Unknown),
+        ("sudo --preserve-env=TAG docker", Variables::Dropped),
         ("env -u TAG docker", Variables::Unknown),
     ] {
         let words: Vec<_> = line.split(' ').collect();

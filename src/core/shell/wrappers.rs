@@ -46,7 +46,7 @@ pub enum Variables {
     Kept,
     /// Some may be missing, or have other values.
     Unknown,
-    /// The command starts without them, as behind a plain `sudo`.
+    /// The command starts without them, as behind `sudo`, except for those that `--preserve-env=` lists.
     Dropped,
 }
 
@@ -207,11 +207,10 @@ impl<'a> Arguments<'a> {
     }
 
     fn variables(&self) -> Variables {
-        let keeps_some = self.options.iter().any(|it| it.starts_with("preserve-env="));
         match self.syntax.name {
             "sudo" if self.has(&["E", "preserve-env"]) => Variables::Kept,
-            "sudo" if !keeps_some => Variables::Dropped,
-            "sudo" | "doas" | "runuser" | "su" => Variables::Unknown,
+            "sudo" => Variables::Dropped,
+            "doas" | "runuser" | "su" => Variables::Unknown,
             "env" if !self.options.is_empty() => Variables::Unknown,
             _ => Variables::Kept,
         }

@@ -23,9 +23,14 @@ pub(super) fn find(text: &str, marks: &[String]) -> Vec<Range<usize>> {
 
 /// Whether a mark is an expression between delimiters, such as `{{ a }}`, `<%= a %>` or `#{a}#`.
 fn is_enclosed(mark: &str) -> bool {
-    const STARTS: [&str; 8] = ["{{", "{%", "${{", "<%", "<<", "((", "[[", "#"];
+    const STARTS: [&str; 9] = ["{{", "{%", "{#", "${{", "<%", "<<", "((", "[[", "#"];
     STARTS.iter().any(|it| mark.starts_with(it))
         && mark.ends_with(|it: char| it.is_ascii_punctuation())
+}
+
+/// Whether a mark starts with a Jinja statement or comment, which renders as no text of its own.
+pub(super) fn is_statement(mark: &str) -> bool {
+    mark.starts_with("{%") || mark.starts_with("{#")
 }
 
 /// Returns a mark without the characters that YAML or interpolation would interpret. The length stays.
@@ -38,6 +43,8 @@ pub(super) fn masked(mark: &str) -> String {
 
 /// Returns the name under which reports refer to a mark: `TAG` for `{{ TAG }}`.
 pub(super) fn name(mark: &str) -> String {
+    // The text between two statements can be a password.
+    let mark = mark.split_once("%}").map_or(mark, |(first_statement, _)| first_statement);
     let name = mark.replace(|it: char| !it.is_ascii_alphanumeric(), "_");
     Some(name.trim_matches('_')).filter(|it| !it.is_empty()).unwrap_or("MARK").to_owned()
 }
@@ -51,6 +58,13 @@ pub(super) fn in_object_name(mark: &str) -> String {
 /// the keys that `<<` merges, is left out, and its line is listed in [`Document::guessed`].
 pub fn parse(source: SourceId, text: &str, marks: &[String]) -> Document {
     let mut document = parse_masked(source, text, marks);
+    if marks.iter().any(|it| is_statement(it)) {
+        // Two conditions that exclude each other can set the same key.
+        document.duplicates.retain(|it| {
+            text.get(it.first.end()..it.again.start()).is_none_or(|between| !between.contains("{%"))
+        });
+    }
+
     if !marks.is_empty()
         && let Value::Map(sections) = &mut document.root.value
     {
@@ -86,7 +100,7 @@ fn parse_masked(source: SourceId, text: &str, marks: &[String]) -> Document {
     // A mark such as `replicas: 1` is YAML as it stands.
     ranges.retain(|range| {
         let mark = &text[range.clone()];
-        mark.starts_with("{{") || is_enclosed(mark) || !mark.contains(": ")
+        mark.starts_with("{{") || is_statement(mark) || is_enclosed(mark) || !mark.contains(": ")
     });
     if ranges.is_empty() {
         return yaml::parse(source, text);
@@ -97,19 +111,28 @@ fn parse_masked(source: SourceId, text: &str, marks: &[String]) -> Document {
     for range in &ranges {
         let line = line_around(text, range);
         let is_merged = text[line.clone()].trim_start().starts_with("<<");
-        if is_merged && range.len() > 1 {
+        let mark = &text[range.clone()];
+        let is_alone = text[line.clone()].trim_start_matches('\u{feff}').trim() == mark;
+        if is_statement(mark) && (is_alone || mark.starts_with("{#")) {
+            plain.replace_range(range.clone(), &" ".repeat(range.len()));
+            if mark.contains("{%") {
+                guessed.push(Span::new(source, line.start, line.end));
+            }
+        } else if is_merged && range.len() > 1 {
             // An empty mapping of the same length merges nothing, and keeps all offsets.
             plain.replace_range(range.clone(), &format!("{:1$}", "{}", range.len()));
             guessed.push(Span::new(source, line.start, line.end));
         } else {
-            plain.replace_range(range.clone(), &masked(&text[range.clone()]));
+            plain.replace_range(range.clone(), &masked(mark));
         }
     }
 
-    let document = yaml::parse(source, &plain);
+    let mut document = yaml::parse(source, &plain);
     if document.errors.is_empty() {
         return Document { guessed, ..document };
     }
+    document.guessed.extend(&guessed);
+    document.guessed.sort_unstable();
 
     // A mark that is alone on its line might stand for whole lines, so try without those.
     for range in &ranges {
@@ -120,6 +143,7 @@ fn parse_masked(source: SourceId, text: &str, marks: &[String]) -> Document {
         }
     }
     guessed.sort_unstable();
+    guessed.dedup();
 
     let without_lines = yaml::parse(source, &plain);
     if without_lines.errors.is_empty() { Document { guessed, ..without_lines } } else { document }

@@ -23,6 +23,8 @@ pub struct Unknown {
     pub is_strict: bool,
     /// Whether the name of the stack is a guess.
     pub name: bool,
+    /// Whether the name comes from a path. Unlike [`Self::name`], this also holds if all inputs are treated as known.
+    pub is_name_inferred: bool,
     /// Whether a deploy, the settings or an option name the stack. A file that is checked alone has no such name.
     pub is_named: bool,
     /// Whether the stack was found in its repository without a command that deploys it.
@@ -54,6 +56,14 @@ impl Unknown {
             name.contains(&super::marks::masked(mark))
                 || name.contains(&super::marks::in_object_name(mark))
         })
+    }
+
+    /// Returns the marks as reports show them. Jinja statements can span whole blocks, so their text is left out.
+    pub fn shown_marks(&self) -> BTreeSet<String> {
+        let shown = |mark: &String| {
+            if super::marks::is_statement(mark) { "{% … %}".to_owned() } else { mark.clone() }
+        };
+        self.marks.iter().map(shown).collect()
     }
 
     /// Whether Docker gets these files as they are, and no others.

@@ -108,7 +108,8 @@ pub(crate) fn is_from_guessed_name(
         _ => return false,
     };
     let rest = labels.get(NAMESPACE_LABEL).and_then(|it| name.strip_prefix(it.as_str()));
-    stack.unknown.name && rest.is_some_and(|it| it.starts_with('_') && it.len() < limit)
+    let is_guessed = stack.unknown.name || stack.unknown.is_name_inferred;
+    is_guessed && rest.is_some_and(|it| it.starts_with('_') && it.len() < limit)
 }
 
 fn problem(stack: &Stack, at: Place, refusal: Refusal, other: Option<Other>) -> Problem {

@@ -80,9 +80,10 @@ impl Inputs {
             .map(|it| &it.name)
             .chain(bare.map(|it| &it.name.value));
 
+        let marks = stack.unknown.shown_marks();
         used.filter(is_given)
             .chain(stack.unknown_uses().map(|it| &it.name))
-            .chain(&stack.unknown.marks)
+            .chain(&marks)
             .filter(|name| !OF_MACHINE.contains(&name.as_str()))
             .cloned()
             .collect()

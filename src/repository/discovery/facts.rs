@@ -1,5 +1,6 @@
 //! Facts about a discovered stack for which the public [`Deployment`] has no fields.
 
+use std::collections::BTreeSet;
 use std::path::PathBuf;
 
 use swarm_plan_core::stack::unknown::Unknown;
@@ -32,6 +33,8 @@ pub(crate) struct DeployFacts {
     pub(crate) sourced: Vec<String>,
     /// The names of the files in which the stack is saved on its way to Docker.
     pub(crate) saved_as: Vec<String>,
+    /// The files that Compose pulls into the stack with `extends` or `include`.
+    pub(super) parts: BTreeSet<String>,
 }
 
 /// The keys of a `[[stacks]]` entry that say how its stack is deployed.

@@ -8,7 +8,7 @@
 //! 1. **Read** the relevant files and classify them as stack files or scripts (`read`).
 //! 2. **Interpret** the scripts to find their deploy commands (`script`, `shell`).
 //! 3. **Resolve** the paths in those commands to stacks (`resolve`).
-//! 4. **Choose** among those, and the files that resemble stacks (`evidence`, `role`, `heuristics`).
+//! 4. **Choose** among those, and the files that resemble stacks (`evidence`, `role`, `heuristics`, `parts`).
 //! 5. **Complete** each stack with its env files, variables and generated files (`gather`).
 //! 6. **Record** which inputs of each deploy remain unknown (`unknown`, `doubt`), and what was not read (`skipped`).
 //!
@@ -17,6 +17,7 @@
 mod absent;
 mod builds;
 mod conflicts;
+mod created;
 mod debug_log;
 mod declared;
 mod deployment;
@@ -38,6 +39,7 @@ mod marks;
 mod neighbors;
 mod open;
 mod overview;
+mod parts;
 pub(crate) mod path;
 mod pattern;
 mod placeholder;
@@ -119,6 +121,8 @@ struct Discovery {
     left_out: Vec<LeftOut>,
     /// The paths of those that a deploy might use.
     possibly_deployed: BTreeSet<String>,
+    /// The paths of those that have Swarm's keys.
+    with_swarm_keys: BTreeSet<String>,
     nodes: role::NodesByEnvironment,
     /// The scripts and deploy commands that are not followed.
     given_up: Vec<GivenUp>,
@@ -141,6 +145,9 @@ fn discover(tree: &Tree, declarations: &Declarations, declared: Vec<Discovered>)
     let Resolution { candidates, missing_bases, given_up, unresolved } =
         resolve_deploys(&world, &facts, &steps, declarations);
 
+    // This comes before the choice, which drops the stacks outside the requested directories.
+    let mut parts = parts::of_commands(&world, declarations, &candidates);
+
     let Choice { mut stacks, mut left_out, context } =
         choose_stacks(&mut world, &facts, &all_scripts, candidates, &missing_bases, set_aside);
     steps.add_to_guesses(&unresolved, &mut stacks);
@@ -151,6 +158,8 @@ fn discover(tree: &Tree, declarations: &Declarations, declared: Vec<Discovered>)
         world.read_all(declared.iter().flat_map(|it| &it.stack.files));
     }
     listed::replace_discovered(declarations, declared, &mut stacks, &mut left_out);
+    parts.extend(parts::of_guesses(&world, declarations, &stacks));
+    parts::remove(&parts, &mut stacks, &mut left_out);
     left_out.sort_by(|a, b| a.path.cmp(&b.path));
 
     complete_stacks(&world, &facts, &tools, &context, &mut stacks);
@@ -171,6 +180,7 @@ fn discover(tree: &Tree, declarations: &Declarations, declared: Vec<Discovered>)
         gaps: &gaps,
     };
     let possibly_deployed = surroundings.possibly_deployed(&left_out);
+    let with_swarm_keys = surroundings.with_swarm_keys(&left_out);
 
     let nodes = role::NodesByEnvironment::new(&world, &all_scripts, &context);
     let scripts = script_texts(scripts.into_iter().chain(possible_callers)).collect();
@@ -178,7 +188,16 @@ fn discover(tree: &Tree, declarations: &Declarations, declared: Vec<Discovered>)
         Overview { files: tree.files.clone(), scripts, purposes: context.purposes, gaps };
     let absent = absent::find(&world, &facts, &stacks);
 
-    Discovery { stacks, left_out, possibly_deployed, nodes, given_up, absent, overview }
+    Discovery {
+        stacks,
+        left_out,
+        possibly_deployed,
+        with_swarm_keys,
+        nodes,
+        given_up,
+        absent,
+        overview,
+    }
 }
 
 /// Returns the path and the text of each script that is not a document.
@@ -332,6 +351,7 @@ fn choose_stacks(
     set_aside: Vec<LeftOut>,
 ) -> Choice {
     let mut stacks = evidence::choose(world, candidates);
+    parts::record(world, &mut stacks);
 
     // The context covers the whole repository, so that the guess for a file does not depend on
     // which directories were requested.
@@ -393,8 +413,10 @@ fn keep_requested(world: &mut World, stacks: &mut Vec<Discovered>) {
     if !tree.asked.is_empty() {
         let requested = stacks.iter().filter(|it| is_requested(tree, &it.stack));
         let names: FxHashSet<String> = requested.filter_map(|it| it.stack.name.clone()).collect();
-        stacks.retain(|Discovered { stack, .. }| {
-            is_requested(tree, stack) || stack.name.as_ref().is_some_and(|it| names.contains(it))
+        stacks.retain(|Discovered { stack, facts, .. }| {
+            is_requested(tree, stack)
+                || facts.parts.iter().any(|it| tree.is_asked(it))
+                || stack.name.as_ref().is_some_and(|it| names.contains(it))
         });
         world.read_all(stacks.iter().flat_map(|it| &it.stack.files));
     }

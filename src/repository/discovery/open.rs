@@ -38,6 +38,8 @@ pub struct Project {
     pub left_out: Vec<LeftOut>,
     /// The paths of those that a deploy might use.
     pub(super) possibly_deployed: BTreeSet<String>,
+    /// The paths of those that have Swarm's keys.
+    pub(super) with_swarm_keys: BTreeSet<String>,
     pub(crate) declarations: Declarations,
     /// The facts about each of `stacks`, in the same order.
     facts: Vec<DeployFacts>,
@@ -137,6 +139,7 @@ impl Project {
             root: tree.root.clone(),
             left_out: discovery.left_out,
             possibly_deployed: discovery.possibly_deployed,
+            with_swarm_keys: discovery.with_swarm_keys,
             declarations,
             nodes: discovery.nodes,
             given_up: discovery.given_up,
@@ -220,8 +223,11 @@ impl Project {
     }
 
     fn index_by_file(&mut self) {
-        for (at, stack) in self.stacks.iter().enumerate() {
-            for file in stack.files.iter().collect::<BTreeSet<_>>() {
+        let own_files: FxHashSet<_> = self.stacks.iter().flat_map(|it| &it.files).collect();
+        for (at, (stack, facts)) in self.stacks.iter().zip(&self.facts).enumerate() {
+            // The name of a part that is also deployed by itself selects only that stack.
+            let parts = facts.parts.iter().filter(|it| !own_files.contains(it));
+            for file in stack.files.iter().chain(parts).collect::<BTreeSet<_>>() {
                 self.by_file.entry(file.clone()).or_default().push(at);
             }
         }

@@ -23,7 +23,7 @@ pub(crate) struct Route {
 
 /// Where a deploy goes. The default is wherever the Docker client points. An unknown part of a name is
 /// written as `${NAME}`.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) struct Target {
     /// The `environment` of the CI job, unless the host or the context is known.
     pub(super) environment: Option<String>,
@@ -41,6 +41,14 @@ impl Target {
     /// Whether it tells the Docker client where to connect. The environment of a CI job does not.
     pub(crate) fn selects_swarm(&self) -> bool {
         self.host.is_some() || self.context.is_some()
+    }
+
+    /// Whether it stands for the same swarm in every script. `$HOST` doesn't, but a secret of the repository does.
+    pub(super) fn is_fixed(&self) -> bool {
+        let is_fixed = |name: &String| {
+            name.split("${").skip(1).all(|it| it.starts_with("secrets.") || it.starts_with("vars."))
+        };
+        self.selects_swarm() && self.host.iter().chain(&self.context).all(is_fixed)
     }
 
     /// Returns the most specific of its names.

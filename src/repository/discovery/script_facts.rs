@@ -6,11 +6,13 @@ use std::rc::Rc;
 
 use indexmap::IndexSet;
 use rustc_hash::{FxBuildHasher, FxHashMap};
+use swarm_plan_core::stack::Object;
 
 use crate::analysis::not_checked::GivenUp;
 use crate::deployers::{Login, Method, Removal};
 use crate::repository::discovery::Evidence;
 use crate::repository::discovery::builds::BuildFacts;
+use crate::repository::discovery::created::CreatedObject;
 use crate::repository::discovery::path;
 use crate::repository::discovery::placeholder;
 use crate::repository::discovery::route::Branch;
@@ -55,8 +57,8 @@ pub(super) struct ScriptFacts {
     pub(super) unread_loops: usize,
     /// The logins so far in the file that is being read.
     pub(super) logins: Vec<Login>,
-    /// The overlay networks that this file has created so far.
-    pub(super) networks: BTreeSet<String>,
+    /// The overlay networks, secrets and configs that this file has created so far.
+    created: IndexSet<CreatedObject, FxBuildHasher>,
     /// The files of deploy tools that have a mistake, so that their deploys are unknown.
     pub(super) unreadable: Vec<String>,
     /// The scripts that were not followed to their end.
@@ -349,6 +351,17 @@ impl ScriptFacts {
         }
     }
 
+    /// Records that a command creates a network, a secret or a config in the swarm that `state` selects.
+    pub(super) fn create(&mut self, state: &State, object: Object, name: &str) {
+        let name = match placeholder::settled(name) {
+            Some(name) => name.into_owned(),
+            None if object == Object::Network => return,
+            None => placeholder::shown(name),
+        };
+        let target = state.trail.target();
+        self.created.insert(CreatedObject { object, name, target, moment: self.moment(state) });
+    }
+
     fn moment(&self, state: &State) -> Moment {
         let position = self.deploys.len() - self.first_of_run;
         Moment { run: self.run.clone(), position, branches: state.trail.branches.clone() }
@@ -407,7 +420,6 @@ impl ScriptFacts {
         method.variables = values;
         method.loaded = loaded;
         method.absent_env_files = absent_env_files;
-        method.created_networks.clone_from(&self.networks);
         method.logins.clone_from(&self.logins);
         if !self.is_example {
             method.removal = method.removal.or_else(|| state.trail.removal(name.as_deref()?));
@@ -438,7 +450,11 @@ impl ScriptFacts {
             method,
             partial: None,
         });
-        self.deploys.last_mut()
+
+        let deploy = self.deploys.last_mut()?;
+        let created = self.created.iter().filter(|it| it.is_ready_for(deploy));
+        deploy.method.created_objects = created.map(|it| (it.object, it.name.clone())).collect();
+        Some(deploy)
     }
 
     /// Returns the units of the budget that a deploy at the byte offset `at` costs.
@@ -447,7 +463,7 @@ impl ScriptFacts {
             Wanted::File(Source { path, .. }) | Wanted::Exact(path) => SEARCH / 4 + 64 * path.len(),
             Wanted::Printed(output) => SEARCH / 4 + 64 * output.size(),
         });
-        let copies = state.size() / 2 + 64 * (self.logins.len() + self.networks.len());
+        let copies = state.size() / 2 + 64 * (self.logins.len() + self.created.len());
         SEARCH / 2 + at / 16 + copies + file_costs.sum::<usize>()
     }
 

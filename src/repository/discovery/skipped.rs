@@ -19,6 +19,8 @@ pub(crate) struct SkippedFile {
     pub reason: Reason,
     /// Whether a deploy might use it, so that the effect of changing it is unknown.
     pub may_be_deployed: bool,
+    /// Whether it looks like a stack, whatever its path suggests. This is false if the settings exclude it.
+    pub has_swarm_keys: bool,
     /// Whether it might be a stack that the list of `discover = false` lacks.
     pub is_unlisted: bool,
 }
@@ -26,11 +28,22 @@ pub(crate) struct SkippedFile {
 impl Project {
     /// Returns the skipped files, with paths relative to the root.
     pub(crate) fn skipped(&self) -> impl Iterator<Item = SkippedFile> {
-        self.left_out.iter().map(|LeftOut { path, reason }| {
-            let may_be_deployed =
-                *reason != Reason::Excluded && self.possibly_deployed.contains(path);
+        // The only stack of a repository can have a misleading path, such as `tests/servers/reports.yml`.
+        let has_no_stack = self.stacks.is_empty() && self.is_whole();
+
+        self.left_out.iter().map(move |LeftOut { path, reason }| {
+            let is_excluded = *reason == Reason::Excluded;
+            let has_swarm_keys = !is_excluded && self.with_swarm_keys.contains(path);
+            let may_be_deployed = (!is_excluded && self.possibly_deployed.contains(path))
+                || (has_swarm_keys && has_no_stack);
             let is_unlisted = may_be_deployed && self.declarations.are_complete_at(path);
-            SkippedFile { path: path.clone(), reason: reason.clone(), may_be_deployed, is_unlisted }
+            SkippedFile {
+                path: path.clone(),
+                reason: reason.clone(),
+                may_be_deployed,
+                has_swarm_keys,
+                is_unlisted,
+            }
         })
     }
 }
@@ -85,31 +98,22 @@ impl Surroundings<'_, '_> {
             }
         };
 
-        let mut files: BTreeSet<_> =
-            left_out.iter().filter(may_be_deployed).map(|it| it.path.clone()).collect();
-        self.remove_included(&mut files);
-        files
+        left_out.iter().filter(may_be_deployed).map(|it| it.path.clone()).collect()
     }
 
-    /// Removes the files that are checked as a part of a stack, which extends or includes them through Compose.
-    fn remove_included(&self, files: &mut BTreeSet<String>) {
-        if files.is_empty() {
-            return;
-        }
-
-        let mut pending: Vec<String> =
-            self.stacks.iter().flat_map(|it| it.stack.files.clone()).collect();
-        while let Some(file) = pending.pop() {
-            let text = self.world.stack_text(&file);
-            if text.contains("extends:") || text.contains("include:") {
-                let lines = text.lines().filter_map(|it| it.split('#').next());
-                let words = lines.flat_map(|it| it.split([' ', '"', '\'', ',', '[', ']', '}']));
-                let paths = words.filter(|it| path::is_yaml(it));
-                pending.extend(
-                    paths.filter_map(|it| files.take(&path::join(path::folder(&file), it))),
-                );
+    /// Returns the paths of the skipped files that have Swarm's keys, or are named like a stack.
+    pub(super) fn with_swarm_keys(&self, left_out: &[LeftOut]) -> BTreeSet<String> {
+        let has_swarm_keys = |LeftOut { path: file, reason }: &&LeftOut| {
+            match self.world.stack_files.get(file) {
+                _ if *reason == Reason::NoServices => false,
+                Some(summary) if !summary.is_template && !summary.is_unreadable => {
+                    // Compose reads `deploy` too, so it only counts if the path was the reason to skip the file.
+                    needs_swarm(file, summary) || (*reason == Reason::Sample && summary.has_deploy)
+                }
+                _ => resembles_stack(file, &self.world.stack_text(file)),
             }
-        }
+        };
+        left_out.iter().filter(has_swarm_keys).map(|it| it.path.clone()).collect()
     }
 }
 

@@ -2,6 +2,7 @@
 
 use std::net::IpAddr;
 
+use crate::image::build::may_equal;
 use crate::source::Named;
 use crate::stack::fault::CredentialFault;
 use crate::stack::field::Field;
@@ -187,7 +188,8 @@ impl Converter<'_> {
         };
 
         // Without a list of what the swarm has, everything exists that is not known to be missing.
-        let is_in = |names: &Vec<String>| names.iter().any(|it| it == name);
+        // The list has a pattern such as `site_*` if the deploy script creates `site_$VERSION`.
+        let is_in = |names: &Vec<String>| names.iter().any(|it| may_equal(it, name));
         let is_listed = in_swarm.is_none_or(is_in) || in_stack.iter().any(is_created);
         let may_exist = if is_listed {
             !missing.iter().any(|it| it == name)
@@ -198,7 +200,8 @@ impl Converter<'_> {
             return true;
         }
 
-        let known = in_swarm.cloned().unwrap_or_default();
+        let known =
+            in_swarm.into_iter().flatten().filter(|it| !it.contains('*')).cloned().collect();
         let declared = in_stack.iter().find(|it| has_name(it));
         let place = declared.map_or(place, |it| it.name.place);
         let fact = Fact::ExternalMissing { object, name: name.to_owned(), known, scope: None };

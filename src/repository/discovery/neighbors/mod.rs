@@ -5,7 +5,7 @@
 //! | apart | they have different known targets, inventories or environments, or the same name | none |
 //! | together | they have the same inventory | `Nodes` |
 //! | together | one run of a script, job or Make target reaches both | `Deployed` |
-//! | probably together | they share an external network, or one file lists both | `Named` |
+//! | probably together | they share a destination or an external network, or one file lists both | `Named` |
 //!
 //! Only stacks with the strongest evidence of their repository can be more than probably together.
 
@@ -25,7 +25,7 @@ use crate::repository::discovery::Evidence;
 use crate::repository::discovery::deployment::Origin;
 use crate::repository::discovery::kind::{Kind, kind};
 use crate::repository::discovery::neighbors::variants::{Numbering, StackTraits, common_folder};
-use crate::repository::discovery::route::{Route, Site};
+use crate::repository::discovery::route::{Route, Site, Target};
 
 /// The facts that determine which swarm a stack runs in.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -84,6 +84,7 @@ enum Bond<'a> {
     Nodes(&'a Path),
     Run(&'a str),
     Script(&'a Path),
+    Destination(&'a Target),
     Named,
     /// An external network, by its name. Before the stacks are loaded, the name is empty.
     Network(&'a str),
@@ -368,7 +369,9 @@ impl Member {
             is_named.then_some(Bond::Named),
             self.may_share_network.then_some(Bond::Network("")),
         ];
-        bonds.into_iter().flatten().chain(self.routes.iter().map(|it| Bond::Run(&it.run))).collect()
+        let runs = self.routes.iter().map(|it| Bond::Run(&it.run));
+        let destinations = self.routes.iter().map(|it| &it.target).filter(|it| it.is_fixed());
+        bonds.into_iter().flatten().chain(runs).chain(destinations.map(Bond::Destination)).collect()
     }
 
     fn site(&self) -> Site<'_> {

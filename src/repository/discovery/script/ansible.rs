@@ -1,6 +1,7 @@
 //! The tasks of Ansible that use the module `docker_stack`, and those that write its files.
 
-use swarm_plan_core::yaml::{Node, Value};
+use swarm_plan_core::stack::Object;
+use swarm_plan_core::yaml::{Map, Node, Value};
 
 use crate::deployers::{Flags, InlineMapping, InlineMappings, Method, ResolveImage, Tool};
 use crate::repository::discovery::marks::without_template_ending;
@@ -33,6 +34,26 @@ pub(super) fn removal(arguments: &Node, state: &State, budget: &Budget) -> Optio
     let name = argument("name")?;
     let waits = argument("absent_retries").is_some_and(|it| it != "0");
     Some((state.resolve(&expressions(&name), budget), waits))
+}
+
+/// Returns the type and the name of the object that a module such as `docker_secret` creates in a swarm.
+pub(super) fn created_object(module: &str, arguments: &Map) -> Option<(Object, String)> {
+    let argument = |key: &str| arguments.get(key).and_then(scalar);
+    let object = match module.rsplit('.').next()? {
+        "docker_secret" => Object::Secret,
+        "docker_config" => Object::Config,
+        "docker_network" if argument("driver")? == "overlay" => Object::Network,
+        _ => return None,
+    };
+    if argument("state").as_deref() == Some("absent") {
+        return None;
+    }
+
+    let mut name = expressions(&argument("name")?);
+    if argument("rolling_versions").and_then(|it| flag(&it)) == Some(true) {
+        name.extend(["_v", &placeholder::unknown()]);
+    }
+    Some((object, name))
 }
 
 /// Reads the arguments of the module. `route` has the indexes that lead to them from the root of `playbook`.

@@ -115,6 +115,10 @@ impl Translator {
             Some(quoted) => quoted.split_once('"').unwrap_or((quoted, "")),
             None => text.split_once('&').unwrap_or((text, "")),
         };
+        // `for /f %%a in (.env) do set %%a` might export any variable.
+        if assignment.starts_with(['%', '!']) {
+            return "export $(unknown)".to_owned();
+        }
         let Some((name, value)) = assignment.split_once('=') else { return String::new() };
 
         let value = match computed {

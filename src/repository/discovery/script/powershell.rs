@@ -2,6 +2,8 @@
 //!
 //! Conditions are not evaluated, so every branch is followed.
 
+use swarm_plan_core::shell::is_name;
+
 /// The maximum depth of nested brackets.
 const MAX_DEPTH: usize = 24;
 
@@ -428,6 +430,11 @@ impl Writer {
         }
 
         let mut words = arguments(tokens);
+        if let Some(export) = as_export(&words) {
+            self.write(first.line, &export);
+            return;
+        }
+
         for (index, word) in words.iter_mut().enumerate() {
             if let Some(replacement) = shell_equivalent(word, index) {
                 replacement.clone_into(word);
@@ -435,6 +442,27 @@ impl Writer {
         }
         self.write(first.line, &words.join(" "));
     }
+}
+
+/// Translates `[Environment]::SetEnvironmentVariable(NAME, …)` or `Set-Item env:NAME …`. The value is left unknown.
+fn as_export(words: &[String]) -> Option<String> {
+    let (command, arguments) = words.split_first()?;
+    let mut arguments = arguments.iter().map(|it| it.replace('"', ""));
+    let name = match command.to_ascii_lowercase().as_str() {
+        "::setenvironmentvariable" => arguments.next()?,
+        "set-item" | "si" | "new-item" | "ni" | "set-content" => arguments.find_map(|path| {
+            let (drive, name) = path.split_once(':')?;
+            drive.eq_ignore_ascii_case("env").then(|| name.trim_start_matches('/').to_owned())
+        })?,
+        _ => return None,
+    };
+
+    // A loop over the lines of an env file computes the name, so it might export any variable.
+    Some(if is_name(&name) {
+        format!("export {name}={UNKNOWN}")
+    } else {
+        format!("export {UNKNOWN}")
+    })
 }
 
 /// Returns the shell's word for the one at `index` in a command. It is empty for a parameter that needs no name.

@@ -269,8 +269,18 @@ impl<'r, 't> Reader<'r, 't> {
 
         self.record_step(map, &action, name, &scope);
         self.record_module_writes(map, name, &scope);
+        self.record_module_object(map, name, &scope);
         self.listed(map, &scope, name);
         self.children(map, &scope, name);
+    }
+
+    /// Records the network, secret or config that an Ansible module creates.
+    fn record_module_object(&mut self, arguments: &Map, module: &str, scope: &Scope) {
+        let Some((object, name)) = ansible::created_object(module, arguments) else { return };
+        for state in self.turns(scope) {
+            let name = state.resolve(&name, &self.facts.budget);
+            self.facts.create(&state, object, &name);
+        }
     }
 
     /// Records the files that the modules of Ansible write, if `map` is a task or the arguments of the module `name`.
@@ -660,6 +670,8 @@ fn prepares_deploy(text: &str) -> bool {
         "yq -i",
         "GITHUB_ENV",
         "network create",
+        "secret create",
+        "config create",
     ]
     .iter()
     .any(|it| text.contains(it))

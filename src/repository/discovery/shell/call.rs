@@ -142,7 +142,7 @@ fn state_of_callee(caller: &State, wrappers: &[String], variables: Variables) ->
         state.variables.insert(&name, &value);
     }
 
-    if variables != Variables::Kept {
+    if variables == Variables::Unknown {
         state.forget_literals();
     }
     for (name, value) in wrappers.iter().filter_map(|it| it.split_once('=')) {

@@ -1,8 +1,10 @@
 //! Reads which swarm a Docker command of a script reaches.
 
+use crate::deployers::Login;
 use crate::deployers::command::SwarmSelection;
 use crate::repository::discovery::shell::docker::{options, ssh_destination};
 use crate::repository::discovery::shell::state::State;
+use crate::repository::discovery::shell::trail::host_name;
 use crate::repository::discovery::{path, placeholder};
 
 /// One call of the Docker client. Its strings can have unknown parts.
@@ -42,6 +44,12 @@ impl<'a> Client<'a> {
         Self { state, words, remote, host, context }
     }
 
+    /// Returns the machine on which the client runs, or `None` for the local one. `DOCKER_HOST` doesn't change it.
+    pub(super) fn machine(&self) -> Option<String> {
+        let host = self.remote.as_ref().or(self.state.trail.host.as_ref())?;
+        Some(host_name(host)).filter(|it| it != "localhost")
+    }
+
     /// Returns the state with the target of the command.
     pub(super) fn aimed(self) -> State {
         let mut state = self.state.clone();
@@ -77,6 +85,23 @@ impl<'a> Client<'a> {
             tls: flags.cloned().chain(files).collect(),
             is_read: false,
         })
+    }
+}
+
+/// Adapts the `logins` before a deploy to the `machine` of its client, which can only forward its own credentials.
+/// A login on another machine still shows that the registry is private.
+pub(super) fn limit_logins(logins: &mut [Login], machine: Option<&str>) {
+    let is_forwarded = |login: &Login| match (login.machine.as_deref(), machine) {
+        (Some(one), Some(other)) => {
+            one == other || !placeholder::is_known(one) || !placeholder::is_known(other)
+        }
+        (one, other) => one == other,
+    };
+
+    // The last login to a registry wins, so those on other machines go first.
+    logins.sort_by_key(is_forwarded);
+    for login in logins.iter_mut().filter(|it| !is_forwarded(it)) {
+        login.expiry = None;
     }
 }
 

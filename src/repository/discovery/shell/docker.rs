@@ -3,7 +3,8 @@
 use std::sync::Arc;
 
 use swarm_plan_core::image::facts::Expiry;
-use swarm_plan_core::shell::{Variables, is_name, without_wrappers};
+use swarm_plan_core::shell::{is_name, without_wrappers};
+use swarm_plan_core::stack::Object;
 use swarm_plan_core::stack::loader::{Loss, LostVariable};
 
 use crate::deployers::compose::{DEFAULT_FILES, OVERRIDE_FILES, Pipeline};
@@ -13,10 +14,11 @@ use crate::repository::discovery::placeholder::{self, Part};
 use crate::repository::discovery::programs::Action;
 use crate::repository::discovery::script::budget::SEARCH;
 use crate::repository::discovery::script_facts::Wanted;
-use crate::repository::discovery::shell::client::Client;
+use crate::repository::discovery::shell::client::{Client, limit_logins};
 use crate::repository::discovery::shell::exported::Renderer;
 use crate::repository::discovery::shell::run::Runner;
 use crate::repository::discovery::shell::state::{Output, Source, State};
+use crate::repository::discovery::shell::sudo::may_pass_variables;
 
 /// The commands of Compose that end its global options.
 const COMPOSE_COMMANDS: [&str; 12] = [
@@ -46,12 +48,13 @@ impl Runner<'_, '_> {
             return Some(vec![self.stack_config(state, words, at)]);
         }
         if let Some(at) = subcommand(words, &["docker"], &["login"]) {
-            self.facts.logins.push(login(&words[at..], &state.input));
+            let machine = Client::read(state, &words[..at]).machine();
+            self.facts.logins.push(Login { machine, ..login(&words[at..], &state.input) });
             return Some(vec![state.clone()]);
         }
 
-        self.record_cloud_login(words);
-        self.record_network(words);
+        self.record_cloud_login(state, words);
+        self.record_network(state, words);
         self.record_images(state, words);
 
         let is_standalone =
@@ -93,18 +96,23 @@ impl Runner<'_, '_> {
     }
 
     /// Records a login with a temporary password of AWS or Azure.
-    fn record_cloud_login(&mut self, words: &[String]) {
-        if subcommand(words, &["ecr"], &["get-login"]).is_some() {
-            self.facts.logins.push(Login::of_cloud(Expiry::Ecr));
+    fn record_cloud_login(&mut self, state: &State, words: &[String]) {
+        let expiry = if subcommand(words, &["ecr"], &["get-login"]).is_some() {
+            Expiry::Ecr
         } else if let Some(at) = subcommand(words, &["acr"], &["login"])
             && options(&words[at..], &["-p", "--password"]).is_empty()
         {
-            self.facts.logins.push(Login::of_cloud(Expiry::Azure));
-        }
+            Expiry::Azure
+        } else {
+            return;
+        };
+
+        let machine = Client::read(state, words).machine();
+        self.facts.logins.push(Login { machine, ..Login::of_cloud(expiry) });
     }
 
     /// Records the network that a command creates for the whole swarm.
-    fn record_network(&mut self, words: &[String]) {
+    fn record_network(&mut self, state: &State, words: &[String]) {
         const WITH_VALUE: [&str; 9] = [
             "-d",
             "--driver",
@@ -122,7 +130,7 @@ impl Runner<'_, '_> {
         let is_for_swarm = kinds.iter().any(|it| it == "overlay" || it == "swarm");
 
         if is_for_swarm && let Some(name) = positionals(&words[at..], &WITH_VALUE).pop() {
-            self.facts.networks.extend(placeholder::settled(name).map(Into::into));
+            self.facts.create(state, Object::Network, name);
         }
     }
 
@@ -160,8 +168,11 @@ impl Runner<'_, '_> {
             method.swarm = client.selection().map(Arc::new);
         }
 
+        let machine = client.machine();
         let inner = behind_wrappers(client.aimed(), before);
-        self.facts.deploy(self.place, self.at, &inner, name, files, method);
+        if let Some(deploy) = self.facts.deploy(self.place, self.at, &inner, name, files, method) {
+            limit_logins(&mut deploy.method.logins, machine.as_deref());
+        }
         state.clone()
     }
 
@@ -180,28 +191,38 @@ impl Runner<'_, '_> {
 
     /// Returns the variables that are set but do not reach a Docker command, which starts with `words`.
     fn lost_variables(&self, state: &State, words: &[String]) -> Vec<LostVariable> {
-        let (names, cause) = match without_wrappers(words).variables() {
-            _ if self.facts.is_example => return Vec::new(),
-            Variables::Dropped => (&state.given, Loss::Sudo),
-            _ if state.is_opaque => return Vec::new(),
-            _ => (&state.unexported, Loss::NotExported),
-        };
-
-        // `sudo NAME=value docker …` passes a variable, and an unknown word may pass any.
-        let is_passed = |name: &str| {
-            words.iter().any(|word| {
-                word.split_once('=').is_some_and(|(assigned, _)| assigned == name)
-                    || !placeholder::is_known(word)
-            })
-        };
-        if names.len() == 0 || !self.facts.budget.spend(self.at / 16 + 128 * names.len()) {
+        // An unknown word, as in `env $SETTINGS docker …`, might pass any variable.
+        let has_unknown_word = words.iter().any(|it| may_pass_variables(it));
+        let count = state.unexported.len() + state.dropped_by_sudo.len();
+        if self.facts.is_example || has_unknown_word || count == 0 {
+            return Vec::new();
+        }
+        if !self.facts.budget.spend(self.at / 16 + 128 * count) {
             return Vec::new();
         }
 
+        let mut lost = Vec::new();
+        if !state.is_opaque {
+            lost.extend(state.unexported.iter().map(|it| (it, Loss::NotExported)));
+        }
+        // A script behind `sudo` can export the variables again, or load an env file that we can't see.
+        if !state.others {
+            let dropped = state.dropped_by_sudo.iter().filter(|it| !state.given.contains(it));
+            lost.extend(dropped.map(|it| (it, Loss::Sudo)));
+        }
+
+        let assignments = words.iter().filter_map(|it| it.split_once('='));
+        lost.retain(|(name, _)| assignments.clone().all(|(assigned, _)| assigned != *name));
+
         let path = &self.place.path;
         let line = self.place.line(self.at);
-        let lost = names.iter().filter(|it| !is_passed(it));
-        lost.map(|it| LostVariable { name: it.to_owned(), path: path.clone(), line, cause })
+        lost.into_iter()
+            .map(|(name, cause)| LostVariable {
+                name: name.to_owned(),
+                path: path.clone(),
+                line,
+                cause,
+            })
             .collect()
     }
 

@@ -5,6 +5,7 @@ use swarm_plan_core::stack::Object;
 use swarm_plan_core::yaml::{self, Entry, Node};
 
 use crate::repository::discovery::builds::BuildCommand;
+use crate::repository::discovery::shell::client::Client;
 use crate::repository::discovery::shell::docker::{options, positionals, subcommand};
 use crate::repository::discovery::shell::run::Runner;
 use crate::repository::discovery::shell::state::State;
@@ -64,6 +65,7 @@ impl Runner<'_, '_> {
             let with_value = ["-d", "--driver", "-l", "--label", "--template-driver"];
             if let Some(name) = positionals(&words[at..], &with_value).first() {
                 facts.builds.create(object.word(), name);
+                facts.create(&Client::read(state, &words[..at]).aimed(), object, name);
             }
         }
 

@@ -20,6 +20,7 @@ mod quiet;
 mod relevant;
 mod run;
 mod state;
+mod sudo;
 mod table;
 mod trail;
 mod turns;

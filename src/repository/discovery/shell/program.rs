@@ -11,6 +11,7 @@ use crate::repository::discovery::shell::docker::options;
 use crate::repository::discovery::shell::docker::ssh_destination;
 use crate::repository::discovery::shell::run::{Runner, distinct};
 use crate::repository::discovery::shell::state::{Output, State};
+use crate::repository::discovery::shell::sudo::state_behind_sudo;
 
 impl Runner<'_, '_> {
     /// Interprets a command such as `TAG=1 docker stack deploy … < file`, and returns the states after it.
@@ -198,23 +199,41 @@ impl Runner<'_, '_> {
             return states;
         }
 
+        let Some(inner) = state_behind_sudo(&state, words, &command) else {
+            return self.external_program(state, words, &command);
+        };
+        self.facts.budget.spend(state.size() / 4);
+        let mut after = self.external_program(inner, words, &command);
+        for outcome in &mut after {
+            outcome.restore_environment(&state);
+        }
+        after
+    }
+
+    /// Interprets a command that is neither a function nor a builtin. It has at least one word.
+    fn external_program(
+        &mut self,
+        mut state: State,
+        words: &[String],
+        command: &Unwrapped,
+    ) -> Vec<State> {
         let (program, arguments) = match &words[command.start..] {
             [program, arguments @ ..]
                 if matches!(command.target, Target::Program | Target::ScriptFile) =>
             {
                 (path::name(program), arguments)
             }
-            _ => (path::name(first), &words[1..]),
+            _ => (path::name(&words[0]), &words[1..]),
         };
-        doubt_variables(&mut state, program, words, &command);
+        doubt_variables(&mut state, program, words, command);
 
         if let Some(states) = self.docker(&state, words) {
             return states;
         }
-        if self.follow_call(&mut state, words, &command) {
+        if self.follow_call(&mut state, words, command) {
             return vec![state];
         }
-        if let Some((before, script)) = self.inner_script(&state, program, words, &command) {
+        if let Some((before, script)) = self.inner_script(&state, program, words, command) {
             return self.within(state, before, &script);
         }
 
@@ -259,7 +278,10 @@ impl Runner<'_, '_> {
             if let Some(sudo) =
                 command.wrappers.iter().find(|it| it.variables == Variables::Dropped)
             {
-                words.insert(sudo.words.start + 1, "--preserve-env=".to_owned());
+                words.insert(
+                    sudo.words.start + 1,
+                    format!("--preserve-env={}", placeholder::unknown()),
+                );
             }
             return Some(self.with_own_variables(state.clone(), ways, &words));
         }
@@ -379,13 +401,18 @@ fn doubt_variables(state: &mut State, program: &str, words: &[String], command: 
         }
     }
 
-    let is_direct = action == Action::Docker && command.variables() == Variables::Kept;
+    let is_direct = action == Action::Docker && command.variables() != Variables::Unknown;
     if !is_direct
         && words[1..].iter().any(|it| it.contains("docker ") || path::name(it) == "docker")
     {
         let is_opaque = state.is_opaque;
+        let dropped = state.dropped_by_sudo.clone();
         state.forget_literals();
         state.is_opaque = is_opaque;
+        // Unlike an unknown wrapper, the shell in `sudo sh -c '…'` doesn't bring the variables back.
+        if command.target == Target::Script {
+            state.dropped_by_sudo = dropped;
+        }
     }
 }
 

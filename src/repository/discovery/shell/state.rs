@@ -30,6 +30,8 @@ pub(in crate::repository::discovery) struct State {
     pub(in crate::repository::discovery) given: Names,
     /// The variables that the shell has assigned. Those that are not in `given` reach no program.
     pub(super) unexported: Names,
+    /// The variables that were exported until `sudo` reset the environment.
+    pub(super) dropped_by_sudo: Names,
     /// The variables whose exact values are written in the script.
     pub(super) literals: Table,
     /// Whether the environment may have variables other than those in `given`.
@@ -284,6 +286,7 @@ impl State {
         self.literals.retain(|name, _| self.from_files.get(name).is_some());
         self.is_opaque = true;
         self.unexported = Names::default();
+        self.dropped_by_sudo = Names::default();
     }
 
     /// Returns the exact value that programs see for a variable.
@@ -314,6 +317,7 @@ impl State {
     /// Keeps only the literals and the past that another state has too.
     pub(super) fn intersect(&mut self, other: &Self) {
         self.unexported.0.intersect(&other.unexported.0);
+        self.dropped_by_sudo.0.intersect(&other.dropped_by_sudo.0);
         self.is_opaque |= other.is_opaque;
 
         // A path with other env files is another deploy.

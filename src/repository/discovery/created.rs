@@ -1,0 +1,37 @@
+//! Decides which of the networks, secrets and configs that a script creates exist when it deploys.
+
+use swarm_plan_core::stack::Object;
+
+use crate::repository::discovery::Evidence;
+use crate::repository::discovery::kind::{Kind, kind};
+use crate::repository::discovery::route::Target;
+use crate::repository::discovery::script_facts::{DeployCommand, Moment};
+
+/// The result of a command such as `docker secret create`.
+#[derive(Debug, PartialEq, Eq, Hash)]
+pub(super) struct CreatedObject {
+    pub(super) object: Object,
+    /// Has `*` for each unknown part.
+    pub(super) name: String,
+    pub(super) target: Target,
+    pub(super) moment: Moment,
+}
+
+impl CreatedObject {
+    /// Whether the object can exist when a deploy command later in the same file runs.
+    pub(super) fn is_ready_for(&self, deploy: &DeployCommand) -> bool {
+        // A network is usually created once, by a setup step that isn't part of each deploy.
+        if self.object == Object::Network {
+            return true;
+        }
+
+        // The jobs of a pipeline follow each other, whereas the user might never run another Make target.
+        let run = &self.moment.run;
+        let is_pipeline = run.split(' ').next().and_then(kind) == Some(Kind::Yaml);
+        let is_earlier_job = is_pipeline && *run != deploy.run;
+
+        deploy.evidence == Evidence::Deployed
+            && (is_earlier_job || self.moment.before(deploy).is_some())
+            && !self.target.differs_from(&deploy.trail.target())
+    }
+}

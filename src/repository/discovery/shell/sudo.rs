@@ -1,0 +1,60 @@
+//! Works out which variables reach a command behind `sudo`, assuming the default setting `env_reset`.
+
+use swarm_plan_core::shell::{Unwrapped, Variables, is_assignment};
+
+use crate::repository::discovery::placeholder;
+use crate::repository::discovery::shell::state::State;
+
+/// The variables that `sudo` sets itself.
+const SET_BY_SUDO: [&str; 7] = ["HOME", "LOGNAME", "MAIL", "PATH", "SHELL", "TERM", "USER"];
+
+/// Returns the state in which a command starts, or `None` if no `sudo` resets its environment.
+pub(super) fn state_behind_sudo(
+    outer: &State,
+    words: &[String],
+    command: &Unwrapped,
+) -> Option<State> {
+    let sudo = command.wrappers.iter().rfind(|it| it.variables == Variables::Dropped)?;
+    let lists =
+        words[sudo.words.clone()].iter().filter_map(|it| it.strip_prefix("--preserve-env="));
+    let preserved: Vec<&str> = lists.flat_map(|it| it.split(',')).collect();
+    let mut state = outer.clone();
+
+    // In `sudo $SETTINGS docker …`, the word that looks like the program can hold options or assignments.
+    let program = words.get(command.start).map_or("", String::as_str);
+    let hides_arguments = may_pass_variables(program) && !program.contains(['/', ' ']);
+    if hides_arguments || !preserved.iter().all(|it| placeholder::is_known(it)) {
+        state.forget_literals();
+        state.is_opaque = outer.is_opaque;
+        return Some(state);
+    }
+
+    state.others = false;
+    for name in outer.given.iter().filter(|it| !preserved.contains(it) && !SET_BY_SUDO.contains(it))
+    {
+        state.unset(name);
+        state.dropped_by_sudo.insert(name);
+    }
+    // An env file that isn't in the repository might have set a preserved variable.
+    if outer.others {
+        for name in preserved.iter().filter(|it| !outer.given.contains(it)) {
+            state.forget(name);
+        }
+    }
+
+    let assignments = words[sudo.words.end..command.start].iter().filter(|it| is_assignment(it));
+    for (name, value) in assignments.filter_map(|it| it.split_once('=')) {
+        if outer.known_value(name) == Some(value) {
+            state.restore_variable(name, outer);
+        } else {
+            state.set(name, value);
+            state.give(name);
+        }
+    }
+    Some(state)
+}
+
+/// Whether a word before a program might expand to assignments of unknown variables.
+pub(super) fn may_pass_variables(word: &str) -> bool {
+    !placeholder::is_known(word) && !is_assignment(word)
+}
