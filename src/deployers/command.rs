@@ -48,6 +48,16 @@ impl SwarmSelection {
     /// Like [`Self::SOME_HOST`], for a context.
     pub(crate) const SOME_CONTEXT: &str = "CONTEXT";
 
+    /// Returns a selection whose context the user has to fill in.
+    pub(crate) fn some_context() -> Self {
+        Self { context: Some(Self::SOME_CONTEXT.to_owned()), ..Self::default() }
+    }
+
+    /// Like [`Self::some_context`], for a deploy that runs Docker on another machine.
+    pub(crate) fn some_ssh_host() -> Self {
+        Self { host: Some(format!("ssh://{}", Self::SOME_HOST)), ..Self::default() }
+    }
+
     /// Returns the selection of several deploys, which has a placeholder if they differ.
     pub(crate) fn common<'a>(all: impl IntoIterator<Item = &'a Arc<Self>>) -> Option<Arc<Self>> {
         all.into_iter().cloned().reduce(|one, other| {
@@ -56,7 +66,7 @@ impl SwarmSelection {
             } else if one.host.is_some() || other.host.is_some() {
                 Arc::new(Self { host: Some(Self::SOME_HOST.to_owned()), ..Self::default() })
             } else {
-                Arc::new(Self { context: Some(Self::SOME_CONTEXT.to_owned()), ..Self::default() })
+                Arc::new(Self::some_context())
             }
         })
     }

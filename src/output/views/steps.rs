@@ -188,7 +188,7 @@ fn obstacle(deploy: &StackDeploy, stack: &Stack) -> Option<String> {
         || method.working_dir.is_some();
     let runs_elsewhere = matches!(deploy.from, Some(Origin::Deployed { .. }))
         && script.is_some()
-        && deploy.swarm().is_none();
+        && deploy.swarm().is_none_or(|it| **it == SwarmSelection::some_ssh_host());
     let mut files = deploy.files.iter().chain(&deploy.env_files);
 
     let action = if method.tool() != Tool::Docker {

@@ -6,6 +6,7 @@ use rustc_hash::{FxHashMap, FxHashSet};
 use swarm_plan_core::stack::unknown::Unknown;
 
 use crate::deployers::Method;
+use crate::deployers::command::SwarmSelection;
 use crate::repository::discovery::declared::Declarations;
 use crate::repository::discovery::facts::Discovered;
 use crate::repository::discovery::forgotten::assignments;
@@ -178,6 +179,10 @@ fn like_others<'a>(
             deploy.facts.method =
                 Method { variables, lost_variables, loaded, ..other.facts.method.clone() };
         }
+        // The command for production does not say how to reach the swarm of an entry for staging.
+        if other.facts.routes.iter().any(|it| it.target.selects_swarm()) {
+            deploy.facts.method.swarm = Some(SwarmSelection::some_context().into());
+        }
     }
     deploy
 }
@@ -191,6 +196,10 @@ fn with_command(entry: &Discovered, command: &Discovered) -> Discovered {
     if command.stack.from != Origin::Look {
         deploy.facts.sourced.clone_from(&command.stack.env_files);
         deploy.facts.unknown = Unknown { name: false, ..command.facts.unknown.clone() };
+        // With `rewritten-by`, the settings say how the stack is deployed, even if only a document has its command.
+        let has_rewriter =
+            entry.facts.entry.as_ref().is_some_and(|it| it.deploy.rewritten_by.is_some());
+        deploy.facts.unknown.is_undeployed &= !has_rewriter;
     }
     deploy
 }

@@ -22,7 +22,7 @@ for command in 'diff --git main -v' 'check --new -v'; do
     says 'docker service rm docs_web'
     says 'docker --context CONTEXT service rm forum_web'
     says 'docker -H HOST service rm mail_web'; lacks Zr5cJm9x
-    says 'docker service rm news_web'
+    says 'docker -H ssh://HOST service rm news_web'
     says 'docker -H tcp://manager:2376 --tlsverify service rm shop_web'
     says 'docker -H ssh://deploy@wiki service rm wiki_web'
 done

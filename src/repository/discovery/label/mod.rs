@@ -1,5 +1,7 @@
 //! The identity of each deploy, and the label that tells it from others of the same name.
 
+mod swarm_choice;
+
 use std::collections::BTreeMap;
 use std::path::Path;
 
@@ -63,7 +65,8 @@ fn run_words(stack: &Deployment, facts: &DeployFacts) -> Vec<String> {
     found
 }
 
-/// Gives each deploy its identity, and a qualifier if another has the same name.
+/// Gives each deploy its identity, and a qualifier if another has the same name. Its commands get a placeholder if
+/// they would not identify its swarm.
 pub(super) fn identify(root: &Path, stacks: &[Deployment], facts: &mut [DeployFacts]) {
     let mut counts: FxHashMap<&[String], usize> = FxHashMap::default();
     let mut by_name: BTreeMap<_, Vec<usize>> = BTreeMap::new();
@@ -77,6 +80,7 @@ pub(super) fn identify(root: &Path, stacks: &[Deployment], facts: &mut [DeployFa
     for namesakes in by_name.values().filter(|it| it.len() > 1) {
         qualify(namesakes, stacks, facts);
     }
+    swarm_choice::mark_ambiguous(stacks, facts);
 }
 
 /// Gives a different qualifier to each of the deploys with the indexes `namesakes`.

@@ -1,0 +1,98 @@
+//! Keeps suggested commands away from the wrong swarm.
+//!
+//! A plain `docker service rm` goes to the current context. If a repository deploys to several swarms and nothing says
+//! how to reach that of a stack, its commands get a placeholder, so they fail until the user fills it in.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use rustc_hash::{FxHashMap, FxHashSet};
+
+use crate::deployers::Tool;
+use crate::deployers::command::SwarmSelection;
+use crate::repository::discovery::{DeployFacts, Deployment, EnvironmentSet};
+
+/// Gives a placeholder to each deploy that could be for any of several swarms.
+pub(super) fn mark_ambiguous(stacks: &[Deployment], facts: &mut [DeployFacts]) {
+    let has_several_swarms = has_several_targets(facts) || has_several_inventories(facts);
+    let mut by_name: FxHashMap<&String, Vec<DeployVariant>> = FxHashMap::default();
+    for (stack, facts) in stacks.iter().zip(&*facts) {
+        if let Some(name) = &stack.name {
+            by_name.entry(name).or_default().push(DeployVariant::of(stack, facts));
+        }
+    }
+
+    for (stack, facts) in stacks.iter().zip(facts).filter(|(_, it)| !selects_swarm(it)) {
+        let own = DeployVariant::of(stack, facts);
+        let namesakes = stack.name.as_ref().and_then(|it| by_name.get(it)).into_iter().flatten();
+        let mut alternatives = namesakes.filter(|it| it.is_alternative_to(&own));
+
+        // A script that runs plain `docker` on the user's machine does mean the current context, unless the script for
+        // another swarm does the same.
+        let has_target = facts.routes.iter().any(|it| it.target.is_given());
+        let is_ambiguous = if facts.method.swarm.is_some() && !has_target {
+            alternatives.any(|it| !it.selects_swarm)
+        } else {
+            has_several_swarms || alternatives.next().is_some()
+        };
+        if is_ambiguous {
+            facts.method.swarm = Some(Arc::new(placeholder(facts)));
+        }
+    }
+}
+
+fn selects_swarm(facts: &DeployFacts) -> bool {
+    facts.method.swarm.as_deref().is_some_and(|it| it != SwarmSelection::DEFAULT)
+}
+
+fn has_several_targets(facts: &[DeployFacts]) -> bool {
+    let targets: FxHashSet<_> =
+        facts.iter().flat_map(|it| &it.routes).map(|it| &it.target).collect();
+    targets.iter().any(|one| targets.iter().any(|other| one.differs_from(other)))
+}
+
+fn has_several_inventories(facts: &[DeployFacts]) -> bool {
+    let entries = facts.iter().filter_map(|it| it.entry.as_ref());
+    let inventories = entries.filter_map(|it| it.deploy.nodes.as_ref()).filter(|it| !it.is_empty());
+    inventories.collect::<FxHashSet<_>>().len() > 1
+}
+
+fn placeholder(facts: &DeployFacts) -> SwarmSelection {
+    let runs_remotely = facts.method.swarm.is_none()
+        && !facts.routes.is_empty()
+        && facts.method.tool() == Tool::Docker;
+    if runs_remotely { SwarmSelection::some_ssh_host() } else { SwarmSelection::some_context() }
+}
+
+/// What distinguishes a deploy from others with the same stack name.
+struct DeployVariant<'a> {
+    stack: &'a Deployment,
+    environments: EnvironmentSet,
+    /// The variables of its entry, if only the settings list it.
+    listed_variables: Option<BTreeMap<String, String>>,
+    selects_swarm: bool,
+}
+
+impl<'a> DeployVariant<'a> {
+    fn of(stack: &'a Deployment, facts: &DeployFacts) -> Self {
+        let entry = facts.entry.as_ref().filter(|_| facts.routes.is_empty());
+        Self {
+            stack,
+            environments: EnvironmentSet::named_in(&facts.qualifier),
+            listed_variables: entry.map(|it| it.deploy.variables.clone()),
+            selects_swarm: selects_swarm(facts),
+        }
+    }
+
+    /// Whether the two deploys would overwrite each other on one swarm, as those for staging and production would.
+    fn is_alternative_to(&self, other: &Self) -> bool {
+        let are_listed = self.listed_variables.is_some() && other.listed_variables.is_some();
+        let share_base = self.stack.files.first() == other.stack.files.first();
+        let have_other_inputs = self.stack.files != other.stack.files
+            || self.stack.env_files != other.stack.env_files
+            || self.listed_variables != other.listed_variables;
+
+        self.environments.differs_from(other.environments)
+            || are_listed && share_base && have_other_inputs
+    }
+}
