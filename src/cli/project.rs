@@ -8,7 +8,7 @@ use std::sync::Arc;
 use indexmap::IndexSet;
 use rustc_hash::{FxHashMap, FxHashSet};
 use swarm_plan_core::parallel::in_parallel;
-use swarm_plan_core::source::{SourceId, Sources};
+use swarm_plan_core::source::{Files, SourceId, Sources};
 
 use crate::analysis::not_checked::{GivenUp, Kind, NotChecked};
 use crate::analysis::settings::{Mistake, WILDCARD};
@@ -86,6 +86,20 @@ impl<'a> Projects<'a> {
             unreadable: Vec::new(),
             is_muted: false,
         })
+    }
+
+    /// Like [`Self::new`], but reads the settings of the absolute `folder` from `files`, and prints no mistakes.
+    pub(super) fn with_settings_from(
+        files: &dyn Files,
+        folder: &Path,
+        global: &'a Global,
+    ) -> Result<Self, Error> {
+        let mut projects = Self { is_muted: true, ..Self::new(global)? };
+        // Below the root, discovery only finds the settings files that are on the disk.
+        let is_root = discovery::root_of(folder, &projects.disk) == folder;
+        projects.settings = SettingsCache::new((!is_root).then(|| folder.join(discovery::NAME)));
+        projects.settings.configuration(folder, files).map_err(unreadable_settings)?;
+        Ok(projects)
     }
 
     /// Reads the named files in parallel, and caches the listings of their directories.

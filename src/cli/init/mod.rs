@@ -1,7 +1,9 @@
 //! `swarm-plan init`: creates `swarm-plan.toml` and `nodes.yml` from templates. Existing files are
 //! kept.
 
+mod proposal;
 mod stack_list;
+mod trial;
 
 use clap::Args;
 use std::collections::BTreeSet;
@@ -53,13 +55,15 @@ pub(super) fn run(
     let swarms = swarms_without_inventory(&mut deploys, &workspace);
 
     let project = projects.around(&folder, Reach::Whole)?;
-    let stacks = stack_list::write(project, &folder);
-    let settings = format!("{stacks}{}{SETTINGS}", given(project));
+    let list = proposal::propose(project, &folder, global)?;
+    let has_guesses = deploys.iter().any(StackDeploy::is_guessed);
+    // With discovery on, the variables of a listed stack that no command deploys are unset unless `given` has them.
+    let stacks = list.comment() + &given(project, has_guesses && !list.is_complete);
+    let settings = format!("{stacks}{SETTINGS}");
     let nodes = assumed_nodes(&deploys, &workspace).inventory();
     let nodes = mark_as_assumed(&NODES.replace("nodes: {}\n", &nodes));
 
     let out = terminal.out();
-    let has_guesses = deploys.iter().any(StackDeploy::is_guessed);
     let has_new_settings = create_or_keep(&args.folder.join("swarm-plan.toml"), &settings, out)?;
     if has_guesses && !has_new_settings {
         writeln!(out, "to correct the stacks, start it with these lines:\n\n{stacks}")?;
@@ -151,7 +155,7 @@ fn unique_file_name(title: &str, taken: &mut BTreeSet<String>) -> String {
 }
 
 /// Returns the variables that the stacks need and that no env file sets, as a comment.
-fn given(project: &Project) -> String {
+fn given(project: &Project, is_part_of_list: bool) -> String {
     let mut names = BTreeSet::new();
     for stack in &project.stacks {
         let texts = stack.env_files.iter().filter_map(|it| Disk.read(&project.path(it)).ok());
@@ -173,7 +177,12 @@ fn given(project: &Project) -> String {
     if names.is_empty() {
         return String::new();
     }
-    format!("\n# Variables that only the deploy sets.\n# given = {}\n", stack_list::array(&names))
+    let setting = format!("# given = {}", stack_list::array(&names));
+    if is_part_of_list {
+        format!("{setting}  # variables that only the deploy sets\n")
+    } else {
+        format!("\n# Variables that only the deploy sets.\n{setting}\n")
+    }
 }
 
 /// Returns the trimmed lines of those `files` that can be read.

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
+use crate::cli::init::trial::StackPaths;
 use crate::cli::project::indexes_below;
 use crate::deploy::StackDeploy;
 use crate::deployers::{Method, ResolveImage, Tool};
@@ -10,57 +11,97 @@ use crate::output::escaped;
 use crate::repository::discovery::{Deployment, Origin, Project, looks_like_mark, name_of};
 
 const HEAD: &str =
-    "# To say which stacks you deploy, correct this list and remove the first `# ` of its lines.\n";
+    "# To confirm your stacks, correct this list and remove the first `# ` from each line.\n";
 
-const EXAMPLE: &str = r#"{ name = "shop", files = ["stack.yml", "stack.prod.yml"] },"#;
+const DISCOVERY_STAYS_ON: &str = "\
+# Stacks that are not listed will still be discovered. Use `exclude` to skip a file.\n";
 
-/// Returns the commented settings for the stacks below an absolute directory, with one line for each.
-pub(super) fn write(project: &Project, folder: &Path) -> String {
-    let list = List { project, folder };
-    let mut entries = Vec::new();
-    let mut placeholders = BTreeSet::new();
-    for index in indexes_below(project, folder) {
-        let stack = &project.stacks[index];
-        let deploy = StackDeploy::found(project, stack, None);
-        entries.push(list.entry(stack, &deploy));
-        // Other marks are real values that a script replaces, and can be secrets.
-        placeholders.extend(deploy.unknown.marks.into_iter().filter(|it| looks_like_mark(it)));
+const EXAMPLE: &str = r#"# { name = "shop", files = ["stack.yml", "stack.prod.yml"] },"#;
+
+/// The stacks for the settings in the absolute `folder`.
+pub(super) struct StackList<'a> {
+    pub project: &'a Project,
+    pub folder: &'a Path,
+    /// Whether the list has `discover = false`.
+    pub is_complete: bool,
+    /// The stacks whose entries remain comments when the list is uncommented.
+    pub disabled: BTreeSet<StackPaths>,
+}
+
+impl StackList<'_> {
+    /// Returns the list as a comment, with instructions.
+    pub(super) fn comment(&self) -> String {
+        let note = if self.is_complete { "" } else { DISCOVERY_STAYS_ON };
+        format!("{HEAD}{note}# {}\n", self.settings().replace('\n', "\n# "))
     }
 
-    for file in project.skipped().filter(|it| it.may_be_deployed) {
-        if project.path(&file.path).starts_with(folder) {
-            let stack = Deployment { files: vec![file.path], ..Deployment::default() };
-            entries.push(format!("# {{ {} }},  # skipped", list.name_and_files(&stack)));
+    /// Returns the list as TOML, with one line for each stack.
+    pub(super) fn settings(&self) -> String {
+        let mut entries = Vec::new();
+        let mut placeholders = BTreeSet::new();
+        for index in indexes_below(self.project, self.folder) {
+            let stack = &self.project.stacks[index];
+            let deploy = StackDeploy::found(self.project, stack, None);
+            // A playbook is not a stack file.
+            if deploy.method.inline.is_some() {
+                continue;
+            }
+
+            let entry = self.entry(stack, &deploy);
+            if self.disabled.contains(&stack.files) {
+                entries.push(format!("# {entry}; listing it can change the result of `check`"));
+                continue;
+            }
+            entries.push(entry);
+            if !self.keeps_command(stack) {
+                // Other marks are real values that a script replaces, and can be secrets.
+                placeholders
+                    .extend(deploy.unknown.marks.into_iter().filter(|it| looks_like_mark(it)));
+            }
         }
-    }
-    if entries.is_empty() {
-        entries.push(EXAMPLE.to_owned());
+
+        entries.extend(self.skipped_entries());
+        if entries.is_empty() {
+            entries.push(EXAMPLE.to_owned());
+        }
+
+        let mut lines = Vec::from_iter(self.is_complete.then(|| "discover = false".to_owned()));
+        lines.push("stacks = [".to_owned());
+        lines.extend(entries.iter().map(|it| format!("  {it}")));
+        lines.push("]".to_owned());
+        if !placeholders.is_empty() {
+            lines.push(format!("placeholders = {}", array(&placeholders)));
+        }
+        lines.join("\n")
     }
 
-    let mut lines = vec!["discover = false".to_owned()];
-    if !placeholders.is_empty() {
-        lines.push(format!("placeholders = {}", array(&placeholders)));
+    /// Returns a commented entry for each skipped file that might be a stack.
+    fn skipped_entries(&self) -> impl Iterator<Item = String> {
+        let files = self.project.skipped().filter(|it| it.may_be_deployed);
+        files.filter(|it| self.project.path(&it.path).starts_with(self.folder)).map(|file| {
+            let stack = Deployment { files: vec![file.path], ..Deployment::default() };
+            format!("# {{ {} }},  # skipped", self.name_and_files(&stack))
+        })
     }
-    lines.push("stacks = [".to_owned());
-    lines.extend(entries.iter().map(|it| format!("  {it}")));
-    lines.push("]".to_owned());
-    format!("{HEAD}# {}\n", lines.join("\n# "))
-}
 
-/// Writes entries for the settings in `folder`.
-struct List<'a> {
-    project: &'a Project,
-    folder: &'a Path,
-}
+    /// Whether the deploy command of a stack is still read. Its entry must then not repeat the command's flags, which
+    /// would override later edits of the script.
+    fn keeps_command(&self, stack: &Deployment) -> bool {
+        !self.is_complete && matches!(stack.from, Origin::Deployed { .. })
+    }
 
-impl List<'_> {
     fn entry(&self, stack: &Deployment, deploy: &StackDeploy) -> String {
+        let keeps_command = self.keeps_command(stack);
         let mut keys = vec![self.name_and_files(stack)];
-        if !stack.env_files.is_empty() {
+        // Env files also match each of several entries for one stack with its command.
+        if !stack.env_files.is_empty() && (!keeps_command || deploy.qualifier.is_some()) {
             keys.push(format!("env-files = {}", self.paths(&stack.env_files)));
         }
-        keys.extend(flags(&deploy.method));
-        keys.extend(rewriter(deploy).map(|it| format!("rewritten-by = {}", string(it))));
+        if !keeps_command {
+            keys.extend(flags(&deploy.method));
+            let rewriter = deploy.rendering.rewritten_by.as_ref().or(deploy.unknown.steps.first());
+            keys.extend(rewriter.map(|it| format!("rewritten-by = {}", string(it))));
+        }
 
         let source = match &stack.from {
             Origin::Look => "guessed".to_owned(),
@@ -91,16 +132,6 @@ impl List<'_> {
             }
         }
         file.to_owned()
-    }
-}
-
-/// Returns the program that might change the files of a deploy.
-fn rewriter(deploy: &StackDeploy) -> Option<&str> {
-    let step = deploy.rendering.rewritten_by.as_ref().or(deploy.unknown.steps.first());
-    match step {
-        Some(step) => Some(step),
-        None if deploy.unknown.doubt.is_some() => deploy.script(),
-        None => None,
     }
 }
 

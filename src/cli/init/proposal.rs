@@ -1,0 +1,60 @@
+//! Chooses a stack list that is safe to uncomment: it adds no error, and loses nothing that scripts say.
+
+use std::collections::BTreeSet;
+use std::path::Path;
+
+use crate::cli::args::Global;
+use crate::cli::error::Error;
+use crate::cli::init::stack_list::StackList;
+use crate::cli::init::trial::SettingsTrial;
+use crate::cli::project::indexes_below;
+use crate::repository::discovery::{Origin, Project};
+
+/// The maximum number of lists to try with discovery on. Each takes as long as `check`.
+const MAX_TRIALS: usize = 4;
+
+/// Returns the list for the settings in the absolute `folder`.
+pub(super) fn propose<'a>(
+    project: &'a Project,
+    folder: &'a Path,
+    global: &Global,
+) -> Result<StackList<'a>, Error> {
+    let mut list = StackList { project, folder, is_complete: true, disabled: BTreeSet::new() };
+    let before = SettingsTrial::run("", folder, global)?;
+
+    // The user has already confirmed the stacks in existing settings.
+    let stacks = indexes_below(project, folder).into_iter().map(|it| &project.stacks[it]);
+    let discovered: BTreeSet<_> = stacks
+        .filter(|it| !matches!(it.from, Origin::Settings { .. }))
+        .map(|it| it.files.clone())
+        .collect();
+    let made_worse = |list: &StackList| -> Result<BTreeSet<_>, Error> {
+        let trial = SettingsTrial::run(&list.settings(), folder, global)?;
+        Ok(trial
+            .worse_than(&before)
+            .into_iter()
+            .filter(|it| discovered.contains(*it))
+            .cloned()
+            .collect())
+    };
+
+    if !before.has_targets_or_order() && made_worse(&list)?.is_empty() {
+        return Ok(list);
+    }
+
+    list.is_complete = false;
+    for _ in 0..MAX_TRIALS {
+        let worse = made_worse(&list)?;
+        if worse.is_empty() {
+            return Ok(list);
+        }
+        if worse.is_subset(&list.disabled) {
+            break;
+        }
+        list.disabled.extend(worse);
+    }
+
+    // It is unclear which entry causes the problem.
+    list.disabled = discovered;
+    Ok(list)
+}

@@ -1,0 +1,140 @@
+//! Checks a directory with settings that exist only in memory, so that `init` can test a list before it proposes it.
+
+use std::collections::BTreeSet;
+use std::io::{self, ErrorKind};
+use std::path::{Path, PathBuf};
+
+use swarm_plan_core::source::Files;
+
+use crate::cli::args::Global;
+use crate::cli::error::Error;
+use crate::cli::project::{Projects, Reach, indexes_below};
+use crate::deploy::report::{Options, Stacks};
+use crate::deploy::{StackDeploy, Workspace};
+use crate::deployers::command::SwarmSelection;
+use crate::deployers::{Flags, Method, ResolveImage};
+use crate::repository::discovery::NAME;
+use crate::rules::framework::diagnostic::Severity;
+
+/// The files of a stack, relative to the root of the repository.
+pub(super) type StackPaths = Vec<String>;
+
+/// The result of `check` with some settings.
+#[derive(Default)]
+pub(super) struct SettingsTrial {
+    deploys: Vec<(StackPaths, StackDeploy)>,
+    errors: Vec<(StackPaths, TrialError)>,
+}
+
+/// Identifies an error across trials.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+enum TrialError {
+    Unreadable(StackPaths),
+    Finding { rule: &'static str, file: String, offset: usize },
+}
+
+impl SettingsTrial {
+    /// Checks the stacks below the absolute `folder` as if its settings file had this `text`.
+    pub(super) fn run(text: &str, folder: &Path, global: &Global) -> Result<Self, Error> {
+        let settings = ProposedSettings { path: folder.join(NAME), text };
+        let mut projects = Projects::with_settings_from(&settings, folder, global)?;
+        let project = projects.around(folder, Reach::Whole)?;
+        let root = project.root.clone();
+        let indexes = indexes_below(project, folder).into_iter();
+        let stacks: Vec<_> = indexes.map(|it| (it, project.stacks[it].files.clone())).collect();
+
+        let mut trial = Self::default();
+        for (index, paths) in stacks {
+            match projects.deploy_at(&root, index) {
+                Ok(deploy) => trial.deploys.push((paths, deploy)),
+                Err(_) => trial.errors.push((paths.clone(), TrialError::Unreadable(paths))),
+            }
+        }
+        trial.check(Workspace::of(projects.texts.clone()));
+        Ok(trial)
+    }
+
+    fn check(&mut self, workspace: Workspace) {
+        let chosen = self.deploys.iter().map(|(_, it)| it.clone()).collect();
+        let mut stacks = Stacks { chosen, others: Vec::new(), baselines: Vec::new(), workspace };
+        let report = stacks.report(|_| true, Options::default());
+
+        for (index, _) in report.unreadable {
+            let (paths, _) = &self.deploys[index];
+            self.errors.push((paths.clone(), TrialError::Unreadable(paths.clone())));
+        }
+        for stack in report.stacks {
+            let (paths, _) = &self.deploys[stack.index];
+            for finding in stack.findings.iter().filter(|it| it.severity == Severity::Error) {
+                let file = stack.sources.get(finding.span.source).name.clone();
+                let error =
+                    TrialError::Finding { rule: finding.rule, file, offset: finding.span.start() };
+                self.errors.push((paths.clone(), error));
+            }
+        }
+    }
+
+    /// Returns the stacks that have an error which they did not have `before`, or that have lost a fact from a script.
+    pub(super) fn worse_than<'a>(&'a self, before: &'a Self) -> BTreeSet<&'a StackPaths> {
+        let known: BTreeSet<_> = before.errors.iter().map(|(_, it)| it).collect();
+        let failing =
+            self.errors.iter().filter(|(_, it)| !known.contains(it)).map(|(paths, _)| paths);
+
+        let changed = before.deploys.iter().filter(|(paths, old)| {
+            !self.deploys.iter().any(|(own, new)| own == paths && keeps_facts(old, new))
+        });
+        failing.chain(changed.map(|(paths, _)| paths)).collect()
+    }
+
+    /// Whether scripts say where or in which order the stacks are deployed, which a list cannot express.
+    pub(super) fn has_targets_or_order(&self) -> bool {
+        let mut runs = BTreeSet::new();
+        let mut routes = self.deploys.iter().flat_map(|(_, it)| &it.routes);
+        routes.any(|it| it.target.name().is_some() || !runs.insert(&it.run))
+    }
+}
+
+/// Whether the `new` deploy still has everything that scripts say about the `old` one.
+fn keeps_facts(old: &StackDeploy, new: &StackDeploy) -> bool {
+    // A guessed stack has no command of its own, but scripts can build its images or show its nodes.
+    if old.routes.is_empty() {
+        return old.method.builds == new.method.builds
+            && old.node_signs.has_second_node == new.node_signs.has_second_node;
+    }
+
+    normalized(&old.method) == normalized(&new.method)
+        && old.node_signs.has_second_node == new.node_signs.has_second_node
+        && old.given.names.is_subset(&new.given.names)
+        && old.unknown.doubt == new.unknown.doubt
+        && old.unknown.steps == new.unknown.steps
+        && old.unknown.marks == new.unknown.marks
+        && old.unknown.files == new.unknown.files
+}
+
+/// Returns a method without the defaults that a command states and a list omits.
+fn normalized(method: &Method) -> Method {
+    let Flags { prune, with_registry_auth, resolve_image } = method.flags();
+    let flags = Flags {
+        prune: prune.filter(|it| *it),
+        with_registry_auth: with_registry_auth.filter(|it| *it),
+        resolve_image: resolve_image.filter(|it| *it != ResolveImage::Always),
+    };
+    let swarm = method.swarm.clone().filter(|it| **it != *SwarmSelection::DEFAULT);
+    Method { tool: Some(method.tool()), flags, swarm, ..method.clone() }
+}
+
+/// A file system that has only a settings file.
+struct ProposedSettings<'a> {
+    path: PathBuf,
+    text: &'a str,
+}
+
+impl Files for ProposedSettings<'_> {
+    fn read(&self, path: &Path) -> io::Result<Vec<u8>> {
+        if path == self.path { Ok(self.text.into()) } else { Err(ErrorKind::NotFound.into()) }
+    }
+
+    fn size(&self, path: &Path) -> io::Result<u64> {
+        self.read(path).map(|it| it.len() as u64)
+    }
+}
