@@ -46,7 +46,7 @@ runs:
       run: |
         python=$(command -v python3 || command -v python) || { echo "::error::the swarm-plan action needs Python 3"; exit 2; }
         version=$(sed -n 's/^version = "\(.*\)"\r\{0,1\}$/\1/p' Cargo.toml)
-        is_current() { [ "$("$1" --version 2> /dev/null)" = "swarm-plan $version" ] && "$1" ci-base --gate=. --help > /dev/null 2>&1; }
+        is_current() { [ "$("$1" --version 2> /dev/null | cut -d " " -f 1,2)" = "swarm-plan $version" ] && "$1" ci-base --gate=. --help > /dev/null 2>&1; }
         if is_current "$TARGET/bin/swarm-plan"; then
           exit 0
         elif is_current swarm-plan; then

@@ -13,12 +13,12 @@ import sys
 
 import checkout
 
-# The variables that the program needs to find Git, Docker, a registry and the checkout.
+# The variables that the program needs to find Git, Docker, a registry and the checkout, and the one for its log.
 TOOLS = """
 PATH HOME LANG LC_ALL TMPDIR NO_COLOR SOURCE_DATE_EPOCH GITHUB_WORKSPACE XDG_CACHE_HOME XDG_CONFIG_HOME
 SYSTEMROOT USERPROFILE APPDATA LOCALAPPDATA PATHEXT TEMP TMP
 DOCKER_HOST DOCKER_CONTEXT DOCKER_CONFIG DOCKER_CERT_PATH DOCKER_TLS_VERIFY SSH_AUTH_SOCK SSL_CERT_FILE SSL_CERT_DIR
-HTTP_PROXY HTTPS_PROXY NO_PROXY http_proxy https_proxy no_proxy
+HTTP_PROXY HTTPS_PROXY NO_PROXY http_proxy https_proxy no_proxy SWARM_PLAN_LOG
 """.split()
 
 

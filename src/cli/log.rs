@@ -4,7 +4,7 @@ use std::env;
 
 use log::{LevelFilter, Log, Metadata, Record};
 
-use crate::cli::terminal;
+use crate::cli::{terminal, version};
 use crate::secrecy::escape::escaped;
 
 /// Turns the log on if the variable asks for it.
@@ -14,6 +14,7 @@ pub(super) fn start() {
     // A program that calls `cli::main` can already have a logger of its own.
     if level >= Some(LevelFilter::Debug) && log::set_logger(&StandardError).is_ok() {
         log::set_max_level(LevelFilter::Debug);
+        log::debug!("swarm-plan {} on {} {}", version::text(), env::consts::OS, env::consts::ARCH);
     }
 }
 

@@ -41,6 +41,7 @@ mod tips;
 mod troubles;
 mod unused;
 mod usage;
+mod version;
 mod watch;
 mod write;
 
@@ -55,6 +56,8 @@ use crate::repository::phase::Phase;
 pub use crate::repository::disk::Disk;
 pub use error::Error;
 pub use outcome::Outcome;
+#[doc(hidden)]
+pub use version::set_commit;
 
 /// The exit code if a command cannot run.
 const FAILED: u8 = 2;

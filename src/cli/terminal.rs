@@ -9,6 +9,7 @@ use terminal_size::Width;
 
 use crate::cli::args::Color;
 use crate::cli::error::Error;
+use crate::cli::version;
 use crate::output::{self, Signs, escaped, wrap_to};
 use crate::secrecy::mask::stream::{self, MaskedWriter};
 
@@ -148,7 +149,7 @@ fn fitted(text: &str) -> String {
 /// Reports a panic with its location. A formatted panic message is omitted, because it could quote
 /// a secret.
 pub(super) fn report_bug(panic: &PanicHookInfo) {
-    let version = env!("CARGO_PKG_VERSION");
+    let version = version::text();
     let place = panic.location().map(ToString::to_string).unwrap_or_default();
     let words = panic.payload().downcast_ref::<&'static str>().copied().unwrap_or_default();
     let what = format!("{place}\n{words}");
@@ -156,7 +157,8 @@ pub(super) fn report_bug(panic: &PanicHookInfo) {
     let _ = writeln!(
         io::stderr(),
         "swarm-plan: internal error, which is a bug in swarm-plan {version}\n  {what}\n\
-         Nothing was changed. Please report it with the file that was read."
+         Nothing was changed. Please report it with the file that was read, and the\n\
+         output of the same command with SWARM_PLAN_LOG=debug set."
     );
 }
 

@@ -6,6 +6,7 @@ use clap::error::{ContextKind, ContextValue, ErrorKind};
 use clap::{ArgMatches, ColorChoice, CommandFactory, FromArgMatches};
 
 use crate::cli::command::Arguments;
+use crate::cli::version;
 use crate::cli::{check, help, terminal, tips};
 
 /// Words of other tools or commands, and ours for the same. They apply only where the command does not know the word.
@@ -23,7 +24,8 @@ const HABITS: [(&str, &[&str]); 9] = [
 
 /// Parses the arguments of the process. Exits after a usage error, or after printing the help.
 pub(super) fn read() -> Arguments {
-    let mut command = help::complete(Arguments::command()).color(color(std::env::args_os()));
+    let mut command = help::complete(Arguments::command().version(version::text()))
+        .color(color(std::env::args_os()));
     let arguments = parse(&mut command).and_then(|it| Arguments::from_arg_matches(&it));
     arguments.unwrap_or_else(|error| exit(&error))
 }
