@@ -166,6 +166,16 @@ fn run(args: &[&str]) -> Output {
         .unwrap()
 }
 
+/// Copies the fixtures out of this repository, so that the program does not search its files and its history.
+fn copy_of_fixtures() -> tempfile::TempDir {
+    let folder = tempfile::Builder::new().prefix("shop").tempdir().unwrap();
+    for file in std::fs::read_dir(root().join("fixtures/engine")).unwrap() {
+        let file = file.unwrap();
+        std::fs::copy(file.path(), folder.path().join(file.file_name())).unwrap();
+    }
+    folder
+}
+
 fn out(output: &Output) -> String {
     String::from_utf8(output.stdout.clone()).unwrap()
 }
@@ -245,7 +255,8 @@ fn plan_reads_an_exported_inventory() {
     let shown = text.replace(&server.socket(), "unix:///var/run/docker.sock");
     expect_file("fixtures/engine/nodes.yml", &shown);
     assert!(!text.contains("Kx9vTq27LmW"), "{text}");
-    let stack = root().join("fixtures/engine/stack.yml");
+    let folder = copy_of_fixtures();
+    let stack = folder.path().join("stack.yml");
     let plan = |more: &[&str]| {
         let stack = stack.to_str().unwrap();
         let args = [&["plan", "--format", "json", "-s", "shop", "-c", stack], more].concat();
@@ -255,7 +266,7 @@ fn plan_reads_an_exported_inventory() {
         serde_json::from_str::<Value>(&out(&output)).unwrap()
     };
     let live = plan(&["--live", "-H", &server.socket()]);
-    let file = plan(&["-n", root().join("fixtures/engine/nodes.yml").to_str().unwrap()]);
+    let file = plan(&["-n", folder.path().join("nodes.yml").to_str().unwrap()]);
     assert_eq!(live["placement"], file["placement"]);
     let nodes: Vec<_> =
         live["placement"].as_array().unwrap().iter().map(|it| it["node"].clone()).collect();
@@ -268,7 +279,8 @@ fn plan_reads_an_exported_inventory() {
 #[test]
 fn stacks_are_checked_on_the_running_swarm() {
     let server = Server::start(engine(swarm()));
-    let stack = root().join("fixtures/engine/stack.yml");
+    let folder = copy_of_fixtures();
+    let stack = folder.path().join("stack.yml");
     let stack = stack.to_str().unwrap();
     let check = run(&["check", "--live", "-H", &server.socket(), "--format", "short", stack]);
     let text = out(&check);

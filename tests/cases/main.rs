@@ -2,6 +2,7 @@
 
 #![expect(clippy::disallowed_methods, clippy::unwrap_used, reason = "tests read files, and panic")]
 
+use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::process::{Command, ExitCode, Stdio};
 use std::sync::LazyLock;
@@ -103,6 +104,32 @@ fn unmet_needs() -> Vec<(&'static str, &'static [&'static str])> {
     needs.into_iter().filter(|it| !it.2).map(|it| (it.0, it.1)).collect()
 }
 
+/// Returns the kind and the variant of a case named `KIND--variant`.
+fn kind_and_variant(case: &Path) -> (&str, &str) {
+    let name = case.file_stem().unwrap().to_str().unwrap();
+    name.split_once("--").unwrap_or((name, ""))
+}
+
+/// Returns one case of each kind: the first that shows the problem, rather than a `right` variant.
+fn sample(cases: &[PathBuf]) -> BTreeMap<&str, &PathBuf> {
+    let (guards, others): (Vec<_>, Vec<_>) =
+        cases.iter().partition(|it| kind_and_variant(it).1.starts_with("right"));
+    let mut sample = BTreeMap::new();
+    for case in others.into_iter().chain(guards) {
+        sample.entry(kind_and_variant(case).0).or_insert(case);
+    }
+    sample
+}
+
+/// Whether to run every case instead of the sample.
+fn runs_all(arguments: &Arguments) -> bool {
+    match env::var("SWARM_PLAN_SWEEP").unwrap_or_default().as_str() {
+        "" => arguments.filter.is_some(),
+        "all" => true,
+        other => panic!("SWARM_PLAN_SWEEP is `{other}`; set it to `all`, or unset it"),
+    }
+}
+
 #[expect(clippy::print_stderr, reason = "this is the harness")]
 fn main() -> ExitCode {
     // Cargo runs the cases before the other integration tests, and stops if they fail.
@@ -113,7 +140,18 @@ fn main() -> ExitCode {
     }
     let unmet = unmet_needs();
     let features = entries(&library()).into_iter().filter(|it| it.is_dir());
-    let trials = features.flat_map(|it| entries(&it)).map(|case| {
+    let cases: Vec<_> = features.flat_map(|it| entries(&it)).collect();
+
+    let arguments = Arguments::from_args();
+    let sample = (!runs_all(&arguments)).then(|| sample(&cases));
+    if sample.is_some() {
+        eprintln!(
+            "note: running one case of each kind; set SWARM_PLAN_SWEEP=all to run every case"
+        );
+    }
+
+    let trials = cases.iter().cloned().map(|case| {
+        let is_skipped = sample.as_ref().is_some_and(|it| *it[kind_and_variant(&case).0] != case);
         let feature = case.parent().and_then(Path::file_name).unwrap().display();
         let name = format!("{feature}::{}", case.file_stem().unwrap().display());
         let text = fs::read(script(&case)).unwrap();
@@ -123,6 +161,7 @@ fn main() -> ExitCode {
             Some(need) => Ok(Completion::ignored_with(format!("needs {need}"))),
             None => run(&case).map(|()| Completion::Completed),
         })
+        .with_ignored_flag(is_skipped)
     });
-    libtest_mimic::run(&Arguments::from_args(), trials.collect()).exit_code()
+    libtest_mimic::run(&arguments, trials.collect()).exit_code()
 }

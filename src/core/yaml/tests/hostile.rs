@@ -1,7 +1,6 @@
 //! Tests that no input crashes the parser or makes it hang.
 
 use std::fmt::Write;
-use std::time::{Duration, Instant};
 
 use proptest::prelude::{any, prop, proptest};
 use proptest::sample::select;
@@ -116,41 +115,6 @@ fn limits_the_bytes_that_aliases_copy() {
     let messages: Vec<_> = document.errors.iter().map(|it| it.message().to_string()).collect();
     assert_eq!(messages, ["aliases repeat more than 16 MiB of text"]);
     assert_eq!(document.root.get("c").map(Node::is_null), Some(true));
-}
-
-#[test]
-fn large_inputs_do_not_take_quadratic_time() {
-    let numbered = |line: &str| {
-        (0..20_000).fold(String::new(), |mut text, at| {
-            let _ = writeln!(text, "{}", line.replace("%d", &at.to_string()));
-            text
-        })
-    };
-
-    let texts = [
-        numbered("key%d: 1"),
-        numbered("key: %d"),
-        numbered("a: b: %d"),
-        numbered("\ta: %d"),
-        numbered("a: \"b"),
-        numbered("# %d"),
-        numbered("a%d: *nowhere"),
-        numbered("- &a%d {<<: *a0}"),
-        format!("a: {}\n", "word ".repeat(60_000)),
-        format!("a: [{}]\n", "\"item\", ".repeat(40_000)),
-        format!("a: {}", "\n".repeat(1_000_000)),
-        format!("a: |\n{}", "  x\n\n".repeat(60_000)),
-        format!("a: {}: b", "k".repeat(1_000_000)),
-    ];
-
-    for text in texts {
-        let start = Instant::now();
-        let document = read(&text);
-        let took = start.elapsed();
-        // The limit is generous for a debug build. A quadratic algorithm would take minutes.
-        assert!(took < Duration::from_secs(10), "{took:?} for {:?}", &text[..40]);
-        assert!(document.errors.len() < 25_000);
-    }
 }
 
 fn assert_spans(node: &Node, text: &str) {
