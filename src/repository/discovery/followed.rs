@@ -2,21 +2,23 @@
 //! edit, follows only those whose inputs differ.
 
 use std::cell::RefCell;
-use std::collections::BTreeMap;
-use std::path::PathBuf;
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::{Path, PathBuf};
 use std::rc::Rc;
-use std::sync::Mutex;
+use std::sync::{Arc, Mutex};
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
 use crate::repository::discovery::Tree;
+use crate::repository::discovery::open::relative_to;
+use crate::repository::discovery::overview::ScriptReads;
 use crate::repository::discovery::script::budget::Budget;
 use crate::repository::discovery::script::{self, Script};
 use crate::repository::discovery::script_facts::ScriptFacts;
 use crate::repository::discovery::shell::ParsedScripts;
 use crate::repository::discovery::stack_file::StackFile;
 use crate::repository::discovery::world::{Lookup, World};
-use crate::repository::disk::{Record, Recorded};
+use crate::repository::disk::{Question, Record, Recorded};
 
 /// The scripts of the last search, and the world that they were followed in.
 #[derive(Default)]
@@ -77,6 +79,18 @@ impl Search {
 }
 
 impl Followed {
+    /// Returns the paths of the script and of the files whose content it uses, relative to `root`.
+    fn files_read(&self, root: &Path) -> BTreeSet<String> {
+        let contents = self.questions.questions().filter(|(it, _)| *it == Question::Content);
+        let called = self.lookups.iter().filter_map(|lookup| match lookup {
+            Lookup::Script(path) => Some(path.clone()),
+            _ => None,
+        });
+
+        let read = contents.map(|(_, path)| relative_to(root, path));
+        read.chain(called).chain([self.script.path.clone()]).collect()
+    }
+
     /// Whether this is the result for the same script, followed with the same limits.
     fn is_for(&self, script: &Script, share: usize, is_auxiliary: bool) -> bool {
         self.script == *script && self.share == share && self.is_auxiliary == is_auxiliary
@@ -177,7 +191,10 @@ pub(super) fn follow(
     let facts = if is_all_reused {
         last.facts
     } else {
-        Rc::new(ScriptFacts::of_all(results.iter().map(|it| &it.facts)))
+        let mut facts = ScriptFacts::of_all(results.iter().map(|it| &it.facts));
+        let reads = results.iter().map(|it| (it.script.path.clone(), it.files_read(&tree.root)));
+        facts.reads = Arc::new(ScriptReads(reads.collect()));
+        Rc::new(facts)
     };
 
     // Keep this search for the next one.

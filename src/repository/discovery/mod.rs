@@ -16,6 +16,7 @@
 
 mod absent;
 mod builds;
+mod command_names;
 mod conflicts;
 mod created;
 mod debug_log;
@@ -77,7 +78,7 @@ pub(crate) use marks::{looks_like_mark, template_marks};
 pub use neighbors::{Home, deployed_by, neighbors};
 pub(crate) use neighbors::{Member, ingress_ports, related_stacks};
 pub use open::{Failure, Project, root_of};
-pub(crate) use overview::{DeployGap, Overview};
+pub(crate) use overview::{DeployGap, Overview, ScriptReads};
 pub(crate) use purpose::is_retired;
 pub(crate) use resolve::is_template;
 pub(crate) use route::{Route, Site};
@@ -98,6 +99,7 @@ use rustc_hash::FxHashSet;
 
 use crate::analysis::not_checked::GivenUp;
 use crate::deployers::{SourceCode, Tool};
+use crate::repository::discovery::command_names::CommandNames;
 use crate::repository::discovery::declared::Declarations;
 use crate::repository::discovery::facts::Discovered;
 use crate::repository::discovery::heuristics::RepositoryContext;
@@ -184,8 +186,13 @@ fn discover(tree: &Tree, declarations: &Declarations, declared: Vec<Discovered>)
 
     let nodes = role::NodesByEnvironment::new(&world, &all_scripts, &context);
     let scripts = script_texts(scripts.into_iter().chain(possible_callers)).collect();
-    let overview =
-        Overview { files: tree.files.clone(), scripts, purposes: context.purposes, gaps };
+    let overview = Overview {
+        files: tree.files.clone(),
+        scripts,
+        script_reads: Arc::clone(&facts.reads),
+        purposes: context.purposes,
+        gaps,
+    };
     let absent = absent::find(&world, &facts, &stacks);
 
     Discovery {
@@ -233,9 +240,8 @@ fn with_callers<'a>(
     let mut found = Vec::new();
     for _ in 0..MAX_CHAIN {
         found.extend(&added);
-        let names: BTreeSet<&str> = added.iter().map(|it| script::command_name(&it.path)).collect();
-        (added, rest) =
-            rest.into_iter().partition(|it| names.iter().any(|name| script::calls(&it.text, name)));
+        let names = CommandNames::new(added.iter().map(|it| script::command_name(&it.path)));
+        (added, rest) = rest.into_iter().partition(|it| names.are_called_in(&it.text));
     }
     found
 }
@@ -264,11 +270,10 @@ fn interpret_scripts(
     let callable =
         scripts.iter().chain(possible_callers).filter(|it| world.scripts.contains_key(&it.path));
     let deploying = with_callers(callable, script::mentions_deploy);
-    let commands: BTreeSet<&str> =
-        deploying.iter().map(|it| script::command_name(&it.path)).collect();
+    let commands = CommandNames::new(deploying.iter().map(|it| script::command_name(&it.path)));
     let may_deploy = |script: &Script| {
         script::mentions_deploy(&script.text)
-            || commands.iter().any(|command| script::calls(&script.text, command))
+            || commands.are_called_in(&script.text)
             // A pipeline can also deploy through an action or a file that it includes.
             || script.kind == Kind::Yaml
     };

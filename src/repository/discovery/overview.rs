@@ -1,6 +1,8 @@
 //! What discovery keeps of a repository, so that a changed file can be traced to its deploys.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Bound;
+use std::sync::Arc;
 
 use indexmap::IndexMap;
 use rustc_hash::FxHashSet;
@@ -17,8 +19,30 @@ pub(crate) struct Overview {
     pub files: Vec<String>,
     /// The texts of the scripts and pipelines, by their paths.
     pub scripts: BTreeMap<String, String>,
+    pub script_reads: Arc<ScriptReads>,
     pub gaps: Vec<DeployGap>,
     pub purposes: Purposes,
+}
+
+/// The files that were read to follow each script, by the path of that script. They include the script itself, those
+/// that it calls, and the sources of its values, as in `TAG=$(cat VERSION)`.
+#[derive(Debug, Default)]
+pub(crate) struct ScriptReads(pub(super) BTreeMap<String, BTreeSet<String>>);
+
+impl ScriptReads {
+    /// Returns the files of a run such as `deploy.sh`, `Makefile release`, `README.md:12` or `terraform/`.
+    pub(crate) fn of_run<'a>(&'a self, run: &'a str) -> impl Iterator<Item = &'a str> {
+        let ends = run.match_indices([' ', ':']).map(|(at, _)| at).chain([run.len()]);
+        let of_script = ends.filter_map(|end| self.0.get(&run[..end]));
+
+        let of_folder = run.strip_suffix('/').into_iter().flat_map(|folder| {
+            let scripts = self.0.range::<str, _>((Bound::Included(folder), Bound::Unbounded));
+            scripts
+                .filter(move |(script, _)| path::folder(script) == folder)
+                .map(|(_, files)| files)
+        });
+        of_script.chain(of_folder).flatten().map(String::as_str)
+    }
 }
 
 /// A deploy command that leads to no stack that can be checked.

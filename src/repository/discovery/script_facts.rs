@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::hash::Hash;
 use std::rc::Rc;
+use std::sync::Arc;
 
 use indexmap::IndexSet;
 use rustc_hash::{FxBuildHasher, FxHashMap};
@@ -13,6 +14,7 @@ use crate::deployers::{Login, Method, Removal};
 use crate::repository::discovery::Evidence;
 use crate::repository::discovery::builds::BuildFacts;
 use crate::repository::discovery::created::CreatedObject;
+use crate::repository::discovery::overview::ScriptReads;
 use crate::repository::discovery::path;
 use crate::repository::discovery::placeholder;
 use crate::repository::discovery::route::Branch;
@@ -31,6 +33,8 @@ pub(super) struct ScriptFacts {
     pub(super) deploys: Vec<DeployCommand>,
     /// The files that scripts generate, with their sources.
     pub(super) made: Vec<Made>,
+    /// The files that each script reads. It is set once all scripts have been followed.
+    pub(super) reads: Arc<ScriptReads>,
     /// The run that is being read. See [`crate::repository::discovery::Route::run`].
     pub(super) run: String,
     /// The number of deploys before the current run.

@@ -8,10 +8,11 @@ use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
 use regex::Regex;
 
+use crate::repository::discovery::command_names::CommandNames;
 use crate::repository::discovery::path;
 use crate::repository::discovery::pattern::compiled;
 use crate::repository::discovery::placeholder::{self, Part};
-use crate::repository::discovery::script::{calls, command_name};
+use crate::repository::discovery::script::command_name;
 use crate::repository::discovery::stack_file::StackFile;
 use crate::repository::discovery::tree::Tree;
 use crate::repository::disk;
@@ -27,6 +28,8 @@ pub(super) struct World<'t> {
     pub(super) scripts: BTreeMap<String, String>,
     /// The words with which `scripts` are called.
     commands: BTreeSet<String>,
+    /// Searches a text for all `commands` at once.
+    command_names: OnceLock<CommandNames>,
     /// Matches the names of the files and directories that stack files need and the tree lacks.
     missing: OnceLock<Option<Regex>>,
     folders: OnceLock<Vec<String>>,
@@ -84,6 +87,7 @@ impl<'t> World<'t> {
             stack_texts: FxHashMap::default(),
             scripts,
             commands,
+            command_names: OnceLock::new(),
             missing: OnceLock::new(),
             folders: OnceLock::new(),
             by_name: OnceLock::new(),
@@ -107,10 +111,7 @@ impl<'t> World<'t> {
             }
             Lookup::Script(path) => self.scripts.get(path) == other.scripts.get(path),
             Lookup::Command(word) => self.is_command(word) == other.is_command(word),
-            Lookup::Call(text) => {
-                let mut differing = self.commands.symmetric_difference(&other.commands);
-                !differing.any(|it| calls(text, it)) || self.has_call(text) == other.has_call(text)
-            }
+            Lookup::Call(text) => self.has_call(text) == other.has_call(text),
             Lookup::Missing => {
                 self.missing().map(Regex::as_str) == other.missing().map(Regex::as_str)
             }
@@ -161,7 +162,8 @@ impl<'t> World<'t> {
     /// Whether a text has a word that calls one of them.
     pub(super) fn has_call(&self, text: &str) -> bool {
         self.note(|| Lookup::Call(text.to_owned()));
-        self.commands.iter().any(|it| calls(text, it))
+        let build = || CommandNames::new(self.commands.iter().map(String::as_str));
+        self.command_names.get_or_init(build).are_called_in(text)
     }
 
     /// Returns whether `text` has the name of a stack file, or a glob for YAML files.
