@@ -28,6 +28,7 @@ pub(super) fn identify(
     let mut paths = Paths::new(stack, sources, findings.iter().map(|it| it.span));
     let values = value_hashes(stack, environment);
     let images = image_hashes(stack);
+    let mounted_files = mounted_file_hashes(stack);
 
     for finding in findings {
         let span = finding.span;
@@ -49,9 +50,33 @@ pub(super) fn identify(
             finding.subjects.push(subject);
         }
 
+        // Docker rejects a wrong key itself, so another wrong key is another mistake.
+        let survives_rotation = finding.stops != Stops::Deploy && !marked.is_secret;
+        let mounted_file = if survives_rotation { hash_around(span, &mounted_files) } else { None };
         finding.identities =
-            finding.subjects.iter().map(|it| identity(it, marked, &images)).collect();
+            finding.subjects.iter().map(|it| identity(it, marked, mounted_file, &images)).collect();
     }
+}
+
+/// Returns a hash that does not depend on the key, for each declaration and each use of a config or secret.
+fn mounted_file_hashes(stack: &Stack) -> BTreeMap<Span, u64> {
+    let mut hashes = BTreeMap::new();
+    let mut files = BTreeMap::new();
+    for object in stack.configs.iter().chain(&stack.secrets) {
+        let Some(file) = &object.value.file else { continue };
+        files.insert(object.name.value.as_str(), file);
+        hashes.extend([object.name.span(), file.span()].map(|it| (it, step(0, &file.value))));
+    }
+
+    for service in &stack.services {
+        for used in service.configs.iter().chain(&service.secrets) {
+            let file = || files.get(used.source.as_ref()?.value.as_str()).copied();
+            if let Some(path) = used.target.as_ref().or_else(file) {
+                hashes.insert(used.place.span, step(step(0, &service.name.value), &path.value));
+            }
+        }
+    }
+    hashes
 }
 
 /// Returns a hash of the values of the variables in each string that has some.
@@ -64,7 +89,7 @@ fn value_hashes(stack: &Stack, environment: &Environment) -> BTreeMap<Span, u64>
     hashes
 }
 
-/// Returns the hash of the string that contains `span`.
+/// Returns the hash of the value that contains `span`.
 fn hash_around(span: Span, hashes: &BTreeMap<Span, u64>) -> Option<u64> {
     let longest = Span::new(span.source, span.start(), u32::MAX as usize);
     let (string, hash) = hashes.range(..=longest).next_back()?;
@@ -80,12 +105,18 @@ fn image_hashes(stack: &Stack) -> BTreeMap<&str, u64> {
     hashes.collect()
 }
 
-fn identity(subject: &Subject, marked: Marked, images: &BTreeMap<&str, u64>) -> Identity {
+fn identity(
+    subject: &Subject,
+    marked: Marked,
+    mounted_file: Option<u64>,
+    images: &BTreeMap<&str, u64>,
+) -> Identity {
     let image = match subject {
         Subject::Key { service: Some(name), .. } if !marked.is_secret => {
             images.get(name.as_str()).copied()
         }
         _ => None,
     };
-    Identity { image, ..Identity::of(subject, marked) }
+    let mounted_file = mounted_file.filter(|_| matches!(subject, Subject::Key { .. }));
+    Identity { image, mounted_file, ..Identity::of(subject, marked) }
 }

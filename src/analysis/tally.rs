@@ -1,6 +1,7 @@
 //! Matches the findings of two states: a change adds, keeps or repairs each of them.
 //!
-//! 1. A finding with the rule, the subject and the value of an earlier one is old.
+//! 1. A finding with the rule, the subject and the value of an earlier one is old. A config or secret that gets a
+//!    new key is still the same subject.
 //! 2. So is one with the rule and the content of a finding that the change removes, because it has moved. It does not
 //!    move to a service with another image.
 //! 3. All others are new. So is a finding with a further subject, or with a higher level.
@@ -48,16 +49,19 @@ enum Likeness {
     Subject {
         lacks_earlier: bool,
     },
+    /// Its config or secret has a new key.
+    Rotated,
     Moved,
 }
 
 impl Likeness {
     /// Better reasons come first, so that a new finding cannot take the past of another one.
-    const ALL: [Self; 5] = [
+    const ALL: [Self; 6] = [
         Self::Content,
         Self::Value,
         Self::Subject { lacks_earlier: true },
         Self::Subject { lacks_earlier: false },
+        Self::Rotated,
         Self::Moved,
     ];
 
@@ -71,6 +75,9 @@ impl Likeness {
                 return None;
             }
             Self::Subject { .. } => 0,
+            Self::Rotated => {
+                return Some((entry.rule, [entry.home, entry.identity.mounted_file?, 0]));
+            }
             Self::Moved => {
                 // The rules about leaks differ only in the place of the secret.
                 let rule = if is_of_leaks(entry.rule) { "" } else { entry.rule };

@@ -14,6 +14,9 @@ pub(crate) struct Identity {
     pub content: Option<u64>,
     /// The repository of its service's image, if it can move only with that service. It is not saved.
     pub image: Option<u64>,
+    /// Identifies its config or secret by the target or the file, which stay the same if the key is rotated. It is not
+    /// saved.
+    pub mounted_file: Option<u64>,
     pub privacy: Privacy,
 }
 
@@ -62,6 +65,7 @@ impl Identity {
             value: None,
             content: Some(content),
             image: None,
+            mounted_file: None,
             privacy: of_name,
         };
 
@@ -74,6 +78,7 @@ impl Identity {
                     value: marked.value,
                     content: Some(place.rotate_left(1) ^ marked.text),
                     image: None,
+                    mounted_file: None,
                     privacy: marked.privacy,
                 }
             }
@@ -111,6 +116,7 @@ impl SavedSubject {
             value: self.value.as_ref().and_then(hash),
             content: self.content.as_ref().and_then(hash),
             image: None,
+            mounted_file: None,
             privacy: Privacy::None,
         })
     }
