@@ -18,7 +18,7 @@ use crate::analysis::problems::lacks_file_object;
 use crate::analysis::simulation::Simulation;
 use crate::analysis::swarm::{Member, StackInSwarm};
 use crate::analysis::unparsed::UnparsedLines;
-use crate::analysis::{Prepared, Scope};
+use crate::analysis::{Prepared, Scope, manual_changes};
 use crate::models::traefik::route_change;
 use crate::rules;
 use crate::rules::framework::assumption::Assumption;
@@ -62,7 +62,9 @@ pub(super) fn run(
     // An error elsewhere in the file must not hide what the rest of it changes.
     let of_rest = if diff.is_none() { runner.diff_of_rest() } else { None };
     if let Some(diff) = diff.or(of_rest.as_ref()) {
-        found.change = Some(change_facts(diff, stack, observer).into());
+        let histories = manual_changes::search(prepared, diff, scope);
+        found.change =
+            Some(ChangeFacts { histories, ..change_facts(diff, stack, observer) }.into());
         let deployment = Deployment { diff: Some(diff), ..deployment };
         runner.run(rules::about(Subjects::CHANGES), deployment, view.as_ref(), found);
     }

@@ -17,7 +17,7 @@ use crate::analysis::policy;
 use crate::analysis::settings::Levels;
 use crate::analysis::suppressions::{self, Suppressed, classify_unused, directives, take_refused};
 use crate::analysis::unparsed::UnparsedLines;
-use crate::analysis::{Prepared, Request, causes, cluster_rules};
+use crate::analysis::{Prepared, Request, causes, cluster_rules, manual_changes};
 use crate::rules;
 use crate::rules::framework::assumption::{self, Assumption, Decision, Standing};
 use crate::rules::framework::change::ChangeFacts;
@@ -201,9 +201,12 @@ impl<'a> Trial<'a, '_> {
     }
 
     fn finish(self, observer: Option<Observer>) -> Judgment<'a> {
-        let diff = self.prepared.diff();
+        let mut diff = self.prepared.diff();
         let plan = self.prepared.plan(self.sources, self.scope);
         let report = self.report(diff.as_ref(), observer);
+        if let Some((diff, change)) = diff.as_mut().zip(report.change.as_ref()) {
+            manual_changes::note_scaling(diff, &change.histories);
+        }
         Judgment { diff, plan, report }
     }
 

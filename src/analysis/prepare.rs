@@ -21,8 +21,8 @@ use swarm_plan_core::value::shared_paths::SharedPaths;
 use crate::analysis::certainty::Uncertainty;
 use crate::analysis::contents::Contents;
 use crate::analysis::inventory::Inventory;
+use crate::analysis::manual_changes::History;
 use crate::analysis::problems::{drop_consequences, is_independent_of_variables};
-use crate::analysis::scaling::{History, note_scaling_by_hand};
 use crate::analysis::swarm::{Member, StackInSwarm};
 use crate::analysis::{Request, adapt, clearance};
 use crate::deployers::command::SwarmSelection;
@@ -376,11 +376,7 @@ impl Prepared<'_> {
 
     /// Compares as much of the deploy as could be converted with what runs.
     pub(super) fn compare(&self) -> Option<Diff<'_>> {
-        let mut diff = self.compare_with(self.context.running()?, self.context.earlier);
-        if let Some((swarm, history)) = self.context.request.cluster.zip(self.context.history) {
-            note_scaling_by_hand(&mut diff, swarm, history);
-        }
-        Some(diff)
+        Some(self.compare_with(self.context.running()?, self.context.earlier))
     }
 
     /// Like [`Self::compare`], for any state. `earlier` has the facts about its services.

@@ -254,6 +254,7 @@ fn published(
     }
 
     deploys.all.retain(|(_, is_chosen)| *is_chosen);
+    deploys.needs_history = false;
     let mut exposed = Vec::new();
     let (planned, refused) = swarm::judge(deploys, cluster, &source, &args.stack, |it| {
         exposed.extend(exposed_ports(it));

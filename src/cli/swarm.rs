@@ -81,7 +81,13 @@ pub(super) fn group(
     let deploys = swarms.into_iter().map(|swarm| {
         let members = swarm.iter().filter(|index| is_chosen(index) || !omits_others);
         let all = members.map(|index| (stacks[*index].clone(), is_chosen(index))).collect();
-        Deploys { all, strongest, workspace: workspace.clone(), is_inventory_half_read: false }
+        Deploys {
+            all,
+            strongest,
+            workspace: workspace.clone(),
+            is_inventory_half_read: false,
+            needs_history: true,
+        }
     });
     deploys.collect()
 }

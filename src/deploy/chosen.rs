@@ -27,6 +27,8 @@ pub(crate) struct Deploys {
     pub workspace: Workspace,
     /// Whether their inventory has been read, and says something that was not understood.
     pub is_inventory_half_read: bool,
+    /// Whether the command reports manual changes, which takes a search of the Git history.
+    pub needs_history: bool,
 }
 
 /// A chosen stack that Docker or the manager refuses.
@@ -142,7 +144,8 @@ impl Deploys {
     /// Returns the context of a chosen deploy. `cluster` is `None` if the nodes are only assumed.
     fn context<'a>(&self, inputs: &'a Inputs, cluster: Option<&'a Cluster>) -> Context<'a> {
         let context = cluster.map_or_else(|| inputs.context(), |it| inputs.context_on(it));
-        Context { is_inventory_half_read: self.is_inventory_half_read, ..context }
+        let history = context.history.filter(|_| self.needs_history);
+        Context { is_inventory_half_read: self.is_inventory_half_read, history, ..context }
     }
 }
 

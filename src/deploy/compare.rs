@@ -17,10 +17,12 @@ use crate::analysis::outcome::starts_tasks;
 use crate::analysis::swarm::StackInSwarm;
 use crate::analysis::{self, Contents, Context, Judgment, PlanRequest, Prepared, Scope};
 use crate::deploy::footprint::Loaded;
+use crate::deploy::history::FixedRejection;
+use crate::deploy::history::uncertain::UncertainBase;
 use crate::deploy::old_state::OldStack;
 use crate::deploy::old_state::OldState;
-use crate::deploy::{Inputs, lookups, repair, revert, review};
-use crate::models::traefik::route_change;
+use crate::deploy::{Inputs, lookups, repair, review};
+use crate::models::traefik::route_change::{self, RouteChange};
 use crate::remote::engine::may_hide_objects;
 use crate::rules;
 use crate::rules::framework::change::ChangeFacts;
@@ -73,13 +75,13 @@ pub(crate) fn judge_after<T>(
 
     let mut outcome =
         judge_change(&prepared, &sources, scope, &|diff| observe(inputs, old, &prepared, diff));
-    let Some(reverts) = revert::find(inputs, old, &outcome) else {
+    let Some(uncertain) = UncertainBase::find(inputs, old, &outcome) else {
         complete(&mut outcome, inputs, old, &prepared, &sources, marks_from);
         return Ok(work(&prepared, &outcome, &sources));
     };
 
-    // A part of the base has never run, so the deploy follows another state.
-    let old = &reverts.state;
+    // A part of the base has probably never run, so the deploy follows another state.
+    let old = &old.corrected(uncertain.specs);
     let mut sources = inputs.sources.clone();
     let in_swarm = old.place(inputs);
     let prepared =
@@ -88,33 +90,40 @@ pub(crate) fn judge_after<T>(
         judge_change(&prepared, &sources, scope, &|diff| observe(inputs, old, &prepared, diff));
 
     let findings = &mut outcome.report.findings;
-    findings.retain(|finding| !reverts.warnings.iter().any(|it| it.is_at_place_of(finding)));
-    findings.extend(reverts.warnings);
+    findings.retain(|finding| !uncertain.warnings.iter().any(|it| it.is_at_place_of(finding)));
+    findings.extend(uncertain.warnings);
     complete(&mut outcome, inputs, old, &prepared, &sources, marks_from);
     Ok(work(&prepared, &outcome, &sources))
 }
 
-/// Judges one version of a stack after another for its verdict alone, and passes the outcome to `work`. Secrets are not
-/// located, so no report may quote it. Returns `None` if Docker refuses the `new` version.
+/// Runs some `rules` on one version of a stack after another, and passes their findings to `work`. Returns `None` if
+/// Docker refuses the `new` version.
 pub(super) fn judge_versions<T>(
     old: &OldState,
     new: &Loaded,
-    work: impl FnOnce(&Judgment) -> T,
+    rules: &BTreeSet<&'static str>,
+    work: impl FnOnce(&Diff, Vec<Finding>) -> T,
 ) -> Option<T> {
     let inputs = &new.inputs;
+    let mut levels = inputs.deploy.levels.clone();
+    levels.run_only(rules.clone());
+
     let scope = Scope { rules: Rules::Verdict, simulation: None };
     let (mut sources, stack) = inputs.to_prepare(Some((new.sources.clone(), new.stack.clone())));
-    let context = Context {
+    let mut context = Context {
         loaded: Some(&stack),
         depth: Depth::Surroundings,
         ..context_after(inputs, old, None, scope)
     };
+    context.request.levels = &levels;
     let prepared = Refused::unless(analysis::prepare(&mut sources, context), &sources).ok()?;
 
-    let mut outcome =
-        judge_change(&prepared, &sources, scope, &|diff| observe(inputs, old, &prepared, diff));
-    complete(&mut outcome, inputs, old, &prepared, &sources, None);
-    Some(work(&outcome))
+    let outcome = judge_change(&prepared, &sources, scope, &|diff| ChangeFacts {
+        is_asked: true,
+        routes: changed_routes(old, &prepared.stack, diff),
+        ..ChangeFacts::default()
+    });
+    Some(work(&outcome.diff?, outcome.report.findings))
 }
 
 /// Returns the context of a deploy after an old state, in which it has the place `in_swarm`.
@@ -148,7 +157,15 @@ fn complete(
     marks_from: Option<Severity>,
 ) {
     repair::add_harms(inputs, old, &mut outcome.report.findings);
-    let Some(least) = marks_from else { return };
+    let Some(least) = marks_from else {
+        // Without a report of the whole change, each finding has to say what it was compared with.
+        if let Some(note) = old.fixed_rejection.as_ref().and_then(FixedRejection::note) {
+            for finding in outcome.report.findings.iter_mut().filter(|it| it.is_consequence()) {
+                finding.note(note.clone());
+            }
+        }
+        return;
+    };
     review::mark_new(outcome, old, sources, inputs, least);
 
     if let (Some(diff), Some(change)) = (&outcome.diff, &outcome.report.change) {
@@ -187,17 +204,14 @@ pub(crate) fn judge_refused<T>(
 /// Returns what a deploy changes beyond its specs.
 fn observe(inputs: &Inputs, old: &OldState, prepared: &Prepared, diff: &Diff) -> ChangeFacts {
     let stack = &prepared.stack;
-    let of_deploy = || {
-        let earlier = old.stack.as_ref().map_or(&stack.surroundings.routing, |it| &it.routing);
-        let mut routes = route_change::of_deploy(diff, earlier, old.others.as_ref(), stack);
-        if let Some(old) = &old.stack {
-            for route in &mut routes {
-                route.hide(&old.hidden);
-            }
-        }
-        ChangeFacts { routes, ..ChangeFacts::default() }
-    };
-    let mut facts = old.effect.as_ref().map_or_else(of_deploy, |it| it.facts.clone());
+    let mut facts = old.effect.as_ref().map(|it| it.facts.clone()).unwrap_or_default();
+    facts.base_note = old.fixed_rejection.as_ref().and_then(FixedRejection::note);
+
+    // The routes of an effect were compared with the base, even if Docker rejects that.
+    let skips_base = matches!(old.fixed_rejection, Some(FixedRejection::ComparedWith(_)));
+    if old.effect.is_none() || skips_base {
+        facts.routes = changed_routes(old, stack, diff);
+    }
 
     // The editor shows what an edit of the open files does, and cannot wait for a search of the others.
     if let Some(files) = old.stack.as_ref().and_then(OldStack::files)
@@ -214,6 +228,18 @@ fn observe(inputs: &Inputs, old: &OldState, prepared: &Prepared, diff: &Diff) ->
         is_inventory_half_read: prepared.context.is_inventory_half_read,
         ..facts
     }
+}
+
+/// Returns what a deploy does to the routes, with the secrets of the old files masked.
+fn changed_routes(old: &OldState, stack: &Stack, diff: &Diff) -> Vec<RouteChange> {
+    let earlier = old.stack.as_ref().map_or(&stack.surroundings.routing, |it| &it.routing);
+    let mut routes = route_change::of_deploy(diff, earlier, old.others.as_ref(), stack);
+    if let Some(old) = &old.stack {
+        for route in &mut routes {
+            route.hide(&old.hidden);
+        }
+    }
+    routes
 }
 
 /// Returns the keys of the services of which a deploy may start a task.
@@ -319,7 +345,8 @@ pub(crate) fn not_checked(
     gaps.add(Kind::ChangedFiles, &change.unfollowed);
     gaps.add(Kind::ChangedFiles, change.stale_configs.values().flatten());
     gaps.add_lost(&change.lost, &inputs.deploy.label());
-    if old.stack.as_ref().is_some_and(|it| it.is_refused) {
+    let lacks_history = old.fixed_rejection == Some(FixedRejection::WithoutHistory);
+    if lacks_history || old.stack.as_ref().is_some_and(|it| it.is_refused) {
         gaps.add(Kind::RunningState, [&inputs.name]);
     }
     gaps

@@ -10,10 +10,6 @@ use swarm_plan_core::value::image;
 
 use crate::analysis::Prepared;
 
-/// The one reason that is not the registry's doing.
-pub(crate) const CHANGED_BY_HAND: &str =
-    "the image was changed outside the stack file, and the deploy undoes that";
-
 /// Returns the reason for each such service, by its name in the swarm.
 pub(crate) fn reasons(prepared: &Prepared, running: &Running) -> BTreeMap<String, &'static str> {
     let Prepared { stack, specs, facts, .. } = prepared;
@@ -41,7 +37,8 @@ fn reason(
     let new = read(new)?;
     let tag = |it: &image::Image| it.tag.as_ref().map_or("latest".to_owned(), |it| it.text.clone());
     if old.name() != new.name() || tag(&old) != tag(&new) {
-        return Some(CHANGED_BY_HAND);
+        // The registry is not the cause. `image-overwritten` decides whether this is a manual change.
+        return None;
     }
 
     Some(match (old.digest, new.digest) {

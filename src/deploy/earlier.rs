@@ -194,27 +194,14 @@ impl EarlierProject {
         absolute.map(|it| old(self.project.relative(&it))).collect()
     }
 
-    /// The earlier version of each of today's deploys; `None` if the stack is new. If the user
-    /// `names_stacks`, their files count even if nothing deployed them then.
+    /// The earlier version of a deploy that is paired with the stack at `index`; `None` if the stack is new. If the
+    /// user `names_stacks`, their files count even if nothing deployed them then.
     ///
     /// A deploy whose name is unknown gets the name that its files were deployed with.
     ///
     /// # Errors
     ///
     /// If the settings of the revision cannot be read.
-    pub(crate) fn versions_of(
-        &mut self,
-        deploys: &mut [StackDeploy],
-        names_stacks: bool,
-    ) -> Result<Vec<Option<StackDeploy>>, Error> {
-        let mut versions = Vec::new();
-        for (index, new) in self.pair(deploys).into_iter().zip(deploys) {
-            versions.push(self.version(index, new, names_stacks)?);
-        }
-        Ok(versions)
-    }
-
-    /// Like [`Self::versions_of`], for one deploy that is paired with the stack at `index`.
     pub(crate) fn version(
         &mut self,
         index: Option<usize>,

@@ -31,14 +31,12 @@ mod reach;
 mod read;
 mod repair;
 pub(crate) mod report;
-mod revert;
 pub(crate) mod review;
 mod swarm;
 pub(crate) mod together;
 mod unfollowed;
 pub(crate) mod variables;
 
-pub(crate) use digests::CHANGED_BY_HAND;
 pub(crate) use error::Error;
 pub(crate) use inputs::Inputs;
 pub(crate) use memory::Memory;
@@ -63,8 +61,8 @@ use crate::deploy::lookups::Lookups;
 use crate::deployers::command::SwarmSelection;
 use crate::deployers::{Flags, Method};
 use crate::repository::discovery::{
-    Configuration, DeployId, Deployment, Evidence, Origin, Project, Route, SettingsFile,
-    SkippedInventory, deployed_by, label,
+    Configuration, DeployId, Deployment, Evidence, Origin, Project, Route, ScriptReads,
+    SettingsFile, SkippedInventory, deployed_by, label,
 };
 use crate::repository::disk;
 
@@ -145,6 +143,8 @@ pub(crate) struct StackDeploy {
     pub is_stray: bool,
     /// The ways in which the repository deploys the stack.
     pub routes: Vec<Route>,
+    /// The files that the scripts of its repository read.
+    pub script_reads: Arc<ScriptReads>,
     /// The names of the files in which it is saved on its way to Docker.
     pub saved_as: Vec<String>,
     /// The changed files that may reach it, if a change is judged.
@@ -180,6 +180,7 @@ impl StackDeploy {
             root: project.root.clone(),
             method: facts.method,
             routes: facts.routes,
+            script_reads: Arc::clone(&project.overview.script_reads),
             saved_as: facts.saved_as,
             evidence: facts.evidence,
             comment: facts.comment,

@@ -1,6 +1,6 @@
 //! The state that a deploy is compared with.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 use std::sync::{LazyLock, OnceLock};
 
@@ -28,6 +28,7 @@ use crate::deploy::Inputs;
 use crate::deploy::change::Effect;
 use crate::deploy::compare::Refused;
 use crate::deploy::footprint::Loaded;
+use crate::deploy::history::FixedRejection;
 use crate::models::traefik::route_change::OtherStacks;
 
 /// What runs before a deploy. It belongs to one inventory.
@@ -40,6 +41,8 @@ pub(crate) struct OldState {
     pub effect: Option<Effect>,
     /// The other stacks of the revision. Set only if they may also have changed and `effect` is `None`.
     pub others: Option<OtherStacks>,
+    /// Set if Docker rejects the base of a change, but not the new version.
+    pub fixed_rejection: Option<FixedRejection>,
     /// The nodes with `running` on them, built on first use.
     swarm: OnceLock<Cluster>,
     /// The same with the other stacks of the swarm, if the state comes from stack files.
@@ -53,6 +56,10 @@ pub(crate) struct OldStack {
     pub hidden: Hidden,
     /// Whether Docker refuses the files, so that they were never deployed.
     pub is_refused: bool,
+    /// Whether Docker might reject the files at any step, including for a missing config or secret file.
+    pub(super) may_be_rejected: bool,
+    /// See [`Inputs::object_names`].
+    pub(super) object_names: BTreeMap<PathBuf, String>,
     /// Its proxies with their files.
     pub routing: Derived,
     /// As much of its specs as can be made, also if Docker refuses the files.
@@ -117,6 +124,7 @@ impl OldState {
             stack: None,
             effect: None,
             others: None,
+            fixed_rejection: None,
             swarm: OnceLock::new(),
             earlier: OnceLock::new(),
         }
@@ -162,13 +170,27 @@ impl OldState {
         remove_impossible(&mut prepared.specs, &prepared.stack);
         let specs = std::mem::take(&mut prepared.specs);
         let facts = std::mem::take(&mut prepared.facts);
+
+        let object_names = inputs.object_names(&prepared.stack);
+        let is_missing = |it: &PathBuf| !shared.contains(it) && inputs.tree().size(it).is_err();
+        let may_be_rejected = prepared.verdict.is_some() || object_names.keys().any(is_missing);
         let refused = Refused::unless(prepared, &sources).err();
 
         let is_refused = refused.is_some();
         let inputs = Some(inputs.clone());
         let findings = OnceLock::new();
-        let stack =
-            OldStack { sources, hidden, is_refused, routing, specs, facts, inputs, findings };
+        let stack = OldStack {
+            sources,
+            hidden,
+            is_refused,
+            may_be_rejected,
+            object_names,
+            routing,
+            specs,
+            facts,
+            inputs,
+            findings,
+        };
         (Self::of_files(name, stack), refused)
     }
 
@@ -202,7 +224,11 @@ impl OldState {
             stack.routing = own.routing.clone();
             stack.inputs.clone_from(&own.inputs);
         }
-        Self { effect: self.effect.clone(), ..Self::of_files(&self.running.name, stack) }
+        Self {
+            effect: self.effect.clone(),
+            fixed_rejection: self.fixed_rejection.clone(),
+            ..Self::of_files(&self.running.name, stack)
+        }
     }
 
     /// The facts about the running services that only their stack files have.

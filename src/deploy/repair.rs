@@ -1,5 +1,5 @@
-//! Judges the edits that come along with the repair of files that Docker refuses. What runs is not known, but it is
-//! probably the old version without its mistake.
+//! Judges the edits that come with the fix of files that Docker rejects, if the history has no deployable version.
+//! What runs is then unknown, but it is probably the old version without its mistake.
 
 use crate::analysis::judge::judge_change;
 use crate::analysis::{self, Context, Depth, Rules, Scope};

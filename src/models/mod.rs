@@ -6,6 +6,7 @@ pub(crate) mod calls;
 pub(crate) mod constraints;
 pub(crate) mod execution;
 pub(crate) mod files;
+pub(crate) mod manual_change;
 pub(crate) mod mounts;
 pub(crate) mod reach;
 pub(crate) mod services;

@@ -193,6 +193,7 @@ pub(super) const LIST: &[Entry] = &[
     entry!(suppressions::malformed_ignore),
     entry!(inventory::manager_down),
     entry!(inventory::managers_in_one_zone),
+    entry!(rollout::manual_change_overwritten),
     entry!(placement::max_replicas_start_first),
     entry!(resources::memory_limit_too_small),
     entry!(resources::memory_lock_without_ulimit),

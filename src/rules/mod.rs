@@ -116,6 +116,13 @@ pub(crate) mod id {
     pub(crate) const YAML_SYNTAX: &str = refusals::YAML_SYNTAX.rule.id;
 }
 
+/// The rules that need the Git history to tell manual changes from earlier deploys.
+pub(crate) static ABOUT_MANUAL_CHANGES: [&Rule; 3] = [
+    &rollout::image_overwritten::RULE,
+    &rollout::manual_change_overwritten::RULE,
+    &rollout::scale_overwritten::RULE,
+];
+
 /// The rules that compare a stack with the versions of Docker on its nodes, and need nothing else of a node.
 pub(crate) static ABOUT_ENGINES: [&Rule; 4] = [
     &compose::log_option_refused::RULE,

@@ -45,3 +45,9 @@ encrypt() {
     git config filter.vault.smudge 'base64 -d'
     echo "$1 filter=vault" > .gitattributes
 }
+
+# ci_push [ARGUMENTS]: commits everything, and runs what the CI jobs run for that push with `only-new`.
+ci_push() {
+    commit
+    run check --images=false --gate="$(mktemp -d -p "$HOME")" --gate-base="$(git rev-parse HEAD~1)" --gate-only-new=true "$@"
+}

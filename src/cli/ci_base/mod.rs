@@ -119,7 +119,10 @@ impl JobClone {
         if event.before.is_some() && fork.as_ref().is_none_or(|it| self.has_same_files_as(it)) {
             before_push()
         } else if fork.as_ref() == Some(&self.head) {
-            (fork, "this commit itself: the default branch has it, so nothing is new")
+            (
+                self.with_past(&self.head),
+                "this commit itself: the default branch has it, so nothing is new",
+            )
         } else {
             (fork, "the last commit shared with the default branch")
         }
@@ -172,7 +175,7 @@ impl JobClone {
         history::shared_commits(&self.root, &[commit, &self.head])?.into_iter().next()
     }
 
-    /// Returns the hash of a commit. Fetches it if necessary, with the commits that show whether it was refused.
+    /// Returns the hash of a commit. Fetches it if necessary, with the commits that show what could have been deployed.
     fn with_past(&self, commit: &str) -> Option<String> {
         let lacks = |name: &str| history::commit_of(&self.root, name).is_none();
         if history::is_shallow(&self.root) && lacks(&format!("{commit}~{}", history::MAX_LOOK_BACK))

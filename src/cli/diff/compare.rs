@@ -93,6 +93,7 @@ pub(super) fn compare<T>(
     let mut old = old_state(old, &inputs, &workspace, args, global)?;
     let is_sound = effect.as_ref().is_some_and(|it| !has_concern(it));
     old.effect = effect;
+    old.skip_rejected_versions(&inputs, &workspace);
     if if_same == IfSame::Count && is_sound && old.skip_simulation(&inputs) {
         options.simulation = None;
     }

@@ -16,9 +16,9 @@ use crate::cli::diff::compare::{Compared, IfSame, compare};
 use crate::cli::diff::pair::{Old, Pair};
 use crate::cli::error::Error;
 use crate::cli::troubles::{missing, of_managers, of_workers, troubles};
+use crate::deploy::StackDeploy;
 use crate::deploy::drift::{self, Differences};
-use crate::deploy::history::Revisions;
-use crate::deploy::{CHANGED_BY_HAND, StackDeploy};
+use crate::deploy::history::provenance;
 use crate::output::{Drift, DriftExtras, Drifted, Reviewed, ServiceDrift, StackDrift};
 use crate::repository::phase::Phase;
 use crate::rules;
@@ -32,8 +32,6 @@ pub(super) fn drift(
 ) -> Result<Option<(Drift, DriftExtras)>, Error> {
     let _phase = Phase::start("comparing");
     let Some(running) = running(pairs) else { return Ok(None) };
-    let settings = global.settings.as_ref().and_then(|it| std::path::absolute(it).ok());
-    let mut revisions = Revisions::with_settings(settings);
 
     let swarm = args.live.engine.selection();
     let mut extras =
@@ -52,7 +50,7 @@ pub(super) fn drift(
         let state = if runs {
             // The deploy may have had variables that are not set here.
             let deploy = deploy.clone().with_unknown_variables();
-            compared(old, &deploy, &mut extras, &mut revisions, args, global)?
+            compared(old, &deploy, &mut extras, args, global)?
         } else {
             Drifted::NotDeployed(about.files)
         };
@@ -125,7 +123,6 @@ fn compared(
     old: &Old,
     deploy: &StackDeploy,
     extras: &mut DriftExtras,
-    revisions: &mut Revisions,
     args: &Arguments,
     global: &Global,
 ) -> Result<Drifted, Error> {
@@ -142,8 +139,9 @@ fn compared(
     // Search the Git history for the revision from which each differing service was deployed.
     let on_swarm = StackDeploy { live: deploy.live.clone(), ..deploy.without_nodes() };
     let swarm = on_swarm.read()?.cluster.unwrap_or_default();
-    let differing: Vec<_> = now.keys().map(String::as_str).collect();
-    let origins = revisions.search(deploy, &swarm, &differing);
+    let existing = now.iter().filter(|(_, keys)| !keys.is_empty());
+    let differing: Vec<_> = existing.map(|(name, _)| name.as_str()).collect();
+    let origins = provenance::search(deploy, &swarm, &differing);
 
     let service = |(name, keys): (String, Vec<String>)| {
         let origin = origins.get(&name).map(|it| it.origin.clone()).unwrap_or_default();
@@ -190,10 +188,6 @@ fn differences(outcome: &Reviewed, extras: &mut DriftExtras) -> Differences {
 /// Turns the differences of images that the registry causes, and not the file, into troubles.
 fn add_image_troubles(outcome: &Reviewed, differences: &mut Differences, extras: &mut DriftExtras) {
     for (service, reason) in &outcome.review.image_reasons {
-        if *reason == CHANGED_BY_HAND {
-            continue;
-        }
-
         extras.troubles.push((service.clone(), (*reason).to_owned()));
         if let Some(keys) = differences.get_mut(service) {
             keys.retain(|it| it != "image" && !it.contains("platforms"));

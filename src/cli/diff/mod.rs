@@ -13,7 +13,10 @@ mod words;
 
 pub(super) use arguments::Arguments;
 
+use swarm_plan_core::parallel::in_parallel;
+
 use crate::cli::args::{self, Global};
+use crate::cli::diff::pair::Pair;
 use crate::cli::diff::sides::sides;
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
@@ -66,6 +69,8 @@ pub(super) fn for_gate(
         deploy.images.take_if(|is_on| !*is_on);
     }
 
+    let has_undeployed_failure = add_undeployed_findings(&mut sides.pairs, report.fail_on);
+
     if args.new {
         let findings = sides.pairs.iter().flat_map(|it| &it.effect).flat_map(|it| &it.findings);
         report.old_errors = findings
@@ -80,6 +85,14 @@ pub(super) fn for_gate(
     let changes =
         many::compare_all(sides.pairs, &sides.rest, &args, global, View::default(), colors)?;
     report.stacks = changes.stacks;
-    report.fails = !changes.clean;
+    report.fails = !changes.clean || has_undeployed_failure;
     Ok(())
+}
+
+/// Adds the findings of earlier commits that failed the job. Returns whether one of them fails it again.
+fn add_undeployed_findings(pairs: &mut [Pair], fail_on: Severity) -> bool {
+    let levels = in_parallel(pairs.iter_mut().collect(), |pair: &mut Pair| {
+        pair.effect.as_mut()?.add_undeployed_findings(pair.new.as_ref()?, &pair.workspace, fail_on)
+    });
+    levels.into_iter().flatten().any(|it| it >= fail_on)
 }

@@ -196,6 +196,7 @@ impl Base {
         old.effect = Some(effect);
 
         let Loaded { inputs, sources, stack } = Loaded::read(new.clone(), today).ok()?;
+        old.skip_rejected_versions(&inputs, today);
         let is_simulated = !old.skip_simulation(&inputs);
         Some(consequences(&inputs, Some((sources, stack)), &old, is_simulated))
     }

@@ -9,8 +9,8 @@ use crate::deploy::change::base::{Base, Past};
 use crate::deploy::change::lost::Version;
 use crate::deploy::change::{Change, Relation, destination, excuses, lost};
 use crate::deploy::departed::Departed;
+use crate::deploy::history::StackHistory;
 use crate::deploy::report::{Report, StackReport, Stacks};
-use crate::deploy::revert::History;
 use crate::deploy::{Error, StackDeploy};
 use crate::repository::disk::ReadAhead;
 use crate::rules;
@@ -42,8 +42,8 @@ pub(crate) struct Effect {
     pub facts: ChangeFacts,
     /// What was not checked before the change either.
     pub old_gaps: NotChecked,
-    /// The way to its earlier versions, if the base has the stack and the change touches it.
-    pub history: Option<Arc<History>>,
+    /// The way to its earlier versions, if the base has the stack.
+    pub history: Option<Arc<StackHistory>>,
 }
 
 impl Change {
@@ -59,7 +59,8 @@ impl Change {
 
         let relations = &self.relations;
         let mut difference = Difference::default();
-        for (number, base) in self.bases.iter_mut().enumerate() {
+        for number in 0..self.bases.len() {
+            let base = &mut self.bases[number];
             let (earlier, whole) = base.report(today, report, relations);
             let mut gone = base.subtract(&earlier, &whole, report, relations);
             // The other parents of a merge only decide which findings are old.
@@ -67,6 +68,8 @@ impl Change {
                 continue;
             }
 
+            self.unmark_uncovered(&earlier, today, report);
+            let base = &self.bases[number];
             excuses::confirm_refusals(base, today, &earlier, report);
             base.drop_unread(&earlier, report, &mut gone);
             difference.repaired = repaired(&gone, report);

@@ -15,6 +15,7 @@ mod paths;
 pub(crate) mod prose;
 mod routes;
 mod subtract;
+mod uncovered;
 
 pub(crate) use consequences::{Consequences, consequences};
 pub(crate) use difference::Effect;
@@ -31,8 +32,8 @@ use crate::deploy::change::base::Base;
 use crate::deploy::change::lost::BrokenCommand;
 use crate::deploy::change::paths::ChangedPaths;
 use crate::deploy::earlier::{self, EarlierProject};
+use crate::deploy::history::{BaseBranch, StackHistory};
 use crate::deploy::report::Stacks;
-use crate::deploy::revert::History;
 use crate::deploy::{Error, Memory, StackDeploy, Texts, relative};
 use crate::repository::discovery::Project;
 use crate::repository::disk::ReadAhead;
@@ -100,8 +101,8 @@ pub(crate) struct Change {
     /// The inputs that the change loses, and that belong to none of these stacks.
     pub gaps: NotChecked,
     broken: Vec<BrokenCommand>,
-    /// The file of `--settings`.
-    settings: Option<PathBuf>,
+    /// The commits that lead to the first base.
+    branch: Option<Arc<BaseBranch>>,
     /// The findings that belong to none of these stacks. Empty if the user names the stacks.
     pub loose: Vec<LooseFinding>,
 }
@@ -151,6 +152,9 @@ impl Change {
         today: &mut Stacks,
         project: &Project,
     ) -> Self {
+        let branch = base
+            .clone()
+            .map(|it| Arc::new(BaseBranch::new(&project.root, it, request.settings.clone())));
         let mut paths = ChangedPaths::new(request, &project.root, base);
         let mut unread = paths.trace(project, &mut today.chosen);
         unread.retain(|file| request.directory.as_ref().is_some_and(|it| file.starts_with(it)));
@@ -168,7 +172,7 @@ impl Change {
             is_local: false,
             gaps,
             broken: Vec::new(),
-            settings: request.settings.clone(),
+            branch,
             loose: Vec::new(),
         }
     }
@@ -266,17 +270,11 @@ impl Change {
         self.bases.first()?.before(index, new)
     }
 
-    /// Returns the past of the chosen stack with this index in the first base, if the change touches that stack.
-    pub(crate) fn history(&self, index: usize) -> Option<Arc<History>> {
-        if self.relations[index] < Relation::Touched {
-            return None;
-        }
-        Some(Arc::new(History {
-            root: self.paths.root.clone(),
-            base: self.paths.base.clone()?,
-            deploy: self.bases.first()?.version(index)?.clone(),
-            settings: self.settings.clone(),
-        }))
+    /// Returns the history of the chosen stack with this index, if the first base has that stack.
+    pub(crate) fn history(&self, index: usize) -> Option<Arc<StackHistory>> {
+        let deploy = self.bases.first()?.version(index)?.clone();
+        let is_edited = self.relations[index] >= Relation::Touched;
+        Some(Arc::new(StackHistory::new(self.branch.clone()?, deploy, is_edited)))
     }
 
     /// Returns the stacks that the change removes, each with whether a deploy may still have its name.

@@ -6,6 +6,7 @@ use std::sync::{Arc, OnceLock};
 
 use swarm_plan_core::hidden::{Clues, Hidden};
 use swarm_plan_core::source::{Sources, Span};
+use swarm_plan_core::stack::Fact;
 
 use crate::analysis::Analyzed;
 use crate::analysis::not_checked::{Gap, Kind, NotChecked};
@@ -36,6 +37,8 @@ pub(crate) struct StackReport {
     pub unread_routing: usize,
     /// The keys of its services; `None` if a mistake may hide some.
     pub services: Option<BTreeSet<String>>,
+    /// Whether a file has invalid YAML, or a misspelled or misplaced key, which can hide other findings.
+    pub is_malformed: bool,
     /// The absolute paths of the files without which it cannot be deployed.
     pub files: BTreeSet<PathBuf>,
     /// The variables that it uses, each with whether the deploy is known to set it.
@@ -90,6 +93,8 @@ impl StackReport {
             not_checked,
             unread_routing: traefik::unread_parts(stack),
             services: (!stack.is_broken()).then(|| services.collect()),
+            is_malformed: stack.is_broken()
+                || stack.problems.iter().any(|it| matches!(it.fact, Fact::Shape(_))),
             files: inputs.needed_files(stack),
             variables: variables.collect(),
             outside_values: inputs.outside_values(stack),

@@ -105,7 +105,7 @@ impl Content {
             label: review.label.as_deref().unwrap_or(reviewed.diff.name).to_owned(),
             problems: reviewed.problems(mask),
             effects: if review.is_old_refused { Vec::new() } else { reviewed.effects() },
-            event: review.is_old_refused.then_some("Docker no longer refuses the file"),
+            event: review.fixes_rejection.then_some("Docker no longer refuses the file"),
             fails_on: review.adds_too_much,
             assumed: assumed_values(&review.not_checked),
             ..Self::default()

@@ -37,6 +37,8 @@ pub(crate) struct Review {
     pub is_old_refused: bool,
     /// The edits, if it does.
     pub draft_edits: DraftEdits,
+    /// Whether Docker rejects the base of the change, but not the new version.
+    pub fixes_rejection: bool,
     /// Whether the old side has the same files, so that the change is not the cause of any problem.
     pub is_untouched: bool,
     /// Whether all that keeps the deploy from succeeding did so before the change.

@@ -122,6 +122,7 @@ fn review(new: NewSide, old: &OldState, comparison: Comparison, options: Options
         connections: connections::describe(prepared, sources, to_mask, inputs, &[]),
         image_reasons: digests::reasons(prepared, &old.running),
         is_old_refused,
+        fixes_rejection: is_old_refused || old.fixed_rejection.is_some(),
         draft_edits: draft_edits(old, prepared, named, hidden, is_masked),
         old_gaps: old.effect.as_ref().map(|it| it.old_gaps.clone()),
         is_untouched,

@@ -36,7 +36,8 @@ pub(crate) fn of_rejected(rejected: &Rejected, show_secrets: bool) -> Vec<ShownC
 }
 
 /// Returns a sentence for each harm that leaves the sign alone: one that a comment silences without naming it, and data
-/// that a first pin might leave behind. Secrets are not masked yet.
+/// that a first pin might leave behind. The compared commit comes first, unless it is the base. Secrets are not
+/// masked yet.
 pub(super) fn asides(outcome: &Judgment, sources: &Sources) -> Vec<String> {
     let report = &outcome.report;
     let silenced = report
@@ -48,7 +49,10 @@ pub(super) fn asides(outcome: &Judgment, sources: &Sources) -> Vec<String> {
             && finding.assumptions.contains(&Assumption::Possible)
             && !finding.is_concern()
     });
-    silenced.chain(pins.map(|it| format!("Note that {}.", located(it, sources)))).collect()
+    let base = report.change.iter().filter_map(|it| it.base_note.clone());
+    base.chain(silenced)
+        .chain(pins.map(|it| format!("Note that {}.", located(it, sources))))
+        .collect()
 }
 
 /// Returns the message of a finding, followed by its file and line.

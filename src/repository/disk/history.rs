@@ -1,8 +1,9 @@
 //! Asks Git about commits: where a branch starts, and why a revision is unknown.
 
 use std::collections::BTreeSet;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::Stdio;
+use std::sync::Arc;
 
 use swarm_plan_core::value::shell;
 
@@ -11,21 +12,35 @@ use crate::repository::disk::listing::Staged;
 use crate::repository::disk::{git_process, read_regular};
 use crate::rules;
 
-/// The most commits before a base that are searched for a change that was refused.
-pub(crate) const MAX_LOOK_BACK: usize = 20;
+/// The number of commits before a base that are listed to find those that touch a stack. CI jobs fetch as many.
+pub(crate) const MAX_LOOK_BACK: usize = 120;
 
 /// A commit, and what it changes.
 pub(crate) struct Step {
     /// The full hashes of the commit and of its first parent.
     pub commit: String,
     pub parent: String,
-    pub difference: Staged,
+    pub difference: Arc<Staged>,
+    /// The absolute paths of the changed files.
+    paths: BTreeSet<PathBuf>,
+}
+
+impl Step {
+    /// Whether the commit changes one of the files at these absolute paths.
+    pub(crate) fn touches(&self, files: &BTreeSet<PathBuf>) -> bool {
+        !self.paths.is_disjoint(files)
+    }
+
+    /// Whether the commit deletes a file, which might be the old name of one that it adds.
+    pub(crate) fn may_rename(&self) -> bool {
+        !self.difference.unpassed.is_empty()
+    }
 }
 
 /// Returns the last [`MAX_LOOK_BACK`] commits of a branch up to `tip`, newest first, as far as the clone has their parents.
 pub(crate) fn steps_to(root: &Path, tip: &str) -> Vec<Step> {
-    const LOG: &str = "-c log.diffMerges=separate log --first-parent -m --no-renames --no-show-signature \
-        --ignore-submodules=none --raw --no-abbrev -z --format=/commit//%H%x20%P";
+    const LOG: &str = "-c log.diffMerges=separate -c log.showRoot=false log --first-parent -m --no-renames \
+        --no-show-signature --ignore-submodules=none --raw --no-abbrev -z --format=/commit//%H%x20%P";
 
     let most = format!("--max-count={MAX_LOOK_BACK}");
     let args: Vec<_> = LOG.split(' ').chain([&most, tip, "--"]).collect();
@@ -35,8 +50,9 @@ pub(crate) fn steps_to(root: &Path, tip: &str) -> Vec<Step> {
     let steps = log.split("/commit//").skip(1).map_while(|entry| {
         let (hashes, changes) = entry.split_once('\0')?;
         let mut hashes = hashes.split_whitespace().map(str::to_owned);
-        let difference = Staged::parse(changes.trim_start_matches('\n'))?;
-        Some(Step { commit: hashes.next()?, parent: hashes.next()?, difference })
+        let difference = Arc::new(Staged::parse(changes.trim_start_matches('\n'))?);
+        let paths = difference.changed.iter().map(|it| root.join(it)).collect();
+        Some(Step { commit: hashes.next()?, parent: hashes.next()?, difference, paths })
     });
     steps.collect()
 }

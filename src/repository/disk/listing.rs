@@ -170,6 +170,11 @@ impl Staged {
         staged
     }
 
+    /// Returns the entry that the earlier tree has for a changed path.
+    pub(super) fn earlier_entry(&self, path: &str) -> Option<&Entry> {
+        self.replaced.as_ref()?.get(path)
+    }
+
     /// Derives the listing of the earlier tree from that of the `later` one, which saves a run of Git.
     pub(super) fn undo(&self, mut later: Listing) -> Option<Listing> {
         for path in &self.changed {

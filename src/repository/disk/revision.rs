@@ -48,6 +48,8 @@ pub struct Revision {
     pub(crate) lost: OnceLock<String>,
     /// Listed on first use.
     entries: OnceLock<Listing>,
+    /// A later commit from which the entries can be derived.
+    descendant: Option<Descendant>,
     /// The paths of the entries, by their forms in lower case.
     folded_paths: OnceLock<FxHashMap<String, String>>,
     /// The submodules that are checked out, by their paths from the root.
@@ -66,6 +68,28 @@ pub struct Revision {
     differences: Mutex<FxHashMap<String, Arc<Staged>>>,
     /// The absolute paths of the untracked files that count as they are today, like ignored ones.
     unversioned: BTreeSet<PathBuf>,
+}
+
+/// A later commit, and the changes that lead to it. A search of the history reads a few files from many commits, so it
+/// looks them up here instead of listing each commit.
+struct Descendant {
+    tree: Arc<Revision>,
+    /// Newest first.
+    differences: Vec<Arc<Staged>>,
+}
+
+impl Descendant {
+    fn earlier_entry(&self, name: &str) -> Option<&Entry> {
+        match self.differences.iter().rfind(|it| it.changed.contains(name)) {
+            Some(first_change) => first_change.earlier_entry(name),
+            None => self.tree.entry(name),
+        }
+    }
+
+    fn earlier_entries(&self) -> Option<Listing> {
+        let later = self.tree.entries().ok()?.clone();
+        self.differences.iter().try_fold(later, |listing, it| it.undo(listing))
+    }
 }
 
 /// Where a checkout gets a file from.
@@ -125,16 +149,33 @@ impl Revision {
     }
 
     /// Returns the tree before some `steps`, newest first, that lead to this commit. No further process of Git starts.
-    pub(crate) fn before_steps(&self, steps: &[Step]) -> Option<Self> {
-        let mut listing = self.entries().ok()?.clone();
-        for step in steps {
-            listing = step.difference.undo(listing)?;
-        }
+    pub(crate) fn before_steps(self: &Arc<Self>, steps: &[Step]) -> Option<Self> {
+        self.entries().ok()?;
+        let differences = steps.iter().map(|it| Arc::clone(&it.difference)).collect();
 
-        let source = TreeSource::Commit(steps.last()?.parent.clone());
-        let mut earlier = Self::new(&self.later, &self.root, source, Arc::clone(&self.objects));
-        earlier.entries = listing.into();
+        let mut earlier = self.sibling(steps.last()?.parent.clone());
+        earlier.descendant = Some(Descendant { tree: Arc::clone(self), differences });
         Some(earlier)
+    }
+
+    /// Opens another commit of the repository through the same Git processes, if it exists.
+    pub(crate) fn other_commit(&self, name: &str) -> Option<Self> {
+        Some(self.sibling(self.objects.commit(name).ok()??))
+    }
+
+    fn sibling(&self, hash: String) -> Self {
+        Self::new(&self.later, &self.root, TreeSource::Commit(hash), Arc::clone(&self.objects))
+    }
+
+    /// Returns the old absolute path of each file that this commit renames, by its new one.
+    pub(crate) fn renamed_files(&self) -> BTreeMap<PathBuf, PathBuf> {
+        let Some(hash) = self.commit() else { return BTreeMap::new() };
+        let difference = self.since(&format!("{hash}^"));
+        difference
+            .renamed
+            .iter()
+            .map(|(new, old)| (self.root.join(new), self.root.join(old)))
+            .collect()
     }
 
     fn new(later: &Checkout, root: &Path, source: TreeSource, objects: Arc<Objects>) -> Self {
@@ -146,6 +187,7 @@ impl Revision {
             objects,
             lost: OnceLock::new(),
             entries: OnceLock::new(),
+            descendant: None,
             folded_paths: OnceLock::new(),
             submodules: OnceLock::new(),
             unchanged: Mutex::default(),
@@ -184,7 +226,16 @@ impl Revision {
     }
 
     fn entry(&self, name: &str) -> Option<&Entry> {
-        self.entries().ok()?.get(name)
+        match &self.descendant {
+            Some(descendant) if self.entries.get().is_none() => descendant.earlier_entry(name),
+            _ => self.entries().ok()?.get(name),
+        }
+    }
+
+    /// Returns the length and the kind of the shortest start of a `path` that is listed. It can be a link or a submodule.
+    fn listed_prefix(&self, path: &str) -> Option<(usize, EntryKind)> {
+        let mut lengths = path.match_indices('/').map(|(slash, _)| slash).chain([path.len()]);
+        lengths.find_map(|length| Some((length, self.entry(&path[..length])?.kind)))
     }
 
     /// Whether there is an entry at an absolute path. Links are not followed.
@@ -365,6 +416,9 @@ impl Revision {
 
     /// Derives the entries of this `commit` from a later listing, which saves a run of Git.
     fn derived_entries(&self, commit: &str) -> Option<Listing> {
+        if let Some(descendant) = &self.descendant {
+            return descendant.earlier_entries();
+        }
         match self.later.tree_of(&self.root) {
             Some(tree) => tree.since(commit).undo(tree.entries().ok()?.clone()),
             None => self.staged.get()?.undo(listing::of_merged_index(self.compared_index.get()?)?),
@@ -416,14 +470,18 @@ impl Revision {
 
     /// Looks up a clean absolute path among the entries that Git lists. Each link starts the lookup again.
     fn origin_in_listing(&self, mut path: PathBuf) -> io::Result<Origin<'_>> {
-        let entries = self.entries()?;
+        // A tree that cannot be listed must not look empty.
+        if self.descendant.is_none() {
+            self.entries()?;
+        }
+
         for _ in 0..MAX_LINKS {
             // Files outside the repository have no history.
             let Ok(inside) = path.strip_prefix(&self.root) else { return Ok(Origin::Disk(path)) };
             let text = inside.to_str().ok_or(ErrorKind::NotFound)?;
             let text = if cfg!(windows) { text.replace('\\', "/") } else { text.to_owned() };
 
-            let Some((length, kind)) = listed_prefix(entries, &text) else {
+            let Some((length, kind)) = self.listed_prefix(&text) else {
                 let Some(listed) = self.in_other_case(&text) else {
                     return Ok(self.origin_of_unlisted(path));
                 };
@@ -472,7 +530,12 @@ impl Revision {
     /// Returns what a checkout does to the file with this path from the root.
     fn conversion(&self, path: &str) -> io::Result<Conversion> {
         let known = locked(&self.changed).get(path).map(|(_, conversion)| *conversion);
-        known.map_or_else(|| self.objects.conversion(path), Ok)
+        match (known, &self.descendant) {
+            (Some(known), _) => Ok(known),
+            // Git takes the attributes from the work tree, so they are the same for all commits.
+            (None, Some(descendant)) => descendant.tree.conversion(path),
+            (None, None) => self.objects.conversion(path),
+        }
     }
 
     /// Whether Git stores the same file in the later tree. `path` is relative to the root.
@@ -582,7 +645,9 @@ impl Revision {
 
     /// Returns the stored content of a file or link. `path` is relative to the root.
     pub(crate) fn show(&self, path: &str) -> io::Result<Vec<u8>> {
-        let object = match self.entries.get().and_then(|it| it.get(path)) {
+        let is_listed = self.entries.get().is_some() || self.descendant.is_some();
+        let entry = if is_listed { self.entry(path) } else { None };
+        let object = match entry {
             // For a path, Git would read the directories that lead to it each time.
             Some(entry) => self.objects.read(&entry.hash)?,
             None => self.objects.read(&self.object_name(path))?,
@@ -600,12 +665,6 @@ impl Revision {
 fn differs_only_by_crlf(content: &[u8], blob: &[u8]) -> bool {
     let kept = content.iter().enumerate().filter(|(at, _)| !content[*at..].starts_with(b"\r\n"));
     content.contains(&b'\r') && kept.map(|(_, byte)| byte).eq(blob)
-}
-
-/// Returns the length and the kind of the shortest start of a `path` that is listed. It can be a link or a submodule.
-fn listed_prefix(entries: &Listing, path: &str) -> Option<(usize, EntryKind)> {
-    let mut lengths = path.match_indices('/').map(|(slash, _)| slash).chain([path.len()]);
-    lengths.find_map(|length| Some((length, entries.get(&path[..length])?.kind)))
 }
 
 impl Files for Revision {

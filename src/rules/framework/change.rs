@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use swarm_plan_core::stack::VariableUse;
 
 use crate::models::calls::route::RouteChange;
+use crate::models::manual_change::ServiceHistories;
 
 /// The facts about the change of one stack that its [`Diff`](swarm_plan_core::plan::diff::Diff) cannot show.
 #[derive(Clone, Debug, Default)]
@@ -25,6 +26,10 @@ pub(crate) struct ChangeFacts {
     pub adds_removal: bool,
     /// Whether the inventory has a part that was not understood.
     pub is_inventory_half_read: bool,
+    /// What Git says about the running services that might have been changed manually.
+    pub histories: ServiceHistories,
+    /// A sentence that names the compared commit, if that is not the base of the change.
+    pub base_note: Option<String>,
 }
 
 /// Something that a deploy needs, and lacks after a change. Paths are as the user sees them.

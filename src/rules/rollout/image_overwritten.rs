@@ -1,4 +1,4 @@
-//! Deploy changes an image although the file has not changed.
+//! Deploy overwrites a manually set image or drops its digest.
 //!
 //! ## Why
 //!
@@ -41,21 +41,23 @@
 //!     image: example/shop:4.2.1
 //! ```
 //!
+//! The rule does not report a hotfix whose tasks fail, or a return to an image that a recent commit has. If Git does not
+//! have the tags, it reports a hotfix only while the image in the stack file is unchanged.
+//!
 //! ## Source
 //!
 //! docker/cli, `cli/command/stack`: the label `com.docker.stack.image` has the image of the last deploy.
 
-use swarm_plan_core::image::repository;
 use swarm_plan_core::plan::diff::{Diff, ServiceNote};
-use swarm_plan_core::swarm::convert::IMAGE_LABEL;
 
+use crate::models::manual_change::{IMAGE_PATH, overwritten, without_digest};
 use crate::models::words::{advice, code};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 
 pub(crate) const RULE: Rule = Rule {
     id: "image-overwritten",
-    summary: "deploy changes an image although the file has not changed",
+    summary: "deploy overwrites a manually set image or drops its digest",
     group: Group::Rollout,
     severity: Severity::Warning,
     preset: Preset::Default,
@@ -66,28 +68,23 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits { can_be_planned: true, ..Traits::BREAKS };
 
 fn check(diff: &Diff, _: &Deployment, found: &mut Findings) {
+    let facts = found.change();
     for change in diff.changes() {
-        let Some(field) =
-            change.fields.iter().find(|it| it.path == "TaskTemplate.ContainerSpec.Image")
-        else {
-            continue;
-        };
-        let old = diff.running.services.get(&change.name).map(|it| &it.spec);
-        let new = change.key.as_ref().and_then(|it| diff.specs.services.get(it));
-        let (Some(old), Some(new)) = (old, new) else { continue };
+        let Some(field) = change.fields.iter().find(|it| it.path == IMAGE_PATH) else { continue };
+        let Some(service) = diff.running.services.get(&change.name) else { continue };
         let Some(span) = field.span.or(change.span) else { continue };
 
-        let [running, sent] =
-            [old, new].map(|it| without_digest(&it.task_template.container_spec.image));
-        // The label keeps the image as the last deploy wrote it, also after a change by hand.
-        let is_same_file = old.labels.get(IMAGE_LABEL) == new.labels.get(IMAGE_LABEL);
+        let running = without_digest(&service.spec.task_template.container_spec.image);
         let undoes_change =
-            is_same_file && diff.running.is_whole && identity(running) != identity(sent);
+            overwritten(change, diff, &facts.histories).iter().any(|it| it.path == IMAGE_PATH);
 
         let name = code(&change.name);
         let (message, help) = if undoes_change {
             (
-                format!("this deploy undoes a change by hand: {name} runs {}", advice(running)),
+                format!(
+                    "this deploy will overwrite a manual change: {name} runs {}",
+                    advice(running)
+                ),
                 format!("write {} to keep it", advice(&format!("image: {running}"))),
             )
         } else if change.service_notes.contains(&ServiceNote::WithoutDigest) {
@@ -103,14 +100,4 @@ fn check(diff: &Diff, _: &Deployment, found: &mut Findings) {
         finding.service.clone_from(&change.key);
         finding.help(help);
     }
-}
-
-fn without_digest(image: &str) -> &str {
-    image.split_once('@').map_or(image, |(name, _)| name)
-}
-
-/// Returns the repository and the tag, however they are spelled.
-fn identity(image: &str) -> (&str, &str) {
-    let tag = image.rsplit_once(':').map(|(_, tag)| tag).filter(|it| !it.contains('/'));
-    (repository(image), tag.unwrap_or("latest"))
 }

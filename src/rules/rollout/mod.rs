@@ -16,6 +16,7 @@ pub(super) mod healthcheck_tool_missing;
 pub(super) mod host_port_start_first;
 pub(super) mod image_overwritten;
 pub(super) mod job_runs_again;
+pub(super) mod manual_change_overwritten;
 pub(super) mod one_shot_repeated;
 pub(super) mod orphaned_service;
 pub(super) mod platform_filter_removed;

@@ -51,6 +51,7 @@
 
 use swarm_plan_core::plan::diff::{Diff, FieldNote};
 
+use crate::models::manual_change::{REPLICAS_PATH, overwritten};
 use crate::models::words::code;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
@@ -68,20 +69,14 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits { is_in_diff: true, ..Traits::STOPS_NOTHING };
 
 fn check(diff: &Diff, _: &Deployment, found: &mut Findings) {
-    if !diff.running.is_whole {
-        return;
-    }
-
+    let facts = found.change();
     for change in diff.changes() {
-        for field in change.fields.iter().filter(|it| it.path == "Mode.Replicated.Replicas") {
-            let why = match field.note {
-                Some(FieldNote::ReplicasUnsaid) => {
-                    "The file does not set `replicas`, and the default is 1."
-                }
-                Some(FieldNote::ScaledByHand) => {
-                    "No recent revision deploys it with this number, so it was set with `docker service scale`."
-                }
-                _ => continue,
+        let fields = overwritten(change, diff, &facts.histories);
+        for field in fields.into_iter().filter(|it| it.path == REPLICAS_PATH) {
+            let why = if field.note == Some(FieldNote::ReplicasUnsaid) {
+                "The file does not set `replicas`, and the default is 1."
+            } else {
+                "No recent revision deploys it with this number, so it was set with `docker service scale`."
             };
             let Some(span) = field.span.or(change.span) else { continue };
 

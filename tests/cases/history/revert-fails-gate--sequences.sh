@@ -16,6 +16,8 @@ commit
 version 16.5; run diff HEAD; exits 1; commit
 version 15.8; run diff HEAD; exits 0
 
-# After 20 more commits, the upgrade has probably been made by hand.
+# Only commits that touch the stack count. After 20 more of those, the upgrade has probably been made by hand.
 for _ in {1..20}; do git commit -q --allow-empty -m more; done
-run diff HEAD; exits 1
+run diff HEAD; exits 0
+for minor in {6..25}; do version "16.$minor"; commit; done
+version 15.8; run diff HEAD; exits 1

@@ -93,7 +93,7 @@ pub(crate) struct GateReport {
     pub why_no_base: Option<String>,
     /// The URL under which the files of the commit are shown, if `ci-base` has found one.
     pub files_url: Option<String>,
-    fail_on: Severity,
+    pub fail_on: Severity,
     /// The findings that the changes show.
     shown: FxHashSet<Key>,
 }

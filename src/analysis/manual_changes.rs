@@ -1,0 +1,53 @@
+//! Asks the Git history about running services, if a deploy might overwrite manual changes to them.
+
+use std::fmt::Debug;
+
+use swarm_plan_core::cluster::Cluster;
+use swarm_plan_core::plan::diff::{Diff, FieldNote, Outcome};
+
+use crate::analysis::{Prepared, Rules, Scope};
+use crate::models::manual_change::{REPLICAS_PATH, ServiceHistories, candidates};
+use crate::rules;
+
+/// The earlier revisions of a stack.
+pub(crate) trait History: Debug + Sync {
+    /// Compares the `services` of a swarm, given by their full names, with the revisions.
+    fn of_services(&self, swarm: &Cluster, services: &[&str]) -> ServiceHistories;
+}
+
+/// Returns the histories of the services that might have manual changes. Searches only if the result is reported.
+pub(super) fn search(prepared: &Prepared, diff: &Diff, scope: Scope) -> ServiceHistories {
+    let context = &prepared.context;
+    let is_reported = matches!(scope.rules, Rules::All | Rules::Plan)
+        && rules::ABOUT_MANUAL_CHANGES.iter().any(|it| !context.request.levels.is_off(it));
+    let Some((swarm, history)) =
+        context.request.cluster.zip(context.history).filter(|_| is_reported)
+    else {
+        return ServiceHistories::new();
+    };
+
+    let changed = diff.changes().filter(|it| !candidates(it, diff).is_empty());
+    let services: Vec<&str> = changed.map(|it| it.name.as_str()).collect();
+    if services.is_empty() {
+        ServiceHistories::new()
+    } else {
+        history.of_services(swarm, &services)
+    }
+}
+
+/// Notes for each changed number of replicas whether the running one was set manually.
+pub(super) fn note_scaling(diff: &mut Diff, histories: &ServiceHistories) {
+    for change in diff.steps.iter_mut().flat_map(|it| &mut it.changes) {
+        let history = histories.get(&change.name);
+        let Some(uncommitted) = history.and_then(|it| it.uncommitted_fields.as_ref()) else {
+            continue;
+        };
+
+        for field in &mut change.fields {
+            if field.path == REPLICAS_PATH && field.outcome == Outcome::Scale {
+                let note = field.note.unwrap_or(FieldNote::ScaledByHand);
+                field.note = uncommitted.contains(REPLICAS_PATH).then_some(note);
+            }
+        }
+    }
+}

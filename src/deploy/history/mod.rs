@@ -1,0 +1,17 @@
+//! Searches the Git history of a stack for the version that is deployed.
+//!
+//! With a running swarm, `provenance` finds the commit that each service matches. Without one, `timeline` walks back
+//! from the base of a change to the last version that could have been deployed. Both open only the commits that touch
+//! the stack's inputs, and share them with the other stacks through `commits`.
+
+mod commits;
+mod failed_gate;
+pub(crate) mod provenance;
+mod recent;
+mod rejected;
+mod timeline;
+pub(super) mod uncertain;
+
+pub use provenance::Origin;
+pub(crate) use rejected::FixedRejection;
+pub(crate) use timeline::{BaseBranch, StackHistory};

@@ -1,0 +1,119 @@
+//! Decides which fields of a running service were changed manually, as with `docker service update`.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use serde_json::Value;
+use swarm_plan_core::cluster::running::{RunningService, VersionState};
+use swarm_plan_core::image::repository;
+use swarm_plan_core::plan::diff::{Change, Diff, Field, FieldNote, Object, Outcome};
+use swarm_plan_core::swarm::convert::IMAGE_LABEL;
+
+/// The API path of a service's image.
+pub(crate) const IMAGE_PATH: &str = "TaskTemplate.ContainerSpec.Image";
+
+/// The API path of a service's number of replicas.
+pub(crate) const REPLICAS_PATH: &str = "Mode.Replicated.Replicas";
+
+/// What the Git history says about a running service. A field is `None` if the history cannot tell.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct ServiceHistory {
+    /// The API paths of the fields, except for the image, in which it differs from the commit that is most like it.
+    pub uncommitted_fields: Option<BTreeSet<String>>,
+    /// Whether a commit has the running image.
+    pub has_image: Option<bool>,
+}
+
+/// The histories of services, by their names in the swarm.
+pub(crate) type ServiceHistories = BTreeMap<String, ServiceHistory>;
+
+/// Returns the fields of a service in which a deploy overwrites a manual change.
+pub(crate) fn overwritten<'a>(
+    change: &'a Change,
+    diff: &Diff,
+    histories: &ServiceHistories,
+) -> Vec<&'a Field> {
+    let history = histories.get(&change.name);
+    let uncommitted = history.and_then(|it| it.uncommitted_fields.as_ref());
+
+    let mut fields = candidates(change, diff);
+    fields.retain(|field| {
+        let by_history = if field.path == IMAGE_PATH {
+            history.and_then(|it| it.has_image).map(|is_committed| !is_committed)
+        } else {
+            uncommitted.map(|it| it.contains(&field.path))
+        };
+        by_history.unwrap_or_else(|| is_manual_without_history(field, change, diff))
+    });
+    fields
+}
+
+/// Returns the changed fields that might hold a manual change worth keeping. Only these need a search of the history.
+pub(crate) fn candidates<'a>(change: &'a Change, diff: &Diff) -> Vec<&'a Field> {
+    let is_of_real_service = diff.running.is_whole && change.object == Object::Service;
+    let Some(service) = diff.running.services.get(&change.name).filter(|_| is_of_real_service)
+    else {
+        return Vec::new();
+    };
+
+    let is_overwritten = |field: &Field| match field.outcome {
+        Outcome::InPlace | Outcome::Scale | Outcome::Restart => true,
+        Outcome::Unknown => field.note == Some(FieldNote::MovesUnknown),
+        _ => false,
+    };
+    let mut fields: Vec<_> =
+        change.fields.iter().filter(|it| is_overwritten(it) && is_setting(it)).collect();
+    fields.retain(|it| it.path != IMAGE_PATH || replaces_updated_image(it, service));
+
+    // Overwriting a hotfix that crashes loses nothing, and the deploy that replaces it must not be blocked.
+    if !fields.is_empty() && service.versions().current() == VersionState::Failed {
+        fields.clear();
+    }
+    fields
+}
+
+/// Whether a difference is one that a person chose. `docker service update` also sorts lists, fills in defaults and
+/// empty sections, and sets the platforms of the image.
+pub(crate) fn is_setting(field: &Field) -> bool {
+    let is_empty = |it: &Value| it.as_object().is_some_and(serde_json::Map::is_empty);
+    let is_side_effect = field.is_order
+        || field.note == Some(FieldNote::Default)
+        || field.path.starts_with("TaskTemplate.Placement.Platforms")
+        || field.path == "TaskTemplate.ForceUpdate"
+        || field.old.iter().chain(&field.new).any(is_empty);
+    !is_side_effect
+}
+
+/// Whether the running image is neither the new one nor that of the last deploy, which Docker records in a label.
+fn replaces_updated_image(field: &Field, service: &RunningService) -> bool {
+    let running = &service.spec.task_template.container_spec.image;
+    let deployed = service.spec.labels.get(IMAGE_LABEL).map(String::as_str);
+    let new = field.new.as_ref().and_then(Value::as_str);
+    [deployed, new].into_iter().all(|it| it.is_some_and(|image| !is_same_image(image, running)))
+}
+
+/// Whether the stack file and the swarm alone show that a field was changed manually.
+fn is_manual_without_history(field: &Field, change: &Change, diff: &Diff) -> bool {
+    if field.path != IMAGE_PATH {
+        return matches!(field.note, Some(FieldNote::ReplicasUnsaid | FieldNote::ScaledByHand));
+    }
+
+    let new = change.key.as_ref().and_then(|it| diff.specs.services.get(it));
+    diff.running.services.get(&change.name).zip(new).is_some_and(|(service, new)| {
+        let is_file_unchanged = service.spec.labels.get(IMAGE_LABEL) == new.labels.get(IMAGE_LABEL);
+        is_file_unchanged && !service.versions().is_undo()
+    })
+}
+
+/// Removes the `@sha256:…` from the name of an image.
+pub(crate) fn without_digest(image: &str) -> &str {
+    image.split_once('@').map_or(image, |(name, _)| name)
+}
+
+/// Whether two images have the same repository and tag, however they are spelled.
+pub(crate) fn is_same_image(one: &str, other: &str) -> bool {
+    let [one, other] = [one, other].map(without_digest).map(|image| {
+        let tag = image.rsplit_once(':').map(|(_, tag)| tag).filter(|it| !it.contains('/'));
+        (repository(image), tag.unwrap_or("latest"))
+    });
+    one == other
+}

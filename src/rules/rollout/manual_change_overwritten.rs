@@ -1,0 +1,115 @@
+//! Deploy overwrites a change made with `docker service update`.
+//!
+//! ## Why
+//!
+//! A deploy replaces the whole service spec with the one from the stack file. A variable or a memory limit that
+//! someone set during an incident is lost, even if the deploy only releases another service.
+//!
+//! ## Example
+//!
+//! This rule needs the Git history, and `--live` or a snapshot. Here, the settings name a snapshot, which was empty
+//! in the last commit. It now shows the result of `docker service update --env-add CHECKOUT=fallback shop_web`.
+//!
+//! ```json HEAD/snapshot.json
+//! {"schema": "swarm-plan/snapshot/1", "services": []}
+//! ```
+//!
+//! ```json snapshot.json
+//! {
+//!   "schema": "swarm-plan/snapshot/1",
+//!   "services": [{
+//!     "ID": "s1",
+//!     "Spec": {
+//!       "Name": "shop_web",
+//!       "Labels": {"com.docker.stack.namespace": "shop", "com.docker.stack.image": "example/shop:4.2"},
+//!       "TaskTemplate": {
+//!         "ContainerSpec": {
+//!           "Image": "example/shop:4.2",
+//!           "Env": ["CHECKOUT=fallback"],
+//!           "Labels": {"com.docker.stack.namespace": "shop"}
+//!         },
+//!         "Networks": [{"Target": "shop_default", "Aliases": ["web"]}]
+//!       },
+//!       "Mode": {"Replicated": {"Replicas": 1}}
+//!     }
+//!   }]
+//! }
+//! ```
+//!
+//! ```toml swarm-plan.toml
+//! [[stacks]]
+//! name = "shop"
+//! files = ["stack.yml"]
+//! nodes = "snapshot.json"
+//! ```
+//!
+//! ```yaml bad
+//! services:
+//!   web:
+//!     image: example/shop:4.2
+//! ```
+//!
+//! ## Fix
+//!
+//! Copy the running value into the stack file:
+//!
+//! ```yaml good
+//! services:
+//!   web:
+//!     image: example/shop:4.2
+//!     environment: {CHECKOUT: fallback}
+//! ```
+//!
+//! The service is compared with the last 30 commits that touch the stack's inputs. The rule does not report values from
+//! outside Git, or a version whose tasks fail. Images and replicas have their own rules, `image-overwritten` and
+//! `scale-overwritten`.
+//!
+//! ## Source
+//!
+//! docker/cli, `cli/command/stack`: a deploy sends a complete spec for each service.
+
+use indexmap::IndexSet;
+use swarm_plan_core::plan::diff::Diff;
+
+use crate::models::manual_change::{IMAGE_PATH, REPLICAS_PATH, overwritten};
+use crate::models::words::{code, together};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+
+pub(crate) const RULE: Rule = Rule {
+    id: "manual-change-overwritten",
+    summary: "deploy overwrites a change made with `docker service update`",
+    group: Group::Rollout,
+    severity: Severity::Warning,
+    preset: Preset::Default,
+    check: Check::Change(check),
+    ..Rule::USUAL
+};
+
+pub(crate) const TRAITS: Traits = Traits { can_be_planned: true, ..Traits::BREAKS };
+
+fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
+    // A step of the deploy that we cannot follow might have set these values.
+    if !deployment.stack.unknown.is_final() {
+        return;
+    }
+
+    let facts = found.change();
+    for change in diff.changes() {
+        let mut fields = overwritten(change, diff, &facts.histories);
+        fields.retain(|it| it.path != IMAGE_PATH && it.path != REPLICAS_PATH);
+        let Some(span) = fields.first().and_then(|it| it.span.or(change.span)) else { continue };
+
+        let names: IndexSet<String> = fields.iter().map(|it| it.name.replace(' ', ".")).collect();
+        let message = format!(
+            "this deploy will overwrite a manual change to {} of {}",
+            together(names.iter().map(String::as_str)),
+            code(&change.name)
+        );
+        let finding = found.draft().giving_up(names).report(span, message);
+        finding.service.clone_from(&change.key);
+        finding
+            .note("The running service matches no recent commit.")
+            .help("copy the running value into the stack file to keep it");
+    }
+}
