@@ -8,6 +8,7 @@
     reason = "a benchmark may panic, and prints what it measures"
 )]
 
+mod history;
 mod placement;
 mod repository;
 
