@@ -224,6 +224,16 @@ impl NotChecked {
         self.0.retain(|it, _| *it == kind);
     }
 
+    /// Whether it has this gap.
+    pub(crate) fn has(&self, kind: Kind, gap: &Gap) -> bool {
+        self.0.get(&kind).is_some_and(|gaps| gaps.contains(gap))
+    }
+
+    /// Returns each gap with its kind.
+    pub(crate) fn each(&self) -> impl Iterator<Item = (Kind, &Gap)> {
+        self.iter().flat_map(|(kind, gaps)| gaps.iter().map(move |gap| (kind, gap)))
+    }
+
     /// The kinds and their gaps, in the order of the kinds.
     pub(crate) fn iter(&self) -> impl Iterator<Item = (Kind, &BTreeSet<Gap>)> {
         self.0.iter().map(|(kind, names)| (*kind, names))

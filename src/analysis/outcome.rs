@@ -322,6 +322,16 @@ impl Finding {
             && (self.severity >= Severity::Warning || rules::is_doubt(self.rule, self.severity))
     }
 
+    /// Whether Docker rejects the files as they are written, even if a step of the deploy might change them first.
+    pub(crate) fn is_rejection(&self) -> bool {
+        let may_be_rewritten = |it: &Assumption| {
+            matches!(it, Assumption::NotRepairedBy(_) | Assumption::WholeStack { .. })
+        };
+        let is_certain_as_written =
+            !self.assumptions.is_empty() && self.assumptions.iter().all(may_be_rewritten);
+        self.stops == Stops::Deploy && (self.is_certain || is_certain_as_written)
+    }
+
     /// Whether it can keep a deploy from getting a tick.
     pub(crate) fn is_concern(&self) -> bool {
         sign_of_finding(self, Fate::Starts) > DeploySign::Works

@@ -255,6 +255,9 @@ fn certain_verdict(
 fn read_surroundings(stack: &mut Stack, context: &Context) {
     let request = &context.request;
     stack.beside = beside::read(stack, request.disk);
+    if loads_ignored_dotenv(stack, context) {
+        stack.beside.dotenv.clear();
+    }
     stack.surroundings.routing =
         crate::models::traefik::read(stack, &context.method.builds, request.disk);
     stack.surroundings.config_targets = crate::models::traefik::files(stack);
@@ -408,4 +411,13 @@ impl Prepared<'_> {
 /// Returns Docker's error if it refuses the stack before it changes anything in the swarm.
 pub fn refusal(stack: &Stack) -> Option<Verdict> {
     stack::verdict(&stack.problems).filter(|it| it.step < Step::Networks)
+}
+
+/// Whether the deploy script loads the `.env` next to the stack, whose values we leave unknown because Git ignores it.
+fn loads_ignored_dotenv(stack: &Stack, context: &Context) -> bool {
+    let (Some(root), Some(dotenv)) = (&stack.unknown.files.repository, beside::dotenv_path(stack))
+    else {
+        return false;
+    };
+    context.method.absent_env_files.iter().any(|file| root.join(file) == dotenv)
 }

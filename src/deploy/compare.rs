@@ -221,6 +221,9 @@ fn observe(inputs: &Inputs, old: &OldState, prepared: &Prepared, diff: &Diff) ->
     }
     if let Some(old) = old.stack.as_ref().and_then(|it| it.inputs.as_ref()) {
         facts.overridden = inputs.overridden_edits(stack, old);
+        if !diff.running.services.is_empty() {
+            facts.unshown_edits = inputs.unshown_edits(stack, old, diff);
+        }
     }
 
     ChangeFacts {
@@ -339,9 +342,6 @@ pub(crate) fn not_checked(
         }
     }
 
-    if let Some(files) = old.stack.as_ref().and_then(OldStack::files) {
-        gaps.add(Kind::UnreadParts, inputs.large_mounts(stack, files, &|it| changed.contains(it)));
-    }
     gaps.add(Kind::ChangedFiles, &change.unfollowed);
     gaps.add(Kind::ChangedFiles, change.stale_configs.values().flatten());
     gaps.add_lost(&change.lost, &inputs.deploy.label());

@@ -14,7 +14,7 @@ use crate::analysis::settings::Levels;
 use crate::deploy::{Error, StackDeploy, Texts, Workspace, neighbors};
 use crate::repository::discovery::Origin;
 use crate::repository::discovery::{
-    Deployment, Inventories, Project, SettingsCache, Tree, name_of,
+    Deployment, Evidence, Inventories, Project, SettingsCache, Tree, deployed_by, name_of, path,
 };
 use crate::repository::disk::revision::{Revision, TreeSource};
 use crate::repository::disk::{Checkout, history};
@@ -34,6 +34,8 @@ pub(crate) struct EarlierProject {
 struct Identity {
     name: String,
     is_guess: bool,
+    /// Whether the name only comes from an example in a document.
+    is_example: bool,
     /// The paths from the root of the repository.
     files: Vec<String>,
     label: String,
@@ -80,7 +82,8 @@ impl Likeness {
             Self::LabelAndFiles | Self::NameAndFiles => true,
             Self::Inputs => old.env_files == new.env_files,
             Self::KnownName => !old.is_guess && !new.is_guess,
-            Self::Files | Self::Name => old.is_guess || new.is_guess,
+            Self::Files => old.is_guess || new.is_guess || old.is_example || new.is_example,
+            Self::Name => old.is_guess || new.is_guess,
         }
     }
 }
@@ -189,9 +192,29 @@ impl EarlierProject {
         let absolute = deploy.files.iter().filter_map(|it| std::path::absolute(it).ok());
         let old = |path: String| match self.files.binary_search(&path) {
             Ok(_) => path,
-            Err(_) => self.revision.staged().renamed.get(&path).cloned().unwrap_or(path),
+            Err(_) => self
+                .revision
+                .staged()
+                .renamed
+                .get(&path)
+                .or_else(|| self.moved_from(&path))
+                .cloned()
+                .unwrap_or(path),
         };
         absolute.map(|it| old(self.project.relative(&it))).collect()
+    }
+
+    /// Returns the removed stack file that had the same name and content as a new one. Git only knows staged moves.
+    fn moved_from(&self, new: &str) -> Option<&String> {
+        let today = self.revision.later();
+        let files = self.project.stacks.iter().flat_map(|stack| &stack.files);
+        let mut removed = files.filter(|old| {
+            path::name(old) == path::name(new) && !today.has(&self.project.path(old))
+        });
+        removed.find(|old| {
+            self.revision.read(&self.project.path(old)).ok()
+                == today.read(&self.project.path(new)).ok()
+        })
     }
 
     /// The earlier version of a deploy that is paired with the stack at `index`; `None` if the stack is new. If the
@@ -255,6 +278,7 @@ impl EarlierProject {
         Identity {
             name: deploy.stack_name(),
             is_guess: deploy.name.is_none(),
+            is_example: deploy.evidence == Evidence::Described,
             files: self.old_paths(deploy),
             label: deploy.label(),
             env_files: env_files.map(|it| self.project.relative(&it)).collect(),
@@ -267,6 +291,8 @@ impl EarlierProject {
         Identity {
             name: name_of(&self.project.root, stack).unwrap_or_default(),
             is_guess: stack.name.is_none(),
+            is_example: matches!(stack.from, Origin::Deployed { .. })
+                && deployed_by(&stack.from).is_none(),
             files: stack.files.clone(),
             label: self.project.label(index),
             env_files: stack.env_files.clone(),

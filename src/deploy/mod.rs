@@ -45,6 +45,7 @@ pub(crate) use read::{Texts, Workspace, directory_of, is_stdin, read_text};
 pub(crate) use swarm::LiveSwarm;
 pub(crate) use variables::ChangedVariable;
 
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -149,6 +150,8 @@ pub(crate) struct StackDeploy {
     pub saved_as: Vec<String>,
     /// The changed files that may reach it, if a change is judged.
     pub reach: Option<Arc<reach::Reach>>,
+    /// The absolute paths of all files that Git lists as changed, if a change is judged.
+    pub changed_files: Option<Arc<BTreeSet<PathBuf>>>,
     /// Whether a change gives it the port of a stack that it was planned with, or gives its port to one.
     pub has_disputed_port: bool,
 }

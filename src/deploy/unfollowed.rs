@@ -1,5 +1,6 @@
 //! Finds the changed files that can affect a deploy, although a comparison of its specs cannot show how.
 
+use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
@@ -10,9 +11,8 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::model::{Mount, text};
 use swarm_plan_core::stack::unknown::Partial;
 
-use crate::analysis::not_checked::GivenUp;
 use crate::deploy::Inputs;
-use crate::deploy::reach::Unknowns;
+use crate::deploy::reach::{ScriptedReloads, Unknowns};
 use crate::deployers::jinja;
 use crate::repository::discovery::{Evidence, Origin, path};
 use crate::repository::disk;
@@ -20,7 +20,7 @@ use crate::repository::disk::changes::changes_below;
 use crate::rules::framework::change::ChangeFacts;
 use crate::rules::{MountedFile, Uptake};
 
-/// The most files of one mount that are compared.
+/// The most files of one mount that are compared one by one. For a larger mount, Git says which have changed.
 const MAX_FILES: usize = 2000;
 
 /// The most directories above a checkout on a node.
@@ -36,11 +36,8 @@ impl Inputs {
         old: &dyn Files,
         restarts: &dyn Fn(&str) -> bool,
     ) -> Vec<String> {
-        let mounted = self
-            .mounted(stack, Some(old), restarts)
-            .into_iter()
-            .filter(|it| old.committed(it).len() <= MAX_FILES);
-        let mounted = mounted.filter_map(|it| changes_below(&it, old, self.tree()).next());
+        let mounted = self.mounted(stack, Some(old), restarts).into_iter();
+        let mounted = mounted.filter_map(|it| self.edits_below(&it, old, 1).pop());
         mounted.map(|it| self.shown_path(it)).chain(self.hidden_changes(stack, old)).collect()
     }
 
@@ -61,16 +58,19 @@ impl Inputs {
         let new = self.tree();
         let mut unknown = IndexSet::new();
         let mut edits = BTreeMap::new();
+        let reloads = LazyCell::new(|| self.scripted_reloads(stack));
         let kept = stack.services.iter().filter(|it| !replaced.contains(&it.name.value));
         let mounts =
             kept.flat_map(|service| service.volumes.iter().map(move |mount| (service, mount)));
         for (service, mount) in mounts {
             let Some(source) = self.source_of(mount, Some(old)) else { continue };
-            let edited =
-                edits.entry(source.clone()).or_insert_with(|| edits_below(&source, old, new));
+            let edited = edits
+                .entry(source.clone())
+                .or_insert_with(|| self.edits_below(&source, old, MAX_FILES));
             for path in &*edited {
                 let target = target_of(path, &source, mount);
-                let file = MountedFile { service, target, is_alone: *path == source };
+                let file =
+                    MountedFile { service, target, is_alone: *path == source, path, tree: new };
                 if file.is_config() && differs_only_in_comments(path, old, new) {
                     continue;
                 }
@@ -78,16 +78,19 @@ impl Inputs {
                 let shown = self.shown_path(path.clone());
                 match file.uptake(stack) {
                     Uptake::Applied => {}
-                    Uptake::Stale => {
+                    _ if reloads.services.contains(&service.name.value) => {}
+                    Uptake::Stale if !reloads.has_unknown_service => {
                         let name = service.name.value.clone();
                         facts.stale_configs.entry(name).or_default().push(shown);
                     }
-                    Uptake::Unknown => _ = unknown.insert(shown),
+                    Uptake::Stale | Uptake::Unknown => _ = unknown.insert(shown),
                 }
             }
         }
 
-        unknown.extend(self.hidden_changes(stack, old));
+        let shown = self.files_of_new_objects(stack, diff);
+        unknown
+            .extend(self.hidden_changes(stack, old).into_iter().filter(|it| !shown.contains(it)));
         let stale: BTreeSet<_> = facts.stale_configs.values().flatten().collect();
         facts.unfollowed = unknown.into_iter().filter(|it| !stale.contains(it)).collect();
     }
@@ -96,7 +99,7 @@ impl Inputs {
     /// that might render differently.
     fn hidden_changes(&self, stack: &Stack, old: &dyn Files) -> Vec<String> {
         let filtered = self.needed_files(stack).into_iter().filter(|it| old.hides_change(it));
-        let changed = filtered.chain(self.altered_sources(stack, old));
+        let changed = filtered.chain(self.altered_sources(stack, old)).chain(self.changed_supplier(stack, old));
         changed.chain(self.altered_templates(old)).map(|it| self.shown_path(it)).collect()
     }
 
@@ -115,19 +118,60 @@ impl Inputs {
         self.deploy.files.iter().filter_map(if_altered).collect()
     }
 
-    /// Returns the mounts that have too many files for [`Self::unfollowed_changes`].
-    pub(crate) fn large_mounts(
-        &self,
-        stack: &Stack,
-        old: &dyn Files,
-        restarts: &dyn Fn(&str) -> bool,
-    ) -> Vec<GivenUp> {
-        let large = self
-            .mounted(stack, Some(old), restarts)
-            .into_iter()
-            .filter(|it| old.committed(it).len() > MAX_FILES);
-        let reason = "the mount has too many files to compare";
-        large.map(|it| GivenUp { path: self.shown_path(it), line: None, reason }).collect()
+    /// Returns up to `most` changed files at or below the source of a mount.
+    fn edits_below(&self, source: &Path, old: &dyn Files, most: usize) -> Vec<PathBuf> {
+        match &self.deploy.changed_files {
+            Some(changed) if old.committed(source).len() > MAX_FILES => {
+                let below =
+                    changed.range(source.to_owned()..).take_while(|it| it.starts_with(source));
+                below
+                    .filter(|it| old.read(it).ok() != self.tree().read(it).ok())
+                    .take(most)
+                    .cloned()
+                    .collect()
+            }
+            _ => changes_below(source, old, self.tree()).take(most).collect(),
+        }
+    }
+
+    /// Returns the services that the deploy scripts restart or reload.
+    fn scripted_reloads(&self, stack: &Stack) -> ScriptedReloads {
+        let Some(reach) = &self.deploy.reach else { return ScriptedReloads::default() };
+        let keys: Vec<_> = stack.services.iter().map(|it| it.name.value.as_str()).collect();
+        reach.reloads(&self.deploy_commands(), &self.name, &keys)
+    }
+
+    /// Returns where the commands are that really deploy the stack. An example in a document is not traced.
+    fn deploy_commands(&self) -> Unknowns {
+        let mut commands = Unknowns::default();
+        if self.deploy.evidence == Evidence::Deployed {
+            commands.runs = self.deploy.routes.iter().map(|it| it.run.clone()).collect();
+            if let Some(Origin::Deployed { path, line }) = &self.deploy.from {
+                commands.place = Some((path.clone(), *line));
+            }
+        }
+        commands
+    }
+
+    /// Returns the files of the configs and secrets that the deploy creates. The report already shows their effect.
+    fn files_of_new_objects(&self, stack: &Stack, diff: &Diff) -> BTreeSet<String> {
+        let created = diff
+            .changes()
+            .filter(|it| it.object != Object::Service && it.outcome == Outcome::Create);
+        let created: BTreeSet<_> = created.filter_map(|it| it.span).collect();
+        let objects = stack.configs.iter().chain(&stack.secrets);
+        objects
+            .filter_map(|it| it.value.file.as_ref())
+            .filter(|file| created.contains(&file.span()))
+            .map(|file| self.shown_path(clean(&self.working_dir.join(&file.value))))
+            .collect()
+    }
+
+    /// Returns the file that seems to complete a partial stack, if its settings have changed.
+    fn changed_supplier(&self, stack: &Stack, old: &dyn Files) -> Option<PathBuf> {
+        let Some(Partial::SuppliedBy(file)) = &stack.unknown.partial else { return None };
+        let path = self.deploy.root.join(file);
+        (!differs_only_in_comments(&path, old, self.tree())).then_some(path)
     }
 
     /// Returns the files in which the change may alter an unknown value of the stack, or the result of an unknown step.
@@ -157,22 +201,10 @@ impl Inputs {
             placeholders.retain(|it| text.contains(it));
         }
 
-        // Only a command that really deploys the stack is traced.
-        let mut place = None;
-        let mut routes = [].as_slice();
-        if deploy.evidence == Evidence::Deployed {
-            routes = &deploy.routes;
-            if let Some(Origin::Deployed { path, line }) = &deploy.from {
-                place = Some((path.clone(), *line));
-            }
-        }
-
         let inside = |path: &PathBuf| path_from(&deploy.root, path);
         let loaded = deploy.method.loaded.files.iter().map(|it| it.path.clone());
         let env_files = loaded.chain(deploy.all_env_files().filter_map(inside)).collect();
         reach.of_deploy(&Unknowns {
-            place,
-            runs: routes.iter().map(|it| it.run.clone()).collect(),
             stack_files: deploy.files.iter().filter_map(inside).collect(),
             env_files,
             service_files: service_files.iter().filter_map(inside).collect(),
@@ -180,7 +212,7 @@ impl Inputs {
             placeholders,
             steps,
             products,
-            lacks_source: false,
+            ..self.deploy_commands()
         })
     }
 
@@ -256,14 +288,6 @@ impl Inputs {
 fn path_from(root: &Path, file: &Path) -> Option<String> {
     let absolute = clean(&disk::absolute(file).ok()?);
     Some(absolute.strip_prefix(root).ok()?.to_string_lossy().replace('\\', "/"))
-}
-
-/// Returns the changed files at or below the source of a mount, unless it has too many to compare.
-fn edits_below(source: &Path, old: &dyn Files, new: &dyn Files) -> Vec<PathBuf> {
-    if old.committed(source).len() > MAX_FILES {
-        return Vec::new();
-    }
-    changes_below(source, old, new).take(MAX_FILES).collect()
 }
 
 /// Returns the path in the container of a file at or below the `source` of a mount.

@@ -90,6 +90,7 @@ pub(crate) mod id {
         swarm, variables,
     };
 
+    pub(crate) const CHANGE_EFFECT_UNKNOWN: &str = rollout::change_effect_unknown::RULE.id;
     pub(crate) const COMPOSE_ONLY_KEY: &str = refusals::COMPOSE_ONLY_KEY.rule.id;
     pub(crate) const LOCAL_VOLUME_UNPINNED: &str = storage::local_volume_unpinned::RULE.id;
     pub(crate) const COMPOSE_OUTPUT_REFUSED: &str = compose::compose_output_refused::RULE.id;

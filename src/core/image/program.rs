@@ -183,8 +183,14 @@ pub enum Role {
 pub struct Reload {
     /// The end of their names.
     pub suffix: String,
-    /// A text that the command must have.
-    pub option: String,
+    /// Texts that their paths must not contain.
+    pub except: Vec<String>,
+    /// Whether they must hold a YAML list, as the targets of Prometheus do, unlike its rules.
+    pub is_list: bool,
+    /// Options of which the command must have one, if any are listed.
+    pub options: Vec<String>,
+    /// Whether only some versions of the program read them again.
+    pub is_uncertain: bool,
 }
 
 /// A place from which a program reads settings.

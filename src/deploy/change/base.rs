@@ -4,8 +4,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 use std::sync::Arc;
 
+use swarm_plan_core::source::Files;
 use swarm_plan_core::stack::unknown::Doubt;
 
+use crate::deploy::change::unused_inputs::StackText;
 use crate::deploy::change::{Relation, Request, destination};
 use crate::deploy::earlier::EarlierProject;
 use crate::deploy::report::{Baseline, Stacks};
@@ -120,19 +122,28 @@ impl Base {
     }
 
     /// Returns the relation that follows from how the stack `new` with this index is deployed and judged.
-    pub(super) fn relation(&self, index: usize, new: &StackDeploy) -> Relation {
+    pub(super) fn relation(&self, index: usize, new: &StackDeploy, tree: &dyn Files) -> Relation {
         let Some(old) = self.version(index) else { return Relation::Touched };
         let is_same = old.has_same_inputs(new)
             || self.before(index, new).is_some_and(|it| it.has_same_inputs(new));
+        let uses_same = is_same
+            || self.before(index, new).is_some_and(|before| {
+                let stack = StackText::of(new, tree);
+                stack.used_part(&before).has_same_inputs(&stack.used_part(new))
+            });
         let loses_script = old.script().is_some() && new.script().is_none();
 
-        if !is_same || loses_script || destination::between(old, new).is_some() {
+        if !uses_same
+            || old.other_inferred_name(new).is_some()
+            || loses_script
+            || destination::between(old, new).is_some()
+        {
             Relation::Touched
         } else if old.script() != new.script()
             || !old.configuration_files().eq(new.configuration_files())
         {
             Relation::Reconfigured
-        } else if old.unknown == new.unknown {
+        } else if is_same && old.unknown == new.unknown {
             Relation::Apart
         } else {
             Relation::Bystander
@@ -266,6 +277,11 @@ fn may_keep_name(
 }
 
 impl StackDeploy {
+    /// Returns the name of this earlier version if `new` has another. Two such stacks are paired only if one name is inferred.
+    pub(super) fn other_inferred_name(&self, new: &Self) -> Option<&String> {
+        self.name.as_ref().filter(|name| new.name.as_ref().is_some_and(|it| it != *name))
+    }
+
     /// Gives this earlier version what follows from the way in which the user has chosen `new`.
     fn choose_like(&mut self, new: &Self) {
         if new.has_known_inputs {

@@ -1,6 +1,7 @@
 //! Finds a deploy that goes to another swarm than before.
 
 use crate::deploy::{StackDeploy, relative};
+use crate::deployers::Tool;
 use crate::repository::discovery::Route;
 use crate::rules::framework::change::NewDestination;
 
@@ -11,7 +12,9 @@ pub(super) fn between(old: &StackDeploy, new: &StackDeploy) -> Option<NewDestina
     let to = &exclusive_route(new, old)?.target;
 
     let has_variable = [from, to].iter().filter_map(|it| it.name()).any(|it| it.contains("${"));
-    let changes_default = old.script() == new.script()
+    // A play always has hosts, so a role without any only means that we cannot tell which play runs it.
+    let changes_default = new.method.tool() != Tool::Ansible
+        && old.script() == new.script()
         && (from.name().is_none() && to.selects_swarm()
             || to.name().is_none() && from.selects_swarm());
 

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use crate::analysis::not_checked::NotChecked;
+use crate::analysis::not_checked::{Kind, NotChecked};
 use crate::analysis::tally::{Entry, is_of_leaks};
 use crate::deploy::change::base::{Base, Past};
 use crate::deploy::change::lost::Version;
@@ -11,7 +11,7 @@ use crate::deploy::change::{Change, Relation, destination, excuses, lost};
 use crate::deploy::departed::Departed;
 use crate::deploy::history::StackHistory;
 use crate::deploy::report::{Report, StackReport, Stacks};
-use crate::deploy::{Error, StackDeploy};
+use crate::deploy::{Error, StackDeploy, full_path};
 use crate::repository::disk::ReadAhead;
 use crate::rules;
 use crate::rules::framework::change::{ChangeFacts, LostInput};
@@ -122,12 +122,24 @@ impl Change {
     /// Drops the lost deploys whose command is broken. The finding about the command says why they are lost.
     fn drop_broken_commands(&self, difference: &mut Difference) {
         let is_broken = |lost: &LostInput| match lost {
-            LostInput::Command(script) => self.broken.iter().any(|it| it.script == *script),
+            LostInput::Command(script) => {
+                self.broken.iter().any(|it| it.script == *script) || self.is_only_unfollowed(script)
+            }
             _ => false,
         };
         for facts in difference.facts.values_mut() {
             facts.lost.retain(|it| !is_broken(it));
         }
+    }
+
+    /// Whether a changed script still deploys something, although we can no longer tell what. It gets a `?` for that.
+    fn is_only_unfollowed(&self, script: &str) -> bool {
+        self.gaps.has(Kind::ChangedFiles, &script.into())
+            && self
+                .paths
+                .reach
+                .as_ref()
+                .is_some_and(|it| it.has_unfollowed_deploy(&full_path(script.as_ref())))
     }
 
     /// Treats accepted findings as old, unless it was another secret that was accepted.
@@ -242,13 +254,16 @@ impl Base {
             if let Some(deploy) = self.version(new.index) {
                 let facts = out.facts.entry(new.index).or_default();
                 let now = &today.chosen[new.index];
-                facts.lost = lost::inputs(
-                    Version { deploy, report: old },
-                    Version { deploy: now, report: new },
-                    searched,
-                    &*self.stacks.workspace.files,
-                );
+                let before = Version { deploy, report: old };
+                let after = Version { deploy: now, report: new };
+                facts.lost = lost::inputs(before, after, searched, &*self.stacks.workspace.files);
+                if facts.lost.is_empty() {
+                    facts.unread_env_files = lost::unread_env_files(before, after);
+                }
+                facts.fixes_rejection = old.findings.iter().any(Finding::is_rejection)
+                    && !new.findings.iter().any(Finding::is_rejection);
                 facts.destination = destination::between(deploy, now);
+                facts.earlier_name = deploy.other_inferred_name(now).cloned();
                 facts.adds_removal = deploy.method.removal.is_none();
             }
         }

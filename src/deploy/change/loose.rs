@@ -11,11 +11,13 @@ use crate::analysis::partial::finding_in_file;
 use crate::analysis::{Context, Depth, prepare};
 use crate::deploy::change::lost::BrokenCommand;
 use crate::deploy::change::{Change, Request};
+use crate::deploy::reach::deploy_start;
 use crate::deploy::report::{StackReport, Stacks};
 use crate::deploy::{StackDeploy, full_path, relative};
 use crate::repository::discovery::{Inventories, Project};
 use crate::rules;
 use crate::rules::advice::Action;
+use crate::rules::framework::change::ScriptError;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 
 /// One such finding, in the form of the report of a stack.
@@ -93,9 +95,14 @@ impl Change {
         for gap in changed_files.flat_map(|(_, gaps)| gaps) {
             let file = PathBuf::from(&gap.name);
             let inside = project.relative(&full_path(&file));
-            let refused_line = self.paths.reach.as_ref().and_then(|it| it.refused_line(&inside));
-            let diagnostic = rules::unknown_effect(gap.name.clone(), refused_line);
-            drafts.push(Draft { diagnostic, stack: None, file, line: refused_line.unwrap_or(1) });
+            let error = self.paths.reach.as_ref().and_then(|it| it.script_error(&inside));
+            let diagnostic = rules::unknown_effect(gap.name.clone(), error);
+            drafts.push(Draft {
+                diagnostic,
+                stack: None,
+                file,
+                line: error.map_or(1, ScriptError::line),
+            });
         }
         drafts
     }
@@ -170,9 +177,9 @@ impl Draft {
 
 /// Returns the text before `stack deploy` in a line, and that command as far as it has only plain words.
 fn split_command(line: &str) -> (&str, &str) {
-    let Some(start) = line.find("docker stack deploy").or_else(|| line.find("stack deploy")) else {
-        return ("", "");
-    };
+    let words: Vec<_> = line.split(' ').collect();
+    let Some(first) = deploy_start(&words) else { return ("", "") };
+    let start = words[..first].iter().map(|word| word.len() + 1).sum();
     let command =
         line[start..].split(['&', '|', ';', '#', '<', '>', '(', '`']).next().unwrap_or_default();
     (&line[..start], command.trim_end())

@@ -10,13 +10,13 @@ use swarm_plan_core::source::Files;
 use crate::analysis::not_checked::{Kind, NotChecked};
 use crate::deploy::change::prose::is_document;
 use crate::deploy::earlier::EarlierProject;
-use crate::deploy::reach::required::is_required;
+use crate::deploy::reach::required::{is_optional, is_required};
 use crate::deploy::report::StackReport;
 use crate::deploy::{StackDeploy, full_path, relative};
-use crate::repository::discovery::{AbsentFile, Evidence, Project};
+use crate::repository::discovery::{AbsentFile, Evidence, Origin, Project};
 use crate::repository::disk::revision::Revision;
 use crate::repository::disk::{Checkout, ReadAhead};
-use crate::rules::framework::change::LostInput;
+use crate::rules::framework::change::{LostInput, UnreadEnvFile};
 
 fn shown(path: &Path) -> String {
     relative(path.to_owned()).display().to_string()
@@ -101,6 +101,7 @@ fn broken_command(
         command.is_needed
             && !before.absent.iter().any(|it| it.path() == command.path())
             && !is_in_generated_directory(command, base, today)
+            && !is_found_from_other_directory(command, today)
     };
     let (stack, file) = match removed {
         Some((index, file)) => (Some(before.label(index)), file.as_str()),
@@ -127,6 +128,14 @@ fn broken_command(
         is_certain,
         is_generated: command.is_generated,
     })
+}
+
+/// Whether the same command finds its file when we follow another of its callers. We have then probably just guessed the
+/// wrong working directory for this one.
+fn is_found_from_other_directory(command: &AbsentFile, today: &Project) -> bool {
+    let origin = Origin::Deployed { path: command.script.clone(), line: command.line };
+    let mut files = today.stacks.iter().filter(|it| it.from == origin).flat_map(|it| &it.files);
+    files.any(|file| file.contains('/') && Path::new(command.path()).ends_with(file))
 }
 
 /// Whether the script already used the directory of the file, although the repository lacks it. Some step must create it.
@@ -183,6 +192,20 @@ impl Version<'_> {
         of_compose.chain(&method.absent_env_files).map(|it| root.join(it)).collect()
     }
 
+    /// Returns its absent env files that are not among the `known` ones of the `other` version.
+    fn absent_env_files_beyond(
+        self,
+        known: &BTreeSet<PathBuf>,
+        other: Version,
+    ) -> BTreeSet<PathBuf> {
+        let mut files = &self.absent_env_files(&self.deploy.root) - known;
+        // A `.env` outside Git moves together with the folder of its stack.
+        if self.deploy.files != other.deploy.files {
+            files.retain(|file| known.iter().all(|it| it.file_name() != file.file_name()));
+        }
+        files
+    }
+
     /// Returns the files that the report lists as not checked.
     fn unchecked_files(self) -> BTreeSet<PathBuf> {
         let of_files = self.report.not_checked.iter().filter(|(kind, _)| *kind == Kind::Files);
@@ -207,7 +230,10 @@ pub(super) fn inputs(
         return files;
     }
 
-    if let (Some(script), None) = (old.deploy.script(), new.deploy.script()) {
+    // Files that the user names with `-c` say nothing about what the script deploys.
+    if let (Some(script), None) = (old.deploy.script(), new.deploy.script())
+        && !new.deploy.is_stray
+    {
         return vec![LostInput::Command(shown(&new.deploy.root.join(script)))];
     }
 
@@ -233,11 +259,14 @@ fn lost_files(
     let unloaded = if is_described {
         BTreeSet::new()
     } else {
-        &new.absent_env_files(root) - &old.absent_env_files(root)
+        new.absent_env_files_beyond(&old.absent_env_files(root), old)
     };
     let newly_unchecked = &new.unchecked_files() - &old.unchecked_files();
 
     let mut files = unloaded.clone();
+    files.retain(|file| {
+        !base.committed(file).is_empty() || !is_optional_for(new.deploy, file, checkout)
+    });
     files.extend(newly_unchecked.intersection(&old.report.files).cloned());
     files.extend(removed_but_named(old.deploy, new.deploy, searched));
     files.retain(|it| is_missing(checkout, root, it));
@@ -250,6 +279,35 @@ fn lost_files(
         }
     };
     files.iter().map(lost).collect()
+}
+
+/// Whether a deploy loads an env file only if that exists.
+fn is_optional_for(deploy: &StackDeploy, file: &Path, checkout: &Checkout) -> bool {
+    let name = file.file_name().unwrap_or_default().to_string_lossy();
+    let callers = deploy.routes.iter().filter_map(|it| it.run.split(' ').next());
+    let libraries = deploy.method.loaded.files.iter().map(|it| it.path.as_str());
+    callers.chain(deploy.script()).chain(libraries).any(|script| {
+        let text = checkout.read(&deploy.root.join(script)).unwrap_or_default();
+        is_optional(&name, script, &String::from_utf8_lossy(&text))
+    })
+}
+
+/// Returns the env files outside the repository that only one version of a deploy loads, if the stack has variables.
+pub(super) fn unread_env_files(old: Version, new: Version) -> Vec<UnreadEnvFile> {
+    if new.report.variables.is_empty() || old.deploy.script().and(new.deploy.script()).is_none() {
+        return Vec::new();
+    }
+
+    let root = &new.deploy.root;
+
+    let mut files = Vec::new();
+    for (own, other, is_loaded_now) in [(new, old, true), (old, new, false)] {
+        let mut of_other = other.absent_env_files(root);
+        of_other.extend(other.deploy.all_env_files().map(|it| full_path(it)));
+        let unread = own.absent_env_files_beyond(&of_other, other);
+        files.extend(unread.iter().map(|file| UnreadEnvFile { path: shown(file), is_loaded_now }));
+    }
+    files
 }
 
 /// Returns the removed script of `old` if a caller still names it, and its removed env files that the script of `new`

@@ -16,10 +16,14 @@ pub(crate) mod prose;
 mod routes;
 mod subtract;
 mod uncovered;
+mod unshown;
+mod unused_inputs;
+mod written;
 
 pub(crate) use consequences::{Consequences, consequences};
 pub(crate) use difference::Effect;
 pub(crate) use loose::LooseFinding;
+pub(crate) use unshown::{SkippedEdits, edits_of_skipped_file};
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -210,7 +214,8 @@ impl Change {
     fn relate_to_first_base(&mut self, today: &mut Stacks) {
         let Some(base) = self.bases.first_mut() else { return };
         for (at, relation) in self.relations.iter_mut().enumerate() {
-            *relation = base.relation(at, &today.chosen[at]).max(*relation);
+            *relation =
+                base.relation(at, &today.chosen[at], &*today.workspace.files).max(*relation);
         }
 
         base.reuse(today, |at| self.relations[at] == Relation::Apart);

@@ -8,6 +8,7 @@ use rustc_hash::FxHashMap;
 use swarm_plan_core::source::Files;
 use swarm_plan_core::stack::Stack;
 
+use crate::deploy::change::unused_inputs::edits_only_unused_variables;
 use crate::deploy::change::{Relation, Request, prose};
 use crate::deploy::reach::Reach;
 use crate::deploy::report::{Reads, Stacks};
@@ -29,6 +30,8 @@ pub(super) struct ChangedPaths {
     given: Option<BTreeSet<PathBuf>>,
     counts_scripts: bool,
     is_merge: bool,
+    /// Set by [`Self::trace`].
+    has_several_stacks: bool,
     /// The given documents whose commands are those of the base.
     prose: BTreeSet<PathBuf>,
     /// The files that were compared with the base. Many stacks ask for the same.
@@ -83,6 +86,7 @@ impl ChangedPaths {
             base,
             given,
             is_merge,
+            has_several_stacks: false,
             reach: None,
             compared: Mutex::default(),
         }
@@ -132,9 +136,12 @@ impl ChangedPaths {
         }
         changed.retain(|it| self.given.is_none() || self.has(&project.path(it)));
 
+        self.has_several_stacks = project.stacks.len() > 1;
+        let changed_files = Arc::new(changed.iter().map(|it| project.path(it)).collect());
         self.reach = Reach::new(project, deploys, base, changed).map(Arc::new);
         for deploy in deploys {
             deploy.reach.clone_from(&self.reach);
+            deploy.changed_files = Some(Arc::clone(&changed_files));
         }
         self.reach.as_ref().map(|it| it.of_gaps(project)).unwrap_or_default()
     }
@@ -200,13 +207,20 @@ impl ChangedPaths {
         }
 
         let is_reconfigured = deploy.configuration_files().any(|it| self.has(&it));
-        let by_reads = self.of_reads(&Reads::of(deploy, workspace));
+        let by_reads = self.of_reads(deploy, &Reads::of(deploy, workspace));
         if is_reconfigured { by_reads.max(Relation::Reconfigured) } else { by_reads }
     }
 
-    fn of_reads(&self, reads: &Reads) -> Relation {
+    fn of_reads(&self, deploy: &StackDeploy, reads: &Reads) -> Relation {
         let questions = reads.record.questions();
-        let relations = questions.filter_map(|(question, path)| self.of_question(question, path));
+        let relations = questions.filter_map(|(question, path)| {
+            let relation = self.of_question(question, path)?;
+            let is_for_others = self.has_several_stacks
+                && self.base.as_ref().is_some_and(|base| {
+                    edits_only_unused_variables(path, deploy, &**base, base.later())
+                });
+            Some(if is_for_others { Relation::Bystander } else { relation })
+        });
         let relation = relations.max().unwrap_or(Relation::Apart);
 
         if relation < Relation::Touched
@@ -254,6 +268,5 @@ impl ChangedPaths {
         let is_given = self.given.is_some();
         let changed = inputs.unfollowed_changes(stack, base, &|_| is_given);
         changed.iter().any(|it| !is_given || self.has(Path::new(it)))
-            || !inputs.large_mounts(stack, base, &|_| is_given).is_empty()
     }
 }

@@ -3,14 +3,19 @@
 //! One does if a command on the way names it, before or after the change, or if a changed line sets an unknown variable
 //! of the stack. Nothing here knows a tool, and the deploy command need not be recognized.
 
+mod calls;
 mod names;
 mod outline;
 mod purpose;
 mod refused;
+mod reloads;
 pub(super) mod required;
 mod trace;
 mod versions;
 mod way;
+
+pub(super) use outline::command::deploy_start;
+pub(super) use reloads::ScriptedReloads;
 
 use std::collections::BTreeSet;
 use std::hash::{BuildHasher, Hash};
@@ -153,8 +158,9 @@ impl Reach {
 
         let mut found: BTreeSet<_> = read.map(|it| self.root.join(it)).collect();
         found.extend(gaps.iter().flat_map(|it| self.of_deploy(&self.unknowns_of(it))));
-        let refused = self.changed.iter().filter(|it| self.refused_line(it).is_some());
-        found.extend(refused.map(|it| self.root.join(it)));
+        let refused = self.changed.iter().filter(|it| self.script_error(it).is_some());
+        let callers = self.changed_scripts.iter().filter(|it| self.has_changed_call(it));
+        found.extend(refused.chain(callers).map(|it| self.root.join(it)));
 
         let excluded = project.left_out.iter().filter(|it| it.reason == Reason::Excluded);
         let excluded: BTreeSet<_> = excluded.map(|it| &it.path).collect();

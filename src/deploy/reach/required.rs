@@ -3,14 +3,13 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
+use swarm_plan_core::image::build::may_equal;
 use swarm_plan_core::source::{Files, decode};
 
+use crate::deploy::reach::names::references;
 use crate::deploy::reach::outline::{Effect, Outline, Statement};
 use crate::repository::discovery::path;
-
-/// Texts in a line with which a script allows for a missing file.
-const GUARDS: [&str; 8] =
-    ["[ ", "test ", "-include", "sinclude", "wildcard", "|| true", "|| :", "2>/dev/null"];
+use crate::repository::discovery::programs::Action;
 
 /// Whether `script` needs `file`, and no step may create it. `old` and `new` are the trees of the change. Both
 /// paths start at `root`.
@@ -27,15 +26,13 @@ pub(in crate::deploy) fn is_required(
     let name = path::name(file);
     let text = read(new, script);
 
-    // The script may be prepared for the file to be missing.
-    let mut mentions = text.lines().filter(|it| it.contains(name));
-    if mentions.any(|line| GUARDS.iter().any(|it| line.contains(it))) {
+    let is_script = true;
+    let after = Outline::of(script, &text, is_script);
+    if allows_missing(&after, name) {
         return false;
     }
 
-    // It may write the file itself.
-    let is_script = true;
-    let after = Outline::of(script, &text, is_script);
+    // The script may write the file itself.
     let is_target = after.parts.iter().any(|it| path::name(&it.name) == name);
     if is_target || after.writers.keys().any(|it| path::name(it) == name) {
         return false;
@@ -57,8 +54,36 @@ pub(in crate::deploy) fn is_required(
     !after.statements.iter().filter(|it| runs_unknown_program(it)).any(may_create)
 }
 
+/// Whether `script`, which has this `text`, loads the env file called `name` only if that exists.
+pub(in crate::deploy) fn is_optional(name: &str, script: &str, text: &str) -> bool {
+    let is_script = true;
+    let outline = Outline::of(script, text, is_script);
+
+    // Task and just skip a missing `dotenv` file, but their commands can also source one.
+    let has_dotenv_setting = ["task", "just"]
+        .iter()
+        .any(|it| Action::of(it).command_files().contains(&path::name(script)));
+    let mut commands = outline.at(outline.commands.get(name));
+    allows_missing(&outline, name)
+        || has_dotenv_setting && !commands.any(|it| it.runs(".") || it.runs("source"))
+}
+
+/// Whether a script is prepared for the file called `name` to be missing.
+fn allows_missing(script: &Outline, name: &str) -> bool {
+    let names_file = |statement: &Statement| {
+        let mut names = statement.paths.iter().map(|it| path::name(it));
+        names.any(|it| it != "*" && may_equal(it, name))
+    };
+    // As in `FILE=.env; [ -f "$FILE" ]`.
+    let holds_file = |variable: &String| script.at(script.values.get(variable)).any(names_file);
+
+    let mut guards = script.statements.iter().filter(|it| it.allows_missing_files());
+    guards.any(|guard| names_file(guard) || references(&guard.text).iter().any(holds_file))
+}
+
 fn runs_unknown_program(step: &Statement) -> bool {
     // A program without arguments gets no file, but can still write one.
-    let is_bare = step.effect == Effect::Reads && !step.text.contains(' ');
-    (step.effect >= Effect::Unknown || is_bare) && !step.text.contains("stack deploy")
+    let is_bare = step.effect == Effect::Reads
+        && matches!(&step.commands[..], [only] if only.words().len() == 1);
+    (step.effect >= Effect::Unknown || is_bare) && !step.deploys()
 }

@@ -8,13 +8,14 @@ use indexmap::IndexSet;
 use rustc_hash::FxBuildHasher;
 
 use crate::deploy::reach::names::{is_telling, paths, references, words};
+use crate::deploy::reach::outline::command::{ParsedCommand, deploy_start};
 use crate::deploy::reach::outline::{Effect, Outline, Statement};
 use crate::deploy::reach::purpose::is_content;
 use crate::deploy::reach::versions::Versions;
 use crate::deploy::reach::way::{Station, Way};
 use crate::deploy::reach::{Reach, Unknowns};
 use crate::repository::discovery::kind::{Kind, kind};
-use crate::repository::discovery::{EnvironmentSet, mentions_deploy, path};
+use crate::repository::discovery::{EnvironmentSet, path};
 
 /// Something that a deploy depends on, and that statements on its way may decide.
 #[derive(Clone, PartialEq, Eq, Hash)]
@@ -55,7 +56,7 @@ pub(super) fn reaching_files(reach: &Reach, unknowns: &Unknowns) -> BTreeSet<Str
     let mut trace = Trace::new(reach, unknowns);
     let mut settings: Vec<_> =
         reach.settings().iter().filter(|it| trace.may_set_variables(it)).collect();
-    let in_placeholders = unknowns.placeholders.iter().flat_map(|it| references(it));
+    let in_placeholders = unknowns.placeholders.iter().flat_map(|it| names_in_placeholder(it));
     let variables: BTreeSet<_> = in_placeholders.chain(unknowns.variables.clone()).collect();
 
     // Most changes come nowhere near most deploys.
@@ -245,14 +246,13 @@ impl<'a> Trace<'a> {
         outline: &'a Outline,
         station: &Station,
         stations: &[(Arc<Versions>, &Station)],
-    ) -> (Vec<(&'a str, u64)>, bool) {
+    ) -> (Vec<(String, u64)>, bool) {
         let mut deciding = Vec::new();
         let mut is_set = false;
         for statement in candidates(need, outline).into_iter().filter(|it| station.has(it)) {
             let Some(text) = self.deciding(need, &file.path, statement) else { continue };
-            deciding.push((text, statement.scope.conditions));
 
-            let names = references(text);
+            let names = references(&text);
             if let Need::Variable(name) = need {
                 // A default, or a value that uses the variable itself, still depends on the environment.
                 is_set |= !text.contains("?=") && !names.contains(name);
@@ -261,6 +261,7 @@ impl<'a> Trace<'a> {
                 }
             }
 
+            deciding.push((text, statement.scope.conditions));
             self.add_needs_of(&file.path, statement, names);
             self.add_inputs(need, &file.path, statement, stations);
         }
@@ -296,38 +297,28 @@ impl<'a> Trace<'a> {
             || self.unknowns.stack_files.iter().any(is_named)
     }
 
-    /// Returns the text with which a statement of `script` decides a need, if it does.
-    fn deciding<'s>(&self, need: &Need, script: &str, statement: &'s Statement) -> Option<&'s str> {
-        let text = statement.text.as_str();
-        let after = |signs: &[char]| text.split_once(signs).map_or("", |(_, after)| after);
+    /// Returns the part of a statement of `script` that decides a need, if it has one.
+    fn deciding(&self, need: &Need, script: &str, statement: &Statement) -> Option<String> {
+        let commands = &statement.commands;
         let is_own = || self.is_own(script, statement);
 
         let decides = match need {
             Need::Variable(_) => true,
             // Pipelines write their own expressions in double braces, so these count only next to `sed`.
-            Need::Mark(mark) => !mark.starts_with("{{") || text.contains("sed "),
+            Need::Mark(mark) => !mark.starts_with("{{") || statement.runs("sed"),
             Need::Step(_) | Need::Output(_) => is_own(),
-            Need::Product(name) => {
-                let may_write =
-                    statement.effect >= Effect::Unknown || after(&['>', '|']).contains(name);
-                may_write && is_own()
-            }
+            Need::Product(name) => may_write(statement, name) && is_own(),
             Need::Input => {
-                let pipes_to_deploy = mentions_deploy(after(&['|']));
-                let has_input = [" <", "$("].iter().any(|it| text.contains(it));
-                pipes_to_deploy || (has_input && mentions_deploy(text))
+                let pipes_to_deploy = commands.iter().skip(1).any(ParsedCommand::is_deploy);
+                pipes_to_deploy
+                    || statement.deploys() && commands.iter().any(ParsedCommand::has_computed_input)
             }
-            // Only the words before the deploy command can give it variables.
-            Need::Environment if is_own() => return text.split(" docker stack").next(),
-            Need::Environment => false,
+            Need::Environment => return is_own().then(|| before_deploy(statement)),
             Need::Arguments(callee) => {
-                let (_, arguments) = text.split_once(callee)?;
-                let arguments = arguments.trim_matches([' ', '"', '\'']);
-                let is_call = !arguments.is_empty() && !text.contains("docker ") && is_own();
-                return is_call.then_some(arguments);
+                return arguments_for(callee, statement).filter(|_| is_own());
             }
         };
-        decides.then_some(text)
+        decides.then(|| statement.text.clone())
     }
 
     /// Adds the changed files that a deciding statement of `script` reads, also through a script that it runs.
@@ -350,6 +341,10 @@ impl<'a> Trace<'a> {
         };
 
         let is_read = |file: &&Versions| {
+            // `STACK_FILE=compose.dev.yml` in a Makefile names a file for Compose, and reads no value from it.
+            if file.has_own_variables && is_value && !runs {
+                return false;
+            }
             let counts_whole = file.is_script || (is_content(&file.path) && !is_value);
             if counts_whole {
                 return true;
@@ -440,6 +435,42 @@ impl<'a> Trace<'a> {
             && !self.setters.contains(path)
             && !file.only_sets_variables()
     }
+}
+
+/// Returns the names that a placeholder is built from. The alias `*small` needs the anchor `small` of another file.
+fn names_in_placeholder(placeholder: &str) -> Vec<String> {
+    placeholder
+        .strip_prefix('*')
+        .map_or_else(|| references(placeholder), |anchor| vec![anchor.to_owned()])
+}
+
+/// Whether a statement might write a file with this name.
+fn may_write(statement: &Statement, name: &str) -> bool {
+    let mut written = statement.commands.iter().flat_map(ParsedCommand::written_paths);
+    let mut later_words = statement.commands.iter().skip(1).flat_map(ParsedCommand::words);
+    statement.effect >= Effect::Unknown
+        || written.any(|path| path.contains(name))
+        || later_words.any(|word| word.contains(name))
+}
+
+/// Returns a statement up to its deploy command. Only that part can give variables to Docker.
+fn before_deploy(statement: &Statement) -> String {
+    let words: Vec<_> =
+        statement.commands.iter().flat_map(ParsedCommand::words).map(String::as_str).collect();
+    deploy_start(&words).map_or_else(|| statement.text.clone(), |start| words[..start].join(" "))
+}
+
+/// Returns the arguments that a statement passes to a script or a function, if it has any.
+fn arguments_for(callee: &str, statement: &Statement) -> Option<String> {
+    // A function called `deploy` is not what `docker stack deploy` runs.
+    let mut calls = statement.commands.iter().filter(|command| !command.runs_docker());
+    calls.find_map(|command| {
+        // The call can also be inside a word, as in `TAG=$(version web)`.
+        let words = command.words().join(" ");
+        let (_, arguments) = words.split_once(callee)?;
+        let arguments = arguments.trim_matches([' ', '"', '\'']);
+        (!arguments.is_empty()).then(|| arguments.to_owned())
+    })
 }
 
 /// Whether a value may be computed by a command, as with `$(…)`, the `sh:` of Task or the `!=` of Make.

@@ -129,8 +129,7 @@ impl Reach {
                 || Path::new(path::folder(script)).join(word) == Path::new(callee)
         };
         let commands = versions.outline().at(versions.outline().commands.get(name));
-        let calls =
-            commands.filter(|it| !it.text.contains("compose ") && it.paths.iter().any(is_callee));
+        let calls = commands.filter(|it| !runs_compose(it) && it.paths.iter().any(is_callee));
 
         let parts = calls.map(|it| it.scope.part.as_deref().unwrap_or_default());
         let parts = parts.filter(|it| !self.runs.contains(&format!("{script} {it}")));
@@ -232,7 +231,7 @@ impl Reach {
 
     /// Returns the changed files in the directories that an unknown program or a `$(…)` gets.
     fn changed_below(&self, script: &str, statement: &Statement) -> Vec<String> {
-        let is_output = statement.effect == Effect::Value && statement.text.contains("$(");
+        let is_output = statement.effect == Effect::Value && !statement.commands.is_empty();
         if statement.effect < Effect::Unknown && !is_output {
             return Vec::new();
         }
@@ -240,7 +239,7 @@ impl Reach {
         // The words of the deploy command are no directories.
         let words = statement.paths.iter().skip(1).take_while(|it| *it != "docker");
         let directories =
-            words.filter(|it| !is_output || it.contains('/') && !statement.text.contains("cd "));
+            words.filter(|it| !is_output || it.contains('/') && !statement.runs("cd"));
 
         let mut found = Vec::new();
         for directory in directories {
@@ -317,5 +316,12 @@ fn may_run_commands(file: &Versions) -> bool {
 /// Whether a script changes to a directory of this name, or has a statement that names nothing else.
 fn enters(script: &Outline, folder: &str) -> bool {
     let mut commands = script.at(script.commands.get(path::name(folder)));
-    commands.any(|it| matches!(it.paths[0].as_str(), "cd" | "pushd") || it.paths.len() == 1)
+    commands.any(|it| it.runs("cd") || it.runs("pushd") || it.paths.len() == 1)
+}
+
+fn runs_compose(statement: &Statement) -> bool {
+    statement
+        .commands
+        .iter()
+        .any(|it| it.program().ends_with("-compose") || it.has_argument(&["compose"]))
 }

@@ -2,8 +2,9 @@
 
 use swarm_plan_core::stack::nodes::Holds;
 
+use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::Finding;
+use crate::rules::framework::finding::{Finding, Origin};
 use crate::rules::framework::rule::{Stops, Traits};
 
 /// Something that a finding rests on, and that the files do not prove.
@@ -87,11 +88,16 @@ impl Assumption {
             | Self::LeftOutStack
             | Self::Reachable
             | Self::NotInOtherFiles(_) => Some(Severity::Info),
+            // The less of a stack we can read, the more it matters to say that an edit was not checked.
+            Self::UnreadLinesDoNotMatter if finding.rule == rules::id::CHANGE_EFFECT_UNKNOWN => {
+                Some(Severity::Warning)
+            }
             Self::NoBaseFile | Self::StandIn | Self::UnreadLinesDoNotMatter => None,
             Self::WholeStack { is_unseen: true, .. } => {
                 let rule = rule?;
-                // No other file takes a secret back, and one rarely closes a page.
+                // No other file takes a secret back, and one rarely closes a page or undoes what a change does.
                 let can_be_repaired = finding.severity == Severity::Error
+                    && finding.origin != Origin::Change
                     && !rule.is_of_secrets
                     && !rule.traits.needs_visitors;
                 (!rule.is_of_absence && !can_be_repaired).then_some(Severity::Warning)
@@ -131,7 +137,7 @@ impl Assumption {
     }
 
     /// Returns the note that tells the user of it.
-    fn note(&self, stops: Stops) -> Option<String> {
+    pub(crate) fn note(&self, stops: Stops) -> Option<String> {
         let note = match self {
             Self::MoreNodes(assumed) => {
                 return Some(format!(

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::VariableUse;
 
 use crate::models::calls::route::RouteChange;
@@ -22,6 +23,14 @@ pub(crate) struct ChangeFacts {
     /// A use of each variable whose edit has no effect here, because the caller sets it.
     pub overridden: Vec<VariableUse>,
     pub destination: Option<NewDestination>,
+    /// The env files outside the repository that the deploy starts or stops loading.
+    pub unread_env_files: Vec<UnreadEnvFile>,
+    /// The edits of the stack files that the comparison of the specs does not show.
+    pub unshown_edits: Vec<UnshownEdit>,
+    /// Whether Docker rejected the previous version, and accepts this one.
+    pub fixes_rejection: bool,
+    /// The name that the stack seemed to have before, if that or its new name is only inferred.
+    pub earlier_name: Option<String>,
     /// Whether the deploy has only now begun to remove the stack first.
     pub adds_removal: bool,
     /// Whether the inventory has a part that was not understood.
@@ -30,6 +39,58 @@ pub(crate) struct ChangeFacts {
     pub histories: ServiceHistories,
     /// A sentence that names the compared commit, if that is not the base of the change.
     pub base_note: Option<String>,
+}
+
+/// An env file whose content is unknown, and that only one version of the deploy loads.
+#[derive(Clone, Debug)]
+pub(crate) struct UnreadEnvFile {
+    pub path: String,
+    pub is_loaded_now: bool,
+}
+
+/// The changed lines under one key of a YAML file, as they are written.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct WrittenEdit {
+    /// The keys that lead to the lines, such as `services`, `web` and `image`.
+    pub keys: Vec<String>,
+    pub removed: Vec<WrittenLine>,
+    pub added: Vec<WrittenLine>,
+}
+
+/// One line of a [`WrittenEdit`].
+#[derive(Clone, Debug)]
+pub(crate) struct WrittenLine {
+    /// The line without its indentation and its comment.
+    pub span: Span,
+    /// The lines of the keys that it is nested in.
+    pub parents: Vec<Span>,
+    /// The text after its key. Whatever looks like a secret is masked.
+    pub value: String,
+}
+
+/// An edit of a stack file that makes no difference to the specs, but might make one to the deploy.
+#[derive(Clone, Debug)]
+pub(crate) struct UnshownEdit {
+    /// The path of the stack file, as the user sees it.
+    pub file: String,
+    pub edit: WrittenEdit,
+    /// The variables with a default that it adds or removes. Empty if the edit could not be interpreted.
+    pub variables: Vec<String>,
+}
+
+/// Why a shell cannot run a script. Lines start at 1.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum ScriptError {
+    Syntax { line: usize },
+    CarriageReturn { line: usize },
+}
+
+impl ScriptError {
+    pub(crate) fn line(self) -> usize {
+        match self {
+            Self::Syntax { line } | Self::CarriageReturn { line } => line,
+        }
+    }
 }
 
 /// Something that a deploy needs, and lacks after a change. Paths are as the user sees them.

@@ -59,6 +59,7 @@ use crate::models::files::mention;
 use crate::models::services::services_key;
 use crate::models::subject::Subject;
 use crate::models::words::{code, path, together};
+use crate::rules::framework::change::ScriptError;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 
@@ -94,6 +95,8 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
     }
 
     check_inputs(diff, stack, top, found);
+    check_env_files(top, found);
+    check_uninterpreted_edits(top, found);
     // A lost input or a changed file is the cause of the values that are now unknown.
     if change.lost.is_empty() && change.unfollowed.is_empty() {
         check_unknown_values(diff, stack, top, found);
@@ -125,6 +128,17 @@ fn check_inputs(diff: &Diff, stack: &Stack, top: Span, found: &mut Findings) {
             .help("check where the deploy goes");
     }
 
+    if let Some(old) = &change.earlier_name {
+        let message = format!(
+            "the stack's inferred name has changed from {} to {}",
+            code(old),
+            code(diff.name)
+        );
+        found.draft().about(Subject::named(old)).report(top, message).help(
+            "keep deploying under the same name, because a new one gives the stack empty volumes",
+        );
+    }
+
     for used in &change.overridden {
         let message = format!(
             "the edit of {} is not checked, because your own value overrides it",
@@ -143,6 +157,39 @@ fn check_inputs(diff: &Diff, stack: &Stack, top: Span, found: &mut Findings) {
             .report(top, "whether the tasks can run is not known: a part of the inventory was not understood")
             .help("correct the inventory; `swarm-plan check` shows where");
     }
+}
+
+/// Reports the env files outside the repository that the deploy starts or stops loading.
+fn check_env_files(top: Span, found: &mut Findings) {
+    let change = found.change();
+    for file in &change.unread_env_files {
+        let verb = if file.is_loaded_now { "now loads" } else { "no longer loads" };
+        let message = format!(
+            "the deploy {verb} {}, whose values are not in the repository",
+            path(&file.path)
+        );
+        found
+            .draft()
+            .about(Subject::named(&file.path))
+            .report(top, message)
+            .help("check which of the stack's variables that file sets");
+    }
+}
+
+/// Reports the first edit of the stack files that could not be interpreted.
+fn check_uninterpreted_edits(top: Span, found: &mut Findings) {
+    let change = found.change();
+    let Some(first) = change.unshown_edits.iter().find(|it| it.variables.is_empty()) else {
+        return;
+    };
+
+    // The edited line itself might be one that the parser has skipped, and findings there are hidden.
+    let message = format!("{} has an edit whose effect is not known", path(&first.file));
+    found
+        .draft()
+        .about(Subject::named(&first.file))
+        .report_known_part(top, message)
+        .help("review the edit, or compare the rendered files with `swarm-plan diff OLD NEW`");
 }
 
 /// Reports the objects whose change depends on variables without a known value.
@@ -247,10 +294,16 @@ fn shortened(items: IndexSet<String>) -> Vec<String> {
 }
 
 /// Returns the finding for a changed file that may reach a deploy whose stack is not known.
-/// `refused_line` is the line of its syntax error, counted from 1.
-pub(crate) fn of_file(file: String, refused_line: Option<usize>) -> Diagnostic {
-    let (message, help) = match refused_line {
-        Some(line) => (
+pub(crate) fn of_file(file: String, error: Option<ScriptError>) -> Diagnostic {
+    let (message, help) = match error {
+        Some(ScriptError::CarriageReturn { .. }) => (
+            format!(
+                "{} now has CRLF line endings, so a shell will not run it as intended",
+                path(&file)
+            ),
+            "save the file with LF line endings",
+        ),
+        Some(ScriptError::Syntax { line }) => (
             format!("{}{HAS_SYNTAX_ERROR}{line}, and was not checked", path(&file)),
             "correct that line, or close the block or the quote that starts there",
         ),

@@ -3,7 +3,8 @@
 //! ## Why
 //!
 //! Swarm does not look into a bind mount, so the deploy restarts nothing. Most programs read their settings only when they
-//! start, and the edit takes effect at some later restart. A program that is known to reload the file is not reported.
+//! start, and the edit takes effect at some later restart. The rule skips an application that is known to reload the file,
+//! and a service that the deploy script restarts or reloads, for example with `docker service update --force`.
 //!
 //! ## Example
 //!
@@ -48,9 +49,13 @@
 //!
 //! Docker manual, "Bind mounts" and "Store configuration data using Docker Configs".
 
+use std::path::Path;
+
+use swarm_plan_core::image::program::Reload;
 use swarm_plan_core::plan::diff::Diff;
-use swarm_plan_core::source::Named;
+use swarm_plan_core::source::{Files, Named, SourceId, decode};
 use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::yaml;
 
 use crate::models::mounts::ending;
 use crate::models::services::{command_line, named, replicas};
@@ -88,7 +93,7 @@ fn check(_: &Diff, deployment: &Deployment, found: &mut Findings) {
             _ => (format!("{} have", together(files.iter().map(String::as_str))), "files"),
         };
         let message = format!(
-            "{subject} changed, but {} does not restart, and might keep the old {noun}",
+            "{subject} changed, but {} will not restart, and might keep the old {noun}",
             named(service)
         );
 
@@ -106,6 +111,9 @@ pub(crate) struct MountedFile<'a> {
     pub target: String,
     /// Whether it is mounted without its directory. The container then misses a replacement, such as Git makes.
     pub is_alone: bool,
+    /// Its absolute path in `tree`.
+    pub path: &'a Path,
+    pub tree: &'a dyn Files,
 }
 
 /// What becomes of an edit to a mounted file if the spec of its service stays the same.
@@ -152,13 +160,29 @@ impl MountedFile<'_> {
             return (!is_read_once).then_some(Uptake::Unknown);
         }
 
-        let has_option = |option: &str| {
-            option.is_empty() || command_line(self.service).any(|it| it.contains(option))
-        };
         let mut reloads = known_or_base(self.service, stack)?.program().reloads.iter();
-        reloads
-            .any(|it| self.target.ends_with(&it.suffix) && has_option(&it.option))
-            .then_some(Uptake::Applied)
+        let reload = reloads.find(|it| self.is_covered_by(it))?;
+        Some(if reload.is_uncertain { Uptake::Unknown } else { Uptake::Applied })
+    }
+
+    fn is_covered_by(&self, reload: &Reload) -> bool {
+        // A short option must be a whole word. A feature can be one of several in a value.
+        let is_option = |word: &str| {
+            reload.options.iter().any(|it| word == it || it.len() > "-w".len() && word.contains(it))
+        };
+        let is_enabled = reload.options.is_empty()
+            || command_line(self.service).any(|it| it.split_whitespace().any(is_option));
+
+        is_enabled
+            && self.target.ends_with(&reload.suffix)
+            && !reload.except.iter().any(|it| self.target.contains(it))
+            && (!reload.is_list || self.is_yaml_list())
+    }
+
+    fn is_yaml_list(&self) -> bool {
+        let text =
+            self.tree.read(self.path).ok().and_then(|it| decode(it).ok()).unwrap_or_default();
+        yaml::parse(SourceId::default(), &text).root.as_list().is_some()
     }
 
     /// Whether its name and its place show that it holds settings.

@@ -3,7 +3,7 @@
 //! ## Why
 //!
 //! A shell runs a sourced file as a script. `OPTS=-Xms1g -Xmx2g` starts a command called `-Xmx2g` and sets
-//! nothing, and a URL is lost at its `&`. The deploy goes on without the value.
+//! nothing, and a URL is lost at its `&`. The deploy goes on without the value, or stops if the script has `set -e`.
 //!
 //! ## Example
 //!
@@ -58,7 +58,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits { loses_variable: true, ..Traits::BREAKS };
+pub(crate) const TRAITS: Traits =
+    Traits { loses_variable: true, can_be_info: true, ..Traits::BREAKS };
 
 const QUOTE: &str = "put the value in quotes";
 const SOURCE: &str =
@@ -76,7 +77,16 @@ fn check(stack: &Stack, found: &mut Findings) {
 
     for line in &stack.tool.misread_lines {
         let may_affect_used = line.affects_others && !used.is_empty();
-        if !used.contains(&line.name) && !may_affect_used {
+        let is_unused = !used.contains(&line.name) && !may_affect_used;
+        // For `TITLE=Corner Market`, the shell runs `Market`. That stops a script with `set -e`, whoever uses the variable.
+        let runs_command = matches!(
+            line.cause,
+            Misreading::Space
+                | Misreading::SpaceAtEquals
+                | Misreading::Operator(_)
+                | Misreading::Syntax
+        );
+        if is_unused && !runs_command {
             continue;
         }
 
@@ -90,6 +100,7 @@ fn check(stack: &Stack, found: &mut Findings) {
         found
             .draft()
             .about(Subject::named(&line.name))
+            .mild_unless_added_if(is_unused)
             .report(line.span, message)
             .help(help)
             .fix(Patch::risky(patch, help));

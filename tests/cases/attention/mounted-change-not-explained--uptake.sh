@@ -16,6 +16,6 @@ echo '# Ask first.' >> metrics/prometheus.yml
 run diff HEAD; says '^✓'
 sed -i s/30s/10s/ metrics/prometheus.yml
 sed -i 's/replicas: 1/replicas: 2/' stack.yml
-run diff HEAD; says 'prometheus.yml. has changed, but .metrics. does not restart'
+run diff HEAD; says 'prometheus.yml. has changed, but .metrics. will not restart'
 sed -i 's/replicas: 2/replicas: 1/; s/3.4.2/3.5.0/' stack.yml
 run diff HEAD; lacks 'has changed'

@@ -1,4 +1,4 @@
-# The files of a large mount are not compared, and the report says so.
+# Git says which file has changed in a mount that is too large to compare file by file.
 . "$LIB/lib.sh"
 put stack.yml <<< 'services: {web: {image: "nginx:1.27", volumes: ["./site:/usr/share/nginx/html"]}}'
 put deploy.sh <<< 'docker stack deploy -c stack.yml shop'
@@ -7,4 +7,5 @@ touch site/{0..2000}.txt
 commit
 echo new > site/7.txt
 run diff --git HEAD
-says 'Not checked:.*site'
+says '^\?.*site/7.txt'
+git add -A; hook site/7.txt; says '^\?.*site/7.txt'

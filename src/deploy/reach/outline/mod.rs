@@ -1,5 +1,6 @@
 //! Flattens a file into a list of assignments and commands, using the same parsers as discovery.
 
+pub(in crate::deploy) mod command;
 mod lines;
 mod shell;
 pub(super) mod syntax_error;
@@ -10,12 +11,10 @@ use std::sync::{Arc, OnceLock};
 
 use rustc_hash::{FxBuildHasher, FxHashMap};
 
-use swarm_plan_core::shell::without_wrappers;
-
 use crate::deploy::reach::names::{paths, words};
+use crate::deploy::reach::outline::command::ParsedCommand;
 use crate::deploy::reach::outline::syntax_error::{Position, SyntaxError};
 use crate::repository::discovery::kind::{Kind, kind};
-use crate::repository::discovery::programs::Action;
 use crate::repository::discovery::{Recipe, path, recipes};
 
 /// The most bytes in the statements of a script. One that grows beyond them is read line by line.
@@ -34,6 +33,10 @@ pub(super) struct Scope {
     pub conditions: u64,
     /// The pipes and redirections of the block around it.
     redirections: String,
+    /// The same as commands, which get the output of each statement in the block.
+    consumers: Arc<[ParsedCommand]>,
+    /// A hash of the commands that have it in a string, such as `ssh manager`.
+    pub launchers: u64,
     /// Whether its output becomes variables.
     is_exported: bool,
     /// The number of strings around it, such as the argument of `ssh`.
@@ -65,10 +68,45 @@ pub(super) enum Effect {
 pub(super) struct Statement {
     pub scope: Scope,
     pub effect: Effect,
+    /// What it looks like without comments and line breaks, for comparing versions and finding names.
     pub text: String,
+    /// The stages of its pipeline. For a value, the commands that compute it.
+    pub commands: Vec<ParsedCommand>,
+    pub on_failure: OnFailure,
     /// Its words that can be paths.
     pub paths: Vec<String>,
     pub named: OnceLock<Named>,
+}
+
+impl Statement {
+    /// Whether one of its commands is this program.
+    pub(super) fn runs(&self, program: &str) -> bool {
+        self.commands.iter().any(|command| command.program() == program)
+    }
+
+    /// Whether one of its commands deploys a stack.
+    pub(super) fn deploys(&self) -> bool {
+        self.commands.iter().any(ParsedCommand::is_deploy)
+    }
+
+    /// Whether the script goes on normally if a file that the statement names is missing.
+    pub(super) fn allows_missing_files(&self) -> bool {
+        match self.on_failure {
+            OnFailure::Continues => true,
+            OnFailure::Exits => false,
+            OnFailure::Unhandled => self.commands.iter().any(ParsedCommand::expects_missing_files),
+        }
+    }
+}
+
+/// What a script explicitly does about the result of a statement.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum OnFailure {
+    Unhandled,
+    /// As in `. ./.env || true`.
+    Continues,
+    /// As in `[ -f .env ] || exit 1`.
+    Exits,
 }
 
 /// What the paths of a statement refer to.
@@ -221,7 +259,13 @@ impl Outline {
         };
 
         // The rule itself counts as a command that writes its targets from its prerequisites.
-        self.command(format!("{} > {}", recipe.needs, recipe.targets), Effect::Reads, &scope);
+        let rule = ParsedCommand::of_step(":", &recipe.needs, Some(&recipe.targets));
+        self.command(
+            format!("{} > {}", recipe.needs, recipe.targets),
+            vec![rule],
+            Effect::Reads,
+            &scope,
+        );
         self.run(&yaml::with_uniform_expressions(&script), &scope, |index| {
             let commands = recipe.commands.iter();
             let mut lines = commands.flat_map(|(first, it)| *first..first + it.lines().count());
@@ -247,11 +291,20 @@ impl Outline {
         let runs = text.starts_with('=') && (text.contains("$(") || text.contains('`'));
         let paths = if self.is_script || runs { paths(&text) } else { Vec::new() };
         self.values.entry(name.to_owned()).or_default().push(self.statements.len());
-        self.push(text, paths, Effect::Value, scope);
+        let commands =
+            if paths.is_empty() { Vec::new() } else { ParsedCommand::substituted_in(&text) };
+        self.push(text, commands, paths, Effect::Value, scope);
     }
 
-    fn command(&mut self, text: String, effect: Effect, scope: &Scope) {
-        let is_message = text.starts_with("echo ") && !text.contains(['>', '|', '=', '(']);
+    fn command(
+        &mut self,
+        text: String,
+        commands: Vec<ParsedCommand>,
+        effect: Effect,
+        scope: &Scope,
+    ) {
+        let written: Vec<_> = commands.iter().flat_map(ParsedCommand::written_paths).collect();
+        let is_message = matches!(&commands[..], [only] if only.is_message());
         let paths = if is_message { Vec::new() } else { paths(&text) };
 
         let index = self.statements.len();
@@ -261,7 +314,7 @@ impl Outline {
                 indexes.push(index);
             }
         }
-        for target in written_paths(&text, &paths) {
+        for target in written {
             self.writers.entry(target).or_default().push(index);
         }
         if let Some(function) = &scope.function {
@@ -269,29 +322,28 @@ impl Outline {
         }
 
         // Only values depend on their conditions. A step can be moved into one without changing its result.
-        self.push(text, paths, effect, &Scope { conditions: 0, ..scope.clone() });
+        self.push(text, commands, paths, effect, &Scope { conditions: 0, ..scope.clone() });
     }
 
-    fn push(&mut self, text: String, paths: Vec<String>, effect: Effect, scope: &Scope) {
+    fn push(
+        &mut self,
+        text: String,
+        commands: Vec<ParsedCommand>,
+        paths: Vec<String>,
+        effect: Effect,
+        scope: &Scope,
+    ) {
         self.size += text.len() + size_of::<Statement>();
         let scope = scope.clone();
         let named = OnceLock::new();
-        self.statements.push(Statement { scope, effect, text, paths, named });
+        self.statements.push(Statement {
+            scope,
+            effect,
+            text,
+            commands,
+            on_failure: OnFailure::Unhandled,
+            paths,
+            named,
+        });
     }
-}
-
-/// Returns the paths that a command is seen to write. `named` has all its paths.
-fn written_paths(command: &str, named: &[String]) -> Vec<String> {
-    let outputs =
-        [" > ", " -o ", " --output", " tee "].iter().filter_map(|it| command.rsplit_once(it));
-    let mut written: Vec<_> =
-        outputs.filter_map(|(_, target)| paths(target).into_iter().next()).collect();
-
-    let words: Vec<&str> = command.split(' ').collect();
-    let program = words.get(without_wrappers(&words).start).copied().unwrap_or_default();
-    let is_local_copy = matches!(Action::of(program), Action::Copies(_)) && !command.contains(':');
-    if is_local_copy {
-        written.extend(named.last().cloned());
-    }
-    written
 }

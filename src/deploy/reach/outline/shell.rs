@@ -1,12 +1,17 @@
 //! Flattens the syntax tree of a shell script.
 
+use std::hash::BuildHasher;
 use std::slice::from_ref;
 
+use rustc_hash::FxBuildHasher;
 use swarm_plan_core::shell::command::{Command, Redirect, Simple};
 use swarm_plan_core::shell::{Target, parse, without_wrappers};
 
+use crate::deploy::reach::outline::command::{
+    ParsedCommand, deploy_start, has_docker_command, simple, unquoted,
+};
 use crate::deploy::reach::outline::syntax_error::{Position, SyntaxError, line_index};
-use crate::deploy::reach::outline::{Effect, Outline, Scope};
+use crate::deploy::reach::outline::{Effect, OnFailure, Outline, Scope};
 use crate::repository::discovery::path;
 use crate::repository::discovery::programs::{Action, only_reads};
 
@@ -15,6 +20,8 @@ const MAX_DEPTH: usize = 4;
 
 /// The most characters of a block's redirections that each of its commands repeats.
 const MAX_REDIRECTIONS: usize = 256;
+/// The most bytes of a pipeline whose commands are added to each statement of a block in it.
+const MAX_CONSUMERS: usize = 1024;
 
 impl Outline {
     /// Adds a text that a shell certainly runs. `locate` takes the zero-based line of its syntax error, if it has one.
@@ -73,7 +80,12 @@ impl Outline {
                     self.block(body, &Scope { function, ..scope.clone() });
                 }
                 Command::Redirected(inner, redirects) => {
-                    self.block(from_ref(inner), &redirected(scope, &redirections(redirects)));
+                    let mut block = ParsedCommand::default();
+                    block.redirect(redirects);
+                    self.block(
+                        from_ref(inner),
+                        &redirected(scope, &redirections(redirects), vec![block]),
+                    );
                 }
             }
         }
@@ -84,7 +96,8 @@ impl Outline {
         let simple: Vec<_> = stages.iter().filter_map(simple).collect();
         self.stages(&simple, scope);
 
-        let scope = redirected(scope, &format!(" | {}", written(&simple)));
+        let consumers = simple.iter().copied().map(ParsedCommand::of).collect();
+        let scope = redirected(scope, &format!(" | {}", written(&simple)), consumers);
         for block in stages.iter().filter(|it| !matches!(it, Command::Simple(_))) {
             self.block(from_ref(block), &scope);
         }
@@ -99,9 +112,22 @@ impl Outline {
     ) {
         let mut scope = scope.clone();
         for (head, body) in arms {
+            // The parser gives `a || b` as `a`, followed by a branch without a condition.
+            if head.is_empty()
+                && ignores_failure(body)
+                && let Some(previous) = self.statements.last_mut()
+            {
+                previous.on_failure = OnFailure::Continues;
+            }
+
             let start = self.statements.len();
             self.block(head, &scope);
-            for condition in &self.statements[start..] {
+            let is_precondition =
+                arms.len() == 1 && (exits_with_error(body) || exits_with_error(otherwise));
+            for condition in &mut self.statements[start..] {
+                if is_precondition {
+                    condition.on_failure = OnFailure::Exits;
+                }
                 scope = scope.under(&condition.text);
             }
             self.block(body, &scope);
@@ -145,7 +171,9 @@ impl Outline {
         }
 
         let stripped: Vec<_> = stripped.iter().collect();
-        self.command(written(&stripped) + &scope.redirections, effect, scope);
+        let own = stripped.iter().copied().map(ParsedCommand::of);
+        let commands = own.chain(scope.consumers.iter().cloned()).collect();
+        self.command(written(&stripped) + &scope.redirections, commands, effect, scope);
     }
 
     /// Adds the variables that the command `read NAME…` sets. The start of its `pipeline` stands for their value.
@@ -161,8 +189,14 @@ impl Outline {
     fn without_scripts(&mut self, command: &Simple, program: &str, scope: &Scope) -> Simple {
         let has_shell = command.words.iter().any(|it| runs_script(it));
         let only_prints = only_reads(program, &[""]);
-        let runs_docker = |text: &str| !only_prints && text.contains("docker ");
+        let runs_docker = |text: &str| !only_prints && has_docker_command(text);
         let is_script = |text: &str| text.contains(' ') && (has_shell || runs_docker(text));
+
+        let launcher: Vec<_> = command.words.iter().filter(|word| !word.contains(' ')).collect();
+        let launched = Scope {
+            launchers: FxBuildHasher.hash_one((scope.launchers, launcher)),
+            ..scope.clone()
+        };
 
         let mut rest = Simple::default();
         let mut previous = "";
@@ -174,7 +208,7 @@ impl Outline {
             {
                 self.script(script, &Scope { is_exported: true, ..scope.clone() });
             } else if is_quoted && is_script(text) {
-                self.script(&text.replace("\\$", "$").replace("\\\"", "\""), scope);
+                self.script(&text.replace("\\$", "$").replace("\\\"", "\""), &launched);
             } else {
                 // A build argument is a variable of the image, and not of the deploy.
                 if previous != "--build-arg" && !word.starts_with("--build-arg") {
@@ -188,8 +222,9 @@ impl Outline {
         for redirect in &command.redirects {
             if let Redirect::Here { text, .. } = redirect {
                 let is_shell_input = has_shell && is_script(text);
-                if is_shell_input || text.contains("docker stack") {
-                    self.script(&text.replace("\\$", "$"), scope);
+                let words: Vec<_> = text.split_whitespace().collect();
+                if is_shell_input || deploy_start(&words).is_some() {
+                    self.script(&text.replace("\\$", "$"), &launched);
                     continue;
                 }
                 self.settings(text, scope);
@@ -200,8 +235,33 @@ impl Outline {
     }
 }
 
-fn redirected(scope: &Scope, redirections: &str) -> Scope {
-    Scope { redirections: redirections.chars().take(MAX_REDIRECTIONS).collect(), ..scope.clone() }
+/// Returns the scope of a block whose output goes to the `consumers`, which are written as `redirections`.
+fn redirected(scope: &Scope, redirections: &str, mut consumers: Vec<ParsedCommand>) -> Scope {
+    // Each statement of the block gets a copy, so a generated pipeline of any length must not be repeated.
+    if redirections.len() > MAX_CONSUMERS {
+        consumers.clear();
+    }
+    Scope {
+        redirections: redirections.chars().take(MAX_REDIRECTIONS).collect(),
+        consumers: consumers.into(),
+        ..scope.clone()
+    }
+}
+
+/// Whether a branch ends the script with an error.
+fn exits_with_error(branch: &[Command]) -> bool {
+    match branch.last() {
+        Some(Command::Group { body, .. }) => exits_with_error(body),
+        Some(Command::Simple(last)) => {
+            matches!(&last.words[..], [exit, code] if exit == "exit" && code != "0")
+        }
+        _ => false,
+    }
+}
+
+/// Whether the `b` of `a || b` at most prints a message.
+fn ignores_failure(branch: &[Command]) -> bool {
+    matches!(branch, [Command::Simple(only)] if matches!(ParsedCommand::of(only).program(), "true" | ":" | "echo"))
 }
 
 /// Returns the script in `$(…)` or `<(…)`.
@@ -230,14 +290,6 @@ fn effect_of(program: &str, arguments: &[String], is_exported: bool) -> Effect {
     let is_filter =
         matches!(Action::of(program), Action::Edits | Action::Renders | Action::SplitsWords);
     if !is_filter && (is_exported || is_wrapper) { Effect::Provides } else { Effect::Unknown }
-}
-
-fn simple(command: &Command) -> Option<&Simple> {
-    if let Command::Simple(it) = command { Some(it) } else { None }
-}
-
-fn unquoted(word: &str) -> &str {
-    ['"', '\''].into_iter().find_map(|it| word.strip_prefix(it)?.strip_suffix(it)).unwrap_or(word)
 }
 
 /// Returns a pipeline as text, without its comments and line breaks.

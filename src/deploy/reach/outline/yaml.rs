@@ -3,6 +3,7 @@
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::yaml::{self, Map, Node, Value};
 
+use crate::deploy::reach::outline::command::ParsedCommand;
 use crate::deploy::reach::outline::syntax_error::Position;
 use crate::deploy::reach::outline::{Effect, Outline, Scope};
 use crate::repository::discovery::programs::only_reads;
@@ -124,7 +125,14 @@ impl Outline {
             && let Some(target) = text("dest").or(text("path"))
         {
             let module = key.rsplit('.').next().unwrap_or(key);
-            self.command(format!("{module} {} > {target}", flat(node, 0)), Effect::Reads, scope);
+            let options = flat(node, 0);
+            let command = ParsedCommand::of_step(module, &options, Some(target));
+            self.command(
+                format!("{module} {options} > {target}"),
+                vec![command],
+                Effect::Reads,
+                scope,
+            );
         } else if let Some(name) = text("register") {
             self.value(name, format!("({})", flat(node, 0)), scope);
         } else if let Some(name) = text("name").or(text("key"))
@@ -145,7 +153,7 @@ impl Outline {
         let effect = if only_reads(action, &[""]) { Effect::Reads } else { Effect::Unknown };
         let name = action.to_lowercase();
         let text = format!("{name} {action} {action}/action.yml {action}/action.yaml {inputs}");
-        self.command(text, effect, scope);
+        self.command(text, vec![ParsedCommand::of_step(action, &inputs, None)], effect, scope);
     }
 }
 

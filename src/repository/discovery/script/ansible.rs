@@ -207,6 +207,12 @@ pub(super) fn group_of_role(world: &World, role: &str, budget: &Budget) -> Optio
     let mut groups = Vec::new();
     for text in texts.take_while(|it| budget.spend(it.len())) {
         for play in text.split("\n- ") {
+            // A tag often has the name of a role that the play does not run.
+            let play = play
+                .lines()
+                .filter_map(|line| line.split("tags:").next())
+                .collect::<Vec<_>>()
+                .join("\n");
             let runs_role =
                 play.split_once("role").is_some_and(|(_, roles)| calls(roles, path::name(role)));
             if runs_role && let Some((_, rest)) = play.split_once("hosts:") {

@@ -93,7 +93,9 @@ fn command(lines: &[&str]) -> Option<(String, usize)> {
     }
 
     let renders = line.contains("compose") && line.contains(" config");
-    if renders || mentions_deploy(line) && line.contains("stack ") {
+    // The provisioners of Terraform have one command in each string, and an earlier one can download the stack file.
+    let downloads = ["curl ", "wget "].iter().any(|it| line.contains(it)) && line.contains(".y");
+    if renders || downloads || mentions_deploy(line) && line.contains("stack ") {
         return Some(gathered(lines));
     }
 
@@ -116,7 +118,10 @@ fn gathered(lines: &[&str]) -> (String, usize) {
         text.push_str(more);
     }
 
-    let at = text.find("docker").or_else(|| text.find("stack")).unwrap_or_default();
+    let at = ["docker", "stack", "curl ", "wget "]
+        .iter()
+        .find_map(|it| text.find(it))
+        .unwrap_or_default();
     let open = text[..at].rfind(['"', '\'', '`']);
     let code = open.map_or(text.as_str(), |open| {
         let quote = &text[open..=open];

@@ -1,0 +1,100 @@
+//! Recognizes changes to the shared inputs of a repository that a stack does not use.
+//!
+//! One script or env file often serves all stacks. If it rotates the config of one, the others are unchanged.
+
+use std::collections::BTreeSet;
+use std::path::Path;
+use std::sync::Arc;
+
+use swarm_plan_core::shell::is_name;
+use swarm_plan_core::source::{Files, decode};
+
+use crate::deploy::{StackDeploy, full_path};
+
+/// The text of a stack's files, in which every variable and network that it uses has to appear.
+pub(super) struct StackText(Option<String>);
+
+impl StackText {
+    pub(super) fn of(deploy: &StackDeploy, tree: &dyn Files) -> Self {
+        let method = &deploy.method;
+        let is_whole = deploy.unknown.steps.is_empty()
+            && deploy.unknown.partial.is_none()
+            && deploy.unknown.marks.is_empty()
+            && deploy.rendering.rewritten_by.is_none()
+            && method.pipeline.is_none()
+            && method.inline.is_none()
+            && !method.interpolates_twice;
+        let text: Option<String> = deploy.files.iter().map(|file| text_of(file, tree)).collect();
+        // A bare name in an `env_file` also takes its value from the deploy.
+        Self(text.filter(|it| is_whole && !it.contains("env_file")))
+    }
+
+    fn may_use(&self, name: &str) -> bool {
+        self.0.as_ref().is_none_or(|text| text.contains(name))
+    }
+
+    /// Returns a copy of a deploy without the facts that only matter to other stacks.
+    pub(super) fn used_part(&self, deploy: &StackDeploy) -> StackDeploy {
+        let mut used = deploy.clone();
+        used.given.names.retain(|name| self.may_use(name));
+        used.method.variables.retain(|name, _| self.may_use(name));
+        used.method.lost_variables.retain(|it| self.may_use(&it.name));
+        used.method.created_networks.retain(|name| self.may_use(name));
+        Arc::make_mut(&mut used.method.loaded).values.retain(|name, _| self.may_use(name));
+
+        // These describe all scripts of the repository. They can change a stack's findings, but not its specs.
+        used.method.builds.all = Arc::default();
+        used.method.builds.created = Arc::default();
+        used.method.builds.rewritten = Arc::default();
+        used.unknown.files.created.clear();
+        used
+    }
+}
+
+/// Whether `file` is an env file of a deploy, and the change only edits variables that the stack does not use.
+pub(super) fn edits_only_unused_variables(
+    file: &Path,
+    deploy: &StackDeploy,
+    old: &dyn Files,
+    new: &dyn Files,
+) -> bool {
+    let env_files: Vec<_> = deploy.all_env_files().map(|it| full_path(it)).collect();
+    if !env_files.iter().any(|it| it == file) {
+        return false;
+    }
+    let (Some(before), Some(after)) = (text_of(file, old), text_of(file, new)) else {
+        return false;
+    };
+
+    // The same file can also be a config or a secret.
+    let stack = StackText::of(deploy, new);
+    if stack.may_use(&file.file_name().unwrap_or_default().to_string_lossy()) {
+        return false;
+    }
+
+    let all_values: String = env_files.iter().filter_map(|it| text_of(it, new)).collect();
+    let referenced: BTreeSet<_> = all_values
+        .split('$')
+        .skip(1)
+        .filter_map(|rest| {
+            rest.trim_start_matches('{')
+                .split(|it: char| !it.is_ascii_alphanumeric() && it != '_')
+                .next()
+        })
+        .collect();
+    let matters = |line: &&str| match line.trim_start_matches("export ").split_once('=') {
+        // Quotes, spaces and operators can change how a shell reads the rest of the file.
+        Some((name, value)) => {
+            !is_name(name)
+                || stack.may_use(name)
+                || referenced.contains(name)
+                || !value.chars().all(|it| it.is_alphanumeric() || "-_.:/@".contains(it))
+        }
+        None => true,
+    };
+    before != after && before.split('\n').filter(matters).eq(after.split('\n').filter(matters))
+}
+
+fn text_of(file: &Path, tree: &dyn Files) -> Option<String> {
+    decode(tree.read(&full_path(file)).ok()?).ok()
+}

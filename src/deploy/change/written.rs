@@ -1,0 +1,162 @@
+//! Compares two versions of a YAML file as they are written.
+//!
+//! This also has to work for templates and for files with syntax errors, so the indentation decides which key a line
+//! belongs to. Comments, quotes and the order of the keys don't count.
+
+use std::cell::LazyCell;
+use std::ops::Range;
+
+use indexmap::IndexMap;
+use rustc_hash::FxHashMap;
+use swarm_plan_core::hidden::merge_spans;
+use swarm_plan_core::shell::without_comment;
+use swarm_plan_core::source::{SourceId, Span};
+use swarm_plan_core::{secret, yaml};
+
+use crate::rules::framework::change::{WrittenEdit, WrittenLine};
+
+/// The most levels of keys that are told apart.
+const MAX_DEPTH: usize = 8;
+/// The most bytes of a key. Longer text before a colon is part of a value.
+const MAX_KEY: usize = 200;
+
+/// One version of a file.
+#[derive(Clone, Copy)]
+pub(super) struct YamlText<'a> {
+    pub id: SourceId,
+    pub text: &'a str,
+    /// The secrets that are known to be in it.
+    pub secrets: &'a [Span],
+}
+
+/// A line with content. The ranges are byte offsets in its file.
+struct KeyedLine {
+    content: Range<usize>,
+    value: Range<usize>,
+    /// The keys that lead to the value, including the line's own.
+    keys: Vec<Range<usize>>,
+}
+
+/// Returns the lines that only one of the versions has, grouped by their keys.
+pub(super) fn edits(old: YamlText, new: YamlText) -> Vec<WrittenEdit> {
+    if old.text == new.text || have_same_tree(old, new) {
+        return Vec::new();
+    }
+
+    let mut edits: IndexMap<Vec<String>, WrittenEdit> = IndexMap::new();
+    for (keys, line) in new.lines_missing_from(old) {
+        edits.entry(keys).or_default().added.push(line);
+    }
+    for (keys, line) in old.lines_missing_from(new) {
+        edits.entry(keys).or_default().removed.push(line);
+    }
+    edits.into_iter().map(|(keys, edit)| WrittenEdit { keys, ..edit }).collect()
+}
+
+fn have_same_tree(old: YamlText, new: YamlText) -> bool {
+    let [old, new] = [old, new].map(|it| yaml::parse(it.id, it.text));
+    old.errors.is_empty() && new.errors.is_empty() && old.root == new.root
+}
+
+impl YamlText<'_> {
+    /// Returns the lines that the `other` version lacks, each after its keys.
+    fn lines_missing_from(self, other: YamlText) -> Vec<(Vec<String>, WrittenLine)> {
+        let mut unmatched: FxHashMap<String, usize> = FxHashMap::default();
+        for line in other.lines() {
+            *unmatched.entry(other.normalized(&line)).or_default() += 1;
+        }
+
+        let secrets = LazyCell::new(|| self.possible_secrets());
+        let mut missing = Vec::new();
+        for line in self.lines() {
+            if let Some(count @ 1..) = unmatched.get_mut(&self.normalized(&line)) {
+                *count -= 1;
+                continue;
+            }
+
+            let keys =
+                line.keys.iter().map(|key| self.masked(key, &secrets).replace(['"', '\''], ""));
+            let written = WrittenLine {
+                span: self.span(&line.content),
+                parents: line.keys.iter().map(|key| self.span(key)).collect(),
+                value: self.masked(&line.value, &secrets),
+            };
+            missing.push((keys.collect(), written));
+        }
+        missing
+    }
+
+    /// Returns the lines that have a value, and the keys that have nothing below them.
+    fn lines(self) -> Vec<KeyedLine> {
+        let mut lines: Vec<KeyedLine> = Vec::new();
+        let mut open_keys: Vec<(usize, Range<usize>)> = Vec::new();
+        let mut offset = 0;
+        for whole in self.text.split_inclusive('\n') {
+            let unindented = whole.trim_start_matches([' ', '\t', '\u{feff}']);
+            let start = offset + whole.len() - unindented.len();
+            offset += whole.len();
+            let content = without_comment(unindented).trim_end();
+            if content.is_empty() || content == "---" {
+                continue;
+            }
+
+            // The items of a list can have the same indentation as their key.
+            let depth =
+                whole.len() - whole.trim_start().len() + usize::from(content.starts_with('-'));
+            let (key, value) = split_key(content);
+            // A statement of a template often starts in the first column, and ends no mapping.
+            if !content.starts_with("{%") {
+                open_keys.retain(|(outer, _)| *outer < depth);
+            }
+            lines.pop_if(|last| last.value.is_empty() && last.keys.len() == open_keys.len());
+            if !key.is_empty() && open_keys.len() < MAX_DEPTH {
+                open_keys.push((depth, start..start + key.len()));
+            }
+
+            let end = start + content.len();
+            let keys = open_keys.iter().map(|(_, key)| key.clone()).collect();
+            lines.push(KeyedLine { content: start..end, value: end - value.len()..end, keys });
+        }
+        lines
+    }
+
+    /// Returns a text that is the same for `A: "1"` and `- A=1` under the same keys.
+    fn normalized(self, line: &KeyedLine) -> String {
+        let parts: Vec<_> =
+            line.keys.iter().chain([&line.value]).map(|it| &self.text[it.clone()]).collect();
+        parts.join("=").replace(['"', '\'', ' '], "")
+    }
+
+    /// Returns the sorted spans of the known secrets, and of all that looks like one.
+    fn possible_secrets(self) -> Vec<Span> {
+        let suspected = secret::suspects(self.text).into_iter().chain(secret::shapes(self.text));
+        let known = self.secrets.iter().filter(|it| it.source == self.id).copied();
+        merge_spans(suspected.map(|it| self.span(&it)).chain(known).collect())
+    }
+
+    fn masked(self, range: &Range<usize>, secrets: &[Span]) -> String {
+        let is_secret = |offset: usize| {
+            let next = secrets.get(secrets.partition_point(|it| it.end() <= offset));
+            next.is_some_and(|it| it.start() <= offset)
+        };
+        let characters = self.text[range.clone()].char_indices();
+        characters.map(|(at, it)| if is_secret(range.start + at) { '*' } else { it }).collect()
+    }
+
+    fn span(self, range: &Range<usize>) -> Span {
+        Span::new(self.id, range.start, range.end)
+    }
+}
+
+/// Splits a line into its key and its value. A list item has no key.
+fn split_key(line: &str) -> (&str, &str) {
+    if let Some(item) = line.strip_prefix("- ") {
+        return ("", item.trim_start());
+    }
+
+    let parts = line.split_once(": ").or_else(|| Some((line.strip_suffix(':')?, "")));
+    match parts {
+        Some((key, value)) if key.len() <= MAX_KEY => (key, value.trim_start()),
+        _ => ("", line),
+    }
+}
