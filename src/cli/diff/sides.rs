@@ -1,5 +1,6 @@
 //! Finds the old and the new side of each stack that the command line names.
 
+use std::cmp::Reverse;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -90,11 +91,46 @@ fn choose_stacks(
     };
 
     for deploy in &mut deploys {
+        if deploy.is_stray && args.has_old_tree() {
+            adopt_known_deploy(deploy, args, projects)?;
+        }
         deploy.requested_flags = args.deploy.flags(args.prune);
         deploy.levels.engine = args.engine;
     }
     args.rules.apply(&mut deploys)?;
     Ok((old, deploys))
+}
+
+/// If the repository deploys a stack with the name of the `-c` files, uses that deploy with only its files replaced.
+/// The stack then keeps its script, its variables and its neighbors.
+fn adopt_known_deploy(
+    given: &mut StackDeploy,
+    args: &Arguments,
+    projects: &mut Projects,
+) -> Result<(), Error> {
+    let name = given.stack_name();
+    let files: Vec<_> = given.files.iter().map(|it| deploy::full_path(it)).collect();
+    let shared_files = |known: &StackDeploy| {
+        known.files.iter().filter(|it| files.contains(&deploy::full_path(it))).count()
+    };
+
+    let namesakes =
+        choose::named(Path::new(&name), projects)?.into_iter().filter(|it| it.stack_name() == name);
+    let Some(known) = namesakes.min_by_key(|it| Reverse(shared_files(it))) else { return Ok(()) };
+    // Without `-s`, the name is only that of the directory, and can match by chance.
+    if given.name.is_none() && shared_files(&known) == 0 {
+        return Ok(());
+    }
+
+    *given = StackDeploy {
+        files: given.files.clone(),
+        name: Some(name),
+        strict: true,
+        qualifier: None,
+        ..known.with_known_inputs()
+    };
+    choose::with_options(given, &args.stack);
+    Ok(())
 }
 
 /// Returns the stack of the revision `name`, and the same deploy with the file at `path` instead of its own.

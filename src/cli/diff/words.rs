@@ -10,6 +10,7 @@ use crate::cli::choose;
 use crate::cli::diff::arguments::{Arguments, PathSide};
 use crate::cli::error::Error;
 use crate::cli::project::{Projects, Reach};
+use crate::cli::terminal::complain;
 use crate::deploy::{self, earlier, full_path};
 use crate::repository::discovery::{is_repository, root_of};
 use crate::repository::disk::revision::TreeSource;
@@ -36,10 +37,9 @@ pub(super) fn resolve<'a>(args: &mut Arguments, global: &'a Global) -> Result<Pr
     let root = root_of(&projects.here, &Disk);
 
     let has_old = args.git.is_some() || args.snapshot.is_some() || args.live.live;
-    // After `-c`, a single word is the name of the stack.
-    let may_name_sides = args.stack.files.is_empty() || args.sides.len() == 2;
+
     let mut new_tree = None;
-    if !has_old && may_name_sides {
+    if !has_old && names_sides(args, &root, &mut projects, global)? {
         new_tree = take_sides(args, &root, &mut projects)?;
     }
 
@@ -54,6 +54,34 @@ pub(super) fn resolve<'a>(args: &mut Arguments, global: &'a Global) -> Result<Pr
         Some(source) => open(&root, &source, args, global),
         None => Ok(projects),
     }
+}
+
+/// Whether the words can name a side. As in `docker stack deploy`, a single word after `-c` is usually the stack's name.
+fn names_sides(
+    args: &Arguments,
+    root: &Path,
+    projects: &mut Projects,
+    global: &Global,
+) -> Result<bool, Error> {
+    let ([word], [_, ..]) = (&args.sides[..], &args.stack.files[..]) else { return Ok(true) };
+    if word.exists() {
+        return Ok(false);
+    }
+    let Word::Revision(revision) = Word::read(word, root, projects)? else { return Ok(false) };
+
+    let is_valid_name = revision != "HEAD"
+        && revision.chars().all(|it| it.is_ascii_alphanumeric() || "-_".contains(it));
+    let has_other_name = args.stack.name.as_ref().is_some_and(|name| *name != revision);
+    if !is_valid_name || has_other_name || args.changed || args.new {
+        return Ok(true);
+    }
+
+    if !global.quiet {
+        complain(&format!(
+            "using `{revision}` as the name of the stack; to compare with the Git revision, use `--git {revision}`"
+        ));
+    }
+    Ok(false)
 }
 
 /// Returns the repositories with another tree instead of the work tree at `root`. The files that options name stay
