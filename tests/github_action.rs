@@ -191,7 +191,7 @@ fn updates_its_pull_request_comment_instead_of_adding_another() {
     let first = job.comments();
     assert_eq!(first.len(), 2, "{first:?}");
     assert!(first[1].starts_with("<!-- swarm-plan infra -->\n"), "{}", first[1]);
-    assert!(first[1].contains("web restarts"), "{}", first[1]);
+    assert!(first[1].contains("web will restart"), "{}", first[1]);
     job.run();
     assert_eq!(job.comments(), first);
     fs::write(job.path("stack.yml"), STACK.replace("1.26", "1.27").replace("api:1", "api:2"))
@@ -199,7 +199,7 @@ fn updates_its_pull_request_comment_instead_of_adding_another() {
     job.run();
     let last = job.comments();
     assert_eq!((last.len(), &last[0]), (2, &first[0]));
-    assert!(last[1].contains("api and web restart"), "{}", last[1]);
+    assert!(last[1].contains("api and web will restart"), "{}", last[1]);
     let requests = job.github.lock().unwrap().requests.join(" ");
     assert_eq!(requests, "GET POST GET GET PATCH");
 }
@@ -256,7 +256,7 @@ fn a_merge_request_gets_a_note() {
     let done = shell.output().unwrap();
     assert!(done.status.success(), "{}", String::from_utf8_lossy(&done.stderr));
     let notes = job.comments();
-    assert!(notes.len() == 1 && notes[0].contains("web restarts"), "{notes:?}");
+    assert!(notes.len() == 1 && notes[0].contains("web will restart"), "{notes:?}");
 }
 
 #[test]
@@ -453,7 +453,7 @@ fn arguments_can_have_quotes_and_patterns() {
     fs::write(job.path("my nodes.yml"), "nodes: {m1: {role: manager}}\n").unwrap();
     fs::write(job.path("stack.yml"), STACK.replace("1.26", "1.27")).unwrap();
     job.run_with(&[("SWARM_PLAN_ARGS", "st*.yml --nodes \"my nodes.yml\"")]);
-    assert!(job.comments()[0].contains("web restarts"), "{:?}", job.comments());
+    assert!(job.comments()[0].contains("web will restart"), "{:?}", job.comments());
     let (code, output) = job.compare(".", &[("SWARM_PLAN_ARGS", "'stack.yml")]);
     assert!(code == 2 && output.contains("no closing quotation"), "{output}");
 }
@@ -651,7 +651,7 @@ fn push(job: &Job, commands: &str, in_clone: &str) -> [(i32, String); 2] {
 fn a_good_push_and_the_revert_of_a_refused_one_pass() {
     let job = with_database();
     for (commands, expected, words) in [
-        ("sed -i.old s/1.26/1.27/ stack.yml; git commit -qam good", 0, "1 new image"),
+        ("sed -i.old s/1.26/1.27/ stack.yml; git commit -qam good", 0, "the new image"),
         ("sed -i.old s/:16/:17/ stack.yml; git commit -qam bad", 1, "error[image-major-jump]"),
         ("git revert --no-edit HEAD", 0, "probably never ran"),
     ] {
@@ -692,7 +692,7 @@ fn the_action_reads_a_checkout_of_another_user() {
     fs::write(job.path("stack.yml"), STACK.replace("1.26", "1.27")).unwrap();
     let (code, log) =
         job.compare(".", &[(OTHER_OWNER, "1"), ("SWARM_PLAN_VARIABLES", OTHER_OWNER)]);
-    assert!(code == 0 && log.contains("web restarts"), "{log}");
+    assert!(code == 0 && log.contains("web will restart"), "{log}");
 }
 
 #[test]

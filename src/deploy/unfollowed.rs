@@ -99,7 +99,9 @@ impl Inputs {
     /// that might render differently.
     fn hidden_changes(&self, stack: &Stack, old: &dyn Files) -> Vec<String> {
         let filtered = self.needed_files(stack).into_iter().filter(|it| old.hides_change(it));
-        let changed = filtered.chain(self.altered_sources(stack, old)).chain(self.changed_supplier(stack, old));
+        let changed = filtered
+            .chain(self.altered_sources(stack, old))
+            .chain(self.changed_supplier(stack, old));
         changed.chain(self.altered_templates(old)).map(|it| self.shown_path(it)).collect()
     }
 

@@ -42,6 +42,12 @@ pub(crate) struct ShownConcern {
     /// Whether the deploy introduces it.
     #[serde(skip)]
     pub is_new: bool,
+    /// Whether Docker rejects the files as they are written.
+    #[serde(skip)]
+    pub is_rejection: bool,
+    /// Sentences that say why Docker might still get other files than these.
+    #[serde(skip)]
+    pub caveats: Vec<String>,
     /// Whether the table of the changes says the same.
     #[serde(skip)]
     pub is_in_diff: bool,

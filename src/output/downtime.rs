@@ -3,7 +3,7 @@
 use std::fmt;
 
 /// The requests that an update loses, from the fewest to the most. A string says for how long, such as `for 12s`.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) enum Downtime {
     /// Other tasks answer a part of the requests.
     Partial(String),
@@ -22,16 +22,13 @@ impl Downtime {
         matches!(self, Self::Untimed | Self::Whole(_))
     }
 
-    /// Returns the words that follow the name of one service, or the names of several.
-    pub(super) fn predicate(&self, is_one: bool) -> String {
-        let verb = |one, several| if is_one { one } else { several };
+    /// Returns the words that follow "will restart".
+    pub(super) fn after_restart(&self) -> String {
         match self {
-            Self::Partial(time) => format!("{} some requests {time}", verb("loses", "lose")),
-            Self::PortMoves => {
-                format!("{} to another node", verb("moves its port", "move their ports"))
-            }
-            Self::Untimed => format!("{} downtime", verb("has", "have")),
-            Self::OnEachNode(_) | Self::Whole(_) => format!("{} {self}", verb("is", "are")),
+            Self::Partial(time) => format!(", and some requests will fail {time}"),
+            Self::PortMoves => ", and the published port will move to another node".to_owned(),
+            Self::Untimed => format!(" {self}"),
+            Self::OnEachNode(_) | Self::Whole(_) => format!(" and be {self}"),
         }
     }
 

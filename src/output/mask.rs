@@ -95,6 +95,7 @@ impl Mask {
             message: self.text(&concern.message),
             help: concern.help.as_ref().map(|it| self.text(it)),
             effects: concern.effects.iter().map(|it| self.text(it)).collect(),
+            caveats: concern.caveats.iter().map(|it| self.text(it)).collect(),
             outages: concern.outages.iter().map(|it| self.text(it)).collect(),
             accepted_by: concern.accepted_by.as_ref().map(|it| self.text(it)),
             ..concern.clone()

@@ -221,14 +221,24 @@ fn unusual_lines(not_checked: &NotChecked) -> Vec<Line<'_>> {
     lines(not_checked).into_iter().filter(|it| !it.kind.is_usual()).collect()
 }
 
-/// Returns a few words for each topic, for a report about a change. A single topic comes with its remedy.
-pub(super) fn topics(not_checked: &NotChecked) -> Vec<String> {
-    match &unusual_lines(not_checked)[..] {
-        [only] if only.kind != Kind::EarlierValues => {
-            vec![format!("{}: {}", only.subject(NAMED), only.remedy)]
+/// Returns a few words for each topic, for a report about a change. If the line `has_room`, a single topic comes with
+/// its remedy.
+pub(super) fn topics(not_checked: &NotChecked, has_room: bool) -> Vec<String> {
+    let lines = unusual_lines(not_checked);
+    let describe = |line: &Line| match line.kind {
+        _ if has_room && lines.len() == 1 => format!("{} ({})", line.subject(NAMED), line.remedy),
+        // A bare path would not say what is wrong with it.
+        Kind::UnreadParts | Kind::ImageLookups => {
+            format!("{} ({})", line.subject(NAMED), line.short_remedy())
         }
-        all => all.iter().map(|it| it.subject(NAMED - 1)).collect(),
-    }
+        _ => line.subject(NAMED),
+    };
+    lines.iter().map(describe).collect()
+}
+
+/// Returns a phrase such as `new variables A and B` for each kind, and leaves out no name.
+pub(super) fn new_inputs(inputs: &NotChecked) -> Vec<String> {
+    lines(inputs).iter().map(|line| format!("new {}", line.subject(line.gaps.len()))).collect()
 }
 
 /// Writes the section for a terminal of `width` columns, after an empty line.
@@ -358,6 +368,23 @@ pub(super) fn markdown(not_checked: &NotChecked) -> String {
 
 /// The section for an HTML page, which has room for the usual gaps too.
 pub(super) fn html(not_checked: &NotChecked) -> String {
+    html_list(not_checked).map(|list| html_footer(&list)).unwrap_or_default()
+}
+
+/// Like [`html`], but the page shows only a `summary` until the reader opens the list.
+pub(super) fn folded_html(summary: Option<&str>, not_checked: &NotChecked) -> String {
+    let Some(list) = html_list(not_checked) else { return String::new() };
+    let summary = summary.map(|it| format!("<p>{}</p>\n", escaped_html(it))).unwrap_or_default();
+    html_footer(&format!(
+        "{summary}<details><summary>All inputs that were not checked</summary>{list}</details>"
+    ))
+}
+
+fn html_footer(content: &str) -> String {
+    format!("<footer class=\"unchecked\"><h2>Not checked</h2>\n{content}</footer>\n")
+}
+
+fn html_list(not_checked: &NotChecked) -> Option<String> {
     let mut items = String::new();
     for line in lines(not_checked) {
         let parts = line.remedy.split('`').map(escaped_html).enumerate();
@@ -375,8 +402,5 @@ pub(super) fn html(not_checked: &NotChecked) -> String {
         );
     }
 
-    if items.is_empty() {
-        return items;
-    }
-    format!("<footer class=\"unchecked\"><h2>Not checked</h2>\n<ul>\n{items}</ul></footer>\n")
+    (!items.is_empty()).then(|| format!("<ul>\n{items}</ul>"))
 }

@@ -93,7 +93,7 @@ fn every_form_of_diff_has_the_section() {
     for sides in ["--git main", "--git main shop", "--git main --changed", "old.txt stack.yml"] {
         for format in ["human", "markdown"] {
             let report = folder.run(&format!("diff {sides} --format {format}")).out;
-            assert!(report.contains("\nNot checked: 1 new image"), "{report}");
+            assert!(report.contains("\nNot checked: the new image"), "{report}");
             let gap =
                 if sides.contains("--git") { "external objects" } else { "external secret key" };
             assert_eq!(report.matches(gap).count(), 1, "{report}");

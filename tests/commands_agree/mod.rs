@@ -108,7 +108,7 @@ fn a_commit_that_repairs_a_refused_stack_gets_a_report() {
     let folder =
         changed(&web("    deploy: {replicas: two}\n"), &web("    deploy: {replicas: 2}\n"));
     let output = folder.run("diff --git main");
-    assert!(output.code == 0 && output.out.contains("Docker no longer refuses"), "{output:?}");
+    assert!(output.code == 0 && output.out.contains("Docker no longer rejects"), "{output:?}");
 }
 
 #[test]

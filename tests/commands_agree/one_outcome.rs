@@ -87,7 +87,8 @@ fn the_sign_of_a_repository_is_the_worst_sign_of_its_stacks() {
                 ["", " shop", " blog"].map(|it| folder.run(&format!("diff --git main{it}")));
             if shop.code != 2 {
                 // The first line is about the change. The untouched stacks have lines of their own.
-                let untouched = all.out.lines().filter(|it| it.contains(" untouched, and still "));
+                let untouched =
+                    all.out.lines().filter(|it| it.contains(" unchanged, but cannot be "));
                 assert_eq!(
                     untouched.map(rank).fold(rank(&all.out), usize::max),
                     rank(&shop.out).max(rank(&blog.out)),

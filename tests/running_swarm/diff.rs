@@ -38,7 +38,7 @@ fn reports_findings_that_a_change_causes_on_other_lines() {
     let manager = Manager::with(&database(""));
     manager.state().task("shop_web.1 n1 running running");
     manager.folder.write("stack.yml", database("    hostname: db\n"));
-    expect(&manager.run(DIFF), 0, &["hostname", "This is not new"]);
+    expect(&manager.run(DIFF), 0, &["hostname", "(existing problem)"]);
 }
 
 #[test]

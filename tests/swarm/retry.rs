@@ -82,12 +82,12 @@ fn nothing_that_is_printed_makes_a_bad_release_worse() {
 
     // After a second bad release, a rollback would lead to the first.
     write(ABSENT, REPAIRED);
-    predicts('✓', "api restarts");
+    predicts('✓', "api will restart");
     let report = user.watch_deploy();
     assert!(restores_good(&report) && !serving(&user).is_empty(), "{report}");
 
     write(REPAIRED, REPAIRED);
-    predicts('✓', "api restarts");
+    predicts('✓', "api will restart");
     user.follow(&report, "stack deploy");
     user.sees("shop_api", 4, REPAIRED);
     predicts('✓', "no changes");

@@ -127,7 +127,7 @@ pub(in crate::cli) enum Section {
     Unchanged,
     /// Where the tasks run after the deploy
     Placement,
-    /// The updates of all services on one time axis
+    /// A chart of the rolling updates, task by task
     Updates,
     /// The commands that deploy the changed services in a safe order
     Steps,
@@ -150,7 +150,8 @@ impl Arguments {
     /// Returns the sections about the order of the updates.
     pub(super) fn order_sections(&self, global: &Global) -> OrderSections {
         OrderSections {
-            updates: self.show.contains(&Section::Updates),
+            updates: global.verbose
+                || self.show.iter().any(|it| matches!(it, Section::Updates | Section::All)),
             steps: self.show.contains(&Section::Steps),
             if_needed: global.verbose
                 || self.show.contains(&Section::All)

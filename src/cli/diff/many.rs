@@ -5,7 +5,6 @@ use std::borrow::Cow;
 
 use termcolor::Buffer;
 
-use crate::analysis::not_checked::NotChecked;
 use crate::analysis::outcome::DeploySign;
 use crate::cli::args::Global;
 use crate::cli::diff::arguments::Arguments;
@@ -89,7 +88,7 @@ pub(super) fn compare_all(
         global,
         view,
         colors,
-        gaps: &rest.gaps,
+        rest,
         has_one_stack: pairs.len() == 1,
         as_json: CurrentChanges::default(),
         clean,
@@ -100,7 +99,8 @@ pub(super) fn compare_all(
         stacks.push(comparer.compare(pair)?);
     }
     if let Some(first) = stacks.first_mut() {
-        first.add_remainder(&rest.gaps, &rest.findings);
+        first.add_loose_gaps(&rest.gaps, &rest.unchanged_gaps);
+        first.add_loose_findings(&rest.findings, &rest.edits, view);
     }
 
     let fails_for_removal = args.exit_code && stacks.iter().any(StackChange::is_gone);
@@ -113,8 +113,7 @@ struct Comparer<'a> {
     global: &'a Global,
     view: View,
     colors: bool,
-    /// The gaps of the whole change.
-    gaps: &'a NotChecked,
+    rest: &'a Remainder,
     has_one_stack: bool,
     /// The entries so far, for `--output` and `--check`.
     as_json: CurrentChanges<Vec<StackChange>>,
@@ -137,6 +136,7 @@ impl Comparer<'_> {
         let is_new = matches!(pair.old, Old::Revision { deploy: None, .. });
         let is_excused = pair.is_refusal_excused(self.args);
         let assumed = pair.assumed.clone();
+        let has_changed_input = pair.effect.as_ref().is_none_or(|it| it.is_touched);
         let compared = compare(pair, self.if_same(), self.args, self.global, &mut |reviewed| {
             self.render(reviewed, &about, is_new)
         })?;
@@ -146,7 +146,7 @@ impl Comparer<'_> {
             Compared::Same => StackChange::same(about),
             Compared::Refused(refusal) => self.refused(refusal, about, is_excused),
         };
-        stack.add_remainder(&assumed, &[]);
+        stack.set_inputs(&assumed, has_changed_input);
         Ok(stack.labeled(label))
     }
 
@@ -169,7 +169,11 @@ impl Comparer<'_> {
     ) -> Result<StackChange, Error> {
         let mut review = Cow::Borrowed(reviewed.review);
         if self.has_one_stack {
-            review.to_mut().not_checked.extend(self.gaps);
+            let review = review.to_mut();
+            review.not_checked.extend(&self.rest.gaps);
+            if let Some(old) = &mut review.old_gaps {
+                old.extend(&self.rest.unchanged_gaps);
+            }
         }
         let reviewed = &Reviewed { review: &review, ..*reviewed };
 
@@ -200,7 +204,7 @@ impl Comparer<'_> {
         let Some(mut refusal) = refusal else { return StackChange::refused(about) };
         // The problem of the only stack is the headline.
         refusal.is_untouched &= !self.has_one_stack;
-        StackChange::refused_for(about, refusal).excused_if(is_excused)
+        StackChange::refused_for(about, refusal, self.view).excused_if(is_excused)
     }
 }
 

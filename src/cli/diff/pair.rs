@@ -7,7 +7,7 @@ use swarm_plan_core::cluster::snapshot::Snapshot;
 
 use crate::analysis::not_checked::NotChecked;
 use crate::cli::diff::arguments::Arguments;
-use crate::deploy::change::{Effect, LooseFinding};
+use crate::deploy::change::{Effect, LooseFinding, SkippedEdits};
 use crate::deploy::{StackDeploy, Texts, Workspace};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;
@@ -51,6 +51,9 @@ impl Pair {
 #[derive(Default)]
 pub(super) struct Remainder {
     pub gaps: NotChecked,
+    /// Those of the gaps that have nothing to do with the change.
+    pub unchanged_gaps: NotChecked,
+    pub edits: Vec<SkippedEdits>,
     pub findings: Vec<LooseFinding>,
 }
 

@@ -13,9 +13,11 @@ use crate::cli::diff::pair::{Old, Pair, Remainder};
 use crate::cli::error::Error;
 use crate::cli::project::{Projects, Reach};
 use crate::cli::{check, choose, terminal};
-use crate::deploy::StackDeploy;
-use crate::deploy::change::{Change, Effect, Relation, Request};
+use crate::deploy::change::{
+    Change, Effect, Relation, Request, SkippedEdits, edits_of_skipped_file,
+};
 use crate::deploy::report::{Options, Stacks};
+use crate::deploy::{StackDeploy, Texts};
 use crate::repository::discovery::{Reason, SkippedFile, root_of};
 use crate::repository::disk::revision::{Revision, TreeSource};
 use crate::repository::disk::{Checkout, Disk, history};
@@ -45,12 +47,23 @@ pub(super) fn pairs(
     let least = args.fail_on.map_or(Severity::Warning, |it| Severity::Warning.min(it.into()));
     let pairs = judge_and_pair(today, &mut change, name, least);
 
-    let gaps = if is_named {
-        NotChecked::default()
-    } else {
-        gaps_of_change(&change, &pairs, &directory, projects)?
-    };
-    Ok((pairs, Remainder { gaps, findings: change.loose }))
+    let mut rest = Remainder::default();
+    if !is_named {
+        rest.gaps = gaps_of_change(&change, &pairs, &directory, projects)?;
+        rest.edits = skipped_edits(&change, &(projects.texts.clone() as Texts));
+        // If no stack has changed, a script that we cannot follow might be what uses the edited files.
+        if change.relations.iter().any(|it| *it >= Relation::Touched) {
+            rest.unchanged_gaps = projects.given_up(&directory)?;
+        }
+    }
+    Ok((pairs, Remainder { findings: change.loose, ..rest }))
+}
+
+/// Returns the edits of the changed files that look like stack files, but belong to no stack.
+fn skipped_edits(change: &Change, today: &Texts) -> Vec<SkippedEdits> {
+    let Some(base) = change.files() else { return Vec::new() };
+    let files = change.gaps.each().filter(|(kind, _)| *kind == Kind::ChangedFiles);
+    files.filter_map(|(_, file)| edits_of_skipped_file(&file.name, &base, today)).collect()
 }
 
 /// Returns the name of the old side, and the change from it to `today`'s stacks.

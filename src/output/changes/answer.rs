@@ -10,14 +10,15 @@ use crate::models::traefik::route_change::RouteChange;
 use crate::output::changes::document::Document;
 use crate::output::changes::edit::Edit;
 use crate::output::changes::gaps::{Gaps, assumed_values, has_changed_file};
-use crate::output::changes::headline::Effect;
 use crate::output::changes::problem::Problem;
 use crate::output::changes::row::{Reached, Row};
-use crate::output::changes::{Reviewed, left, routes, words};
+use crate::output::changes::summary::{Effect, StackEvent};
+use crate::output::changes::{Reviewed, View, left, routes, shorten, words, written};
 use crate::output::plan::lost_managers;
 use crate::output::signs::Sign;
 use crate::output::views::order::Listing;
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::Stops;
 use crate::secrecy::mask::Mask;
 
 pub(super) struct Answer {
@@ -35,6 +36,8 @@ pub(super) struct Answer {
 /// The part of a report that can be joined with those of other stacks.
 #[derive(Default)]
 pub(super) struct Content {
+    /// The name of the stack.
+    pub name: String,
     pub label: String,
     /// The part of the label that distinguishes deploys with the same name, such as `production`.
     pub qualifier: Option<String>,
@@ -56,8 +59,12 @@ pub(super) struct Content {
     pub assumed: Vec<String>,
     pub problems: Vec<Problem>,
     pub effects: Vec<Effect>,
-    /// What happens to the stack as a whole, if the effects on its services are not known.
-    pub event: Option<&'static str>,
+    /// What happens to the stack as a whole.
+    pub event: Option<StackEvent>,
+    /// The variables with a default that the change adds or removes, while the value stays the same.
+    pub optional_variables: Vec<String>,
+    /// Whether the rows leave out a part of a long value.
+    pub is_shortened: bool,
     /// The level of `--fail-on`, if the change adds a finding of at least that level.
     pub fails_on: Option<Severity>,
     /// The objects that are no longer in the stack file, but stay in the swarm.
@@ -68,16 +75,21 @@ pub(super) struct Content {
 }
 
 impl Answer {
-    pub(super) fn of(reviewed: &Reviewed, document: &Document, mask: &Mask) -> Self {
+    pub(super) fn of(reviewed: &Reviewed, document: &Document, mask: &Mask, view: View) -> Self {
         let moves_tasks = reviewed.diff.changes().any(moves_tasks);
-        let mut gaps = Gaps::of(reviewed, moves_tasks && !reviewed.review.is_old_refused);
+        let mut gaps = Gaps::of(reviewed, moves_tasks && !reviewed.review.is_old_refused, mask);
         let mut content = Content::of(reviewed, document, mask);
+        content.shorten(view);
 
         // A commit cannot edit a file that Git does not have.
         let may_differ = reviewed.review.old_gaps.is_none() || has_changed_file(&gaps.all);
         gaps.add_contents(std::mem::take(&mut content.unread), may_differ);
 
-        if content.problems.is_empty() && content.effects.is_empty() && content.event.is_none() {
+        if content.problems.is_empty()
+            && content.effects.is_empty()
+            && content.event.is_none()
+            && content.optional_variables.is_empty()
+        {
             gaps.leave_values_to_headline();
         }
 
@@ -98,6 +110,19 @@ impl Content {
         self.problems.iter().flat_map(|it| &it.finding).any(|it| it.path == self.label)
     }
 
+    /// Whether Docker will reject the deploy.
+    pub(super) fn is_blocked(&self) -> bool {
+        self.problems
+            .iter()
+            .flat_map(|it| &it.finding)
+            .any(|it| it.breaks && it.stops == Stops::Deploy)
+    }
+
+    /// Cuts long values, unless the `view` asks for everything.
+    pub(super) fn shorten(&mut self, view: View) {
+        self.is_shortened |= !view.shows_all() && shorten::rows(&mut self.rows);
+    }
+
     /// Returns as much as the first line needs.
     pub(super) fn summary(reviewed: &Reviewed, mask: &Mask) -> Self {
         let review = reviewed.review;
@@ -105,7 +130,14 @@ impl Content {
             label: review.label.as_deref().unwrap_or(reviewed.diff.name).to_owned(),
             problems: reviewed.problems(mask),
             effects: if review.is_old_refused { Vec::new() } else { reviewed.effects() },
-            event: review.fixes_rejection.then_some("Docker no longer refuses the file"),
+            name: reviewed.diff.name.to_owned(),
+            event: review.fixes_rejection.then_some(StackEvent::Fixed),
+            optional_variables: review
+                .unshown_edits
+                .iter()
+                .flat_map(|it| &it.variables)
+                .map(|it| mask.text(it))
+                .collect(),
             fails_on: review.adds_too_much,
             assumed: assumed_values(&review.not_checked),
             ..Self::default()
@@ -136,6 +168,13 @@ impl Content {
             content.show_left_services_as_risks(diff);
         }
         content.add_changes(reviewed, document, mask);
+        content.rows.extend(written::rows_of_stack(
+            diff.name,
+            &review.unshown_edits,
+            reviewed.sources,
+            mask,
+        ));
+        content.drop_old_rejections(reviewed);
         content.drop_redundant_help(reviewed);
         content
     }
@@ -173,6 +212,16 @@ impl Content {
 
         if lists_new {
             document.route_changes.iter().for_each(|it| self.add_route(it));
+        }
+    }
+
+    /// Removes the rows of objects that Docker rejected in the previous revision too. Their findings say the same.
+    fn drop_old_rejections(&mut self, reviewed: &Reviewed) {
+        let review = reviewed.review;
+        if review.old_gaps.is_some() && review.has_only_old_failures && self.is_blocked() {
+            self.rows.retain(|row| {
+                row.sign != Sign::Fails || !row.edits.is_empty() || row.fix.is_some()
+            });
         }
     }
 
@@ -225,7 +274,7 @@ fn moves_tasks(change: &diff::Change) -> bool {
 /// changes still restarts.
 fn remark(reviewed: &Reviewed) -> Option<&'static str> {
     if reviewed.review.is_untouched && !reviewed.succeeds() {
-        return Some("The change does not touch this stack. `--new` or `--changed` passes.");
+        return Some("This stack is unchanged. Use --changed to skip unchanged stacks.");
     }
 
     let diff = reviewed.diff;

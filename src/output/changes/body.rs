@@ -4,28 +4,33 @@ use std::collections::BTreeMap;
 
 use indexmap::{IndexMap, IndexSet};
 use swarm_plan_core::plan::diff::Object;
+use swarm_plan_core::plural::count;
 
+use crate::output::changes::View;
 use crate::output::changes::answer::Content;
 use crate::output::changes::blocks::{self, Block};
-use crate::output::changes::headline::Headline;
+use crate::output::changes::headline::{Headline, worst_sign};
 use crate::output::changes::left;
 use crate::output::changes::problem::{self, ListedProblem};
 use crate::output::changes::row::Reached;
 use crate::output::links::Links;
+use crate::output::signs::Sign;
 use crate::output::text::few;
 use crate::output::views::order::Listing;
 
 /// A report without its gaps.
 pub(super) struct Body<'a> {
     pub headline: Headline,
+    /// The status of the whole comparison, including the stacks that the headline is not about.
+    pub status: Sign,
     blocks: Vec<Block<'a>>,
     /// Sentences about how the updates stop losing requests. Each deploy would get them, so they are shown on request.
     pub remedies: IndexSet<&'a String>,
     pub stacks: Vec<&'a Content>,
     /// Sentences about where the deploys stop, the state of the swarm, and harms that leave the sign alone.
     pub halts: Vec<String>,
-    /// The worst first. The headline has the text of the first.
-    pub problems: Vec<ListedProblem>,
+    /// The new ones first.
+    problems: Vec<ListedProblem>,
     /// Whether it is about more than one stack.
     pub has_several: bool,
     /// Where the places in a comment lead.
@@ -34,30 +39,54 @@ pub(super) struct Body<'a> {
     pub unchanged: BTreeMap<Object, Vec<&'a str>>,
 }
 
+/// The sentence below a report that leaves out some details of its edits.
+pub(super) const SEE_ALL_EDITS: &str = "`diff -v` shows each edit in full.";
+
 /// The titles of the changes that a deploy may not reach.
 pub(super) const AFTER_HALT: [(Reached, &str); 2] =
     [(Reached::Maybe, "These may be done before the deploy stops:"), (Reached::No, "Not reached:")];
 
 impl<'a> Body<'a> {
-    pub(super) fn of(stacks: &[&'a Content]) -> Self {
+    pub(super) fn of(stacks: &[&'a Content], view: View) -> Self {
         let mut unchanged: BTreeMap<_, Vec<&str>> = BTreeMap::new();
         for (object, name) in stacks.iter().flat_map(|it| &it.unchanged) {
             unchanged.entry(*object).or_default().push(name);
         }
 
-        let problems = problem::list(stacks);
+        let mut problems = problem::list(stacks);
+        let headline = Headline::of(stacks, &problems);
+        let status = worst_sign(&problems);
+        let mut halts = halts(stacks);
+        if !view.shows_all() {
+            halts.extend(limit_existing(&mut problems));
+        }
+        if stacks.iter().any(|it| it.is_shortened) {
+            halts.push(SEE_ALL_EDITS.to_owned());
+        }
+
         Self {
             blocks: blocks::of(stacks, |_| true),
             remedies: stacks.iter().flat_map(|it| &it.remedy).collect(),
             stacks: stacks.to_vec(),
-            halts: halts(stacks),
-            headline: Headline::of(stacks, &problems),
+            halts,
+            headline,
+            status,
             problems,
             has_several: stacks.iter().any(|it| it.label != stacks[0].label),
             links: Links::default(),
             left: stacks.iter().flat_map(|it| &it.left).collect(),
             unchanged,
         }
+    }
+
+    /// Returns the problem whose text is in the headline, if there is one.
+    pub(super) fn leading_problem(&self) -> Option<&ListedProblem> {
+        self.problems.first().filter(|_| self.headline.has_first_problem)
+    }
+
+    /// Returns the problems that are listed below the headline.
+    pub(super) fn other_problems(&self) -> &[ListedProblem] {
+        &self.problems[usize::from(self.headline.has_first_problem)..]
     }
 
     /// Returns the timeline of each stack, and the sections about the order of its updates.
@@ -69,6 +98,17 @@ impl<'a> Body<'a> {
     pub(super) fn blocks(&self, reached: Reached) -> Vec<&Block<'a>> {
         self.blocks.iter().filter(|it| it.reached == reached).collect()
     }
+}
+
+/// Drops all but the worst few of the problems that were there before the change. Returns a sentence that counts them.
+fn limit_existing(problems: &mut Vec<ListedProblem>) -> Option<String> {
+    const MAX_EXISTING: usize = 2;
+
+    let end = problems.partition_point(|it| it.is_new) + MAX_EXISTING;
+    // Counting a single problem would save nothing.
+    let hidden = problems.len().checked_sub(end).filter(|it| *it > 1)?;
+    problems.truncate(end);
+    Some(format!("Use -v to see {}.", count(hidden, "more existing problem")))
 }
 
 fn halts(stacks: &[&Content]) -> Vec<String> {

@@ -213,6 +213,9 @@ pub(super) struct Field<'a> {
     /// Whether the note is specific to this field, instead of a description of the outcome.
     #[serde(skip)]
     pub(super) is_explained: bool,
+    /// The variables whose defaults are part of the new value.
+    #[serde(skip)]
+    pub(super) defaults: BTreeSet<&'a str>,
 }
 
 /// The location in the stack file, or in the env file that has the changed value.
@@ -418,9 +421,38 @@ impl<'a> StepBuilder<'_, 'a> {
             place: self.place_of_variable(field).or_else(|| self.place(field.span)),
             unit: field.unit,
             is_explained: field.note.is_some(),
+            defaults: self.defaults_in(field),
             old,
             new,
         }
+    }
+
+    /// Returns the variables whose defaults give the new value of a field.
+    fn defaults_in(&self, field: &diff::Field) -> BTreeSet<&'a str> {
+        let (Some(span), Some(new)) = (field.span, &field.new) else { return BTreeSet::new() };
+        let text = &self.comparison.sources.get(span.source).text;
+        let later = self
+            .comparison
+            .review
+            .defaults_in_use
+            .range(Span::new(span.source, span.start(), span.start())..);
+
+        let mut names = BTreeSet::new();
+        for (used, name) in later.take_while(|(used, _)| span.contains(**used)) {
+            let before = text.get(span.start()..used.start()).unwrap_or_default();
+            let default = text
+                .get(used.range())
+                .and_then(|it| it.split_once('-'))
+                .map_or("", |(_, rest)| rest.trim_end_matches('}'));
+            // The row of a long command shows only the changed words, so a default that it had before is beside the point.
+            let is_in_unchanged_item = new.is_array()
+                && field.old.as_ref().is_some_and(|old| old.to_string().contains(default));
+            let is_visible = new.to_string().contains(&format!("${{{name}"));
+            if !is_in_unchanged_item && !is_visible && !leads_to_sibling(before, &field.name) {
+                names.insert(name.as_str());
+            }
+        }
+        names
     }
 
     /// Returns the line of the env file that has changed a variable in the value of a field.

@@ -1,6 +1,9 @@
 //! The edits of a stack whose old version Docker refuses. What runs is not known then, and so neither is their effect.
 
+use std::collections::BTreeMap;
+
 use swarm_plan_core::plan::diff::{Object, Outcome};
+use swarm_plan_core::source::Span;
 
 use crate::output::changes::document::Document;
 use crate::output::changes::edit::Edit;
@@ -17,8 +20,11 @@ pub(crate) struct DraftEdits {
 
 impl DraftEdits {
     /// Takes the comparison of as much of both versions as can be converted.
-    pub(in crate::output) fn of(comparison: Comparison) -> Self {
-        let review = &Review::default();
+    pub(in crate::output) fn of(
+        comparison: Comparison,
+        defaults_in_use: BTreeMap<Span, String>,
+    ) -> Self {
+        let review = &Review { defaults_in_use, ..Review::default() };
         let diff = comparison.diff;
         let document = Document::of(&Reviewed { comparison, review }, &Mask::of(comparison.hidden));
         let row = |name: &str, effect: &str| {

@@ -6,10 +6,12 @@ use serde_json::Value;
 use similar::{DiffOp, DiffTag};
 use swarm_plan_core::value::image;
 
+use crate::deploy::relative;
 use crate::output::changes::document;
 use crate::output::changes::place::Place;
 use crate::output::changes::value::{SAVED_AS_HASH, written};
 use crate::output::style::Style;
+use crate::output::text::listed;
 use crate::rules::framework::edit::lines::steps;
 
 /// One field that changes, or neighboring lines of a file.
@@ -50,11 +52,26 @@ impl Edit {
         let note = if field.is_explained { field.note.clone() } else { None };
         Self {
             name,
-            lines: lines(field),
+            lines: with_defaults(lines(field), field),
             place: field.place.as_ref().map(Place::from),
             note,
             tags: only_tags(field),
         }
+    }
+
+    /// Describes a label that was `removed` from one section and `added` to the other.
+    pub(super) fn of_moved_label(removed: &document::Field, added: &document::Field) -> Self {
+        let mut edit = Self::of(added);
+        let section = removed.name.split(' ').next().unwrap_or_default();
+        if let (Some(old), Some(new)) = (&removed.old, &added.new) {
+            edit.lines =
+                if old == new { vec![value_text(added, new)] } else { replaced(added, old, new) };
+        }
+        if let Some(last) = edit.lines.last_mut() {
+            *last = format!("{last} (moved from {section})");
+        }
+        edit.note = edit.note.or(Self::of(removed).note);
+        edit
     }
 
     /// Returns the start of its name that related labels share: their section, and the router or the like that they
@@ -106,9 +123,58 @@ fn lines(field: &document::Field) -> Vec<String> {
     }
 }
 
+/// Adds the variables to an edit whose defaults give its new value.
+fn with_defaults(mut lines: Vec<String>, field: &document::Field) -> Vec<String> {
+    let names: Vec<_> = field.defaults.iter().map(|name| format!("${name}")).collect();
+    if !names.is_empty()
+        && let Some(last) = lines.last_mut()
+    {
+        *last = format!("{last} (default of {})", listed(&names));
+    }
+    lines
+}
+
+/// Describes the `removed` and `added` lines under one key of a file.
+pub(super) fn of_lines(removed: &[String], added: &[String]) -> Vec<String> {
+    match (removed, added) {
+        ([], [new]) if new.is_empty() => vec!["added".to_owned()],
+        ([old], []) if old.is_empty() => vec!["removed".to_owned()],
+        ([], [new]) => marked("added:", new),
+        ([old], []) => marked("removed:", old),
+        ([old], [new]) if old == new => vec!["changed (hidden)".to_owned()],
+        ([old], [new]) => changed_text(old, new),
+        _ => removed
+            .iter()
+            .flat_map(|it| marked("-", it))
+            .chain(added.iter().flat_map(|it| marked("+", it)))
+            .collect(),
+    }
+}
+
 fn value_text(field: &document::Field, value: &Value) -> String {
-    let text = written(value, field.unit);
+    // The comparison has `false` for a name without `=`. A literal `false` is a string.
+    if field.path.contains(".Env[") && value.is_boolean() {
+        return "(no value)".to_owned();
+    }
+
+    let text = written(&with_relative_source(field, value), field.unit);
     if field.hidden { with_short_masks(&text) } else { text }
+}
+
+/// Turns the source of a bind mount back into a relative path, if it is below the current directory.
+fn with_relative_source(field: &document::Field, value: &Value) -> Value {
+    let mut value = value.clone();
+    let source =
+        if field.path.ends_with("].Source") { Some(&mut value) } else { value.get_mut("Source") };
+    if let Some(Value::String(path)) = source
+        && path.starts_with('/')
+    {
+        let short = relative(path.as_str().into());
+        if short.is_relative() && !short.starts_with("..") {
+            *path = format!("./{}", short.display());
+        }
+    }
+    value
 }
 
 /// Returns the style for a line of an edit. An indented line continues the one `above`.

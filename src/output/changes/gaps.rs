@@ -1,4 +1,4 @@
-//! What a comparison did not check. It takes one line, and none if the change has no part in it.
+//! What a comparison did not check. The report names what the change newly depends on, and only counts the rest.
 
 use std::collections::BTreeSet;
 use std::io;
@@ -13,31 +13,27 @@ use crate::output::markdown::with_code;
 use crate::output::not_checked;
 use crate::output::style::Style;
 use crate::output::text::{few, wrap_to};
+use crate::secrecy::mask::Mask;
 
 /// The gaps of one or more stacks.
 #[derive(Clone, Default)]
 pub(super) struct Gaps {
     pub all: NotChecked,
-    /// Those that bear on the change.
+    /// Those that bear on the change, apart from the `required` ones.
     relevant: NotChecked,
+    /// The variables and external objects that the change adds. The reader has to provide them.
+    required: NotChecked,
+    /// Those that the previous version had too.
+    unchanged: NotChecked,
     /// The images that the change brings, if they were not looked up.
     images: BTreeSet<String>,
     /// The secrets and configs whose content the change may have edited.
     contents: BTreeSet<String>,
 }
 
-/// Returns a few words for the gaps of a kind, unless they bear on every change.
-fn topic(kind: Kind) -> Option<&'static str> {
-    Some(match kind {
-        Kind::ExternalNetworks | Kind::ExternalSecrets | Kind::ExternalConfigs => {
-            "external objects"
-        }
-        Kind::Placement => "placement",
-        Kind::Variables => "variables",
-        Kind::Files | Kind::PartialStack | Kind::UnreadParts | Kind::ConfigCalls => "some files",
-        _ => return None,
-    })
-}
+/// The kinds of inputs that have to exist before the deploy.
+const REQUIRED: [Kind; 4] =
+    [Kind::Variables, Kind::ExternalNetworks, Kind::ExternalSecrets, Kind::ExternalConfigs];
 
 /// Whether the effect of a changed file is not known. It may set any variable, or be any secret or config.
 pub(super) fn has_changed_file(gaps: &NotChecked) -> bool {
@@ -66,39 +62,60 @@ fn unchecked_new_images(reviewed: &Reviewed) -> BTreeSet<String> {
 }
 
 impl Gaps {
-    /// Takes the gaps of a comparison. If its deploy `moves_tasks`, an old gap in their placement bears on it.
-    pub(super) fn of(reviewed: &Reviewed, moves_tasks: bool) -> Self {
+    /// Sorts the gaps of a comparison. If its deploy `moves_tasks`, an old gap in their placement bears on it.
+    pub(super) fn of(reviewed: &Reviewed, moves_tasks: bool, mask: &Mask) -> Self {
         let review = reviewed.review;
-        let mut relevant = review.not_checked.clone();
-        let mut old = NotChecked::default();
-        for (kind, gaps) in review.old_gaps.iter().flat_map(NotChecked::iter) {
+        let mut gaps = Self {
+            all: review.not_checked.clone(),
+            images: unchecked_new_images(reviewed),
+            ..Self::default()
+        };
+
+        for (kind, gap) in review.not_checked.each() {
+            let external = review.external_objects.get(&(kind, gap.name.clone()));
+            // The previous version of an unchanged stack is not judged, so it has no list of gaps.
+            let is_old = review.is_untouched
+                || review.old_gaps.as_ref().is_some_and(|old| old.has(kind, gap));
             let is_relevant = match kind {
-                Kind::Placement => moves_tasks,
-                Kind::Variables => has_changed_file(&relevant),
-                _ => topic(kind).is_none(),
+                // Such a variable can restart a service without an edit.
+                Kind::EarlierValues => review.image_variables.contains(&gap.name),
+                Kind::Placement => moves_tasks || !is_old,
+                Kind::ImageLookups => true,
+                // A rotated secret keeps its key, and gets another name.
+                _ => !is_old || external.is_some_and(|it| it.is_newly_used),
             };
+
             if !is_relevant {
-                old.add(kind, gaps.iter().cloned());
+                gaps.unchanged.add(kind, [gap.clone()]);
+            } else if review.old_gaps.is_some() && REQUIRED.contains(&kind) {
+                gaps.required.add(
+                    kind,
+                    [external.map_or_else(|| gap.name.clone(), |it| mask.text(&it.name))],
+                );
+            } else {
+                gaps.relevant.add(kind, [gap.clone()]);
             }
         }
-        relevant.subtract(&old);
-
-        let images = unchecked_new_images(reviewed);
-        Self { all: review.not_checked.clone(), relevant, images, contents: BTreeSet::new() }
+        gaps
     }
 
     /// Keeps the line from repeating the values that "no changes" has named.
     pub(super) fn leave_values_to_headline(&mut self) {
         let mut named = NotChecked::default();
-        named.add(Kind::Variables, assumed_values(&self.relevant));
+        named.add(Kind::Variables, assumed_values(&self.all));
         self.relevant.subtract(&named);
         self.relevant.remove(Kind::EarlierValues);
+        self.unchanged.remove(Kind::EarlierValues);
     }
 
-    /// Adds gaps that bear on the change.
-    pub(super) fn add(&mut self, gaps: &NotChecked) {
+    /// Adds gaps that bear on the change, except for those that are `unchanged`.
+    pub(super) fn add(&mut self, gaps: &NotChecked, unchanged: &NotChecked) {
+        let mut relevant = gaps.clone();
+        relevant.subtract(unchanged);
+
         self.all.extend(gaps);
-        self.relevant.extend(gaps);
+        self.relevant.extend(&relevant);
+        self.unchanged.extend(unchanged);
     }
 
     /// Adds the secrets and configs whose content cannot be compared. The line names them if they `may_differ`.
@@ -114,39 +131,59 @@ impl Gaps {
         );
     }
 
-    /// Returns the line. The gaps that every deploy of the stack has take a word each, if there are others.
-    fn line(&self) -> Option<String> {
-        let images = (!self.images.is_empty()).then(|| count(self.images.len(), "new image"));
-        let mut topics = Vec::from_iter(images);
+    /// Returns a phrase for each kind of gap that bears on the change.
+    fn topics(&self) -> Vec<String> {
+        let mut topics = not_checked::new_inputs(&self.required);
+        match self.images.len() {
+            0 => {}
+            1 => topics.push("the new image".to_owned()),
+            several => topics.push(count(several, "new image")),
+        }
         if !self.contents.is_empty() {
             topics.push(format!("the content of {}", few(&Vec::from_iter(&self.contents))));
         }
-        topics.extend(not_checked::topics(&self.relevant));
-        if topics.is_empty() {
+
+        // The line with the `?` has already named these files.
+        let mut relevant = self.relevant.clone();
+        relevant.remove_files(|file| {
+            self.all.has(Kind::ChangedFiles, &file.display().to_string().into())
+        });
+        let is_alone = topics.is_empty() && self.unchanged_count() == 0;
+        topics.extend(not_checked::topics(&relevant, is_alone));
+        topics
+    }
+
+    /// Returns the text after "Not checked:", or `None` if no gap could hide an effect of the change.
+    fn line(&self) -> Option<String> {
+        let mut topics = self.topics();
+        let may_hide_change = self.unchanged.iter().any(|(kind, _)| {
+            matches!(kind, Kind::EarlierValues | Kind::UnreadParts | Kind::PartialStack)
+        });
+        if topics.is_empty() && !may_hide_change {
             return None;
         }
 
-        let others = self.usual_topics();
-        if !others.is_empty() {
-            topics.push(others.join(", "));
+        if let unchanged @ 1.. = self.unchanged_count() {
+            topics.push(count(unchanged, "unchanged input"));
         }
-        Some(format!("Not checked: {}", topics.join("; ")))
+        (!topics.is_empty()).then(|| topics.join("; "))
     }
 
-    /// Returns the words for the gaps that do not bear on the change, and that the line has not named yet.
-    fn usual_topics(&self) -> Vec<&'static str> {
-        let mut others = self.all.clone();
-        others.subtract(&self.relevant);
-        if !self.contents.is_empty() {
-            others.remove(Kind::UnreadParts);
-        }
-        if !assumed_values(&self.relevant).is_empty() {
-            others.remove(Kind::Variables);
-        }
+    /// Whether the line has a single topic with its remedy, so that `--show all` would add nothing.
+    fn is_line_complete(&self) -> bool {
+        let has_others = !self.images.is_empty()
+            || !self.contents.is_empty()
+            || self.required.iter().next().is_some();
+        !has_others && self.unchanged_count() == 0 && self.topics().len() == 1
+    }
 
-        let others: indexmap::IndexSet<_> =
-            others.iter().filter_map(|(kind, _)| topic(kind)).collect();
-        Vec::from_iter(others)
+    fn unchanged_count(&self) -> usize {
+        // A variable is listed twice, for its value today and for its value in the last deploy.
+        let unnamed = self
+            .unchanged
+            .each()
+            .filter(|(kind, gap)| !kind.is_usual() && !self.relevant.has(Kind::EarlierValues, gap));
+        unnamed.map(|(_, gap)| &gap.name).collect::<BTreeSet<_>>().len()
     }
 
     /// Writes the line or the whole section for a terminal, after an empty line.
@@ -155,10 +192,18 @@ impl Gaps {
             return not_checked::human_in_full(&self.all, view.room(), out);
         }
         let Some(line) = self.line() else { return Ok(()) };
+        if self.is_line_complete() {
+            return writeln!(
+                out,
+                "\n{}",
+                wrap_to(&format!("Not checked: {line}"), 0, 2, view.room())
+            );
+        }
+
         // The option is kept on one line.
-        let text = wrap_to(&format!("{line} (--show=all)"), 0, 2, view.room());
-        write!(out, "\n{}", text.trim_end_matches("(--show=all)"))?;
-        Style::Dim.write_line("(--show all)", out)
+        let text = wrap_to(&format!("Not checked: {line} (use=--show=all)"), 0, 2, view.room());
+        write!(out, "\n{}", text.trim_end_matches("(use=--show=all)"))?;
+        Style::Dim.write_line("(use --show all)", out)
     }
 
     /// Like [`Self::write`], for a comment.
@@ -166,7 +211,12 @@ impl Gaps {
         if view.shows_all() {
             return not_checked::markdown(&self.all);
         }
-        self.line().map(|it| format!("\n{}\n", with_code(&it))).unwrap_or_default()
+        self.line().map(|it| format!("\nNot checked: {}\n", with_code(&it))).unwrap_or_default()
+    }
+
+    /// Like [`Self::write`], for a page, which has the whole section folded below the line.
+    pub(super) fn html(&self) -> String {
+        not_checked::folded_html(self.line().as_deref(), &self.all)
     }
 }
 
@@ -178,6 +228,8 @@ impl<'a> FromIterator<&'a Self> for Gaps {
             sum.images.extend(stack.images.iter().cloned());
             sum.contents.extend(stack.contents.iter().cloned());
             sum.relevant.extend(&stack.relevant);
+            sum.required.extend(&stack.required);
+            sum.unchanged.extend(&stack.unchanged);
         }
         sum
     }

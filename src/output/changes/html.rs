@@ -6,18 +6,18 @@ use std::io;
 
 use termcolor::WriteColor;
 
-use crate::analysis::not_checked::NotChecked;
 use crate::output::changes::answer::Answer;
 use crate::output::changes::blocks::{Block, Target};
 use crate::output::changes::body::{AFTER_HALT, Body};
+use crate::output::changes::gaps::Gaps;
 use crate::output::changes::headline::Headline;
 use crate::output::changes::problem::ListedProblem;
 use crate::output::changes::row::Reached;
-use crate::output::changes::{Reviewed, left};
+use crate::output::changes::{Reviewed, View, left};
+use crate::output::escaped;
 use crate::output::plan::{STYLE, SwarmPage, escaped_html as text};
 use crate::output::signs::Sign;
 use crate::output::style::{Style, split_at_code};
-use crate::output::{escaped, not_checked};
 
 /// The CSS that the diff adds to that of the plan.
 const OWN: &str = include_str!("changes.css");
@@ -60,16 +60,17 @@ impl PlanData {
 pub(super) fn write(
     reviewed: &Reviewed,
     answer: &Answer,
+    view: View,
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
     let remark = answer.remark.map(|it| format!(". {it}")).unwrap_or_default();
     let remark = format!("Compared with {}{remark}", reviewed.diff.running.name);
     let plan = PlanData::of(reviewed, answer)?;
     write_page(
-        &Body::of(&[&answer.content]),
+        &Body::of(&[&answer.content], view),
         &remark,
         plan.as_ref().as_slice(),
-        &answer.gaps.all,
+        &answer.gaps,
         out,
     )
 }
@@ -79,7 +80,7 @@ pub(super) fn write_page(
     body: &Body,
     remark: &str,
     plans: &[&PlanData],
-    gaps: &NotChecked,
+    gaps: &Gaps,
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
     let label =
@@ -91,7 +92,7 @@ pub(super) fn write_page(
 
     let mut main = String::new();
     fill(body, remark, !plans.is_empty(), &mut main).map_err(io::Error::other)?;
-    write!(out, "{main}{}", not_checked::html(gaps))?;
+    write!(out, "{main}{}", gaps.html())?;
 
     if !plans.is_empty() {
         let data = plans.iter().map(|PlanData(it)| it.as_str()).collect::<Vec<_>>().join(",");
@@ -145,17 +146,17 @@ fn fill(body: &Body, remark: &str, has_plan: bool, page: &mut String) -> std::fm
 
 /// Writes the first line, with the details of the worst problem.
 fn banner(body: &Body, remark: &str, page: &mut String) -> std::fmt::Result {
-    let Headline { sign, label, text } = &body.headline;
+    let Headline { sign, label, text, .. } = &body.headline;
     writeln!(page, "<header class=\"card verdict {}\">", class(*sign))?;
     writeln!(page, "<span class=\"sign\" aria-hidden=\"true\">{}</span><div>", sign.sign())?;
     let label = label.as_ref().map(|it| shown(it) + ": ").unwrap_or_default();
     writeln!(page, "<h1>{label}<span class=\"said\">{}</span></h1>", prose(text))?;
-    body.problems.iter().take(1).try_for_each(|it| details(it, page))?;
+    body.leading_problem().into_iter().try_for_each(|it| details(it, page))?;
     writeln!(page, "<p class=\"soft\">{}</p></div></header>", prose(remark))
 }
 
 fn other_problems(body: &Body, page: &mut String) -> std::fmt::Result {
-    for problem in body.problems.iter().skip(1) {
+    for problem in body.other_problems() {
         let class = class(problem.sign);
         let sign = problem.sign.sign();
         let text = prose(&problem.sentence(body.has_several));
@@ -243,8 +244,9 @@ fn details(problem: &ListedProblem, page: &mut String) -> std::fmt::Result {
     if let Some(code) = problem.code() {
         writeln!(
             page,
-            "<p class=\"soft\">{} · {}</p>",
+            "<p class=\"soft\">{}{} · {}</p>",
             shown(&problem.places.join(" ")),
+            problem.age(),
             shown(&code)
         )?;
     }

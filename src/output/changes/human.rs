@@ -7,7 +7,7 @@ use swarm_plan_core::plural::plural;
 use termcolor::{ColorSpec, NoColor, WriteColor};
 
 use crate::output::changes::answer::Answer;
-use crate::output::changes::body::{AFTER_HALT, Body};
+use crate::output::changes::body::{AFTER_HALT, Body, SEE_ALL_EDITS};
 use crate::output::changes::problem::ListedProblem;
 use crate::output::changes::row::Reached;
 use crate::output::changes::table::Table;
@@ -27,7 +27,7 @@ pub(super) fn write(
     view: View,
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
-    body(&Body::of(&[&answer.content]), answer.remark, view, out)?;
+    body(&Body::of(&[&answer.content], view), answer.remark, view, out)?;
     if let Some(plan) = plan {
         placement_problems(answer, plan, view, out)?;
     }
@@ -85,7 +85,11 @@ fn details(problem: &ListedProblem, view: View, out: &mut dyn WriteColor) -> io:
     if let Some(code) = problem.code() {
         write!(out, "  ")?;
         out.set_color(ColorSpec::new().set_dimmed(true))?;
-        write!(out, "{}", wrap(&format!("{}  {code}", problem.places.join(" ")), 2, 2, view))?;
+        write!(
+            out,
+            "{}",
+            wrap(&format!("{}{}  {code}", problem.places.join(" "), problem.age()), 2, 2, view)
+        )?;
         out.reset()?;
         writeln!(out)?;
     }
@@ -102,10 +106,10 @@ fn findings(
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
     headline(body.headline.sign, &body.headline.sentence(), view, out)?;
-    body.problems.iter().take(1).try_for_each(|it| details(it, view, out))?;
+    body.leading_problem().into_iter().try_for_each(|it| details(it, view, out))?;
     remark.iter().try_for_each(|it| writeln!(out, "  {}", wrap(it, 2, 2, view)))?;
 
-    for problem in body.problems.iter().skip(1) {
+    for problem in body.other_problems() {
         writeln!(out)?;
         headline(problem.sign, &problem.sentence(body.has_several), view, out)?;
         details(problem, view, out)?;
@@ -158,7 +162,7 @@ fn brief_tables(body: &Body, view: View) -> [Table; 3] {
     let detailed = blocks::of(&body.stacks, |it| it.brief.is_none());
     TABLES.map(|reached| {
         let blocks: Vec<_> = detailed.iter().filter(|it| it.reached == reached).collect();
-        let mut table = Table::new(&blocks, view.room());
+        let mut table = Table::new(&blocks, view);
         table.add_brief(&brief::rows(&body.stacks, reached));
         table
     })
@@ -169,19 +173,20 @@ fn edits(body: &Body, lines: usize, view: View, out: &mut dyn WriteColor) -> io:
     let height = |tables: &[Table]| {
         tables.iter().filter(|it| !it.is_empty()).map(|it| it.len() + 1).sum::<usize>()
     };
-    let full = TABLES.map(|it| Table::new(&body.blocks(it), view.room()));
+    let full = TABLES.map(|it| Table::new(&body.blocks(it), view));
     if view.shows_all() || height(&full) <= lines {
         return write_tables(body, full, view, out);
     }
 
     let brief = brief_tables(body, view);
-    let hint = "\n`diff -v` shows each edit in full.";
+    let hint = format!("\n{SEE_ALL_EDITS}");
     if height(&brief) + hint.lines().count() >= height(&full) {
         return write_tables(body, full, view, out);
     }
 
     write_tables(body, brief, view, out)?;
-    Style::Dim.write_line(hint, out)
+    let has_hint = body.stacks.iter().any(|it| it.is_shortened);
+    if has_hint { Ok(()) } else { Style::Dim.write_line(&hint, out) }
 }
 
 /// Writes the edits in the order in which the deploy reaches them.

@@ -16,6 +16,7 @@ use crate::output::changes::{View, left};
 use crate::output::links::Links;
 use crate::output::markdown::{Comment, code, folded, plain, with_code};
 use crate::output::plan::{markdown_placement, markdown_problems};
+use crate::output::text::in_column;
 use crate::output::{PlanFormat, escaped};
 
 /// The most lines in a cell. A longer block takes several rows, so that a full comment can end between them.
@@ -33,7 +34,7 @@ pub(super) fn write(
     let mut comment = Comment::default();
     comment.end_with(answer.gaps.markdown(view));
     body(
-        &Body::of(&[&answer.content]),
+        &Body::of(&[&answer.content], view),
         answer.remark,
         &[&PlanText::of(answer, plan, view)?],
         view,
@@ -54,7 +55,7 @@ fn link(markdown: String, place: Option<&Place>, links: Links) -> String {
 fn details(problem: &ListedProblem, links: Links) -> Vec<String> {
     let place = problem.rule.map(|(level, rule)| {
         let places = link(code(&problem.places.join(" ")), problem.first_place.as_ref(), links);
-        format!("{places}, {level} {}", code(rule))
+        format!("{places}{}, {level} {}", problem.age(), code(rule))
     });
     let help = problem.help.iter().map(|it| format!("Help: {}", with_code(it)));
     place.into_iter().chain(help).chain(problem.notes.iter().map(|it| with_code(it))).collect()
@@ -81,21 +82,20 @@ pub(super) fn body(
 
 /// Adds the first line with the details of the worst problem, and lists the others.
 fn problems(body: &Body, remark: Option<&str>, comment: &mut Comment) {
-    let Headline { sign: verdict, label, text } = &body.headline;
+    let Headline { label, text, .. } = &body.headline;
     let label = label.as_ref().map(|it| plain(it) + ": ").unwrap_or_default();
-    comment.close(&format!("### {} {label}{}\n", verdict.emoji(), with_code(text)));
+    comment.close(&format!("### {} {label}{}\n", body.status.emoji(), with_code(text)));
 
     let first = body
-        .problems
-        .iter()
-        .take(1)
+        .leading_problem()
+        .into_iter()
         .flat_map(|it| details(it, body.links))
         .chain(remark.map(str::to_owned));
     if let Some(text) = first.reduce(|all, it| format!("{all}<br>{it}")) {
         comment.add(&format!("\n{text}\n"));
     }
 
-    let others = body.problems.iter().skip(1).map(|problem| {
+    let others = body.other_problems().iter().map(|problem| {
         let mut lines = vec![with_code(&problem.sentence(body.has_several))];
         lines.extend(details(problem, body.links));
         format!("- {} {}\n", problem.sign.emoji(), lines.join("<br>"))
@@ -105,7 +105,7 @@ fn problems(body: &Body, remark: Option<&str>, comment: &mut Comment) {
 
 /// Adds the tables of edits in the order in which the deploy reaches them.
 fn changes(body: &Body, view: View, comment: &mut Comment) {
-    table(None, &body.blocks(Reached::Yes), body.links, comment);
+    table(None, &body.blocks(Reached::Yes), body.links, view, comment);
 
     if view.placement {
         for remedy in &body.remedies {
@@ -117,7 +117,7 @@ fn changes(body: &Body, view: View, comment: &mut Comment) {
     }
 
     for (reached, title) in AFTER_HALT {
-        table(Some(title), &body.blocks(reached), body.links, comment);
+        table(Some(title), &body.blocks(reached), body.links, view, comment);
     }
 }
 
@@ -202,19 +202,20 @@ fn text_of(write: impl FnOnce(&mut dyn WriteColor) -> io::Result<()>) -> io::Res
     Ok(String::from_utf8_lossy(text.get_ref()).into_owned())
 }
 
-fn table(title: Option<&str>, blocks: &[&Block], links: Links, comment: &mut Comment) {
+fn table(title: Option<&str>, blocks: &[&Block], links: Links, view: View, comment: &mut Comment) {
     if blocks.is_empty() {
         return;
     }
 
     let title = title.map(|it| format!("\n{it}\n")).unwrap_or_default();
     comment.add(&format!("{title}\n| Change | Edit |\n|---|---|\n"));
-    let rows: Vec<String> = blocks.iter().flat_map(|it| rows(it, links)).collect();
+    let rows: Vec<String> = blocks.iter().flat_map(|it| rows(it, links, view)).collect();
     comment.add_all(&rows, |count| format!("| and {count} more | |\n"));
 }
 
-fn rows(block: &Block, links: Links) -> Vec<String> {
-    let targets: Vec<_> = block.targets.iter().flat_map(|it| target_lines(it, links)).collect();
+fn rows(block: &Block, links: Links, view: View) -> Vec<String> {
+    let targets: Vec<_> =
+        block.targets.iter().flat_map(|it| target_lines(it, links, view)).collect();
     let edits = edit_lines(block, links);
 
     let cell =
@@ -232,13 +233,15 @@ fn place_suffix(places: &Places, links: Links) -> String {
 }
 
 /// Returns the lines of a target in the column "Change".
-fn target_lines(target: &Target, links: Links) -> Vec<String> {
+fn target_lines(target: &Target, links: Links, view: View) -> Vec<String> {
     let sign = plain(target.sign.sign());
     let colon = if target.effect.is_empty() { "" } else { ": " };
     let effect = with_code(&target.effect);
     let place = place_suffix(&target.place, links);
 
-    let names = target.names.chunks(MAX_NAMES).map(|names| code(&names.join(", ")));
+    let per_line = if view.shows_all() { MAX_NAMES } else { usize::MAX };
+    let names =
+        target.names.chunks(per_line).map(|names| code(&in_column(names, view.max_names())));
     names.map(|names| format!("{sign} {} {names}{colon}{effect}{place}", target.word)).collect()
 }
 

@@ -22,10 +22,13 @@ mod problem;
 mod review;
 mod routes;
 mod row;
+mod shorten;
+mod summary;
 mod table;
 mod value;
 mod view;
 mod words;
+mod written;
 
 pub(super) use draft_edits::DraftEdits;
 pub use line::service_lines;
@@ -94,7 +97,7 @@ impl Reviewed<'_> {
     ) -> io::Result<()> {
         let mask = Mask::of_comparison(self);
         let document = Document::of(self, &mask);
-        self.write(&document, &Answer::of(self, &document, &mask), format, view, out)
+        self.write(&document, &Answer::of(self, &document, &mask, view), format, view, out)
     }
 
     fn write(
@@ -109,7 +112,7 @@ impl Reviewed<'_> {
             PlanFormat::Json => document.write(out),
             PlanFormat::Human => human::write(answer, self.plan, view, out),
             PlanFormat::Markdown => markdown::write(answer, self.plan, view, out),
-            PlanFormat::Html => html::write(self, answer, out),
+            PlanFormat::Html => html::write(self, answer, view, out),
         }
     }
 

@@ -19,7 +19,7 @@ use crate::output::text::{few, listed};
 use crate::rules::framework::acceptance;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Harm, Stops};
-use crate::rules::join_doubts;
+use crate::rules::{is_refusal, join_doubts};
 use crate::secrecy::mask::Mask;
 
 /// Something that keeps a stack from getting a tick.
@@ -75,11 +75,11 @@ impl Problem {
     }
 }
 
-/// Orders problems from the mildest to the worst.
+/// Orders problems by how much they matter to a reviewer. Any new one matters more than an existing one.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 struct Rank {
-    sign: Sign,
     is_new: bool,
+    sign: Sign,
     severity: Severity,
     harm: Harm,
 }
@@ -100,10 +100,15 @@ impl Reviewed<'_> {
             self.review.concerns.iter().partition(|it| stops_early && it.service.is_some());
         for finding in early.into_iter().chain(late) {
             let effect = match finding.stops {
-                Stops::Deploy if finding.breaks => {
+                Stops::Deploy if finding.breaks && self.diff.halt.is_some() => {
                     stop.take().map(|_| "the deploy stops".to_owned())
                 }
-                Stops::Deploy if self.diff.may_stop().next().is_some() => {
+                Stops::Deploy
+                    if finding.is_rejection && is_refusal(finding.rule, Severity::Error) =>
+                {
+                    Some("Docker rejects the file as written".to_owned())
+                }
+                Stops::Deploy if !finding.breaks && self.diff.may_stop().next().is_some() => {
                     Some("the deploy might stop".to_owned())
                 }
                 Stops::Tasks if finding.breaks && finding.is_of_placement => {
@@ -162,6 +167,8 @@ impl Reviewed<'_> {
 /// Problems that differ only in their places, services and stacks.
 pub(super) struct ListedProblem {
     pub sign: Sign,
+    /// Whether the change introduces it.
+    pub is_new: bool,
     /// The labels of the stacks that have it.
     pub labels: Vec<String>,
     pub text: String,
@@ -176,6 +183,15 @@ pub(super) struct ListedProblem {
 }
 
 impl ListedProblem {
+    /// Whether it is an error or a warning that the change adds.
+    pub(super) fn is_added(&self) -> bool {
+        self.is_new && self.sign != Sign::Unknown
+    }
+
+    pub(super) fn severity(&self) -> Severity {
+        self.rule.map_or(Severity::Error, |(level, _)| level)
+    }
+
     /// Names its stacks. Returns `None` for a file that belongs to no stack, whose path starts the text.
     pub(super) fn label(&self) -> Option<String> {
         let first = self.labels.first()?;
@@ -189,6 +205,11 @@ impl ListedProblem {
             Some(label) if has_several => format!("{label}: {}", self.text),
             _ => self.text.clone(),
         }
+    }
+
+    /// Returns the words that follow its location if it was there before the change.
+    pub(super) fn age(&self) -> &'static str {
+        if self.is_new { "" } else { " (existing problem)" }
     }
 
     /// Returns its level and its rule, such as `error[image-major-jump]`.
@@ -205,8 +226,8 @@ struct Alike<'a> {
     labels: IndexSet<&'a String>,
 }
 
-/// Returns the problems of some stacks, the worst first. Each help and each note is given once. All that was not
-/// understood is one problem, the last.
+/// Returns the problems of some stacks, in this order: the new ones, one for all that was not understood, and the
+/// existing ones. Each help and each note is given once.
 pub(super) fn list(stacks: &[&Content]) -> Vec<ListedProblem> {
     let mut groups = group_alike(stacks);
     groups.sort_by_key(|it| Reverse(it.first.rank()));
@@ -214,11 +235,11 @@ pub(super) fn list(stacks: &[&Content]) -> Vec<ListedProblem> {
     let names = groups.iter().filter_map(|it| it.first.finding.as_ref()?.accepted_by.as_deref());
     let mut acceptance = acceptance::advice_for_all(names);
     let mut said = FxHashSet::default();
-    groups
-        .into_iter()
-        .map(|it| it.listed(&mut said, &mut acceptance))
-        .chain(doubts(stacks))
-        .collect()
+    let mut listed: Vec<_> =
+        groups.into_iter().map(|it| it.listed(&mut said, &mut acceptance)).collect();
+    let first_existing = listed.partition_point(|it| it.is_new);
+    listed.splice(first_existing..first_existing, doubts(stacks));
+    listed
 }
 
 /// Groups the problems other than doubts, in the order in which they first appear.
@@ -259,6 +280,7 @@ fn doubts(stacks: &[&Content]) -> Option<ListedProblem> {
 
     Some(ListedProblem {
         sign: Sign::Unknown,
+        is_new: true,
         labels: labels.into_iter().collect(),
         text: join_doubts(messages)?,
         places: Vec::new(),
@@ -314,17 +336,13 @@ impl<'a> Alike<'a> {
         acceptance: &mut Option<String>,
     ) -> ListedProblem {
         let Problem { sign, finding, .. } = self.first;
-        let mut text = self.text();
+        let text = self.text();
 
         let mut notes = Vec::new();
         if let Some(finding) = finding {
             notes.extend(finding.effects.iter().map(|it| format!("Also, {it}.")));
-            if !finding.is_new {
-                match once("This is not new, but this deploy runs into it.".to_owned(), said) {
-                    Some(note) => notes.push(note),
-                    None => text += " (not new either)",
-                }
-            } else if finding.severity == Severity::Error && !finding.breaks {
+            notes.extend(finding.caveats.iter().filter_map(|it| once(it.clone(), said)));
+            if finding.is_new && finding.severity == Severity::Error && !finding.breaks {
                 notes.extend(once(
                     "This does not stop the deploy, so it fails only with `--fail-on error`."
                         .to_owned(),
@@ -338,6 +356,7 @@ impl<'a> Alike<'a> {
 
         ListedProblem {
             sign: *sign,
+            is_new: self.first.rank().is_new,
             labels: self.labels.into_iter().cloned().collect(),
             text,
             places: self.places.all(),

@@ -1,10 +1,12 @@
 //! The findings and unknown inputs that are reported together with a comparison.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Deref;
 use std::sync::Arc;
 
-use crate::analysis::not_checked::NotChecked;
+use swarm_plan_core::source::Span;
+
+use crate::analysis::not_checked::{Kind, NotChecked};
 use crate::analysis::outcome::{self, DeploySign};
 use crate::analysis::partial::findings_of_diff;
 use crate::deploy::ChangedVariable;
@@ -15,7 +17,9 @@ use crate::output::changes::headline::Headline;
 use crate::output::changes::{Comparison, DraftEdits, problem};
 use crate::output::views::concerns;
 use crate::output::views::order::UpdateOrder;
+use crate::output::views::outside_inputs::ExternalObject;
 use crate::output::{Connections, ShownConcern};
+use crate::rules::framework::change::UnshownEdit;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::Stops;
 use crate::secrecy::mask::Mask;
@@ -58,6 +62,16 @@ pub(crate) struct Review {
     pub not_checked: NotChecked,
     /// What was not checked before the change either; `None` unless the old side is a revision.
     pub old_gaps: Option<NotChecked>,
+    pub external_objects: BTreeMap<(Kind, String), ExternalObject>,
+    /// The variables and placeholders in the names of the images.
+    pub image_variables: BTreeSet<String>,
+    /// The variables whose default applies, by the location of each use.
+    pub defaults_in_use: BTreeMap<Span, String>,
+    /// The keys of the services that a first constraint might move away from their data.
+    pub newly_pinned: BTreeSet<String>,
+    /// Their secrets are not fully masked yet.
+    pub unshown_edits: Vec<UnshownEdit>,
+
     pub connections: Connections,
     pub order: UpdateOrder,
     /// What the deploy does to the routes of Traefik. Secrets are not masked yet.
@@ -136,6 +150,15 @@ impl Reviewed<'_> {
 
     pub(super) fn verdict_with(&self, mask: &Mask) -> String {
         let stacks = [&Content::summary(self, mask)];
-        Headline::of(&stacks, &problem::list(&stacks)).text
+        let problems = problem::list(&stacks);
+        let headline = Headline::of(&stacks, &problems);
+
+        // No list of problems follows this line, so it has to name the existing problem that it refers to.
+        match problems.first() {
+            Some(existing) if !headline.has_first_problem => {
+                format!("{}: {}", headline.text, existing.text)
+            }
+            _ => headline.text,
+        }
     }
 }

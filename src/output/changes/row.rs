@@ -1,5 +1,6 @@
 //! The row of one changed object in the report about a stack.
 
+use rustc_hash::{FxHashMap, FxHashSet};
 use swarm_plan_core::plan::diff::{self, Object, Outcome, Reach};
 use swarm_plan_core::plan::effect::Unit;
 use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
@@ -141,10 +142,17 @@ impl Row {
             }
             (Outcome::Fails, None) => error.take(),
             (Outcome::None, _) if !self.notes.is_empty() => Some(self.notes.remove(0)),
-            (Outcome::Create, _) => reviewed.spec(change).map(|spec| {
-                let image = mask.text(&spec.task_template.container_spec.image);
-                format!("{}, {}", self.effect, image.split("@sha256:").next().unwrap_or_default())
-            }),
+            (Outcome::Create, _) => reviewed
+                .spec(change)
+                .filter(|spec| !spec.task_template.container_spec.image.is_empty())
+                .map(|spec| {
+                    let image = mask.text(&spec.task_template.container_spec.image);
+                    format!(
+                        "{}, {}",
+                        self.effect,
+                        image.split("@sha256:").next().unwrap_or_default()
+                    )
+                }),
             _ => None,
         };
 
@@ -192,8 +200,29 @@ fn edits(shown: &document::JsonChange, outcome: Outcome) -> Vec<Edit> {
         fields.retain(|it| !is_implied(it));
     }
 
-    let edits: Vec<_> = fields.into_iter().map(Edit::of).collect();
-    with_ranges_joined(&edits)
+    with_ranges_joined(&with_moves_joined(&fields))
+}
+
+/// Returns an edit for each field, but only one for a label that moves between `labels` and `deploy.labels`.
+fn with_moves_joined(fields: &[&document::Field]) -> Vec<Edit> {
+    let removed = fields.iter().filter(|it| it.new.is_none());
+    let removed: FxHashMap<_, _> = removed.filter_map(|it| Some((label_key(it)?, *it))).collect();
+    let added: FxHashSet<_> =
+        fields.iter().filter(|it| it.old.is_none()).filter_map(|it| label_key(it)).collect();
+
+    let mut edits = Vec::new();
+    for field in fields {
+        match label_key(field).filter(|key| added.contains(key)).and_then(|key| removed.get(key)) {
+            Some(_) if field.new.is_none() => {}
+            Some(origin) => edits.push(Edit::of_moved_label(origin, field)),
+            None => edits.push(Edit::of(field)),
+        }
+    }
+    edits
+}
+
+fn label_key<'a>(field: &document::Field<'a>) -> Option<&'a str> {
+    field.path.trim_start_matches("TaskTemplate.ContainerSpec.").strip_prefix("Labels[")
 }
 
 /// Returns the findings about the service that changes. Other objects have none.

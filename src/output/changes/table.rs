@@ -12,7 +12,7 @@ use crate::output::changes::place::Places;
 use crate::output::escaped;
 use crate::output::signs::Sign;
 use crate::output::style::Style;
-use crate::output::text::wrap_to;
+use crate::output::text::{in_column, wrap_to};
 
 /// The column of the names of objects, which leaves room for the sign and the longest word. Counted from zero.
 const NAMES: usize = 11;
@@ -33,6 +33,8 @@ const LEAST_UNDER_HEADING: usize = 3;
 pub(super) struct Table {
     /// The maximum number of columns.
     width: usize,
+    /// The most names in the heading of a block.
+    max_names: usize,
     lines: Vec<Line>,
 }
 
@@ -80,8 +82,8 @@ impl Line {
 }
 
 impl Table {
-    pub(super) fn new(blocks: &[&Block], width: usize) -> Self {
-        let mut table = Self { width, lines: Vec::new() };
+    pub(super) fn new(blocks: &[&Block], view: View) -> Self {
+        let mut table = Self { width: view.room(), max_names: view.max_names(), lines: Vec::new() };
         let targets = blocks.iter().flat_map(|it| &it.targets).filter(|it| !it.effect.is_empty());
         let effects = table.column(targets.map(|it| NAMES + columns(&it.names.join(", "))));
 
@@ -114,7 +116,7 @@ impl Table {
             self.add_row(
                 sign,
                 &format!("{} {}", sign.sign(), row.first.word),
-                &row.names.join(", "),
+                &in_column(&row.names, self.max_names),
             );
 
             // Several names can leave too little room, so their text can take the next line.
@@ -153,7 +155,7 @@ impl Table {
                 Some(word) if word != target.word => format!("  {}", target.word),
                 Some(_) => String::new(),
             };
-            self.add_row(target.sign, &head, &target.names.join(", "));
+            self.add_row(target.sign, &head, &in_column(&target.names, self.max_names));
 
             let effect =
                 (!target.effect.is_empty()).then(|| Line::of(&[(Style::Plain, &target.effect)]));

@@ -11,7 +11,7 @@ use crate::deploy::review::{ExistingOutage, has_only_old_failures};
 use crate::deploy::{Inputs, digests, make_names_relative};
 use crate::output::changes::DraftEdits;
 use crate::output::views::order::{OrderSections, UpdateOrder};
-use crate::output::views::{concerns, connections};
+use crate::output::views::{concerns, connections, outside_inputs};
 use crate::output::{Checked, Comparison, Refusal, Review, Reviewed, ShownConcern};
 use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
@@ -122,7 +122,7 @@ fn review(new: NewSide, old: &OldState, comparison: Comparison, options: Options
         connections: connections::describe(prepared, sources, to_mask, inputs, &[]),
         image_reasons: digests::reasons(prepared, &old.running),
         is_old_refused,
-        fixes_rejection: is_old_refused || old.fixed_rejection.is_some(),
+
         draft_edits: draft_edits(old, prepared, named, hidden, is_masked),
         old_gaps: old.effect.as_ref().map(|it| it.old_gaps.clone()),
         is_untouched,
@@ -140,6 +140,15 @@ fn review(new: NewSide, old: &OldState, comparison: Comparison, options: Options
         is_name_guessed: prepared.stack.unknown.name && !diff.running.is_whole,
         asides: concerns::asides(outcome, named),
         not_checked: gaps,
+        external_objects: outside_inputs::external_objects(&prepared.stack, diff),
+        image_variables: outside_inputs::image_variables(&prepared.stack, sources),
+        defaults_in_use: outside_inputs::defaults_in_use(prepared),
+        newly_pinned: concerns::first_pins(outcome).filter_map(|it| it.service.clone()).collect(),
+        unshown_edits: change.unshown_edits.clone(),
+        fixes_rejection: (is_old_refused
+            || old.fixed_rejection.is_some()
+            || change.fixes_rejection)
+            && diff.succeeds(),
     }
 }
 
@@ -158,7 +167,12 @@ fn draft_edits(
     let stacks = [(&old.sources, &old.hidden), (sources, hidden)]
         .map(|(sources, hidden)| Checked { hidden, ..Checked::new(sources, &[]) });
     let hidden = is_masked.then_some(&stacks[..]);
-    old.with_edits(new, |diff| DraftEdits::of(Comparison { diff, plan: None, sources, hidden }))
+    old.with_edits(new, |diff| {
+        DraftEdits::of(
+            Comparison { diff, plan: None, sources, hidden },
+            outside_inputs::defaults_in_use(new),
+        )
+    })
 }
 
 /// Describes stack files that Docker refuses, after the revision `old`. `dockers_error` is the reason if no finding

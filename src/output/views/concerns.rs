@@ -44,15 +44,20 @@ pub(super) fn asides(outcome: &Judgment, sources: &Sources) -> Vec<String> {
         .unnamed_harms
         .iter()
         .map(|it| format!("A comment ignores that {}.", located(it, sources)));
-    let pins = report.findings.iter().filter(|finding| {
-        finding.rule == rules::id::DATA_LEFT_BEHIND
-            && finding.assumptions.contains(&Assumption::Possible)
-            && !finding.is_concern()
-    });
+    let pins = first_pins(outcome);
     let base = report.change.iter().filter_map(|it| it.base_note.clone());
     base.chain(silenced)
         .chain(pins.map(|it| format!("Note that {}.", located(it, sources))))
         .collect()
+}
+
+/// Returns the findings about services that get their first node constraint, while their data is on an unknown node.
+pub(super) fn first_pins<'a>(outcome: &'a Judgment) -> impl Iterator<Item = &'a Finding> {
+    outcome.report.findings.iter().filter(|finding| {
+        finding.rule == rules::id::DATA_LEFT_BEHIND
+            && finding.assumptions.contains(&Assumption::Possible)
+            && !finding.is_concern()
+    })
 }
 
 /// Returns the message of a finding, followed by its file and line.
@@ -115,6 +120,8 @@ fn describe_one(concern: &Concern, finding: Diagnostic, sources: &Sources) -> Sh
         column,
         breaks: concern.sign == DeploySign::Fails,
         is_new: concern.finding.is_new,
+        is_rejection: concern.finding.is_rejection(),
+        caveats: caveats(concern.finding),
         doubted_service: crate::analysis::outcome::doubted_service(concern.finding)
             .map(str::to_owned),
         stops: concern.finding.stops,
@@ -137,4 +144,12 @@ fn is_of_placement(finding: &Diagnostic) -> bool {
     rules::traits(finding.rule).is_in_plan
         || has_check(finding, |it| matches!(it, Check::Cluster(_) | Check::Placement(_)))
             && !has_check(finding, |it| matches!(it, Check::Change(_)))
+}
+
+/// Explains why a rejection by Docker is only a warning.
+fn caveats(finding: &Finding) -> Vec<String> {
+    if !finding.is_rejection() {
+        return Vec::new();
+    }
+    finding.assumptions.iter().filter_map(|it| it.note(finding.stops)).collect()
 }

@@ -8,4 +8,4 @@ services:
 END
 commit
 sed -i 's/1.4/1.5/; s/6/2/' stack.yml
-run diff HEAD; says '^✓[^↻]*web goes from 6 to 2 tasks'
+run diff HEAD; says '^✓[^↻]*web will scale from 6 to 2 tasks'

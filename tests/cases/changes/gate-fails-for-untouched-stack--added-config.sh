@@ -6,8 +6,8 @@ configs: {local: {file: local.conf}, site: {file: site.conf}}
 YAML
 echo 'docker stack deploy -c stack.yml shop' > deploy.sh
 commit
-run diff --git HEAD; exits 1; says 'does not touch'
+run diff --git HEAD; exits 1; says 'is unchanged'
 echo one > local.conf
 git add -A
-run diff --git HEAD; exits 1; says shop_site; lacks 'does not touch|untouched'
-run diff --git HEAD --changed; exits 1; lacks 'does not touch|untouched'
+run diff --git HEAD; exits 1; says shop_site; lacks 'is unchanged'
+run diff --git HEAD --changed; exits 1; lacks 'is unchanged'

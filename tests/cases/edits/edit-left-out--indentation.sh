@@ -3,4 +3,4 @@
 printf 'services:\n  web:\n    image: example/web:1\n      deploy:\n        replicas: 2\n' > stack.yml
 commit
 sed -i '4,5s/^  //' stack.yml
-run diff HEAD; exits 0; says '^✓ shop: Docker no longer refuses'; lacks 'replicas:'
+run diff HEAD; exits 0; says '^✓ shop: Docker no longer rejects'; lacks 'replicas:'

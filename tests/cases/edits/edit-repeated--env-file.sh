@@ -13,5 +13,5 @@ echo DB_HOST=new.example.org > live.env
 for format in human markdown html; do
     run diff HEAD --format $format; out=$(sed -E 's,</?(del|ins|span)[^>]*>,,g' <<< "$out")
     once 'old.example.org → new.example.org'; once live.env:1
-    says 'api, front and relay restart; front and relay have downtime'; says 'shop_api.*3 tasks.*shop_front, shop_relay.*1 task'
+    says 'front and relay will restart with downtime; api will restart'; says 'shop_api.*3 tasks.*shop_front, shop_relay.*1 task'
 done

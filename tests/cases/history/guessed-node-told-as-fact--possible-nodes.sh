@@ -7,5 +7,5 @@ commit
 constrain() { sed -i "s/\[node.*\]/[node.hostname $1]/" stack.yml; run diff HEAD; }
 constrain '== w1'; says 'web might restart'
 constrain '== w2'; says 'web might restart'
-constrain '== m1'; says 'web restarts'
+constrain '== m1'; says 'web will restart'
 constrain '!= m1'; says 'without a restart'

@@ -18,5 +18,5 @@ commit
 for sides in 'v1 v2' v1..v2 v1...v2 'v1..v2 shop' 'v1 v2 -s shop' '../v1 ../v2' 'v1 ../v2' '../v1 v2' \
     '../v1 ../v2/stack.yml' '../v1/stack.yml ../v2' '../v1/stack.yml v2' 'v1 ../v2/stack.yml'; do
     read -ra words <<< "$sides"
-    run diff "${words[@]}"; exits 0; says '^✓ shop: web restarts.*1\.4 → 1\.5'
+    run diff "${words[@]}"; exits 0; says '^✓ shop: web will restart.*1\.4 → 1\.5'
 done

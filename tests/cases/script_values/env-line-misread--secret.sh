@@ -16,9 +16,9 @@ done
 
 # Docker gets the start of these passwords, which is shorter than any usual secret.
 echo 'DB_PASSWORD=k7Vq9t;Lm2Xw4' > live.env
-run diff HEAD; says DB_PASSWORD; lacks k7Vq9t
+run diff HEAD --show all; says DB_PASSWORD; lacks k7Vq9t
 run check; says env-line-misread; lacks k7Vq9t
 echo 'DB_PASSWORD="k7Vq9t Lm2Xw4"' > live.env
 echo 'export $(xargs < live.env); docker stack deploy -c stack.yml shop' > deploy.sh
-run diff HEAD; says DB_PASSWORD; lacks k7Vq9t
+run diff HEAD --show all; says DB_PASSWORD; lacks k7Vq9t
 run check; says env-line-misread; lacks k7Vq9t

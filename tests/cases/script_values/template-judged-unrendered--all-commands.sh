@@ -26,7 +26,7 @@ END
     run plan; exits 0
     run config; exits 0
     sed -i 's/web:1.4/web:1.5/' "$1"
-    run diff HEAD; exits 0; says '1\.5'; lacks 'refuse'
+    run diff HEAD; exits 0; says '1\.5'; lacks 'refuse|reject'
     sed -i 's/Task.Slot/Tasc.Slot/' "$1"
     run check --format json; holds '[it["rule"] for it in errors] == ["invalid-template"]'
 )

@@ -16,4 +16,4 @@ run diff --git HEAD; exits 1; says '^✗ prod and staging: the deploy stops'; sa
 [ "$(grep -c 'Fix:' <<< "$out")" = 1 ] || fail 'the fix is not printed once'
 run diff --git HEAD --format json; lacks 'name: (prod|staging)_site'
 sed -i 's/source: site/&_v2/; s/^  site:/  site_v2:/' stack.yml
-run diff --git HEAD; exits 0; says '^✓ prod and staging: web restarts'
+run diff --git HEAD; exits 0; says '^✓ prod and staging: web will restart'

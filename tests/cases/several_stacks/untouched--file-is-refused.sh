@@ -7,11 +7,11 @@ commit
 sed -i s/1.27/1.28/ a.yml
 run diff --git HEAD
 exits 1
-says 'untouched.*--changed.*: b Not checked'
+says '✗ b is unchanged, but cannot be deployed.*--changed'
 [ "$out" = "$stdout" ] || fail "the error is also printed outside the report"
 run diff --git HEAD --changed
 exits 0
 # Without a change, there is room for the reason.
 commit
 run diff --git HEAD
-says 'untouched.*--changed.*b: Docker refuses the file: unknown key `port`.*b.yml:1'
+says 'b is unchanged.*b: Docker will reject the file: unknown key `port`.*b.yml:1.*--changed'

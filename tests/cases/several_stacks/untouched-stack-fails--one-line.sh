@@ -11,7 +11,7 @@ for format in human markdown; do
     run diff --git HEAD --format $format; exits 1; says 'web:1.4 → 1.5'; lacks "$PWD"
     for name in gpu vault; do
         [ "$(grep -c $name <<< "$out")" = 1 ] || fail "$name does not take one line"
-        grep -q "untouched.*--changed.*$name" <<< "$out" || fail "the line of $name does not name --changed"
+        says "$name[^.]* unchanged, but cannot be deployed.*--changed"
     done
 done
 run diff --git HEAD --changed; exits 0

@@ -5,4 +5,4 @@ words='down for up to 8s behind Traefik'
 for format in human markdown html; do run diff HEAD --format $format; says "and is $words.*at a time, $words"; done
 run plan wiki --format markdown; says "$words"
 rm nodes.yml
-run diff HEAD; says 'loses some requests behind Traefik'; lacks '[0-9]s\b'
+run diff HEAD; says 'some requests will fail behind Traefik'; lacks '[0-9]s\b'

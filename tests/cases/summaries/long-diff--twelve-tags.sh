@@ -18,5 +18,6 @@ for name in app{10..20}; do says "shop_$name image 1.4 → 1.5[^;]*; with downti
 says 'DB_PASSWORD added'; says 'diff -v'
 
 run diff HEAD -v
+out=${out%%Swarm updates these*} # The chart names each service again.
 for name in app{10..21}; do once "shop_$name"; once "shop/$name:1.4 → 1.5"; done
 once 'v1.4 → v1.5'

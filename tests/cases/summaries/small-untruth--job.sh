@@ -4,4 +4,4 @@ echo 'docker stack deploy -c stack.yml shop' > deploy.sh
 printf 'services:\n  migrate:\n    image: example/web:1.4\n    deploy: {mode: replicated-job}\n' > stack.yml
 commit
 run diff HEAD --exit-code; exits 0; says 'runs each job again'
-run diff HEAD stack.yml; says 'migrate runs again'
+run diff HEAD stack.yml; says 'migrate will run again'

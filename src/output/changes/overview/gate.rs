@@ -230,6 +230,7 @@ impl GateReport {
         if self.fails || self.is_incomplete {
             line.sign = Sign::Fails;
         }
+        body.status = std::cmp::max_by_key(body.status, line.sign, |it| it.gravity());
     }
 }
 

@@ -102,7 +102,11 @@ impl Overview<'_> {
             schema: SCHEMA,
             version: env!("CARGO_PKG_VERSION"),
             stacks: entries.collect(),
-            not_checked: self.gaps().all,
+            not_checked: self
+                .stacks
+                .iter()
+                .flat_map(|it| [&it.gaps.all, &it.loose_gaps.all])
+                .collect(),
             findings: loose.flat_map(|it| &it.finding).filter(|it| !it.is_doubt()).collect(),
             undeclared: Undeclared::all(undeclared),
             standalone_services: standalone.iter().map(String::as_str).collect(),

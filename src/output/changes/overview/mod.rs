@@ -10,6 +10,7 @@ pub use stack::StackChange;
 use std::io;
 
 use swarm_plan_core::plural::count;
+use swarm_plan_core::value::shell;
 use termcolor::WriteColor;
 
 use crate::output::PlanFormat;
@@ -21,6 +22,9 @@ use crate::output::changes::{View, html, markdown, problem};
 use crate::output::markdown::{Comment, plain, with_code};
 use crate::output::signs::Sign;
 use crate::output::text::few;
+
+/// The most unchanged stacks for which the last line says why they fail.
+const MAX_REASONS: usize = 3;
 
 /// The stacks of one comparison.
 pub struct Overview<'a> {
@@ -42,9 +46,12 @@ impl Overview<'_> {
             }
             (PlanFormat::Html, _) => html::write_page(
                 &self.body(view),
-                &self.untouched(view).unwrap_or_default(),
+                &self
+                    .untouched(view)
+                    .map(|it| format!("{} {it}", Sign::Fails.sign()))
+                    .unwrap_or_default(),
                 &self.described(view).into_iter().flat_map(|it| &it.plan_data).collect::<Vec<_>>(),
-                &self.gaps().all,
+                &self.gaps(view),
                 out,
             ),
             (PlanFormat::Markdown, _) => {
@@ -54,11 +61,19 @@ impl Overview<'_> {
         }
     }
 
-    fn gaps(&self) -> Gaps {
-        let mut gaps: Gaps = self.stacks.iter().map(|it| &it.gaps).collect();
-        if self.stacks.iter().all(|it| it.loose.is_empty())
-            && self.described(View::default()).is_empty()
-        {
+    /// Returns the gaps of the stacks that the change affects.
+    fn gaps(&self, view: View) -> Gaps {
+        let mut stacks = self.described(view);
+        let has_no_changes = stacks.is_empty() && self.stacks.iter().all(|it| it.loose.is_empty());
+        if has_no_changes {
+            // A commit that edits no stack can still be released to any of them, with another `TAG`.
+            let has_edit = self.stacks.iter().any(|it| it.has_changed_input);
+            stacks = self.stacks.iter().filter(|it| it.has_changed_input || !has_edit).collect();
+        }
+
+        let loose = self.stacks.iter().map(|it| &it.loose_gaps);
+        let mut gaps: Gaps = stacks.into_iter().map(|it| &it.gaps).chain(loose).collect();
+        if has_no_changes {
             gaps.leave_values_to_headline();
         }
         gaps
@@ -79,46 +94,48 @@ impl Overview<'_> {
             .stacks
             .iter()
             .filter(|it| it.is_brief(view) && it.sign() == Sign::Fails && !it.is_excused);
-        let failing: Vec<_> = failing.map(|it| &it.content).collect();
-        let reason = |stack| {
-            let worst = problem::list(&[stack]).into_iter().next()?;
-            let place = worst.places.first().map(|it| format!(" ({it})")).unwrap_or_default();
-            Some(worst.sentence(true) + &place)
+        let labels: Vec<_> = failing.clone().map(StackChange::label).collect();
+
+        let (subject, command) = match labels[..] {
+            [] => return None,
+            [only] => (format!("{only} is"), format!("swarm-plan check {}", shell::word(only))),
+            _ => (format!("{} are", few(&labels)), "swarm-plan check".to_owned()),
         };
 
-        let text = match failing.len() {
-            0 => return None,
-            // Without a change, there is room for a few reasons.
-            1..=3 if self.described(view).is_empty() => {
-                failing.into_iter().filter_map(reason).collect::<Vec<_>>().join("; ")
+        // Without a change, there is room for a few reasons.
+        let mut reasons = String::new();
+        if labels.len() <= MAX_REASONS && self.described(view).is_empty() {
+            for worst in failing.filter_map(|it| problem::list(&[&it.content]).into_iter().next()) {
+                let place = worst.places.first().map(|it| format!(" ({it})")).unwrap_or_default();
+                reasons.extend([" In ", &worst.sentence(true), &place, "."]);
             }
-            _ => few(&failing.iter().map(|it| &it.label).collect::<Vec<_>>()),
-        };
-        Some(format!("untouched, and still failing (`--new` or `--changed` passes): {text}"))
+        }
+        Some(format!(
+            "{subject} unchanged, but cannot be deployed.{reasons} Run `{command}` for details, or use --changed to skip unchanged stacks."
+        ))
     }
 
     fn body(&self, view: View) -> Body<'_> {
         let loose = self.stacks.iter().flat_map(|it| &it.loose);
         let contents: Vec<_> =
-            loose.chain(self.described(view).into_iter().map(|it| &it.content)).collect();
-        let mut body = Body::of(&contents);
+            self.described(view).into_iter().map(|it| &it.content).chain(loose).collect();
+        let mut body = Body::of(&contents, view);
 
         let headline = &mut body.headline;
         if contents.is_empty() {
-            let proviso = proviso(&assumed_values(&self.gaps().all));
+            let proviso = proviso(&assumed_values(&self.gaps(view).all));
             headline.label = None;
             headline.text = format!("no changes in {}{proviso}", count(self.stacks.len(), "stack"));
         }
-        if headline.sign != Sign::Fails && self.untouched(view).is_some() {
-            headline.sign = Sign::Fails;
-            headline.text += "; an untouched stack fails";
+        if self.untouched(view).is_some() {
+            body.status = Sign::Fails;
         }
         body
     }
 
     fn markdown(&self, body: &Body, view: View) -> Comment {
         let mut comment = Comment::default();
-        let mut end = self.gaps().markdown(view);
+        let mut end = self.gaps(view).markdown(view);
         if let Some(text) = self.untouched(view) {
             end.extend(["\n", &plain(Sign::Fails.sign()), " ", &with_code(&text), "\n"]);
         }
@@ -139,11 +156,12 @@ impl Overview<'_> {
             writeln!(out, "\n{}", wrap(&format!("Unchanged: {}", same.join(", ")), 0, 2, view))?;
         }
 
+        self.gaps(view).write(view, out)?;
         if let Some(text) = self.untouched(view) {
             writeln!(out)?;
             Sign::Fails.write(out)?;
             writeln!(out, " {}", wrap(&text, 2, 2, view))?;
         }
-        self.gaps().write(view, out)
+        Ok(())
     }
 }

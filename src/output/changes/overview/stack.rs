@@ -8,6 +8,7 @@ use termcolor::Buffer;
 use crate::analysis::not_checked::NotChecked;
 use crate::analysis::outcome::DeploySign;
 use crate::deploy::change::LooseFinding;
+use crate::deploy::change::SkippedEdits;
 use crate::deployers::command::{Command, SwarmSelection};
 use crate::output::changes::answer::{Answer, Content};
 use crate::output::changes::document::Document;
@@ -15,7 +16,8 @@ use crate::output::changes::gaps::Gaps;
 use crate::output::changes::html::PlanData;
 use crate::output::changes::markdown::PlanText;
 use crate::output::changes::problem::Problem;
-use crate::output::changes::{Comparison, Refusal, Review, Reviewed, View};
+use crate::output::changes::summary::StackEvent;
+use crate::output::changes::{Comparison, Refusal, Review, Reviewed, View, written};
 use crate::output::plan::problems;
 use crate::output::signs::Sign;
 use crate::output::views::concerns;
@@ -44,6 +46,10 @@ pub struct StackChange {
     pub(super) gaps: Gaps,
     /// The findings of the whole change that belong to no stack. Only the first stack of an overview has them.
     pub(super) loose: Vec<Content>,
+    /// Likewise, the gaps of the whole change.
+    pub(super) loose_gaps: Gaps,
+    /// Whether the change edits something that the stack uses, even to no effect.
+    pub(super) has_changed_input: bool,
 }
 
 /// The effect of the change on a stack.
@@ -93,7 +99,7 @@ impl StackChange {
     ) -> io::Result<Self> {
         let mask = Mask::of_comparison(reviewed);
         let document = Document::of(reviewed, &mask);
-        let answer = Answer::of(reviewed, &document, &mask);
+        let answer = Answer::of(reviewed, &document, &mask, view);
 
         let state = if reviewed.sign() == DeploySign::Fails {
             State::Fails
@@ -139,27 +145,28 @@ impl StackChange {
     }
 
     /// Like [`Self::refused`], with the reason and what else the change does.
-    pub(crate) fn refused_for(about: About, refusal: Refusal) -> Self {
+    pub(crate) fn refused_for(about: About, refusal: Refusal, view: View) -> Self {
         let mut findings = refusal.findings.into_iter();
         let of_error = refusal
             .dockers_error
-            .map(|it| Problem::failure(format!("Docker refuses the file: {it}")));
+            .map(|it| Problem::failure(format!("Docker will reject the file: {it}")));
         let first = of_error.or_else(|| {
             let first = findings.next()?;
-            let still = if first.is_new || refusal.is_untouched { "" } else { " still" };
-            Some(Problem::of(first, Some(format!("Docker{still} refuses the file"))))
+            let effect = Some("Docker will reject the file".to_owned());
+            Some(Problem::of(first, effect))
         });
 
         let problems = first.into_iter().chain(findings.map(|it| Problem::of(it, None)));
         let mut stack = Self::new(about, State::Refused, problems.collect());
         stack.is_untouched = refusal.is_untouched;
         stack.content.rows = refusal.draft_edits.rows;
+        stack.content.shorten(view);
         stack
     }
 
     /// Creates the entry for a stack that Docker refuses before it changes anything.
     pub fn refused(about: About) -> Self {
-        let problem = Problem::failure("Docker refuses the file and changes nothing".to_owned());
+        let problem = Problem::failure("Docker will reject the file and change nothing".to_owned());
         Self::new(about, State::Refused, vec![problem])
     }
 
@@ -177,7 +184,7 @@ impl StackChange {
     /// Like [`Self::gone`], if a finding of the whole change reports that.
     pub(crate) fn removed(about: About, left: Vec<String>) -> Self {
         let mut stack = Self { left, ..Self::new(about, State::Gone, Vec::new()) };
-        stack.content.event = Some("a stack leaves the repository");
+        stack.content.event = Some(StackEvent::Removed);
         stack
     }
 
@@ -188,7 +195,12 @@ impl StackChange {
 
     fn new(about: About, state: State, problems: Vec<Problem>) -> Self {
         Self {
-            content: Content { label: about.name.clone(), problems, ..Content::default() },
+            content: Content {
+                name: about.name.clone(),
+                label: about.name.clone(),
+                problems,
+                ..Content::default()
+            },
             about,
             state,
             report: Vec::new(),
@@ -200,23 +212,45 @@ impl StackChange {
             left: Vec::new(),
             gaps: Gaps::default(),
             loose: Vec::new(),
+            loose_gaps: Gaps::default(),
+            has_changed_input: true,
         }
     }
 
-    /// Adds the gaps and the findings of the whole change that belong to no stack.
-    pub(crate) fn add_remainder(&mut self, gaps: &NotChecked, findings: &[LooseFinding]) {
-        self.gaps.add(gaps);
+    /// Records the values from outside Git that are `assumed` to be the same, and whether the change edits an input.
+    pub(crate) fn set_inputs(&mut self, assumed: &NotChecked, has_changed_input: bool) {
+        self.gaps.add(assumed, assumed);
+        self.has_changed_input = has_changed_input;
+    }
+
+    /// Adds the gaps of the whole change. The `unchanged` ones among them are only counted.
+    pub(crate) fn add_loose_gaps(&mut self, gaps: &NotChecked, unchanged: &NotChecked) {
+        self.loose_gaps.add(gaps, unchanged);
+    }
+
+    /// Adds the findings of the whole change that belong to no stack, with the `edits` of the files that they are about.
+    pub(crate) fn add_loose_findings(
+        &mut self,
+        findings: &[LooseFinding],
+        edits: &[SkippedEdits],
+        view: View,
+    ) {
         for LooseFinding { report, .. } in findings {
             let findings =
                 concerns::of_findings(report.findings.clone(), &report.sources).into_iter();
             // A removed stack has no line for a comment.
             let problems =
                 findings.map(|it| Problem::of(ShownConcern { accepted_by: None, ..it }, None));
-            let content = Content {
+            let edits = edits.iter().filter(|it| it.file == report.label);
+            let mut content = Content {
                 label: report.label.clone(),
                 problems: problems.collect(),
+                rows: edits
+                    .filter_map(|it| written::row_of_file(&it.file, &it.edits, &it.sources))
+                    .collect(),
                 ..Content::default()
             };
+            content.shorten(view);
             if !content.problems.is_empty() {
                 self.loose.push(content);
             }
@@ -256,6 +290,7 @@ impl StackChange {
         self.state == State::Unchanged
             && self.content.problems.is_empty()
             && self.content.rows.is_empty()
+            && self.content.event.is_none()
             && self.content.asides.is_empty()
     }
 
@@ -272,6 +307,7 @@ fn has_only_old_risks(reviewed: &Reviewed, content: &Content) -> bool {
         && !reviewed.diff.running.is_whole
         && content.rows.is_empty()
         && content.left.is_empty()
+        && content.event.is_none()
         && content.asides.is_empty()
         && !concerns.is_empty()
         && concerns.iter().all(|it| !it.is_new)

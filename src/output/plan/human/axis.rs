@@ -47,16 +47,7 @@ pub(super) fn write(plan: &Plan, page: &mut Page) -> io::Result<()> {
 
     page.blank()?;
     page.title(title)?;
-    chart(plan, &updates, WITH_TASKS, page.width).iter().try_for_each(|it| page.command(2, it))
-}
-
-/// Returns a line for each update, the axis and the legend. With an indent of 2, they fit in `columns`.
-pub(in crate::output) fn time_axis(
-    plan: &Plan,
-    updates: &[&Update],
-    columns: usize,
-) -> Vec<String> {
-    chart(plan, updates, 0, columns)
+    time_axis(plan, &updates, page.width).iter().try_for_each(|it| page.command(2, it))
 }
 
 /// The columns of a line that are left free besides its label and its bar.
@@ -65,8 +56,12 @@ const SPACING: usize = 4;
 /// The fewest columns of a bar.
 const MIN_BAR_WIDTH: usize = 10;
 
-/// Draws a bar for each update, the time axis and a legend. The first `with_tasks` updates also get bars for their tasks.
-fn chart(plan: &Plan, updates: &[&Update], with_tasks: usize, columns: usize) -> Vec<String> {
+/// Draws a bar for each update and its tasks, the time axis and a legend. With an indent of 2, the lines fit in `columns`.
+pub(in crate::output) fn time_axis(
+    plan: &Plan,
+    updates: &[&Update],
+    columns: usize,
+) -> Vec<String> {
     let shown = &updates[..updates.len().min(MOST)];
     let end_of =
         |update: &&Update| update.course.done_at.or(update.steps.last().map(|step| step.at));
@@ -76,7 +71,7 @@ fn chart(plan: &Plan, updates: &[&Update], with_tasks: usize, columns: usize) ->
     for (index, update) in shown.iter().enumerate() {
         let name = escaped(plan.services[update.service].name).into_owned();
         labeled.push((name, Line::Service(update)));
-        if index < with_tasks {
+        if index < WITH_TASKS {
             labeled.extend(task_lines(plan, update));
         }
     }

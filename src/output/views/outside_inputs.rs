@@ -1,0 +1,79 @@
+//! The inputs of a changed stack that come from outside its repository: variables and external objects.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use swarm_plan_core::plan::diff::Diff;
+use swarm_plan_core::source::{Sources, Span};
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::swarm::spec::ServiceSpec;
+
+use crate::analysis::Prepared;
+use crate::analysis::not_checked::Kind;
+
+/// A network, secret or config that the stack file declares.
+#[derive(Clone, Debug)]
+pub(crate) struct ExternalObject {
+    /// Its name in the swarm. Secrets are not masked yet.
+    pub name: String,
+    /// Whether a service uses it after the deploy, and none did before.
+    pub is_newly_used: bool,
+}
+
+/// Returns the objects of a stack, by the kind of gap that they are if they are external, and by their keys.
+pub(super) fn external_objects(
+    stack: &Stack,
+    diff: &Diff,
+) -> BTreeMap<(Kind, String), ExternalObject> {
+    let used_before: BTreeSet<_> =
+        diff.running.services.values().flat_map(|it| used_names(&it.spec)).collect();
+    let used_after: BTreeSet<_> = diff.specs.services.values().flat_map(used_names).collect();
+    // If Docker rejected the previous version, nothing shows what was in use.
+    let knows_past = !diff.running.services.is_empty();
+
+    let networks =
+        stack.networks.iter().map(|it| (Kind::ExternalNetworks, &it.name, &it.value.name));
+    let secrets = stack.secrets.iter().map(|it| (Kind::ExternalSecrets, &it.name, &it.value.name));
+    let configs = stack.configs.iter().map(|it| (Kind::ExternalConfigs, &it.name, &it.value.name));
+
+    let mut objects = BTreeMap::new();
+    for (kind, key, name) in networks.chain(secrets).chain(configs) {
+        let name = name.as_ref().unwrap_or(key).value.clone();
+        let is_newly_used =
+            knows_past && used_after.contains(&name) && !used_before.contains(&name);
+        objects.insert((kind, key.value.clone()), ExternalObject { name, is_newly_used });
+    }
+    objects
+}
+
+fn used_names(service: &ServiceSpec) -> impl Iterator<Item = &String> {
+    let task = &service.task_template;
+    let secrets = task.container_spec.secrets.iter().map(|it| &it.name);
+    let configs = task.container_spec.configs.iter().map(|it| &it.name);
+    task.networks.iter().map(|it| &it.target).chain(secrets).chain(configs)
+}
+
+/// Returns the variables and placeholders in the names of a stack's images.
+pub(super) fn image_variables(stack: &Stack, sources: &Sources) -> BTreeSet<String> {
+    let images: BTreeSet<Span> =
+        stack.services.iter().filter_map(|it| Some(it.image.as_ref()?.span())).collect();
+    let written: String =
+        images.iter().filter_map(|it| sources.get(it.source).text.get(it.range())).collect();
+
+    let variables =
+        stack.variables.iter().filter(|it| images.contains(&it.place.span)).map(|it| &it.name);
+    variables
+        .chain(stack.unknown.marks.iter().filter(|mark| written.contains(*mark)))
+        .cloned()
+        .collect()
+}
+
+/// Returns the variables whose default applies, by the location of each use.
+pub(super) fn defaults_in_use(prepared: &Prepared) -> BTreeMap<Span, String> {
+    let environment = prepared.context.request.environment;
+    let defaulted = prepared
+        .stack
+        .variables
+        .iter()
+        .filter(|it| it.has_default && !environment.contains_key(&it.name));
+    defaulted.map(|it| (it.span, it.name.clone())).collect()
+}
