@@ -10,7 +10,7 @@ use std::process::Command;
 use std::{env, fs, io};
 
 fn main() -> io::Result<()> {
-    watch(Path::new("build.rs"));
+    watch(Path::new("src/build.rs"));
 
     let reflog = if let Some(path) = git_file("logs/HEAD") {
         // These files hardly ever change, but disappear with the repository.
