@@ -1,6 +1,8 @@
 //! Finds what the findings of a stack assume about its unknown inputs, such as the default of a variable, and
 //! removes the fixes that could be wrong.
 
+use std::collections::BTreeSet;
+
 use rustc_hash::{FxHashMap, FxHashSet};
 use swarm_plan_core::source::{Sources, Span};
 use swarm_plan_core::stack::problem::FileStep;
@@ -50,6 +52,12 @@ impl<'a> Uncertainty<'a> {
         let mut typos = FxHashSet::default();
         if stack.unknown.may_be_repaired() {
             typos.extend(stack.problems.iter().filter(|it| rules::is_typo(it)).map(|it| it.span));
+            // A program that is known to get the file can still add a declaration.
+            if stack.unknown.steps.is_empty() || stack.unknown.is_undeployed {
+                let forgotten =
+                    stack.problems.iter().filter(|it| is_forgotten_declaration(it, stack));
+                typos.extend(forgotten.map(|it| it.span));
+            }
         }
 
         Self { stack, sources, uses, problems, typos }
@@ -123,14 +131,18 @@ impl<'a> Uncertainty<'a> {
         (is_of_file && can_be_repaired && !is_typo).then_some(assumption)
     }
 
-    /// Whether Docker may not meet a problem: a step can repair it, or the deploy can set its variable.
-    pub(super) fn doubts(&self, problem: &Problem) -> bool {
+    /// Whether a step of the deploy can repair a problem before Docker sees it.
+    pub(super) fn may_be_repaired(&self, problem: &Problem) -> bool {
         self.stack.unknown.may_be_repaired() && !self.typos.contains(&problem.span)
-            || self.rests_on_default(problem)
     }
 
-    /// Whether Docker has a problem only with the value that a variable is assumed to have.
-    fn rests_on_default(&self, problem: &Problem) -> bool {
+    /// Returns the names of the variables at these spans that have an unknown or assumed value.
+    pub(super) fn variables_at(&self, spans: impl Iterator<Item = Span>) -> BTreeSet<String> {
+        spans.flat_map(|span| self.uses_at(span)).map(|it| it.name.clone()).collect()
+    }
+
+    /// Whether a problem is in a value for which the default of a variable was assumed.
+    pub(super) fn rests_on_default(&self, problem: &Problem) -> bool {
         let is_of_value = problem.refusal.as_ref().is_some_and(|it| match it.step {
             Step::File(_, step) => step > FileStep::Interpolate,
             step => step > Step::Read,
@@ -251,4 +263,12 @@ impl<'a> Uncertainty<'a> {
         let needs_other_files = unknown.partial.is_some() && !self.is_fault_of_file(finding.span);
         !needs_other_files && (!edits_variable || fix.safety == Safety::Unsafe)
     }
+}
+
+/// Whether a file uses an undeclared network, volume, secret or config, although it declares others of that kind itself.
+fn is_forgotten_declaration(problem: &Problem, stack: &Stack) -> bool {
+    let Fact::Undefined { object, .. } = &problem.fact else { return false };
+    let file = stack.files.iter().find(|it| it.source == problem.span.source);
+    let section = file.and_then(|it| it.document.root.get(&format!("{}s", object.word())));
+    section.and_then(Node::as_map).is_some_and(|it| !it.entries.is_empty())
 }

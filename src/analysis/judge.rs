@@ -8,6 +8,7 @@ use swarm_plan_core::source::{Sources, Span};
 use swarm_plan_core::stack::Stack;
 
 use crate::analysis::certainty::Uncertainty;
+use crate::analysis::defaults::confirm_errors;
 use crate::analysis::filters::{
     drop_covered, explain_invisible, explain_merges, limit_syntax_errors,
 };
@@ -261,6 +262,7 @@ impl<'a> Trial<'a, '_> {
         }
 
         uncertainty.add_assumptions(findings);
+        confirm_errors(findings, uncertainty, self.sources, &self.prepared.context);
 
         if self.scope.rules == Rules::AssumedChange {
             for finding in findings {

@@ -1,7 +1,7 @@
 //! Prepares a deploy: the one place that turns stack files into what a swarm receives.
 
 use std::borrow::Cow;
-use std::cell::{LazyCell, OnceCell};
+use std::cell::OnceCell;
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 use std::sync::{Arc, LazyLock, Mutex, OnceLock};
@@ -24,7 +24,7 @@ use crate::analysis::inventory::Inventory;
 use crate::analysis::manual_changes::History;
 use crate::analysis::problems::{drop_consequences, is_independent_of_variables};
 use crate::analysis::swarm::{Member, StackInSwarm};
-use crate::analysis::{Request, adapt, clearance};
+use crate::analysis::{Request, adapt, clearance, defaults};
 use crate::deployers::command::SwarmSelection;
 use crate::deployers::{Flags, Method};
 use crate::models::calls::{self, Calls};
@@ -215,7 +215,7 @@ fn convert(
         if invalid_name.is_none() { manager::refusals(stack, &specs) } else { Vec::new() };
     stack.problems.extend(problems.into_iter().chain(invalid_name).chain(refused));
 
-    let verdict = certain_verdict(stack, &specs, facts, sources);
+    let verdict = certain_verdict(stack, &specs, facts, sources, context);
     drop_consequences(&mut stack.problems);
 
     // Set aside the problems that unset variables cause, because the file itself may be correct.
@@ -231,15 +231,23 @@ fn certain_verdict(
     specs: &Specs,
     facts: &mut SpecFacts,
     sources: &Sources,
+    context: &Context,
 ) -> Option<Verdict> {
     // The tool that merges the files of a partial stack may be Compose, which understands more keys.
     let is_partial = stack.unknown.partial.is_some();
     let problems = stack.problems.iter().filter(|it| !is_partial || !rules::is_compose_only(it));
-    let refusals = problems.filter(|it| it.refusal.is_some());
+    let refusals: Vec<_> = problems.filter(|it| it.refusal.is_some()).collect();
+    if refusals.is_empty() {
+        return None;
+    }
 
     // `check` only warns of a refusal that the deploy may prevent.
-    let uncertainty = LazyCell::new(|| Uncertainty::new(stack, sources));
-    let (doubtful, certain): (Vec<_>, Vec<_>) = refusals.partition(|it| uncertainty.doubts(it));
+    let uncertainty = Uncertainty::new(stack, sources);
+    let unavoidable = defaults::unavoidable_refusals(&refusals, &uncertainty, sources, context);
+    let (doubtful, certain): (Vec<_>, Vec<_>) = refusals.into_iter().partition(|it| {
+        let needs_default = uncertainty.rests_on_default(it) && !unavoidable.contains(&it.span);
+        needs_default || uncertainty.may_be_repaired(it)
+    });
     for key in doubtful.iter().filter_map(|it| it.service.as_ref()) {
         let is_refused = certain.iter().any(|it| it.service.as_ref() == Some(key));
         if !is_refused && let Some(spec) = specs.services.get(key) {

@@ -63,6 +63,16 @@ impl Environment {
         Self { given: Arc::new(given), ..self.clone() }
     }
 
+    /// Returns a copy in which only the deploy knows the values of these variables.
+    #[doc(hidden)]
+    pub fn with_unknown_values(&self, names: &BTreeSet<String>) -> Self {
+        let mut values = BTreeMap::clone(self);
+        values.retain(|name, _| !names.contains(name));
+        let given = Given { names: &self.given.names | names, others: self.given.others };
+        let assumed = Arc::new(&*self.assumed - names);
+        Self { variables: Self::from(values).variables, assumed, ..self.with(given) }
+    }
+
     /// Returns the variables that are set only at deploy time.
     pub fn given(&self) -> &Given {
         &self.given

@@ -1,0 +1,96 @@
+//! Decides whether an error really depends on the default of a variable.
+//!
+//! `Example/web:${TAG:-latest}` is an invalid image for every tag, but `${OWNER:-Example}/web` is only
+//! invalid with its default. To tell them apart, the stack is analyzed again with the variables unknown.
+//! That analysis only reports what holds for every value.
+
+use std::collections::BTreeSet;
+use std::mem::discriminant;
+
+use swarm_plan_core::source::{Sources, Span};
+use swarm_plan_core::stack::Problem;
+
+use crate::analysis::certainty::Uncertainty;
+use crate::analysis::{Context, Depth, Prepared, Request, Scope, judge, prepare};
+use crate::rules::framework::assumption::Assumption;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Finding;
+
+/// Returns the spans of the `refusals` that involve a default, but that no other value would avoid.
+pub(super) fn unavoidable_refusals(
+    refusals: &[&Problem],
+    uncertainty: &Uncertainty,
+    sources: &Sources,
+    context: &Context,
+) -> BTreeSet<Span> {
+    let doubted: Vec<_> = refusals.iter().filter(|it| uncertainty.rests_on_default(it)).collect();
+    let variables = uncertainty.variables_at(doubted.iter().map(|it| it.span));
+
+    let context = Context { depth: Depth::Specs, ..*context };
+    with_unknown_variables(&variables, sources, &context, |prepared, _| {
+        let remains = |own: &Problem| {
+            let mut nearby = prepared.stack.problems.iter().filter(|it| overlap(it.span, own.span));
+            nearby
+                .any(|it| it.refusal.is_some() && discriminant(&it.fact) == discriminant(&own.fact))
+        };
+        doubted.iter().filter(|it| remains(it)).map(|it| it.span).collect()
+    })
+}
+
+/// Removes the assumption about a default from the errors that hold for every value.
+pub(super) fn confirm_errors(
+    findings: &mut [Finding],
+    uncertainty: &Uncertainty,
+    sources: &Sources,
+    context: &Context,
+) {
+    let is_default = |it: &Assumption| matches!(it, Assumption::Default { .. });
+    let errors = findings.iter_mut().filter(|it| it.severity == Severity::Error);
+    let doubted: Vec<_> = errors.filter(|it| it.assumptions.iter().any(is_default)).collect();
+    if doubted.is_empty() {
+        return;
+    }
+
+    let variables = uncertainty.variables_at(doubted.iter().map(|it| it.span));
+    let mut levels = context.request.levels.clone();
+    levels.run_only(doubted.iter().map(|it| it.rule).collect());
+    let context = Context { request: Request { levels: &levels, ..context.request }, ..*context };
+    let remaining = with_unknown_variables(&variables, sources, &context, |prepared, sources| {
+        judge(prepared, sources, Scope::default()).report.findings
+    });
+
+    for finding in doubted {
+        let is_same = |it: &&Finding| it.rule == finding.rule && overlap(it.span, finding.span);
+        let Some(general) = remaining.iter().filter(is_same).find(|it| it.is_certain) else {
+            continue;
+        };
+        finding.assumptions.retain(|it| !is_default(it));
+        // The original fix could write the default in place of the variable.
+        finding.fix.clone_from(&general.fix);
+    }
+}
+
+/// Prepares the deploy again with unknown values for `variables`, and passes it to `inspect`. Returns an
+/// empty result if they are all unknown already.
+fn with_unknown_variables<T: Default>(
+    variables: &BTreeSet<String>,
+    sources: &Sources,
+    context: &Context,
+    inspect: impl FnOnce(&Prepared, &Sources) -> T,
+) -> T {
+    let known = context.request.environment;
+    if variables.iter().all(|it| known.given().names.contains(it) && !known.contains_key(it)) {
+        return T::default();
+    }
+
+    let environment = known.with_unknown_values(variables);
+    let request = Request { environment: &environment, ..context.request };
+    let mut sources = sources.clone();
+    let prepared =
+        prepare(&mut sources, Context { request, loaded: None, history: None, ..*context });
+    inspect(&prepared, &sources)
+}
+
+fn overlap(one: Span, other: Span) -> bool {
+    one.source == other.source && one.start() < other.end() && other.start() < one.end()
+}
