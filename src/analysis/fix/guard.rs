@@ -5,7 +5,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::problem::FileStep;
-use swarm_plan_core::stack::{Refusal, Step as DeployStep, config_verdict, verdict};
+use swarm_plan_core::stack::{
+    Fact, Object, Problem, Refusal, Step as DeployStep, config_verdict, verdict,
+};
 use swarm_plan_core::swarm::spec::Specs;
 
 use crate::analysis::Analysis;
@@ -77,7 +79,17 @@ fn check_trees<'a>(
 
 /// Checks that the fixes give Docker no reason to refuse the stack.
 fn check_refusals(before: &Analysis, after: &Analysis, edited: &Edited) -> Result<(), String> {
-    let accepts = |it: &Analysis| verdict(&it.stack.problems).is_none();
+    // The fix for a password declares an external secret, and tells the user to create it.
+    let declares =
+        |it: &Analysis, name: &str| it.stack.secrets.iter().any(|it| it.name.value == name);
+    let lacks_new_secret = |problem: &Problem| {
+        matches!(&problem.fact, Fact::ExternalMissing { object: Object::Secret, name, .. }
+            if declares(after, name) && !declares(before, name))
+    };
+    let accepts = |it: &Analysis| {
+        verdict(it.stack.problems.iter().filter(|it| !lacks_new_secret(it))).is_none()
+    };
+
     // A stack that the manager refuses must at least stay loadable.
     let loads = |it: &Analysis| {
         config_verdict(it.stack.problems.iter().chain(&it.stack.incomplete)).is_none()

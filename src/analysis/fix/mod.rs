@@ -109,9 +109,17 @@ pub fn is_sound(
     at: usize,
     analyze: &mut dyn FnMut(&[Edit]) -> Analysis,
 ) -> bool {
+    before.diagnostics.get(at).is_some_and(|finding| has_sound_fix(before, finding, analyze))
+}
+
+/// Like [`is_sound`], for a finding that need not be part of `before`.
+pub(crate) fn has_sound_fix(
+    before: &Analysis,
+    finding: &Diagnostic,
+    analyze: &mut dyn FnMut(&[Edit]) -> Analysis,
+) -> bool {
     let files: Vec<SourceId> = before.stack.files.iter().map(|it| it.source).collect();
-    let finding = before.diagnostics.get(at..=at).unwrap_or_default();
-    let chosen = select::select(finding, &files, Safety::Unsafe);
+    let chosen = select::select(std::slice::from_ref(finding), &files, Safety::Unsafe);
     let Some(edits) = chosen.first().map(|it| &it.edits) else { return false };
     guard::check(before, &analyze(edits), &chosen).is_ok()
 }

@@ -118,12 +118,17 @@ impl Arguments {
 
     /// Whether the report has this optional section.
     pub(super) fn shows(&self, section: Section, global: &Global) -> bool {
+        global.verbose || self.asks_for(section)
+    }
+
+    /// Like [`Self::shows`], but ignores `--verbose`, which must only change the display.
+    pub(super) fn asks_for(&self, section: Section) -> bool {
         // Someone who selects a rule wants to see its findings.
         if section == Section::Info && !self.rules.select.is_empty() {
             return true;
         }
 
-        global.verbose || self.show.contains(&section) || self.show.contains(&Section::All)
+        self.show.contains(&section) || self.show.contains(&Section::All)
     }
 
     /// Whether the findings of the base are listed too, although the new ones are marked.

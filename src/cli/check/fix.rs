@@ -1,6 +1,6 @@
 //! `swarm-plan check --fix` and `--diff`: writes the fixed files, or prints them or their diff.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 use std::sync::Arc;
 
@@ -15,6 +15,7 @@ use crate::analysis::fix::{self, Fixed};
 use crate::analysis::tally::Tally;
 use crate::cli::args::{Color, Global};
 use crate::cli::check::arguments::Arguments;
+use crate::cli::check::change_fixes;
 use crate::cli::check::patch::{self, Patch, Version};
 use crate::cli::check::stack_selection::{is_wanted, report_of};
 use crate::cli::error::Error;
@@ -44,7 +45,7 @@ pub(super) enum StdoutContent {
 pub(super) struct Fixer {
     /// The riskiest kind of fix to apply.
     max_safety: Safety,
-    /// The lowest severity that the report shows. Findings below it are not fixed.
+    /// The lowest severity that is fixed.
     least: Severity,
     diff: bool,
     show_secrets: bool,
@@ -118,12 +119,19 @@ impl Fixer {
         let _phase = Phase::start("fixing");
 
         let mut before = Report::default();
-        if args.new.is_some()
+        let mut old = BTreeMap::new();
+        if (args.new.is_some() || args.unsafe_fixes)
             && let Some(change) = change.as_deref_mut()
         {
             let is_quiet = true;
             before = report_of(stacks, Some(change), args, is_quiet);
-            change.compare(stacks, &mut before, least);
+            let difference = change.compare(stacks, &mut before, least);
+            if args.new.is_some() {
+                old.extend(before.stacks.iter().map(|it| (it.index, old_findings(it))));
+            }
+            if args.unsafe_fixes {
+                change.add_consequences(stacks, &mut before, &difference.facts);
+            }
         } else {
             neighbors::link(&mut stacks.chosen, &stacks.others, &stacks.workspace);
         }
@@ -136,8 +144,8 @@ impl Fixer {
                 continue;
             }
 
-            let old = before.stack(index).map(old_findings);
-            match self.apply(index, deploy.clone(), old.as_ref(), &shared, terminal) {
+            let compared = before.stack(index).filter(|_| args.unsafe_fixes);
+            match self.apply(index, deploy.clone(), old.get(&index), compared, &shared, terminal) {
                 Ok(stack) => report.stacks.push(stack),
                 Err(error) => errors.push(error),
             }
@@ -149,13 +157,15 @@ impl Fixer {
         (report, errors)
     }
 
-    /// Fixes the stack with this index, except its `old` findings. Other stacks use the `shared` files too. Returns
-    /// the findings that remain, and fails if a file cannot be read or written.
+    /// Fixes the stack with this index, except its `old` findings. `compared` has its findings about the change. Other
+    /// stacks use the `shared` files too. Returns the findings that remain, and fails if a file cannot be read or
+    /// written.
     fn apply(
         &mut self,
         index: usize,
         deploy: StackDeploy,
         old: Option<&Tally>,
+        compared: Option<&StackReport>,
         shared: &BTreeSet<String>,
         terminal: &mut Terminal,
     ) -> Result<StackReport, Error> {
@@ -168,8 +178,12 @@ impl Fixer {
         }
 
         let before = self.patch.applied_to(std::mem::take(&mut inputs.sources), &files);
+        let mut texts = before.clone();
+        let of_change = compared.map(|it| change_fixes::apply(it, self.least, &inputs, &mut texts));
+
         let mut analyze = |sources: &mut Sources| self.analyze(&inputs, sources, old, shared);
-        let fixed = fix::fix(&before, &files, self.max_safety, &mut analyze);
+        let mut fixed = fix::fix(&texts, &files, self.max_safety, &mut analyze);
+        fixed.applied.splice(..0, of_change.unwrap_or_default());
         // A refused path must leave the whole stack unchanged, so this comes before any write.
         check_paths(&paths, &files, &before, &fixed)?;
 

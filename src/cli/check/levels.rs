@@ -13,8 +13,8 @@ pub(super) struct Levels {
     pub compared: Severity,
     /// Is shown in full.
     pub shown: Severity,
-    /// Has at least a line in the report, and so can be fixed.
-    pub listed: Severity,
+    /// Is fixed by `--fix`.
+    pub fixed: Severity,
 }
 
 impl Levels {
@@ -23,8 +23,8 @@ impl Levels {
         let fail_on = args.fail_on.map(Severity::from).or(configured).unwrap_or(Severity::Error);
         let compared = fail_on.min(Severity::Warning);
         let shown = if args.shows(Section::All, global) { Severity::Hint } else { compared };
-        let listed = if args.shows(Section::Info, global) { Severity::Hint } else { shown };
+        let fixed = if args.asks_for(Section::Info) { Severity::Hint } else { compared };
 
-        Self { fail_on, compared, shown, listed }
+        Self { fail_on, compared, shown, fixed }
     }
 }

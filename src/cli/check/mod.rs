@@ -1,6 +1,7 @@
 //! `swarm-plan check [PATH…]`
 
 mod arguments;
+mod change_fixes;
 mod checked_stack;
 mod corrections;
 mod findings;
@@ -45,7 +46,7 @@ pub(super) fn run(
     let levels = Levels::new(args, global, selected.fail_on);
     let printer = Printer::new(args, global, levels, terminal.room())?;
 
-    let mut fixer = Fixer::from_args(args, global, levels.listed);
+    let mut fixer = Fixer::from_args(args, global, levels.fixed);
     let mut findings = judge(&mut selected, fixer.as_mut(), levels, args, global, terminal);
 
     if let Some(gate) = Gate::open(args, global, &mut findings.stacks, levels.fail_on, compare) {

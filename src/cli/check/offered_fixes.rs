@@ -16,7 +16,7 @@ use crate::output::{CheckFormat, CheckView, Quoted};
 use crate::repository::phase::Phase;
 use crate::rules;
 use crate::rules::framework::diagnostic::{Diagnostic, Safety, Severity};
-use crate::rules::framework::rule::Group;
+use crate::rules::framework::rule::{Group, Subjects};
 
 /// The rule and the bytes of a finding. A trial can number env files differently than the report.
 type Key = (&'static str, usize, usize);
@@ -93,11 +93,20 @@ fn sound(stack: &mut CheckedStack, stacks: &Stacks) -> Option<BTreeSet<Key>> {
         }
         _ => analyze(&mut inputs.sources.clone()),
     };
+
+    // Findings about a change need its base, so a new analysis of the files lacks them.
+    let known: BTreeSet<_> = before.diagnostics.iter().map(key).collect();
+    let of_change = stack.diagnostics.iter().filter(|it| compares_states(it.rule));
+    before.diagnostics.extend(of_change.filter(|it| !known.contains(&key(it))).cloned());
     keep_fixes(&mut before.diagnostics, |it| offered.contains(&key(it)));
 
     files.extend(writable_files(&inputs));
     let sound = fix::sound(&inputs.sources, before, &files, &mut analyze);
     Some(sound.into_iter().map(|(rule, span)| (rule, span.start(), span.end())).collect())
+}
+
+fn compares_states(rule: &str) -> bool {
+    rules::find(rule).is_some_and(|it| Subjects::of(&it.rule.check).intersects(Subjects::CHANGES))
 }
 
 /// Turns off the rules that a trial of the `offered` fixes does not need. Returns the rules whose findings count.

@@ -38,7 +38,7 @@ pub(super) fn collect(args: &Arguments, global: &Global) -> Again {
         }
     }
 
-    // `--fix` changes only what the report shows.
+    // `--fix` needs `--show info` to fix the info-level findings that this report lists.
     let shows_infos = args.show.iter().any(|it| matches!(it, Section::Info | Section::All));
     if global.verbose || shows_infos {
         add("--show", "info");

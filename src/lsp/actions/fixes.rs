@@ -18,23 +18,24 @@ const MAX_FINDINGS: usize = 20;
 
 /// Returns a quick fix for each fixable finding in the requested range.
 pub(super) fn of(context: &ActionContext) -> Vec<Action> {
-    let shown = context.snapshot.findings();
-    let findings = context.snapshot.analysis.diagnostics.iter().enumerate();
-    let here = findings.filter(|(_, it)| context.touches(it.span));
+    let snapshot = context.snapshot;
+    let of_change = snapshot.consequences().iter().map(|it| &it.diagnostic);
+    let findings = snapshot.analysis.diagnostics.iter().chain(of_change);
+    let here: Vec<_> =
+        findings.filter(|it| context.touches(it.span)).take(MAX_FINDINGS).cloned().collect();
 
     let mut found: Vec<Action> = Vec::new();
-    for (index, finding) in here.take(MAX_FINDINGS) {
+    for (finding, masked) in here.iter().zip(snapshot.without_secrets(&here)) {
         let Some(fix) = &finding.fix else { continue };
 
-        // `findings` omits fixes that would reveal a secret, so do not offer those.
-        let is_shown =
-            shown.get(index).is_some_and(|it| it.rule == finding.rule && it.fix.is_some());
+        // Masking removes a fix that would reveal a secret, so do not offer it.
+        let is_shown = masked.fix.is_some();
         if !is_shown || found.iter().any(|action| action.edits == fix.edits) {
             continue;
         }
 
         let mut analyze = |edits: &[Edit]| context.after(edits);
-        if !fix::is_sound(&context.snapshot.analysis, index, &mut analyze) {
+        if !fix::has_sound_fix(&snapshot.analysis, finding, &mut analyze) {
             continue;
         }
 

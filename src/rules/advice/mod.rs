@@ -14,7 +14,7 @@ mod workload;
 
 pub(crate) use loss::Loss;
 pub(crate) use nodes::{Drain, NodeChange, label_command, misspelled_label};
-pub(crate) use rename::new_name;
+pub(crate) use rename::{ObjectRename, new_name};
 pub(crate) use workload::Workload;
 
 use std::collections::BTreeSet;

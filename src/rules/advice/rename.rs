@@ -7,22 +7,41 @@ use crate::models::mounts::{bind_source, holds};
 use crate::models::words::advice;
 use crate::rules::advice::Loss;
 
-/// Suggests a name that the swarm does not have yet. If the stack `shares_files`, a `name` there would give its object
-/// to all stacks, so the key has to change.
-pub(crate) fn new_name(change: &Change, diff: &Diff, shares_files: bool) -> String {
-    let exists = |name: &str| {
-        diff.running.secrets.contains_key(name) || diff.running.configs.contains_key(name)
-    };
-    let word = change.object.word();
-    let name = next_name(&change.name, &exists);
-    let prefix = format!("{}_", diff.name);
-    let is_key = change.name.strip_prefix(&prefix) == change.key.as_deref();
+/// The edit that gives a config or secret a name that the swarm does not have yet.
+pub(crate) enum ObjectRename {
+    /// Set its `name` to this.
+    Name(String),
+    /// Change its key to this.
+    Key(String),
+}
 
-    match name.strip_prefix(&prefix) {
-        Some(key) if shares_files && is_key => {
-            format!("give the {word} a new key, such as {}, and keep its `target`", advice(key))
+impl ObjectRename {
+    /// If the stack `shares_files`, a `name` there would give its object to all stacks, so the key has to change.
+    pub(crate) fn of(change: &Change, diff: &Diff, shares_files: bool) -> Self {
+        let exists = |name: &str| {
+            diff.running.secrets.contains_key(name) || diff.running.configs.contains_key(name)
+        };
+        let name = next_name(&change.name, &exists);
+        let prefix = format!("{}_", diff.name);
+        let is_key = change.name.strip_prefix(&prefix) == change.key.as_deref();
+
+        match name.strip_prefix(&prefix) {
+            Some(key) if shares_files && is_key => Self::Key(key.to_owned()),
+            _ => Self::Name(name),
         }
-        _ => format!("give the {word} a new name, such as {}", advice(&format!("name: {name}"))),
+    }
+}
+
+/// Describes the [`ObjectRename`] for a changed object.
+pub(crate) fn new_name(change: &Change, diff: &Diff, shares_files: bool) -> String {
+    let word = change.object.word();
+    match ObjectRename::of(change, diff, shares_files) {
+        ObjectRename::Key(key) => {
+            format!("give the {word} a new key, such as {}, and keep its `target`", advice(&key))
+        }
+        ObjectRename::Name(name) => {
+            format!("give the {word} a new name, such as {}", advice(&format!("name: {name}")))
+        }
     }
 }
 

@@ -47,13 +47,10 @@ pub(super) fn word(reporter: &mut ProblemReporter) {
                 second_merge_key(*first, span, found)
             });
         }
-        Fact::DuplicateKey { key, first, .. } => reporter.emit_with(&table::DUPLICATE_KEY, |_| {
-            words(
-                format!("key {} is defined twice", code(key)),
-                format!("merge both into one {}", code(key)),
-            )
-            .related(*first, "first defined here")
-        }),
+        Fact::DuplicateKey { key, first, .. } => {
+            reporter
+                .emit_with(&table::DUPLICATE_KEY, |found| duplicate_key(key, *first, span, found));
+        }
         Fact::KeyNotText { .. } => reporter.emit_with(&table::NON_TEXT_KEY, |found| {
             words(
                 format!("key {} is not a string", code(found.text(span))),
@@ -276,6 +273,21 @@ fn missing_external(reporter: &mut ProblemReporter, object: Object, name: &str, 
     };
 
     reporter.emit_with(rule, |found| files::absent(&found.swarm(), object, name, known));
+}
+
+/// Describes a key that is repeated at `again`. Only the user can choose between different values.
+fn duplicate_key(key: &str, first: Span, again: Span, found: &Findings) -> Words {
+    // Duplicates leave the rest of the tree intact, but a syntax error does not.
+    let is_parsed = found.stack().is_some_and(|stack| !stack.is_broken());
+    let original = if is_parsed { found.seen(first) } else { None };
+    let patch = original.and_then(|it| it.remove_identical_repeat(again));
+
+    let key = code(key);
+    let remove = format!("remove the second {key}");
+    let help = if patch.is_some() { remove.clone() } else { format!("merge both into one {key}") };
+    words(format!("key {key} is defined twice"), help)
+        .related(first, "first defined here")
+        .fix(Patch::safe(patch, remove))
 }
 
 fn second_merge_key(first: Span, second: Span, found: &Findings) -> Words {

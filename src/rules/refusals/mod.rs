@@ -19,6 +19,7 @@ mod ports;
 mod schema;
 mod specification;
 mod table;
+mod type_fixes;
 mod types;
 
 pub(crate) use specification::is_compose_key;

@@ -11,7 +11,7 @@ use crate::rules::framework::rule::Findings;
 use crate::rules::near;
 use crate::rules::refusals::table;
 use crate::rules::refusals::{
-    ProblemReporter, Words, durations, keys, ports, specification, types, words,
+    ProblemReporter, Words, durations, keys, ports, specification, type_fixes, types, words,
 };
 use crate::rules::shared::fixes::drop_version;
 
@@ -225,8 +225,17 @@ fn other_type(
         help(violation, expected, what, written(span, found))
     };
 
+    let fix = match what {
+        Type::Null => {
+            found.site(span).and_then(|it| type_fixes::empty_key(&it, violation, expected))
+        }
+        Type::Mapping => {
+            found.site(span).and_then(|it| type_fixes::mapping_as_item(&it, violation))
+        }
+        _ => types::quoting(span, text, expected, what),
+    };
     words(format!("{key} must be {}, not {}", types::listed(expected), types::article(what)), help)
-        .fix(types::quoting(span, text, expected, what))
+        .fix(fix)
 }
 
 /// Describes lines such as `replicas:2` or `-80:80`, which YAML reads as one string.

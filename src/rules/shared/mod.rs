@@ -16,4 +16,5 @@ pub(crate) mod listening;
 pub(crate) mod node_agent;
 pub(crate) mod order;
 pub(crate) mod texts;
+pub(super) mod tmpfs;
 pub(crate) mod traefik;

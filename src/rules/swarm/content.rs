@@ -5,6 +5,7 @@ use swarm_plan_core::plan::diff::{Diff, Field, Object, Outcome};
 use crate::models::words::code;
 use crate::rules::advice::new_name;
 use crate::rules::framework::rule::{Deployment, Findings};
+use crate::rules::swarm::rename_fix;
 
 /// Reports each config or secret whose content differs from that of the existing object with the
 /// same name.
@@ -18,9 +19,10 @@ pub(super) fn report(kind: Object, diff: &Diff, deployment: &Deployment, found: 
 
         let kind = kind.word();
         let name = code(&change.name);
+        let fix = rename_fix::rename(change, diff, deployment.stack, found);
         let finding = found
             .report(span, format!("the content of {kind} {name} changed, but its name did not"));
-        finding.help(new_name(change, diff, deployment.stack.may_share_files()));
+        finding.help(new_name(change, diff, deployment.stack.may_share_files())).fix(fix);
         if let Some(error) = change.message() {
             finding.note(format!("Docker's error: {error}"));
         }

@@ -2,16 +2,16 @@
 
 use swarm_plan_core::stack::fact::Fact;
 use swarm_plan_core::stack::problem::Problem;
-use swarm_plan_core::value::size;
 use swarm_plan_core::yaml::Node;
 
 use crate::models::words::code;
 use crate::rules::advice::Action;
 use crate::rules::compose::key_ignored::{is_default, is_replaced};
 use crate::rules::framework::diagnostic::{Fix, Severity};
-use crate::rules::framework::edit::{New, Patch, Site};
+use crate::rules::framework::edit::{Patch, Site};
 use crate::rules::framework::rule::Findings;
 use crate::rules::shared::fixes::version_for;
+use crate::rules::shared::tmpfs::replace_shm_size;
 use crate::rules::storage::device_as_bind;
 
 /// The minor version of the file format 3 that added the `size` of a `tmpfs` mount.
@@ -84,7 +84,7 @@ fn fix(key: &str, site: &Site, is_default: bool, is_harmless: bool) -> Option<Fi
     if is_harmless && (is_default || !names_container(key, site)) {
         Patch::risky(site.remove(), format!("remove {}", code(key))).map(Fix::without_effect)
     } else if !is_harmless && key == "shm_size" {
-        Patch::risky(as_tmpfs(site), "mount a `tmpfs` at `/dev/shm`")
+        Patch::risky(replace_shm_size(site), "mount a `tmpfs` at `/dev/shm`")
     } else {
         None
     }
@@ -105,24 +105,6 @@ fn as_alias(links: &Node) -> Option<String> {
 fn names_container(key: &str, site: &Site) -> bool {
     let service = site.up().and_then(|it| Some(it.key()?.text.clone()));
     key == "container_name" && site.node().as_text() != service.as_deref()
-}
-
-/// Replaces `shm_size` with a mount of that size. Returns `None` if the size has a variable, or if the
-/// service has such a mount.
-fn as_tmpfs(shm_size: &Site) -> Option<Patch> {
-    let bytes = size::read(shm_size.as_written().trim_matches(['"', '\''])).ok()?;
-    let entry = |key: &str, value: New| (key.to_owned(), value);
-    let mount = New::Map(vec![
-        entry("type", New::text("tmpfs")),
-        entry("target", New::text("/dev/shm")),
-        entry("tmpfs", New::Map(vec![entry("size", New::Inline(bytes.to_string()))])),
-    ]);
-
-    match shm_size.up()?.child("volumes") {
-        Some(volumes) if volumes.as_written().contains("/dev/shm") => None,
-        Some(volumes) => shm_size.remove()?.and(volumes.append(mount)?),
-        None => shm_size.move_as(&["volumes"], New::List(vec![mount])),
-    }
 }
 
 /// Returns whether the stack works as intended without the key, which may then stay for `docker compose`.

@@ -10,6 +10,7 @@ use crate::rules::framework::diagnostic::{Fix, Severity};
 use crate::rules::framework::edit::{Patch, Site};
 use crate::rules::framework::rule::Findings;
 use crate::rules::shared::fixes::version_for;
+use crate::rules::shared::tmpfs;
 
 pub(super) fn check(problem: &Problem, found: &mut Findings) {
     let Fact::IgnoredKey { key } = &problem.fact else { return };
@@ -26,8 +27,15 @@ pub(super) fn check(problem: &Problem, found: &mut Findings) {
     let is_dispensable = key == "depends_on" && found.is_established();
 
     // Removing a key that the service needs would only hide that Swarm ignores it.
-    let patch =
-        if is_harmless { found.site(problem.span).and_then(|it| it.remove()) } else { None };
+    let fix = match found.site(problem.span) {
+        Some(site) if is_harmless => {
+            Patch::risky(site.remove(), format!("remove {}", code(key))).map(Fix::without_effect)
+        }
+        Some(site) if key == "tmpfs" && !is_minor => {
+            Patch::risky(tmpfs::replace_tmpfs(&site), "move the `tmpfs` mounts to `volumes`")
+        }
+        _ => None,
+    };
     let name = problem.service.as_deref().map_or_else(|| "the service".to_owned(), code);
     let help = match key.as_str() {
         "depends_on" if !is_default => {
@@ -44,8 +52,7 @@ pub(super) fn check(problem: &Problem, found: &mut Findings) {
         .milder_if(is_minor, Severity::Info)
         .mild_unless_added_if(is_dispensable)
         .report(problem, format!("Swarm ignores {}", code(key)));
-    finding.note("Docker prints no warning about this key.").help(help);
-    finding.fix(Patch::risky(patch, format!("remove {}", code(key))).map(Fix::without_effect));
+    finding.note("Docker prints no warning about this key.").help(help).fix(fix);
 }
 
 fn tmpfs_help(problem: &Problem, found: &Findings) -> String {

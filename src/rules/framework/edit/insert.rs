@@ -106,6 +106,11 @@ impl Site<'_> {
 
     /// Appends an item to this list.
     pub fn append(&self, value: New) -> Option<Patch> {
+        self.append_all(vec![value])
+    }
+
+    /// Appends several items to this list.
+    pub(crate) fn append_all(&self, values: Vec<New>) -> Option<Patch> {
         let node = self.node();
         let items = node.as_list()?;
         if node.place.via.is_some() {
@@ -114,12 +119,13 @@ impl Site<'_> {
 
         if self.is_flow(node) {
             let last = items.last().map(|it| written(it).end());
-            return Some(self.insert_in_flow(node, last, &value.flow()).changing(node.span()));
+            let texts: Vec<_> = values.iter().map(New::flow).collect();
+            return Some(self.insert_in_flow(node, last, &texts.join(", ")).changing(node.span()));
         }
 
         let dash = self.text.get(node.span().start()..)?.starts_with('-');
         let column = layout::before(self.text, node.span().start()).len();
-        let lines = self.lines(&New::List(vec![value]), column);
+        let lines = self.lines(&New::List(values), column);
         dash.then(|| self.insert_below(node.span().end(), &lines).changing(node.span()))
     }
 

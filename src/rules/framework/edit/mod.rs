@@ -29,6 +29,7 @@ mod insert;
 mod layout;
 pub mod lines;
 mod patch;
+mod redundant;
 mod remove;
 mod scalar;
 mod site;

@@ -1,0 +1,43 @@
+//! Applies the fixes of findings that need the base of a change, such as renaming an edited config.
+//!
+//! Analyzing the files alone does not produce these findings. Their fixes are therefore applied once,
+//! before other fixes move the text.
+
+use swarm_plan_core::source::{SourceId, Sources};
+
+use crate::analysis::fix::{self, Applied};
+use crate::deploy::Inputs;
+use crate::deploy::report::StackReport;
+use crate::rules::framework::diagnostic::{Diagnostic, Safety, Severity};
+use crate::rules::framework::finding::Origin;
+
+/// Fixes the findings about the change in `report`, from the severity `least` on. Returns the fixes that
+/// were made in `sources`.
+pub(super) fn apply(
+    report: &StackReport,
+    least: Severity,
+    inputs: &Inputs,
+    sources: &mut Sources,
+) -> Vec<Applied> {
+    let of_change =
+        report.findings.iter().filter(|it| it.origin == Origin::Change && it.is_listed());
+    let fixable = of_change.filter(|it| it.fix.is_some() && it.severity >= least);
+    let mut findings: Vec<Diagnostic> = fixable.map(|it| it.diagnostic.clone()).collect();
+
+    // The fixes for another stack can have edited a shared file since the report was made.
+    let is_edited = |file: &SourceId| sources.get(*file).text != report.sources.get(*file).text;
+    if findings.is_empty() || inputs.files.iter().any(is_edited) {
+        return Vec::new();
+    }
+
+    let fixed = fix::fix(sources, &inputs.files, Safety::Unsafe, &mut |sources| {
+        let mut analysis = inputs.analyze(sources);
+        // Only the first analysis is that of the original text.
+        analysis.diagnostics = std::mem::take(&mut findings);
+        analysis
+    });
+    for &file in &inputs.files {
+        sources.replace(file, fixed.sources.get(file).text.as_str());
+    }
+    fixed.applied
+}

@@ -1,0 +1,96 @@
+//! Removes entries that say nothing: keys without a value, and repeats of an earlier entry.
+
+use swarm_plan_core::source::{SourceId, Span};
+use swarm_plan_core::yaml;
+
+use crate::rules::framework::edit::site::own_entries;
+use crate::rules::framework::edit::{Patch, Site, layout};
+
+impl Site<'_> {
+    /// Removes a key without a value, but keeps the comments around it, which are often its former
+    /// items. If that would leave the parent without a value, writes `brackets` as the value instead.
+    pub(crate) fn remove_empty_key(&self, brackets: &str) -> Option<Patch> {
+        let key = self.key()?.span;
+        let value = self.node().span();
+        if !matches!(self.as_written(), "" | "~" | "null") {
+            return None;
+        }
+
+        let end = value.end().max(key.end() + ":".len());
+        if own_entries(self.container()?).len() == 1 {
+            let patch = Patch::edit(self.span(key.end(), end), format!(": {brackets}"));
+            return Some(patch.changing(value));
+        }
+        if self.is_in_flow() || !layout::before(self.text, key.start()).trim().is_empty() {
+            return self.remove();
+        }
+
+        let rest_of_line = self.text.get(end..layout::line_end(self.text, end))?;
+        let removed = match rest_of_line.find('#') {
+            Some(comment) => self.span(key.start(), end + comment),
+            None => self.span(
+                layout::line_start(self.text, key.start()),
+                layout::next_line(self.text, end),
+            ),
+        };
+        Some(Patch::edit(removed, "").changing(key))
+    }
+
+    /// Removes the later entry whose key is at `repeat`, if it has the same value as this one. The
+    /// tree does not contain that entry, so it is read from the text.
+    pub(crate) fn remove_identical_repeat(&self, repeat: Span) -> Option<Patch> {
+        let key = self.key()?;
+        let own_end = self.written().end().max(key.span.end());
+        let own_text = self.text.get(key.span.start()..own_end)?.trim_end();
+        if self.is_in_flow() {
+            return self.remove_flow_repeat(own_text, repeat);
+        }
+
+        let lines = self.entry_lines(repeat)?;
+        let text = self.bytes(lines);
+        let entry = yaml::parse(SourceId::default(), text);
+        let is_identical = if entry.errors.is_empty() {
+            entry.duplicates.is_empty() && entry.root.get(&key.text) == Some(self.node())
+        } else {
+            // An entry with an alias, such as `logging: *logging`, cannot be parsed alone.
+            text.trim() == own_text
+        };
+        (is_identical && entry.anchors.is_empty()).then(|| Patch::edit(lines, "").changing(repeat))
+    }
+
+    /// Removes the second `a: 1` of `{a: 1, a: 1}`, with the comma before it.
+    fn remove_flow_repeat(&self, entry: &str, repeat: Span) -> Option<Patch> {
+        let (before, rest) = self.text.split_at_checked(repeat.start())?;
+        let comma = before.trim_end().strip_suffix(',')?.len();
+        let is_whole_entry = rest.strip_prefix(entry)?.trim_start().starts_with([',', '}']);
+        let removed = self.span(comma, repeat.start() + entry.len());
+        is_whole_entry.then(|| Patch::edit(removed, "").changing(repeat))
+    }
+
+    /// Returns the lines of the block entry with this key, judging by their indentation.
+    fn entry_lines(&self, key: Span) -> Option<Span> {
+        let start = layout::line_start(self.text, key.start());
+        let (column, _) = layout::line(self.text, start);
+        if start + column != key.start() {
+            return None;
+        }
+
+        let mut end = layout::next_line(self.text, key.end());
+        let mut next = end;
+        while next < self.text.len() {
+            let (indent, content) = layout::line(self.text, next);
+            next = layout::next_line(self.text, next);
+            // The dashes of a list can be in the same column as its key.
+            let is_item = indent == column && (content == "-" || content.starts_with("- "));
+            if content.is_empty() {
+                continue;
+            }
+            if indent > column || is_item {
+                end = next;
+            } else if !content.starts_with('#') {
+                break;
+            }
+        }
+        Some(self.span(start, end))
+    }
+}

@@ -1,0 +1,70 @@
+//! The fix that renames a config or secret whose content has changed.
+
+use swarm_plan_core::plan::diff::{Change, Diff};
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::yaml::Node;
+
+use crate::models::words::code;
+use crate::rules::advice::ObjectRename;
+use crate::rules::framework::diagnostic::Fix;
+use crate::rules::framework::edit::{New, Patch, Site, quoted};
+use crate::rules::framework::rule::Findings;
+
+/// Returns a fix that gives the object an unused name. Containers keep the path of its file.
+pub(super) fn rename(change: &Change, diff: &Diff, stack: &Stack, found: &Findings) -> Option<Fix> {
+    let kind = change.object.word();
+    let section = format!("{kind}s");
+    let key = change.key.as_deref()?;
+    let root = found.top(change.span?.source)?;
+    let declaration = root.child(&section)?.child(key)?;
+
+    let (patch, new) = match ObjectRename::of(change, diff, stack.may_share_files()) {
+        ObjectRename::Name(name) => (set_name(&declaration, &change.name, &name), name),
+        // The override files of the other stacks might refer to the old key.
+        ObjectRename::Key(_) if stack.files.len() > 1 => return None,
+        ObjectRename::Key(new) => (rename_key(&root, &section, key, &new), new),
+    };
+    Patch::risky(patch, format!("rename the {kind} to {}", code(&new)))
+}
+
+fn set_name(declaration: &Site, old: &str, new: &str) -> Option<Patch> {
+    match declaration.child("name") {
+        Some(name) if name.node().as_text() == Some(old) => name.replace(new),
+        // For `name: site_${VERSION}`, the variable has to change instead.
+        Some(_) => None,
+        None => declaration.insert(&["name"], New::text(new)),
+    }
+}
+
+/// Renames the key of an object, and each reference to it.
+fn rename_key(root: &Site, section: &str, old: &str, new: &str) -> Option<Patch> {
+    let declaration = root.child(section)?.child(old)?;
+    if declaration.node().get("name").is_some() {
+        return None;
+    }
+
+    let services = &root.node().get("services")?.as_map()?.entries;
+    let references = services.iter().filter_map(|it| it.node.get(section)?.as_list()).flatten();
+    let references = references.filter(|it| it.get("source").unwrap_or(it).as_text() == Some(old));
+    // Services that share an anchor have the same reference.
+    let mut spans: Vec<_> = references.map(Node::span).collect();
+    spans.sort_unstable();
+    spans.dedup();
+
+    spans.into_iter().try_fold(declaration.rename(new)?, |patch, span| {
+        patch.and(redirect(&root.find(span)?, old, new)?)
+    })
+}
+
+/// Points a reference at the `new` key. Its target defaults to the key, so the old one is written out.
+fn redirect(reference: &Site, old: &str, new: &str) -> Option<Patch> {
+    let Some(source) = reference.child("source") else {
+        return reference.write(&format!("{{source: {}, target: {}}}", quoted(new), quoted(old)));
+    };
+
+    let patch = source.replace(new)?;
+    if reference.node().get("target").is_some() {
+        return Some(patch);
+    }
+    patch.and(reference.insert(&["target"], New::text(old))?)
+}
