@@ -8,7 +8,7 @@ use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::plan::AddressUsage;
 use swarm_plan_core::plan::diff::{Diff, Object};
 use swarm_plan_core::plan::{Plan, Policy, Survive};
-use swarm_plan_core::scheduler::{self, Fate, Options, OrderMatters, Schedule};
+use swarm_plan_core::scheduler::{self, Options, PlacementSearch, Schedule, Scheduled};
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::swarm::spec::Specs;
@@ -18,7 +18,7 @@ use crate::analysis::problems::lacks_file_object;
 use crate::analysis::simulation::Simulation;
 use crate::analysis::swarm::{Member, StackInSwarm};
 use crate::analysis::unparsed::UnparsedLines;
-use crate::analysis::{Prepared, Scope, manual_changes};
+use crate::analysis::{Prepared, Rules, Scope, manual_changes};
 use crate::models::traefik::route_change;
 use crate::rules;
 use crate::rules::framework::assumption::Assumption;
@@ -72,7 +72,28 @@ pub(super) fn run(
     if let Some(in_swarm) = in_swarm {
         drop_passing_waits(in_swarm, in_swarm.simulation(), found);
         runner.check_as_last(in_swarm, deployment, found);
+
+        // If the earlier files did not fit either, it is unknown which of their services was left waiting.
+        if scope.rules == Rules::AssumedChange
+            && found.listed.iter().any(is_of_pending)
+            && keeps_pending_count(&deployment, in_swarm.simulation())
+        {
+            found.listed.retain(|it| !is_of_pending(it));
+        }
     }
+}
+
+/// Whether the stack already had pending tasks before the deploy, and has no more after it.
+fn keeps_pending_count(deployment: &Deployment, simulation: &Simulation) -> bool {
+    let names: FxHashSet<&str> =
+        deployment.specs.services.values().map(|it| it.name.as_str()).collect();
+    let pending = |schedule: &Schedule| -> usize {
+        schedule.services.iter().filter(|it| names.contains(it.name)).map(Scheduled::pending).sum()
+    };
+
+    let options = Options { networks: deployment.networks.clone(), ..Options::default() };
+    let before = pending(&scheduler::schedule(&[], simulation.cluster(), &options));
+    before > 0 && pending(simulation.schedule()) <= before
 }
 
 /// Returns the keys of the services that Docker refuses, or that lack a variable.
@@ -265,20 +286,8 @@ impl Simulated for View<'_> {
         self.in_swarm.simulation().addresses()
     }
 
-    fn order(&self) -> Option<OrderMatters> {
-        let Deployment { specs, stack, networks, .. } = self.deployment;
-        let scheduled = stack.services.iter().filter_map(|it| self.deployment.scheduled(it));
-        if scheduled.flat_map(|it| &it.tasks).all(|it| it.fate == Fate::Kept) {
-            return None;
-        }
-
-        let cluster = self.simulation.cluster();
-        let services: Vec<_> = specs.services.values().collect();
-        scheduler::order_matters(
-            &services,
-            cluster,
-            &Options { networks: networks.clone(), ..Options::default() },
-        )
+    fn search(&self) -> &PlacementSearch {
+        self.simulation.search()
     }
 }
 

@@ -10,9 +10,9 @@ use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::plan::{
     self, Assumptions, Frozen, Plan, Policy, Progress, Stacks, Survive, WhatIf,
 };
-use swarm_plan_core::scheduler::{self, Schedule};
+use swarm_plan_core::scheduler::{self, PlacementSearch, Schedule};
 use swarm_plan_core::swarm::facts::SpecFacts;
-use swarm_plan_core::swarm::spec::Specs;
+use swarm_plan_core::swarm::spec::{ServiceSpec, Specs};
 
 use crate::analysis::clearance;
 use crate::analysis::swarm::Member;
@@ -25,13 +25,14 @@ pub(super) struct Part {
     pub is_whole: bool,
     /// Whether its rows are read. Otherwise it only takes room, and its updates are not simulated.
     pub is_shown: bool,
+    /// Only stacks with the same number are known to be deployed in the order of their parts.
+    pub sequence: usize,
 }
 
 /// The stacks and the nodes of a simulation.
 struct Input {
     /// In the order of their deploys.
     parts: Vec<Part>,
-    is_ordered: bool,
     /// The name of the only stack, or the number of the stacks.
     title: String,
     /// The swarm without the services that the deploys remove first.
@@ -42,6 +43,7 @@ struct Input {
     /// The `survive` and `min-available` settings of all stacks.
     policy: Policy,
     options: OnceLock<scheduler::Options>,
+    search: OnceLock<PlacementSearch>,
     /// The swarm after all deploys, if the schedule needs it.
     end: OnceLock<Cluster>,
 }
@@ -95,7 +97,7 @@ const NO_FAILURE: &WhatIf = &WhatIf { down: Vec::new(), drain: Vec::new() };
 
 impl Simulation {
     /// Takes the stacks in the order of their deploys, and the swarm before the first.
-    pub(super) fn new(parts: Vec<Part>, is_ordered: bool, before: &Cluster) -> Self {
+    pub(super) fn new(parts: Vec<Part>, before: &Cluster) -> Self {
         let mut facts = SpecFacts::default();
         let mut removed = BTreeSet::new();
         let mut jobs = BTreeSet::new();
@@ -111,9 +113,9 @@ impl Simulation {
             networks: joint_networks(&parts),
             policy: joint_policy(&parts, before),
             parts,
-            is_ordered,
             facts,
             options: OnceLock::new(),
+            search: OnceLock::new(),
             end: OnceLock::new(),
         });
 
@@ -134,6 +136,11 @@ impl Simulation {
         &self.input.cluster
     }
 
+    /// The orders of the services that were tried. The schedule and the plans use the best one.
+    pub(crate) fn search(&self) -> &PlacementSearch {
+        self.input.search()
+    }
+
     /// Where each task is at the end of the deploys, as in the plan.
     pub(crate) fn schedule(&self) -> &Schedule<'_> {
         let schedule = || OwnedSchedule::new(Arc::clone(&self.input), |input| self.place(input));
@@ -148,10 +155,10 @@ impl Simulation {
         let stacks = input.stacks();
         let options = input.options.get_or_init(|| stacks.options(&input.networks, &input.cluster));
         if !is_stuck {
-            return scheduler::schedule(&stacks.specs(), &input.cluster, options);
+            return stacks.schedule(input.search(), &input.cluster, options);
         }
 
-        let end = input.end.get_or_init(|| self.result());
+        let end = input.end.get_or_init(|| self.result(&[]));
         let mut schedule = scheduler::schedule(&stacks.specs(), end, options);
 
         // A cluster has one spec for each service, but the tasks of a stuck update have two.
@@ -186,7 +193,7 @@ impl Simulation {
         let plan = || {
             OwnedPlan::new(Arc::clone(&self.input), |input| {
                 let request = input.request(NO_FAILURE, Assumptions::default());
-                plan::brief_with(&request, &input.facts, &input.stacks()).freeze()
+                plan::brief_with(&request, &input.facts, &input.stacks(), input.search()).freeze()
             })
         };
         self.brief.get_or_init(plan).with_dependent(|_, plan| plan())
@@ -223,9 +230,14 @@ impl Simulation {
         self.input.plan(what_if.unwrap_or(NO_FAILURE), assumptions, watch)
     }
 
-    /// The swarm after all deploys.
-    pub(super) fn result(&self) -> Cluster {
-        plan::after_deploys(&self.input.stacks(), &self.input.networks, self.input.cluster.clone())
+    /// The swarm after all deploys. If possible, it has room for the `upcoming` services of a later deploy.
+    pub(super) fn result(&self, upcoming: &[ServiceSpec]) -> Cluster {
+        plan::after_deploys(
+            &self.input.stacks(),
+            &self.input.networks,
+            self.input.cluster.clone(),
+            upcoming,
+        )
     }
 
     /// The product of the nodes and the services, which a plan's cost grows with.
@@ -248,6 +260,10 @@ impl Simulation {
 }
 
 impl Input {
+    fn search(&self) -> &PlacementSearch {
+        self.search.get_or_init(|| self.stacks().search(&self.networks, &self.cluster, &self.facts))
+    }
+
     fn stacks(&self) -> Stacks<'_> {
         // If deploys add to one stack, the last one that has a service decides.
         let mut names = FxHashSet::default();
@@ -263,7 +279,7 @@ impl Input {
 
         let mut services: Vec<_> = stacks.collect();
         services.reverse();
-        Stacks { services, is_ordered: self.is_ordered }
+        Stacks { services, sequences: self.parts.iter().map(|it| it.sequence).collect() }
     }
 
     fn request<'a>(&'a self, what_if: &'a WhatIf, assumptions: Assumptions) -> plan::Request<'a> {
@@ -281,7 +297,14 @@ impl Input {
         let shown: FxHashSet<&str> = shown.flat_map(|it| it.member.names()).collect();
         let request = self.request(what_if, assumptions);
         let stacks = self.stacks();
-        plan::full(&request, &self.facts, &stacks, &|name| shown.contains(name), watch)
+        plan::full(
+            &request,
+            &self.facts,
+            &stacks,
+            self.search(),
+            &|name| shown.contains(name),
+            watch,
+        )
     }
 }
 

@@ -253,7 +253,7 @@ impl OldState {
     fn earlier(&self, inputs: &Inputs) -> Option<&EarlierSwarm> {
         let nodes = self.stack.as_ref().and(inputs.cluster.as_ref())?;
         Some(self.earlier.get_or_init(|| {
-            EarlierSwarm::new(self.specs(), inputs.deploy.in_swarm.as_ref(), nodes)
+            EarlierSwarm::new(self.specs(), &inputs.sources, &inputs.context(), nodes)
         }))
     }
 

@@ -1,6 +1,7 @@
 //! Helpers for the wording of messages: spelling suggestions, lists and quoting.
 
 use swarm_plan_core::plural;
+use swarm_plan_core::scheduler::OrderCoverage;
 use swarm_plan_core::sentence::Sentence;
 use swarm_plan_core::source::Unreadable;
 
@@ -112,6 +113,16 @@ pub(crate) fn listed<'a>(words: impl IntoIterator<Item = &'a str>) -> String {
     words.sort();
     words.dedup();
     plural::in_column(&words, MOST)
+}
+
+/// Says whether all orders of the services lack room, or only the sampled ones.
+pub(crate) fn tried_orders(coverage: OrderCoverage) -> String {
+    match coverage {
+        OrderCoverage::Complete => "The tasks do not fit in any order of the services.".to_owned(),
+        OrderCoverage::Sampled(trials) => format!(
+            "The tasks did not fit in any of {trials} sampled orders of the services. Other orders were not checked."
+        ),
+    }
 }
 
 /// Formats up to three names for a sentence and counts the rest, as in "`a`, `b`, `c` and 2 more".

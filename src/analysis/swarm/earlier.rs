@@ -6,14 +6,14 @@ use std::sync::{Arc, OnceLock};
 
 use rustc_hash::FxHashSet;
 use swarm_plan_core::cluster::{Cluster, inventory};
-use swarm_plan_core::plan::{Assumptions, Plan};
+use swarm_plan_core::plan::{self, Assumptions, Plan};
 use swarm_plan_core::source::{SourceId, Sources};
-use swarm_plan_core::swarm::spec::Specs;
+use swarm_plan_core::swarm::spec::{Mode, ServiceSpec, Specs};
 
-use crate::analysis::Prepared;
 use crate::analysis::clearance::Clearance;
 use crate::analysis::inventory::assume;
 use crate::analysis::swarm::{Entry, Member, StackInSwarm, Swarm};
+use crate::analysis::{Context, Depth, Prepared, prepare};
 
 /// What is known about a swarm before a change.
 #[derive(Debug)]
@@ -74,7 +74,11 @@ impl Swarm {
         self.past.transition.get_or_init(|| {
             let old_entries = self.entries_with(|at| Arc::clone(self.earlier(at)));
             let old = Self::new(old_entries, Arc::clone(&self.before));
-            let before = Arc::new(old.certain().result());
+            let added =
+                |at: usize| added_tasks(&self.earlier(at).specs, &self.entries[at].member.specs);
+            let upcoming: Vec<_> =
+                self.strong().filter(|at| self.is_changed(*at)).flat_map(added).collect();
+            let before = Arc::new(old.certain().result(&upcoming));
 
             let entries = self.entries_with(|at| self.over_earlier(at));
             let (changed, others): (BTreeSet<_>, _) =
@@ -85,6 +89,27 @@ impl Swarm {
             }
         })
     }
+}
+
+/// Returns specs for the services and replicas that the `earlier` specs do not have.
+///
+/// It is unknown where the earlier tasks really run. These tasks only fail for certain if no
+/// placement of the earlier ones leaves room for them.
+fn added_tasks(earlier: &Specs, today: &Specs) -> Vec<ServiceSpec> {
+    let replicas = |spec: &ServiceSpec| match &spec.mode {
+        Mode::Replicated(mode) => Some(mode.replicas.unwrap_or(1)),
+        _ => None,
+    };
+    let added = |(key, spec): (&String, &ServiceSpec)| {
+        let Some(old) = earlier.services.get(key) else { return Some(spec.clone()) };
+        let more = replicas(spec)?.checked_sub(replicas(old)?).filter(|more| *more > 0)?;
+        let mut spec = ServiceSpec { name: format!("{}+{more}", spec.name), ..spec.clone() };
+        if let Mode::Replicated(mode) = &mut spec.mode {
+            mode.replicas = Some(more);
+        }
+        Some(spec)
+    };
+    today.services.iter().filter_map(added).collect()
 }
 
 impl Member {
@@ -119,11 +144,29 @@ impl StackInSwarm {
 pub(crate) struct EarlierSwarm(Arc<Cluster>);
 
 impl EarlierSwarm {
-    /// Places the `earlier` specs of a stack, and the other stacks of its swarm.
+    /// Places the `earlier` specs of a stack, and the other stacks of its swarm, before `today`'s deploy of `sources`.
     pub(crate) fn new(
+        earlier: &Specs,
+        sources: &Sources,
+        today: &Context,
+        nodes: &Arc<Cluster>,
+    ) -> Self {
+        Self::with_room_for(earlier, today.in_swarm, nodes, || match today.in_swarm {
+            Some(it) => added_tasks(earlier, &it.member().specs),
+            None if earlier.services.values().any(plan::can_compete) => {
+                let context = Context { depth: Depth::Specs, ..*today };
+                added_tasks(earlier, &prepare(&mut sources.clone(), context).specs)
+            }
+            None => Vec::new(),
+        })
+    }
+
+    /// Places the earlier tasks so that the `upcoming` ones fit too, if that is possible.
+    fn with_room_for(
         earlier: &Specs,
         in_swarm: Option<&StackInSwarm>,
         nodes: &Arc<Cluster>,
+        upcoming: impl FnOnce() -> Vec<ServiceSpec>,
     ) -> Self {
         match in_swarm {
             None if earlier.services.is_empty() => return Self(Arc::clone(nodes)),
@@ -140,7 +183,7 @@ impl EarlierSwarm {
         } else {
             swarm.simulate(swarm.strong().map(|at| (at, at == index)))
         };
-        Self(Arc::new(simulation.result()))
+        Self(Arc::new(simulation.result(&upcoming())))
     }
 
     /// Returns the bare nodes if a stack has the same specs as before, so that today's placement is its end state.
@@ -203,8 +246,12 @@ impl Prepared<'_> {
 
         let running = self.context.running()?.services_of(self.context.request.stack_name);
         let services = running.map(|(name, it)| (name.to_owned(), it.spec.clone())).collect();
-        let EarlierSwarm(before) =
-            EarlierSwarm::new(&Specs { services, ..Specs::default() }, None, &Arc::new(nodes));
+        let EarlierSwarm(before) = EarlierSwarm::with_room_for(
+            &Specs { services, ..Specs::default() },
+            None,
+            &Arc::new(nodes),
+            Vec::new,
+        );
 
         let alone = StackInSwarm::of(Member::of(self, sources), &before, None, false);
         let simulation = alone.simulation();

@@ -166,16 +166,18 @@ impl Swarm {
 
     /// Simulates the stacks with these indexes, each with its [`Part::is_whole`].
     fn simulate(&self, parts: impl Iterator<Item = (usize, bool)>) -> Simulation {
-        let parts: Vec<_> = parts.collect();
-        let run = |&(at, _): &(usize, bool)| &self.entries[at].run;
-        let is_ordered = parts.iter().all(|it| run(it).is_some() && run(it) == run(&parts[0]));
-
-        let parts = parts.into_iter().map(|(at, is_whole)| Part {
+        // The stacks of one run share a sequence, which is numbered after the first of them.
+        let mut first_of_run = BTreeMap::new();
+        let parts = parts.map(|(at, is_whole)| Part {
+            sequence: self.entries[at]
+                .run
+                .as_ref()
+                .map_or(at, |run| *first_of_run.entry(run).or_insert(at)),
             member: Arc::clone(&self.entries[at].member),
             is_whole,
             is_shown: self.focus.as_ref().is_none_or(|it| it.contains(&at)),
         });
-        Simulation::new(parts.collect(), is_ordered, &self.before)
+        Simulation::new(parts.collect(), &self.before)
     }
 
     /// The indexes of the stacks with the strongest evidence.

@@ -105,6 +105,12 @@ impl Planner<'_> {
             half_read_inventory: half_read.as_deref(),
             not_checked: &not_checked,
             blockers: &blockers(&prepared.refused),
+            order_coverage: planned
+                .swarm
+                .whole()
+                .search()
+                .coverage()
+                .filter(|_| plan.waiting() > 0),
             closed_ports: closed_ports.as_ref(),
             sign: verdict.sign,
             is_certain: verdict.is_certain,

@@ -1,6 +1,7 @@
 //! Assumed durations for pulling, starting and stopping containers.
 
 use crate::rollout::Behaviour;
+use crate::scheduler::Trial;
 use crate::swarm::facts::SpecFacts;
 use crate::swarm::spec::{HealthConfig, PortConfig, ServiceSpec};
 
@@ -30,7 +31,7 @@ impl Default for Assumptions {
 
 /// Returns the timing of a container of this service that does not fail.
 pub fn usual(spec: &ServiceSpec, it: Assumptions) -> Behaviour {
-    Conditions { assumptions: it, facts: SpecFacts::NONE }.usual(spec)
+    Conditions::new(it, SpecFacts::NONE).usual(spec)
 }
 
 /// Everything besides their specs that decides how the tasks of a deploy behave.
@@ -38,9 +39,16 @@ pub fn usual(spec: &ServiceSpec, it: Assumptions) -> Behaviour {
 pub(super) struct Conditions<'a> {
     pub(super) assumptions: Assumptions,
     pub(super) facts: &'a SpecFacts,
+    /// The order of the services, and the choices between equally good nodes.
+    pub(super) trial: &'a Trial,
 }
 
-impl Conditions<'_> {
+impl<'a> Conditions<'a> {
+    /// Returns the conditions of a deploy in the default order.
+    pub(super) fn new(assumptions: Assumptions, facts: &'a SpecFacts) -> Self {
+        Self { assumptions, facts, trial: Trial::DEFAULT }
+    }
+
     /// Like [`usual`], with the health check of the image.
     pub(super) fn usual(self, spec: &ServiceSpec) -> Behaviour {
         let it = self.assumptions;

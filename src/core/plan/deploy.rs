@@ -23,6 +23,9 @@ const MAX_SIMULATED_SIZE: usize = 20_000;
 const RANDOM_ORDER_BUDGET: usize = 20_000;
 /// The maximum number of random orders to simulate.
 const MAX_RANDOM_ORDERS: usize = 12;
+/// The time between two services of an ordered deploy, in milliseconds. The scheduler waits 50 ms for
+/// further changes, so it handles each service separately.
+const SERVICE_INTERVAL: u64 = 100;
 
 /// The deployed services that are already running, by name.
 pub(super) type ExistingServices = BTreeMap<String, ExistingService>;
@@ -84,6 +87,31 @@ impl DeployInput<'_> {
     /// Whether the deploy replaces a task and is small enough to simulate.
     pub(super) fn should_simulate(&self) -> bool {
         self.size() <= MAX_SIMULATED_SIZE && self.wanted.iter().any(|it| self.replaces_tasks(it))
+    }
+
+    /// Returns the indexes of the services whose tasks the simulated rollout replaces.
+    pub(super) fn simulated_updates(&self) -> Vec<usize> {
+        if self.size() > MAX_SIMULATED_SIZE {
+            return Vec::new();
+        }
+        (0..self.wanted.len()).filter(|&index| self.replaces_tasks(self.wanted[index])).collect()
+    }
+
+    /// Returns how the planned rollout breaks ties. Its services share one source of random numbers.
+    pub(super) fn planned_ties(&self) -> Choice {
+        self.conditions.trial.steps.first().map(|(_, ties)| ties.clone()).unwrap_or_default()
+    }
+
+    /// Delays the steps of `scenario`, which deploy `specs`, so that they have the planned order.
+    fn apply_planned_order(&self, scenario: &mut Scenario, specs: &[&ServiceSpec]) {
+        let steps = &self.conditions.trial.steps;
+        let names = steps.iter().map(|(index, _)| self.wanted[*index].name.as_str());
+        let turns: FxHashMap<&str, u64> = names.zip(0..).collect();
+
+        for (step, spec) in scenario.steps.iter_mut().zip(specs) {
+            step.at = turns.get(spec.name.as_str()).map_or(0, |turn| turn * SERVICE_INTERVAL);
+        }
+        scenario.until = scenario.until.saturating_add(steps.len() as u64 * SERVICE_INTERVAL);
     }
 
     /// Returns the number of nodes, existing tasks and requested replicas.
@@ -167,13 +195,14 @@ impl DeployInput<'_> {
             .filter(|spec| self.existing.get(&spec.name).is_none_or(|it| needs_update(it, spec)))
             .collect();
 
-        let scenario = Scenario::of_deploy(
+        let mut scenario = Scenario::of_deploy(
             self.cluster,
             self.initial_specs(&targets, &created_or_updated),
             &created_or_updated,
             &self.options.networks,
             containers.clone(),
         );
+        self.apply_planned_order(&mut scenario, &created_or_updated);
 
         // The tasks that an earlier, unfinished update has left on an old spec.
         let outdated: Vec<_> = (self.existing.values())

@@ -67,7 +67,7 @@ impl Plan<'_> {
             restarts: BTreeMap::new(),
             given_up: BTreeSet::new(),
         };
-        let conditions = Conditions { assumptions: self.assumptions, facts };
+        let conditions = Conditions::new(self.assumptions, facts);
 
         // An interrupted maintenance continues with the node that it has drained.
         let mut nodes = order(self.cluster, leader);

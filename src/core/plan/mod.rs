@@ -38,6 +38,7 @@ mod policy;
 mod problem;
 mod quorum;
 mod rejected;
+mod search;
 mod service;
 mod stacks;
 mod stored_spec;
@@ -81,7 +82,7 @@ pub use problem::{Cause, Problem};
 pub use quorum::Quorum;
 pub use service::{Change, Down, Service, is_pending, is_running};
 #[doc(hidden)]
-pub use stacks::{Stacks, reserves};
+pub use stacks::{Stacks, can_compete, reserves};
 pub use update::{Happens, Step, Track, Update};
 pub use what_if::{WhatIf, add_nodes};
 pub use why::{Spread, Why};
@@ -90,9 +91,9 @@ use crate::cluster::Cluster;
 use crate::cluster::running::shortfall::matching_nodes;
 use crate::plan::assumptions::Conditions;
 use crate::plan::planner::Planner;
-use crate::scheduler::{self, OrderMatters};
+use crate::scheduler::{self, OrderMatters, PlacementSearch, Trial};
 use crate::swarm::facts::SpecFacts;
-use crate::swarm::spec::{Mode, Specs};
+use crate::swarm::spec::{Mode, ServiceSpec, Specs};
 
 /// The input of [`plan`].
 #[derive(Clone, Copy, Debug)]
@@ -144,7 +145,7 @@ pub struct Plan<'a> {
     pub assumptions: Assumptions,
     /// The violations of the policy.
     pub breaches: Vec<Breach>,
-    /// Whether the plan covers only one order and skips the slower simulations, as it does for very
+    /// Whether the plan skips the slower simulations, as it does for very
     /// large clusters.
     pub is_abridged: bool,
 }
@@ -156,7 +157,9 @@ pub fn plan<'a>(request: &Request<'a>) -> Plan<'a> {
 
 /// Like [`plan`], but reports its progress to `watch`.
 pub fn watched<'a>(request: &Request<'a>, watch: &dyn Fn(Progress)) -> Plan<'a> {
-    full(request, SpecFacts::NONE, &Stacks::one(request.specs), &|_| true, watch)
+    let stacks = Stacks::one(request.specs);
+    let search = stacks.search(request.specs, request.cluster, SpecFacts::NONE);
+    full(request, SpecFacts::NONE, &stacks, &search, &|_| true, watch)
 }
 
 /// Like [`watched`], with the facts about the specs, for the services of `stacks`. The specs of the request
@@ -166,17 +169,19 @@ pub fn full<'a>(
     request: &Request<'a>,
     facts: &SpecFacts,
     stacks: &Stacks<'a>,
+    search: &PlacementSearch,
     is_shown: &dyn Fn(&str) -> bool,
     watch: &dyn Fn(Progress),
 ) -> Plan<'a> {
     watch(Progress { stage: Stage::Placing, done: 0, of: 0 });
-    let planner = Planner::new(request, facts, stacks);
+    let planner = Planner::new(request, facts, stacks, search);
     let mut placed = planner.place();
     let mut plan = Plan { is_abridged: planner::is_too_large(&placed), ..Plan::empty(request) };
 
     if !plan.is_abridged {
-        planner.try_other_orders(&mut placed, &mut plan);
+        planner.mark_varying_services(&mut placed);
     }
+    planner.explain_order(&placed, &mut plan, is_shown);
     planner.analyze_placement(&mut placed, &mut plan, is_shown, watch);
     planner.record_rejections(&mut placed, &mut plan);
     planner.simulate_losses(&placed, &mut plan, watch);
@@ -189,16 +194,32 @@ pub fn full<'a>(
 
 /// Returns the cluster as it is after deploying `specs`.
 pub fn deployed(specs: &Specs, cluster: Cluster) -> Cluster {
-    after_deploys(&Stacks::one(specs), specs, cluster)
+    after_deploys(&Stacks::one(specs), specs, cluster, &[])
 }
 
-/// Like [`deployed`] for several stacks. `specs` has their networks.
+/// Like [`deployed`] for several stacks. `specs` has their networks. If possible, the tasks are
+/// placed so that the `upcoming` services of a later deploy fit too.
 #[doc(hidden)]
-pub fn after_deploys(stacks: &Stacks, specs: &Specs, cluster: Cluster) -> Cluster {
+pub fn after_deploys(
+    stacks: &Stacks,
+    specs: &Specs,
+    cluster: Cluster,
+    upcoming: &[ServiceSpec],
+) -> Cluster {
     let wanted = stacks.specs();
     let options = stacks.options(specs, &cluster);
-    let conditions = Conditions { assumptions: Assumptions::default(), facts: SpecFacts::NONE };
-    let placed = place::place(&wanted, &cluster, &options, conditions);
+    let facts = SpecFacts::NONE;
+    let place_as_in = |trial: &Trial| {
+        let conditions = Conditions { assumptions: Assumptions::default(), facts, trial };
+        place::place(&wanted, &cluster, &options, conditions)
+    };
+
+    let preferred = stacks.trial_with_room_for(upcoming, &cluster, &options);
+    let mut placed = place_as_in(&preferred.unwrap_or_default());
+    if placed.services.iter().any(|service| service.waiting() > 0) {
+        placed = place_as_in(stacks.search(specs, &cluster, facts).best_trial());
+    }
+
     let services = placed.settled.services;
     let tasks = placed.settled.tasks;
     Cluster { services, tasks, ..cluster }
@@ -245,17 +266,24 @@ impl<'a> Plan<'a> {
     }
 }
 
-/// Plans only the placement of tasks and the updates that the deploy itself makes, in the default
+/// Plans only the placement of tasks and the updates that the deploy itself makes, in the best
 /// order. Unlike [`plan`], it skips node failures, remedies, future updates and crash
 /// simulations.
 pub fn brief<'a>(request: &Request<'a>) -> Plan<'a> {
-    brief_with(request, SpecFacts::NONE, &Stacks::one(request.specs))
+    let stacks = Stacks::one(request.specs);
+    let search = stacks.search(request.specs, request.cluster, SpecFacts::NONE);
+    brief_with(request, SpecFacts::NONE, &stacks, &search)
 }
 
 /// Like [`brief`], with the arguments of [`full`].
 #[doc(hidden)]
-pub fn brief_with<'a>(request: &Request<'a>, facts: &SpecFacts, stacks: &Stacks<'a>) -> Plan<'a> {
-    let planner = Planner::new(request, facts, stacks);
+pub fn brief_with<'a>(
+    request: &Request<'a>,
+    facts: &SpecFacts,
+    stacks: &Stacks<'a>,
+    search: &PlacementSearch,
+) -> Plan<'a> {
+    let planner = Planner::new(request, facts, stacks, search);
     let placed = planner.place();
 
     let all = placed.specs();

@@ -4,7 +4,7 @@ use crate::cluster::Cluster;
 use crate::plan::fix::{CPU_STEP, Fix, MEMORY_STEP, Remedy, largest_fitting};
 use crate::plan::local_data::left_behind;
 use crate::plan::pending::{Reason, grouped};
-use crate::scheduler::{self, Options, OrderMatters};
+use crate::scheduler::{self, DeployPosition, Options, OrderMatters, SearchSpace};
 use crate::sentence::Sentence;
 use crate::swarm::spec::{Reservations, ServiceSpec};
 use crate::value::shared_paths::SharedPaths;
@@ -58,6 +58,7 @@ pub(super) fn waits(
 /// Tries fixes by checking the orders again with each of them.
 struct OrderFixes<'b> {
     wanted: &'b [&'b ServiceSpec],
+    positions: &'b [DeployPosition],
     cluster: &'b Cluster,
     options: &'b Options,
 }
@@ -73,11 +74,12 @@ struct Reservable {
 /// least invasive.
 pub(super) fn remedies(
     wanted: &[&ServiceSpec],
+    positions: &[DeployPosition],
     cluster: &Cluster,
     options: &Options,
     matters: &OrderMatters,
 ) -> Vec<Remedy> {
-    let fixes = OrderFixes { wanted, cluster, options };
+    let fixes = OrderFixes { wanted, positions, cluster, options };
     let schedule = scheduler::schedule(wanted, cluster, options);
     let size =
         cluster.nodes.len() + schedule.services.iter().map(|it| it.tasks.len()).sum::<usize>();
@@ -113,17 +115,24 @@ pub(super) fn remedies(
 
 impl OrderFixes<'_> {
     /// Whether all tasks are placed in every order that is tried.
-    fn fits_in_every_order(&self, wanted: &[&ServiceSpec]) -> bool {
-        let schedule = scheduler::schedule(wanted, self.cluster, self.options);
+    fn fits_in_every_order(
+        &self,
+        wanted: &[&ServiceSpec],
+        positions: &[DeployPosition],
+        options: &Options,
+    ) -> bool {
+        let schedule = scheduler::schedule(wanted, self.cluster, options);
         schedule.services.iter().all(|it| it.pending() == 0)
-            && scheduler::order_matters(wanted, self.cluster, self.options).is_none()
+            && !SearchSpace::new(wanted, positions, self.cluster, options)
+                .search()
+                .has_worse_trial()
     }
 
     /// Whether all tasks are placed in every order if the service at index `at` has this spec.
     fn fits_with(&self, at: usize, spec: &ServiceSpec) -> bool {
         let mut all: Vec<&ServiceSpec> = self.wanted.to_vec();
         all[at] = spec;
-        self.fits_in_every_order(&all)
+        self.fits_in_every_order(&all, self.positions, self.options)
     }
 
     /// Suggests keeping a service without local data off a node that the affected service needs.
@@ -164,21 +173,16 @@ impl OrderFixes<'_> {
 
     /// Whether all tasks are placed if this service is deployed before the others.
     fn is_safe_first(&self, affected: usize) -> bool {
-        let mut rest: Vec<&ServiceSpec> = self.wanted.to_vec();
-        let first = rest.remove(affected);
-        let options = Options { deploy: scheduler::Deploy::Sequential, ..self.options.clone() };
-        let by_name: Vec<&ServiceSpec> = [first].into_iter().chain(rest.iter().copied()).collect();
-        let reverse: Vec<&ServiceSpec> =
-            [first].into_iter().chain(rest.iter().rev().copied()).collect();
+        let mut wanted = self.wanted.to_vec();
+        wanted[..=affected].rotate_right(1);
 
-        let trials = (0..RANDOM_TRIALS)
-            .map(|seed| if seed % 2 == 0 { (seed, &by_name) } else { (seed, &reverse) });
-        trials.into_iter().all(|(seed, order)| {
-            let schedule = scheduler::by_lot(order, self.cluster, &options, seed);
-            schedule.services.iter().all(|it| it.pending() == 0)
-        })
+        // The service becomes a stack of its own, which precedes all others.
+        let one_later = |it: &DeployPosition| DeployPosition { stack: it.stack + 1, sequence: 0 };
+        let mut positions: Vec<_> = self.positions.iter().map(one_later).collect();
+        positions[affected].stack = 0;
+        positions[..=affected].rotate_right(1);
+
+        let options = Options { deploy: scheduler::Deploy::Sequential, ..self.options.clone() };
+        self.fits_in_every_order(&wanted, &positions, &options)
     }
 }
-
-/// The number of random schedules that must succeed before an order counts as safe.
-const RANDOM_TRIALS: u64 = 24;

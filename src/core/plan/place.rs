@@ -9,7 +9,7 @@ use crate::plan::deploy::{self, DeployInput, ExistingServices};
 use crate::plan::existing::OutdatedTasks;
 use crate::plan::service::{Change, Down, Service, is_pending, is_running};
 use crate::rollout::{Effect, Timeline};
-use crate::scheduler::{self, Choice, EmptyCluster, Fate, Options, Schedule};
+use crate::scheduler::{self, EmptyCluster, Fate, Options, Schedule};
 use crate::source::{Named, Place, Span, Spanned};
 use crate::swarm::spec::ServiceSpec;
 use rustc_hash::{FxHashMap, FxHashSet};
@@ -80,8 +80,8 @@ pub(super) fn place_on<'a>(
 ) -> Placed<'a> {
     let (wanted, existing) = accepted_specs(wanted, cluster, conditions);
     let first = match empty {
-        Some(it) => it.schedule(&wanted, options),
-        None => scheduler::schedule(&wanted, cluster, options),
+        Some(it) => it.replay(&wanted, options, conditions.trial).finish(),
+        None => conditions.trial.schedule(&wanted, cluster, options),
     };
 
     let deploy = DeployInput { wanted: &wanted, existing: &existing, cluster, options, conditions };
@@ -102,7 +102,7 @@ pub(super) fn waiting(
 ) -> (usize, usize) {
     let cluster = empty.cluster;
     let (wanted, existing) = accepted_specs(wanted, cluster, conditions);
-    let first = empty.try_out(&wanted, options, Choice::ByName);
+    let first = empty.replay(&wanted, options, conditions.trial);
     // In an empty swarm no task is replaced or removed, so nothing changes later.
     if existing.is_empty()
         && cluster.tasks.as_ref().is_none_or(Vec::is_empty)
@@ -119,9 +119,22 @@ pub(super) fn waiting(
     (own.iter().map(Service::waiting).sum(), others.iter().map(Service::waiting).sum())
 }
 
+/// Simulates a deploy, and returns the index of each service whose tasks stay pending, with their
+/// number. The tasks of a job that has started only wait for its other tasks to end.
+pub(super) fn blocked_tasks(deploy: &DeployInput) -> Vec<(usize, usize)> {
+    let DeployInput { wanted, cluster, options, conditions, .. } = *deploy;
+    let first = conditions.trial.schedule(wanted, cluster, options);
+    let (services, _) = final_tasks(&specs_by_name(wanted, cluster), deploy, &first);
+
+    let blocked =
+        |it: &Service| if it.spec.mode.is_job() && it.running() > 0 { 0 } else { it.waiting() };
+    let counts = services.iter().take(wanted.len()).map(blocked);
+    counts.enumerate().filter(|&(_, tasks)| tasks > 0).collect()
+}
+
 /// Returns the specs that are in effect after the deploy, and the services that were already
 /// running. A service keeps its old spec if Swarm rejects the update.
-fn accepted_specs<'a>(
+pub(super) fn accepted_specs<'a>(
     wanted: &[&'a ServiceSpec],
     cluster: &'a Cluster,
     conditions: Conditions,
@@ -151,7 +164,7 @@ fn final_tasks<'a>(
     }
 
     let timeline = deploy.should_simulate().then(|| {
-        let timeline = deploy.simulate(None, &deploy.containers(), Choice::ByName);
+        let timeline = deploy.simulate(None, &deploy.containers(), deploy.planned_ties());
         deploy::apply_timeline(&mut services, &timeline, cluster);
         timeline
     });
@@ -164,7 +177,7 @@ fn final_tasks<'a>(
     if timeline.is_none() && may_free_room_for_pending(&services) {
         let specs: Vec<&ServiceSpec> = services.iter().map(|it| it.spec).collect();
         let settled = settled_cluster(&services, cluster, &BTreeMap::new());
-        let second = scheduler::schedule(&specs, &settled, options);
+        let second = deploy.conditions.trial.schedule(&specs, &settled, options);
         apply_second_schedule(&mut services, &second);
     }
     (services, timeline)
@@ -262,9 +275,10 @@ pub(super) fn varies(
     wanted: &[&ServiceSpec],
     cluster: &Cluster,
     options: &Options,
+    conditions: Conditions,
     services: &mut [Service],
 ) {
-    let schedule = EmptyCluster::new(cluster).schedule(wanted, options);
+    let schedule = EmptyCluster::new(cluster).replay(wanted, options, conditions.trial).finish();
     let varies = scheduler::varies(wanted, cluster, options, &schedule);
     for (service, varies) in services.iter_mut().zip(varies) {
         service.varies = varies;

@@ -10,7 +10,7 @@ use crate::plan::{
     update_simulation, why,
 };
 use crate::rollout::Settled;
-use crate::scheduler::{self, EmptyCluster, Options};
+use crate::scheduler::{EmptyCluster, Options, PlacementSearch};
 use crate::swarm::facts::SpecFacts;
 use crate::swarm::spec::ServiceSpec;
 
@@ -26,6 +26,7 @@ pub(super) fn is_too_large(placed: &Placed) -> bool {
 pub(super) struct Planner<'p, 'a> {
     request: &'p Request<'a>,
     stacks: &'p Stacks<'a>,
+    search: &'p PlacementSearch,
     /// The specs that the deploy sends.
     wanted: Vec<&'a ServiceSpec>,
     pub(super) options: Options,
@@ -37,42 +38,60 @@ impl<'p, 'a> Planner<'p, 'a> {
         request: &'p Request<'a>,
         facts: &'p SpecFacts,
         stacks: &'p Stacks<'a>,
+        search: &'p PlacementSearch,
     ) -> Self {
         Self {
             request,
             stacks,
+            search,
             wanted: stacks.specs(),
             options: stacks.options(request.specs, request.cluster),
-            conditions: Conditions { assumptions: request.assumptions, facts },
+            conditions: Conditions {
+                assumptions: request.assumptions,
+                facts,
+                trial: search.best_trial(),
+            },
         }
     }
 
-    /// Places the tasks in the default order.
+    /// Places the tasks as in the best trial of the search.
     pub(super) fn place(&self) -> Placed<'a> {
         let cluster = self.request.cluster;
         place::of_stacks(self.stacks, cluster, &self.wanted, &self.options, self.conditions)
     }
 
-    /// Finds out which results depend on the random order of Docker and Swarm.
-    pub(super) fn try_other_orders(&self, placed: &mut Placed, plan: &mut Plan) {
+    /// Marks the services that Swarm could put on other nodes.
+    pub(super) fn mark_varying_services(&self, placed: &mut Placed) {
         let replaces_tasks = placed.timeline.is_some();
         if replaces_tasks {
             let size = placed.size();
             let deploy = self.deploy(&placed.existing);
             placed.random_timelines = deploy.simulate_random_orders(&mut placed.services, size);
-            return;
+        } else {
+            let Self { wanted, options, request, .. } = self;
+            place::varies(wanted, request.cluster, options, self.conditions, &mut placed.services);
         }
+    }
 
+    /// Adds an order in which more tasks stay pending, if the search found one, and ways to avoid it.
+    pub(super) fn explain_order(
+        &self,
+        placed: &Placed,
+        plan: &mut Plan,
+        is_shown: &dyn Fn(&str) -> bool,
+    ) {
         let Self { wanted, options, .. } = self;
-        let cluster = self.request.cluster;
-        place::varies(wanted, cluster, options, &mut placed.services);
+        plan.order = self.search.order_matters(&|index| is_shown(&wanted[index].name));
 
-        if let Some(order) = scheduler::order_matters(wanted, cluster, options)
-            && self.stacks.leave_order_to_chance(cluster, options, self.conditions)
+        // The explanation and the remedies do not simulate rolling updates.
+        if let Some(order) = &plan.order
+            && placed.timeline.is_none()
+            && !plan.is_abridged
         {
-            plan.order_waits = order::waits(wanted, cluster, options, &order);
-            plan.order_remedies = order::remedies(wanted, cluster, options, &order);
-            plan.order = Some(order);
+            let cluster = self.request.cluster;
+            let positions = self.stacks.positions();
+            plan.order_waits = order::waits(wanted, cluster, options, order);
+            plan.order_remedies = order::remedies(wanted, &positions, cluster, options, order);
         }
     }
 

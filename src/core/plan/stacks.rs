@@ -3,9 +3,8 @@
 use rustc_hash::FxHashSet;
 
 use crate::cluster::Cluster;
-use crate::plan::assumptions::Conditions;
-use crate::plan::{Breach, Failure, INGRESS, Move, Plan, Service, is_pending, place};
-use crate::scheduler::{self, Options};
+use crate::plan::{Breach, Failure, INGRESS, Move, Plan, Service, is_pending};
+use crate::scheduler::{self, Demand, DeployPosition, NetworkDrivers, Options};
 use crate::swarm::spec::{ServiceSpec, Specs};
 
 /// The services that are deployed to a swarm.
@@ -14,15 +13,15 @@ use crate::swarm::spec::{ServiceSpec, Specs};
 pub struct Stacks<'a> {
     /// The services of each stack with their keys. An earlier stack takes its room before a later one.
     pub services: Vec<Vec<(&'a str, &'a ServiceSpec)>>,
-    /// Whether the stacks are known to be deployed in this order.
-    pub is_ordered: bool,
+    /// A number for each stack. Only stacks with the same number are known to be deployed in this order.
+    pub sequences: Vec<usize>,
 }
 
 impl<'a> Stacks<'a> {
     /// The services of one stack.
     pub fn one(specs: &'a Specs) -> Self {
         let services = specs.services.iter().map(|(key, spec)| (key.as_str(), spec));
-        Self { services: vec![services.collect()], is_ordered: true }
+        Self { services: vec![services.collect()], sequences: vec![0] }
     }
 
     /// The specs of all services, in order.
@@ -38,28 +37,14 @@ impl<'a> Stacks<'a> {
         Options { deploy, ..Options::of(specs, cluster) }
     }
 
-    /// Whether chance can order the services in a way that decides which tasks run, given that some order
-    /// of all services does.
-    pub(super) fn leave_order_to_chance(
-        &self,
-        cluster: &Cluster,
-        options: &Options,
-        conditions: Conditions,
-    ) -> bool {
-        if !self.is_ordered || self.services.len() < 2 {
-            return true;
+    /// Returns when each of the [`Self::specs`] is deployed.
+    pub(super) fn positions(&self) -> Vec<DeployPosition> {
+        let mut positions = Vec::new();
+        for (stack, (services, &sequence)) in self.services.iter().zip(&self.sequences).enumerate()
+        {
+            positions.extend(services.iter().map(|_| DeployPosition { stack, sequence }));
         }
-
-        let options = Options { deploy: scheduler::Deploy::Together, ..options.clone() };
-        let mut cluster = cluster.clone();
-        self.services.iter().any(|stack| {
-            let specs: Vec<_> = stack.iter().map(|(_, spec)| *spec).collect();
-            let matters = scheduler::order_matters(&specs, &cluster, &options).is_some();
-            let settled = place::place(&specs, &cluster, &options, conditions).settled;
-            cluster.services = settled.services;
-            cluster.tasks = settled.tasks;
-            matters
-        })
+        positions
     }
 }
 
@@ -146,4 +131,10 @@ fn drop_hidden_moves(failure: &mut Failure, hidden: &[bool], competes: bool) {
 #[doc(hidden)]
 pub fn reserves(spec: &ServiceSpec) -> bool {
     spec.task_template.resources.as_ref().is_some_and(|it| it.reservations.is_some())
+}
+
+/// Whether the tasks of a service hold resources, host ports or cluster volumes that others might need.
+#[doc(hidden)]
+pub fn can_compete(spec: &ServiceSpec) -> bool {
+    Demand::of(spec, &NetworkDrivers::new()).can_compete()
 }

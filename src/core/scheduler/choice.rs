@@ -12,14 +12,60 @@ pub enum Choice {
     Random(Numbers),
 }
 
-/// A seeded pseudorandom number generator (`SplitMix64`).
+/// A reproducible source of numbers.
 #[derive(Clone, Debug)]
-pub struct Numbers(u64);
+pub struct Numbers {
+    /// The state of a seeded pseudorandom number generator (`SplitMix64`).
+    state: u64,
+    /// The decisions to make instead of random ones, in an exhaustive search.
+    path: Option<Box<DecisionPath>>,
+}
+
+/// A path through the tree of all decisions. Beyond its end, it always takes the first option.
+#[derive(Clone, Debug, Default)]
+struct DecisionPath {
+    /// Each decision, as the chosen option and the number of options.
+    decisions: Vec<(usize, usize)>,
+    /// The number of decisions made so far.
+    depth: usize,
+}
 
 impl Choice {
     /// Returns a random order that is reproducible from `seed`.
     pub fn random(seed: u64) -> Self {
-        Self::Random(Numbers(seed))
+        Self::Random(Numbers { state: seed, path: None })
+    }
+
+    /// Returns the first of all ways to break ties. After it has been used,
+    /// [`Self::next_enumerated`] returns the next.
+    pub(super) fn first_enumerated() -> Self {
+        Self::Random(Numbers { state: 0, path: Some(Box::default()) })
+    }
+
+    /// Advances the last decision that has another option. Returns `None` if all have been tried.
+    pub(super) fn next_enumerated(mut self) -> Option<Self> {
+        let Self::Random(Numbers { path: Some(path), .. }) = &mut self else { return None };
+        let last = path.decisions.iter().rposition(|&(chosen, options)| chosen + 1 < options)?;
+        path.decisions.truncate(last + 1);
+        path.decisions[last].0 += 1;
+        path.depth = 0;
+        Some(self)
+    }
+
+    /// Whether every decision multiplies the work of an exhaustive search, so that callers should
+    /// only arrange what can change a placement.
+    pub(super) fn is_enumerated(&self) -> bool {
+        matches!(self, Self::Random(Numbers { path: Some(_), .. }))
+    }
+
+    /// Moves `count` of the items to the front, without changing their relative order.
+    pub(super) fn select<T>(&mut self, items: &mut [T], count: usize) {
+        let Self::Random(numbers) = self else { return };
+        let mut skipped = 0;
+        for at in 0..count {
+            skipped += numbers.below(items.len() - count - skipped + 1);
+            items.swap(at, at + skipped);
+        }
     }
 
     /// Reorders equally good candidates in place.
@@ -29,7 +75,7 @@ impl Choice {
             Self::Reverse => items.reverse(),
             Self::Random(numbers) => {
                 for at in (1..items.len()).rev() {
-                    items.swap(at, (numbers.next() % (at as u64 + 1)) as usize);
+                    items.swap(at, numbers.below(at + 1));
                 }
             }
         }
@@ -68,13 +114,26 @@ impl Choice {
 const STEP: u64 = 0x9e37_79b9_7f4a_7c15;
 
 impl Numbers {
+    /// Chooses one of several options, and returns its index.
+    #[inline]
+    fn below(&mut self, options: usize) -> usize {
+        let Some(path) = &mut self.path else { return (self.next() % options as u64) as usize };
+        if path.depth == path.decisions.len() {
+            path.decisions.push((0, options));
+        }
+        let (chosen, _) = path.decisions[path.depth];
+        path.depth += 1;
+        // A path can be replayed on other nodes, to try a fix.
+        chosen % options
+    }
+
     fn skip(&mut self, count: u64) {
-        self.0 = self.0.wrapping_add(STEP.wrapping_mul(count));
+        self.state = self.state.wrapping_add(STEP.wrapping_mul(count));
     }
 
     pub(super) fn next(&mut self) -> u64 {
-        self.0 = self.0.wrapping_add(STEP);
-        let mut mixed = self.0;
+        self.state = self.state.wrapping_add(STEP);
+        let mut mixed = self.state;
         mixed = (mixed ^ (mixed >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
         mixed = (mixed ^ (mixed >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
         mixed ^ (mixed >> 31)

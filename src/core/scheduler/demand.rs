@@ -95,6 +95,11 @@ impl<'a> Demand<'a> {
         self.nano_cpus != 0 || self.memory_bytes != 0 || !self.generic.is_empty()
     }
 
+    /// Whether a task holds something that a task of another service might need.
+    pub(crate) fn can_compete(&self) -> bool {
+        self.reserves() || !self.host_ports.is_empty() || !self.volumes.is_empty()
+    }
+
     /// Whether the static filters give the same results for both demands.
     pub(crate) fn allows_the_same_nodes(&self, other: &Demand) -> bool {
         self.volume_drivers == other.volume_drivers

@@ -5,6 +5,7 @@ use crate::scheduler::choice::Choice;
 use crate::scheduler::demand::Demand;
 use crate::scheduler::run::Run;
 use crate::scheduler::schedule::{Options, Schedule};
+use crate::scheduler::search::Trial;
 use crate::scheduler::state::State;
 use crate::swarm::spec::ServiceSpec;
 use rustc_hash::FxHashMap;
@@ -65,6 +66,18 @@ impl<'a> EmptyCluster<'a> {
         options: &'a Options,
     ) -> Schedule<'a> {
         self.try_out(services, options, Choice::ByName).finish()
+    }
+
+    /// Simulates a deploy as in `trial`. Does not count ties or list the tasks.
+    pub(crate) fn replay(
+        &self,
+        services: &[&'a ServiceSpec],
+        options: &'a Options,
+        trial: &Trial,
+    ) -> Run<'a> {
+        let mut run = Run::new(services, self.clone(), options, Choice::ByName);
+        run.counts_ties = false;
+        run.replay(trial, options)
     }
 
     /// Simulates a deploy that breaks ties with `choice`. Does not count ties or list the tasks.

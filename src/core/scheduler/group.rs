@@ -326,7 +326,7 @@ const SPARSE: u64 = 4;
 /// from changing the results for small clusters.
 const MAX_SHUFFLED: usize = 1_000;
 /// Like [`MAX_SHUFFLED`], if there are many services.
-const MAX_SHUFFLED_WITH_MANY_SERVICES: usize = 64;
+pub(super) const MAX_SHUFFLED_WITH_MANY_SERVICES: usize = 64;
 
 /// Selects which of several equally good nodes go on the shortlist.
 pub(super) enum Sampling {

@@ -76,6 +76,30 @@ fn sort_best(ranks: &mut [Rank], count: usize) {
     ranks[..count].sort_unstable();
 }
 
+/// Sorts the nodes, and makes only those decisions between equal ones that can change the placement.
+fn arrange_ties(nodes: &mut [u32], group: &mut Group) {
+    nodes.sort_by_key(|&node| group.key(node));
+    let keys: Vec<Key> = nodes.iter().map(|&node| group.key(node)).collect();
+    let mut wanted = usize::try_from(group.size).unwrap_or(usize::MAX);
+    // If each selected node gets exactly one task, the order among them is irrelevant.
+    let gets_one_each = wanted <= nodes.len()
+        && group.demand.preferences.is_empty()
+        && group.demand.volumes.is_empty()
+        && keys.iter().all(|key| matches!(key, (0, 0, _)));
+
+    let mut start = 0;
+    for equal_keys in keys.chunk_by(|one, other| one == other) {
+        let equals = &mut nodes[start..start + equal_keys.len()];
+        let selected = wanted.min(equals.len());
+        group.choice.select(equals, selected);
+        if !gets_one_each {
+            group.choice.arrange(&mut equals[..selected]);
+        }
+        wanted -= selected;
+        start += equal_keys.len();
+    }
+}
+
 impl Leaf {
     /// Places up to `wanted` tasks and returns how many were placed.
     pub(super) fn place(&mut self, wanted: u64, group: &mut Group) -> u64 {
@@ -84,7 +108,11 @@ impl Leaf {
             self.nodes.retain(|&node| group.admits(node));
         }
 
-        group.choice.arrange(&mut self.nodes);
+        if group.choice.is_enumerated() {
+            arrange_ties(&mut self.nodes, group);
+        } else {
+            group.choice.arrange(&mut self.nodes);
+        }
         let mut ranks: Vec<Rank> =
             (0..).zip(&self.nodes).map(|(at, &node)| rank(group.key(node), at)).collect();
 

@@ -21,12 +21,12 @@
 //! `run` drives a deploy. It gets the missing tasks of each service from `orchestrate` and passes
 //! them to `group`, which applies the `filters`, divides the tasks among the branches of the
 //! preference `tree`, and assigns them to nodes in `leaf`. `state` tracks the reservations.
+//! `search` tries other orders and ties to find out whether all tasks can run.
 //!
 //! `filter_cache`, `rejection_cache`, `node_kind`, `load_index` and `single_task` exist only for
 //! speed.
 
 mod choice;
-mod contention;
 mod demand;
 mod empty_cluster;
 mod existing;
@@ -47,6 +47,7 @@ mod preference;
 mod rejection_cache;
 mod run;
 mod schedule;
+mod search;
 mod sensitivity;
 mod single_task;
 mod state;
@@ -75,7 +76,11 @@ pub use node_state::NodeState;
 pub use preference::Preference;
 pub use run::schedule;
 pub use schedule::{Deploy, Failure, Fate, Options, Schedule, Scheduled, Task, network_drivers};
-pub use sensitivity::{OrderMatters, by_lot, order_matters, varies};
+pub(crate) use search::{DeployPosition, SearchSpace, Trial};
+#[doc(hidden)]
+pub use search::{OrderCoverage, PlacementSearch};
+pub use search::{OrderMatters, order_matters};
+pub use sensitivity::{by_lot, varies};
 pub use state::{Held, Live, Own, State};
 pub(crate) use surplus::{Replica, by_priority};
 pub(crate) use vacated::Vacated;

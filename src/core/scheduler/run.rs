@@ -11,6 +11,7 @@ use crate::scheduler::existing::{self, ExistingTask, MAX_TASKS};
 use crate::scheduler::explain::{no_suitable_node, refused_by};
 use crate::scheduler::group::RejectionCounts;
 use crate::scheduler::schedule::{Deploy, Fate, Options, Schedule, Scheduled, Task};
+use crate::scheduler::search::Trial;
 use crate::scheduler::state::{Held, Live, State};
 use crate::scheduler::{group, orchestrate};
 use crate::swarm::spec::{Mode, ServiceSpec};
@@ -25,7 +26,20 @@ pub fn schedule<'a>(
     cluster: &'a Cluster,
     options: &'a Options,
 ) -> Schedule<'a> {
-    Run::new(services, EmptyCluster::new(cluster), options, Choice::ByName).deploy(options).finish()
+    Trial::DEFAULT.schedule(services, cluster, options)
+}
+
+impl Trial {
+    /// Like [`schedule`], with the order and the ties of this trial.
+    pub(crate) fn schedule<'a>(
+        &self,
+        services: &[&'a ServiceSpec],
+        cluster: &'a Cluster,
+        options: &'a Options,
+    ) -> Schedule<'a> {
+        let run = Run::new(services, EmptyCluster::new(cluster), options, Choice::ByName);
+        run.replay(self, options).finish()
+    }
 }
 
 /// The largest number of services for which pending tasks are retried after each service, as in
@@ -142,6 +156,32 @@ impl<'a> Run<'a> {
         self
     }
 
+    /// Places the tasks that were already pending, and queues those of the deployed services.
+    pub(super) fn queue_tasks(mut self) -> Self {
+        let deployed = self.services.partition_point(|it| it.is_deployed);
+        self.step(deployed..self.services.len());
+        (0..deployed).for_each(|index| self.reconcile(index));
+        self
+    }
+
+    /// Like [`Self::deploy`], with the order and the ties of `trial`.
+    pub(super) fn replay(self, trial: &Trial, options: &Options) -> Self {
+        if trial.steps.is_empty() {
+            return self.deploy(options);
+        }
+
+        let mut run = self.queue_tasks();
+        // On a large cluster, counting ties changes how random numbers are used, and so the result.
+        let is_small = run.state.nodes.len() <= group::MAX_SHUFFLED_WITH_MANY_SERVICES;
+        for (index, ties) in &trial.steps {
+            let counts_ties = run.counts_ties && (is_small || matches!(ties, Choice::ByName));
+            run.services[*index].place_queued_tasks(&mut run.state, &mut ties.clone(), counts_ties);
+        }
+        // This updates the messages of the pending tasks.
+        run.place_all();
+        run
+    }
+
     /// Reconciles the given services and places as many tasks as possible.
     fn step(&mut self, services: std::ops::Range<usize>) {
         for index in services {
@@ -202,12 +242,7 @@ impl<'a> Run<'a> {
         self.choice.arrange(&mut order);
 
         for (index, node) in order {
-            let Service { demand, live, placed, nodes, .. } = &mut self.services[index];
-            if self.state.first_refusal(demand, live, node).is_none() {
-                let held = self.state.put(node, demand, Some(live));
-                placed.push(NewTask { slot: None, held, ties: 0 });
-            } else {
-                nodes.push(node);
+            if !self.services[index].place_on_node(&mut self.state, node) {
                 self.waiting_on_nodes.insert(self.ranks[index]);
             }
         }
@@ -228,7 +263,11 @@ impl<'a> Run<'a> {
         let mut moved = false;
         for index in order {
             while !self.services[index].slots.is_empty() {
-                let placed = self.place_group(index);
+                let placed = self.services[index].place_group(
+                    &mut self.state,
+                    &mut self.choice,
+                    self.counts_ties,
+                );
                 moved |= placed;
                 if !(placed && self.services[index].one_by_one) {
                     break;
@@ -237,32 +276,6 @@ impl<'a> Run<'a> {
             if self.services[index].slots.is_empty() {
                 self.waiting.remove(&self.ranks[index]);
             }
-        }
-        moved
-    }
-
-    /// Places the pending slots of the service at `index`. Returns whether any task found a node.
-    fn place_group(&mut self, index: usize) -> bool {
-        let service = &mut self.services[index];
-        let count = if service.one_by_one { 1 } else { service.slots.len() as u64 };
-        let mut outcome = group::place(
-            &mut self.state,
-            &service.demand,
-            &mut service.live,
-            &service.failures,
-            count,
-            &mut self.choice,
-            self.counts_ties,
-        );
-
-        service.refused = outcome.refused;
-        service.placed.reserve(outcome.placed.len());
-        let moved = !outcome.placed.is_empty();
-        for held in std::mem::take(&mut outcome.placed) {
-            let ties = outcome.ties(held.node);
-            // If tasks arrive one by one, the next task can even out a tie.
-            let ties = if service.one_by_one { 0 } else { ties };
-            service.placed.push(NewTask { slot: service.slots.pop(), held, ties });
         }
         moved
     }
@@ -332,6 +345,7 @@ fn assign_existing_tasks<'a>(
 }
 
 /// A task that the deploy has placed.
+#[derive(Clone)]
 pub(super) struct NewTask<'a> {
     pub(super) slot: Option<u64>,
     pub(super) held: Held<'a>,
@@ -340,6 +354,7 @@ pub(super) struct NewTask<'a> {
 }
 
 /// The state of one service during a simulated deploy.
+#[derive(Clone)]
 pub(super) struct Service<'a> {
     pub(super) spec: &'a ServiceSpec,
     pub(super) demand: Arc<Demand<'a>>,
@@ -396,6 +411,64 @@ impl<'a> Service<'a> {
     /// Returns the number of pending tasks.
     pub(super) fn pending(&self) -> usize {
         self.slots.len() + self.nodes.len()
+    }
+
+    /// Returns the number of tasks that stay pending. Those of a job that has started only wait for
+    /// its other tasks to end.
+    pub(super) fn blocked(&self) -> usize {
+        if self.spec.mode.is_job() && !self.placed.is_empty() { 0 } else { self.pending() }
+    }
+
+    /// Whether new tasks need the same from a node as the running ones.
+    pub(super) fn keeps_requirements(&self) -> bool {
+        self.old_demand.as_ref().is_some_and(|old| old.has_same_requirements(&self.demand))
+    }
+
+    /// Places as many of the pending tasks as possible.
+    pub(super) fn place_queued_tasks(
+        &mut self,
+        state: &mut State<'a>,
+        choice: &mut Choice,
+        counts_ties: bool,
+    ) {
+        for node in std::mem::take(&mut self.nodes) {
+            self.place_on_node(state, node);
+        }
+        while !self.slots.is_empty() && self.place_group(state, choice, counts_ties) {}
+    }
+
+    /// Places a task that is bound to `node`, or queues it again. Returns whether it was placed.
+    fn place_on_node(&mut self, state: &mut State<'a>, node: u32) -> bool {
+        let fits = state.first_refusal(&self.demand, &self.live, node).is_none();
+        if fits {
+            let held = state.put(node, &self.demand, Some(&mut self.live));
+            self.placed.push(NewTask { slot: None, held, ties: 0 });
+        } else {
+            self.nodes.push(node);
+        }
+        fits
+    }
+
+    /// Runs one pass over the pending slots. Returns whether any task found a node.
+    fn place_group(
+        &mut self,
+        state: &mut State<'a>,
+        choice: &mut Choice,
+        counts_ties: bool,
+    ) -> bool {
+        let count = if self.one_by_one { 1 } else { self.slots.len() as u64 };
+        let Self { demand, live, failures, .. } = self;
+        let mut outcome = group::place(state, demand, live, failures, count, choice, counts_ties);
+
+        self.refused = outcome.refused;
+        self.placed.reserve(outcome.placed.len());
+        let moved = !outcome.placed.is_empty();
+        for held in std::mem::take(&mut outcome.placed) {
+            // If tasks arrive one by one, the next task can even out a tie.
+            let ties = if self.one_by_one { 0 } else { outcome.ties(held.node) };
+            self.placed.push(NewTask { slot: self.slots.pop(), held, ties });
+        }
+        moved
     }
 
     /// Builds the result, which lists the existing, new and pending tasks.

@@ -200,7 +200,10 @@ impl<'a> State<'a> {
     /// Returns all node indexes in the order given by `choice`.
     pub(super) fn in_order(&self, choice: &mut Choice) -> Vec<u32> {
         let mut nodes = self.by_name.to_vec();
-        choice.arrange(&mut nodes);
+        // Each leaf arranges its nodes again, so this order only affects Swarm's message.
+        if !choice.is_enumerated() {
+            choice.arrange(&mut nodes);
+        }
         nodes
     }
 

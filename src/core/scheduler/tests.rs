@@ -3,14 +3,13 @@
 use crate::cluster::{
     Amount, Availability, Cluster, Generic, Node, NodeStatus, Platform, Task as OldTask, TaskState,
 };
-use crate::scheduler::contention::is_contention_free;
 use crate::scheduler::empty_cluster::EmptyCluster;
 use crate::scheduler::filter::Candidate;
 use crate::scheduler::group::{self, Group};
 use crate::scheduler::rejection_cache::RejectionCache;
 use crate::scheduler::{
-    Choice, Deploy, FILTERS, Fate, Live, Options, Schedule, Scheduled, by_lot, order_matters,
-    schedule, varies,
+    Choice, Deploy, DeployPosition, FILTERS, Fate, Live, Options, OrderCoverage, Schedule,
+    Scheduled, SearchSpace, by_lot, order_matters, schedule, varies,
 };
 use crate::source::{Named, Span, Spanned};
 use crate::swarm::spec::ServiceSpec;
@@ -268,7 +267,8 @@ proptest! {
         let cluster = cluster(nodes, old);
         let options = Options { deploy: Deploy::Sequential, ..Options::default() };
         let mut services: Vec<_> = stack.iter().collect();
-        if is_contention_free(&services, &cluster, &options) {
+        let positions = vec![DeployPosition::default(); services.len()];
+        if SearchSpace::new(&services, &positions, &cluster, &options).has_room_for_any_update() {
             let mut pending = Vec::new();
             for lot in 0..6 {
                 services.rotate_left(1);
@@ -276,6 +276,27 @@ proptest! {
                 pending.push(schedule.services.iter().map(Scheduled::pending).sum::<usize>());
             }
             prop_assert!(pending.iter().all(|it| *it == pending[0]), "{pending:?}");
+        }
+    }
+
+    #[test]
+    fn no_random_deploy_beats_a_complete_search(nodes in nodes(), stack in stack()) {
+        let cluster = cluster(nodes, Vec::new());
+        let options = Options { deploy: Deploy::Sequential, ..Options::default() };
+        let mut services: Vec<_> = stack.iter().filter(|it| !it.mode.is_job()).collect();
+        let positions = vec![DeployPosition::default(); services.len()];
+        let search = SearchSpace::new(&services, &positions, &cluster, &options).search();
+
+        let pending = |it: Schedule| it.services.iter().map(Scheduled::pending).sum::<usize>();
+        let best = pending(search.best_trial().schedule(&services, &cluster, &options));
+        let is_exact = match search.coverage() {
+            Some(OrderCoverage::Sampled(_)) => false,
+            Some(OrderCoverage::Complete) => !search.best_pending().is_empty(),
+            None => true,
+        };
+        for seed in (0..8).filter(|_| is_exact) {
+            Choice::random(seed).arrange(&mut services);
+            prop_assert!(best <= pending(by_lot(&services, &cluster, &options, seed)));
         }
     }
 

@@ -31,7 +31,7 @@ pub(super) fn write(
     )?;
 
     problems(plan, swarm, out)?;
-    words::closed_ports(extras).iter().try_for_each(|it| problem(it, out))?;
+    words::extra_problems(extras).iter().try_for_each(|it| problem(it, out))?;
     let concerns = PlanExtras::shown(extras, plan);
     if !concerns.is_empty() {
         writeln!(out)?;

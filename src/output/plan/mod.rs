@@ -33,6 +33,7 @@ use std::io;
 use std::sync::LazyLock;
 
 use swarm_plan_core::plan::{Cause, Plan};
+use swarm_plan_core::scheduler::OrderCoverage;
 use termcolor::{Color, WriteColor};
 
 use crate::analysis::not_checked::NotChecked;
@@ -150,6 +151,8 @@ pub(crate) struct PlanExtras<'a> {
     pub not_checked: &'a NotChecked,
     /// Problems that fail the plan although the planner does not see them, one clause each.
     pub blockers: &'a [String],
+    /// How thoroughly other orders were searched, if tasks stay pending.
+    pub order_coverage: Option<OrderCoverage>,
     pub closed_ports: Option<&'a ClosedPorts>,
     pub sign: outcome::DeploySign,
     /// Whether the problems of the plan are certain, and do not rest on a guess about nodes or stacks.
@@ -188,6 +191,7 @@ impl<'a> PlanExtras<'a> {
             half_read_inventory: None,
             not_checked,
             blockers: &[],
+            order_coverage: None,
             closed_ports: None,
             sign: outcome::sign_of_problems(plan),
             is_certain: true,

@@ -4,7 +4,8 @@
 //!
 //! `docker stack deploy` creates the services in random order, and Swarm chooses nodes for each
 //! service immediately. On a nearly full swarm, a service that can run anywhere can use the
-//! resources that another service needs.
+//! resources that another service needs. If no order has room for all tasks, `unplaceable-task`
+//! reports an error instead.
 //!
 //! ## Example
 //!
@@ -14,7 +15,7 @@
 //!   w2: {cpus: 2}
 //! ```
 //!
-//! ```yaml bad also unplaceable-task
+//! ```yaml bad
 //! services:
 //!   api:
 //!     image: registry.example.com/api:1.4
@@ -59,13 +60,13 @@
 //!
 //! Docker CLI, `cli/command/stack/deploy_composefile.go`; moby/moby#38322.
 
+use std::collections::BTreeMap;
+
 use swarm_plan_core::plan::Cause;
 
-use crate::models::words::code;
+use crate::models::words::{code, together};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::Simulated;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
-use crate::rules::placement::unknown::disturbs_others;
 use crate::rules::shared::amounts::count;
 
 pub(crate) const RULE: Rule = Rule {
@@ -80,51 +81,54 @@ pub(crate) const RULE: Rule = Rule {
 
 pub(crate) const TRAITS: Traits = Traits::BREAKS;
 
-/// The maximum total of nodes and tasks for which different orders are simulated.
-const MAX_NODES_AND_TASKS: usize = 20_000;
-
 fn check(deployment: &Deployment, found: &mut Findings) {
-    let Some(schedule) = deployment.schedule else { return };
-    if deployment.stack.services.iter().any(|it| disturbs_others(it)) {
+    let Some(simulation) = found.simulation else { return };
+    let Some(schedule) = simulation.certain_schedule().or(deployment.schedule) else { return };
+    if !simulation.search().has_worse_trial() {
         return;
     }
 
-    let tasks: usize = schedule.services.iter().map(|it| it.tasks.len()).sum();
-    let is_too_large = tasks + deployment.cluster.nodes.len() > MAX_NODES_AND_TASKS;
-    // With a single service, the order cannot matter, and `unplaceable-task` reports its pending
-    // tasks.
-    let waits = schedule.services.iter().any(|it| it.pending() > 0);
-    let waits_alone = waits && deployment.specs.services.len() < 2;
-    if waits_alone || is_too_large {
-        return;
-    }
+    // The search covers the whole swarm, so only some of its services have a key in this stack.
+    let specs = deployment.specs.services.iter();
+    let keys: BTreeMap<&str, &str> =
+        specs.map(|(key, it)| (it.name.as_str(), key.as_str())).collect();
+    let name_of = |index: usize| schedule.services.get(index).map_or("", |it| it.name);
+    let key_of = |index: usize| keys.get(name_of(index)).copied();
 
-    let Some(order) = found.simulation.and_then(Simulated::order) else { return };
-    if order.better_pending > 0 {
-        return;
-    }
-
-    let keys: Vec<&str> = deployment.specs.services.keys().map(String::as_str).collect();
-    let names = |order: &[usize]| {
-        order.iter().map(|&index| code(keys[index])).collect::<Vec<_>>().join(", ")
+    // Other rules report the services that have pending tasks even in the best order.
+    let unplaceable = simulation.search().best_pending();
+    let can_run = |index: usize| {
+        key_of(index).is_some() && unplaceable.iter().all(|(other, _)| *other != index)
     };
-    let Some(&last) = order.worse.last() else { return };
-    let service = deployment.stack.services.iter().find(|it| it.name.value == keys[last]);
-    let Some(service) = service else { return };
+    let Some(order) = simulation.search().order_matters(&can_run) else { return };
+    let Some(&(affected, tasks)) = order.waiting.iter().find(|(it, _)| can_run(*it)) else {
+        return;
+    };
+    let Some(service) = key_of(affected).and_then(|key| deployment.stack.service(key)) else {
+        return;
+    };
 
-    found
-        .report(
-            service.name.place,
-            "some tasks can stay pending, because Docker creates the services in random order",
-        )
-        .note(format!(
-            "Order {}: {} pending.",
-            names(&order.worse),
-            count(order.worse_pending as u64, "task")
-        ))
-        .note(format!("Order {}: all tasks run.", names(&order.better)))
-        .help(
-            "reserve less, or add constraints that keep other services off the nodes that this one \
-             needs",
-        );
+    let name = code(&service.name.value);
+    let reason = if order.is_luck {
+        "the nodes that Swarm chooses for other tasks"
+    } else {
+        "the order in which Docker deploys the services"
+    };
+    let finding = found.report(
+        service.name.place,
+        format!("tasks of {name} might stay pending, depending on {reason}"),
+    );
+
+    let earlier = order.worse.iter().copied().take_while(|&index| index != affected);
+    let earlier: Vec<&str> = earlier.map(|index| key_of(index).unwrap_or(name_of(index))).collect();
+    if !earlier.is_empty() {
+        finding.note(format!(
+            "If {name} is deployed after {}, there might be no room for {}.",
+            together(earlier),
+            count(tasks as u64, "task")
+        ));
+    }
+    finding.help(format!(
+        "reserve less, or add constraints that keep other services off the nodes that {name} needs"
+    ));
 }

@@ -6,6 +6,9 @@
 //! Docker's message counts each node only once, with the first reason. The notes of the finding
 //! list all reasons.
 //!
+//! swarm-plan tries other orders of the services before it reports this. On a large swarm it can only
+//! try a sample of them, and the finding says so.
+//!
 //! ## Example
 //!
 //! ```yaml nodes.yml
@@ -49,7 +52,7 @@ use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::field::known_items;
 use swarm_plan_core::stack::model::{Port, Resource};
 
-use crate::models::words::{code, listed};
+use crate::models::words::{code, listed, tried_orders};
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::rule::Simulated;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
@@ -125,6 +128,7 @@ fn report(
 
     let is_moving = scheduled.tasks.iter().any(|it| matches!(it.fate, Fate::Placed | Fate::Kept));
     let only_waits = scheduled.spec.mode.is_job() && is_moving;
+    let coverage = found.simulation.and_then(|it| it.search().coverage());
     let finding = found
         .draft()
         .milder_if(only_waits, Severity::Info)
@@ -133,6 +137,9 @@ fn report(
         finding.note("They can start when other tasks of the job have ended.");
     }
     note_reasons(finding, &verdicts, deployment);
+    if let Some(coverage) = coverage.filter(|_| !only_waits) {
+        finding.note(tried_orders(coverage));
+    }
 
     let sentence = scheduled.tasks.iter().find_map(|it| scheduled.sentence_of(it));
     let sentence = sentence.unwrap_or_else(|| "no suitable node".into());

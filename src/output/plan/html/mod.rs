@@ -166,7 +166,7 @@ fn answer(plan: &Plan, swarm: &SwarmSelection, extras: Option<PlanExtras>) -> Va
         let fixes: Vec<Value> = text.fixes.iter().map(fix).collect();
         json!({ "lead": text.lead, "rows": text.rows, "end": text.end, "fixes": fixes })
     };
-    let described = words::problems(plan, swarm).into_iter().chain(words::closed_ports(extras));
+    let described = words::problems(plan, swarm).into_iter().chain(words::extra_problems(extras));
     let findings = PlanExtras::shown(extras, plan).into_iter().map(|it| finding(it, extras));
 
     let services = human::services(plan, extras);

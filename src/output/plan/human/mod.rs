@@ -44,7 +44,7 @@ pub(super) fn write(
     page.verdict(verdict.sign, &format!("{title}: {}{gaps}", verdict.text))?;
 
     problem::write(plan, swarm, page)?;
-    words::closed_ports(extras).iter().try_for_each(|it| problem::one(it, page))?;
+    words::extra_problems(extras).iter().try_for_each(|it| problem::one(it, page))?;
     for concern in PlanExtras::shown(extras, plan) {
         page.blank()?;
         concern.write(Some(view.width), page.out)?;

@@ -29,7 +29,7 @@ pub(super) use loss::{is_harmless, is_worth_listing, summary};
 pub(super) use matrix::{Cell, Line, matrix};
 pub(in crate::output) use nowhere::nowhere;
 pub(super) use order::{example, near, order};
-pub(super) use problem::{ProblemText, closed_ports, problems, waiting};
+pub(super) use problem::{ProblemText, extra_problems, problems, waiting};
 pub(super) use quorum::{about_nodes, lost_nodes, quorum, shared};
 pub(super) use row::{
     Row, RowAfter, SEE_ERROR, new_nodes, replaces, rows, rows_after, task_count, unrecovered,

@@ -11,6 +11,12 @@ pub(in crate::output::plan) fn order(plan: &Plan, order: &OrderMatters) -> Strin
     let names: Vec<&str> =
         order.waiting.iter().map(|(service, ..)| plan.services[*service].name).collect();
     let more = if order.better_pending > 0 { "more tasks" } else { "tasks" };
+    if order.is_luck {
+        return format!(
+            "Swarm chooses randomly between equally good nodes, and some choices leave {more} of {} pending.",
+            few(&names)
+        );
+    }
     format!(
         "Docker deploys services in random order, and {} of {} simulated orders leave {more} of {} \
          pending.",

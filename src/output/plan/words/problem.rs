@@ -9,6 +9,7 @@ use swarm_plan_core::rollout::DeadEndKind;
 use swarm_plan_core::scheduler::Lack;
 
 use crate::deployers::command::{Command, SwarmSelection};
+use crate::models::words::tried_orders;
 use crate::output::plan::PlanExtras;
 use crate::output::plan::words::{Advice, advice, breaches, example, lacks, near, nodes, order};
 use crate::output::text::{few, listed};
@@ -28,8 +29,16 @@ pub(in crate::output::plan) struct ProblemText {
     waiting: Option<Waiting>,
 }
 
+/// Describes what only the `plan` command knows, to follow the [`problems`].
+pub(in crate::output::plan) fn extra_problems(extras: Option<PlanExtras>) -> Vec<ProblemText> {
+    let coverage = extras.and_then(|it| it.order_coverage);
+    let orders =
+        coverage.map(|it| ProblemText { lead: tried_orders(it), ..ProblemText::default() });
+    orders.into_iter().chain(closed_ports(extras)).collect()
+}
+
 /// Describes the ports that the firewalls of the inventory block, in the words of `ports`.
-pub(in crate::output::plan) fn closed_ports(extras: Option<PlanExtras>) -> Vec<ProblemText> {
+fn closed_ports(extras: Option<PlanExtras>) -> Vec<ProblemText> {
     let Some(closed) = extras.and_then(|it| it.closed_ports) else { return Vec::new() };
 
     let problems = closed.details.iter().map(|blocked| ProblemText {

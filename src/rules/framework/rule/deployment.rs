@@ -5,7 +5,7 @@ use swarm_plan_core::plan::AddressUsage;
 use swarm_plan_core::plan::Plan;
 use swarm_plan_core::plan::Policy;
 use swarm_plan_core::plan::diff::Diff;
-use swarm_plan_core::scheduler::OrderMatters;
+use swarm_plan_core::scheduler::PlacementSearch;
 use swarm_plan_core::scheduler::{NetworkDrivers, Schedule, Scheduled};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
@@ -62,6 +62,7 @@ pub(crate) trait Simulated: std::fmt::Debug + Sync {
     /// The addresses that the tasks of the swarm use.
     fn addresses(&self) -> &AddressUsage;
 
-    /// A better and a worse order of the stack's services, if it decides how many tasks run.
-    fn order(&self) -> Option<OrderMatters>;
+    /// The orders that were tried, without the services of unknown size. Its indexes refer to
+    /// [`Self::certain_schedule`], or to the schedule of the deployment if that is `None`.
+    fn search(&self) -> &PlacementSearch;
 }

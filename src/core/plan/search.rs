@@ -1,0 +1,90 @@
+//! Runs the placement search for the stacks of a swarm.
+
+use crate::cluster::Cluster;
+use crate::plan::assumptions::{Assumptions, Conditions};
+use crate::plan::deploy::DeployInput;
+use crate::plan::{Stacks, place};
+use crate::scheduler::{
+    Deploy, DeployPosition, Options, PlacementSearch, Schedule, SearchSpace, Trial,
+};
+use crate::swarm::facts::SpecFacts;
+use crate::swarm::spec::{ServiceSpec, Specs};
+
+impl<'a> Stacks<'a> {
+    /// Searches for an order of the services, and a choice of nodes, with which all tasks can run.
+    /// `specs` has the networks of all stacks.
+    pub fn search(&self, specs: &Specs, cluster: &Cluster, facts: &SpecFacts) -> PlacementSearch {
+        let options = self.options(specs, cluster);
+        search(&self.specs(), &self.positions(), cluster, &options, facts)
+    }
+
+    /// Places the new tasks as in the best trial of `search`.
+    pub fn schedule(
+        &self,
+        search: &PlacementSearch,
+        cluster: &'a Cluster,
+        options: &'a Options,
+    ) -> Schedule<'a> {
+        search.best_trial().schedule(&self.specs(), cluster, options)
+    }
+
+    /// Returns a way to deploy the stacks that leaves room for the `upcoming` services. Returns `None`
+    /// if the placement makes no difference to them.
+    pub(super) fn trial_with_room_for(
+        &self,
+        upcoming: &[ServiceSpec],
+        cluster: &Cluster,
+        options: &Options,
+    ) -> Option<Trial> {
+        if upcoming.is_empty() {
+            return None;
+        }
+
+        let mut services: Vec<Vec<(&str, &ServiceSpec)>> = self.services.clone();
+        services.push(upcoming.iter().map(|spec| (spec.name.as_str(), spec)).collect());
+        let all = Stacks { sequences: vec![0; services.len()], services };
+        let options = Options { deploy: Deploy::Sequential, ..options.clone() };
+        let found = search(&all.specs(), &all.positions(), cluster, &options, SpecFacts::NONE);
+        if !found.best_pending().is_empty() || !found.has_worse_trial() {
+            return None;
+        }
+
+        let own_services = self.specs().len();
+        let mut trial = found.best_trial().clone();
+        trial.steps.retain(|(index, _)| *index < own_services);
+        Some(trial)
+    }
+}
+
+/// Searches the placements of the `wanted` services. Trials simulate the rolling updates only if the
+/// deploy replaces or removes tasks, because that is much slower.
+pub(super) fn search(
+    wanted: &[&ServiceSpec],
+    positions: &[DeployPosition],
+    cluster: &Cluster,
+    options: &Options,
+    facts: &SpecFacts,
+) -> PlacementSearch {
+    let space = SearchSpace::new(wanted, positions, cluster, options);
+    if cluster.tasks.as_ref().is_none_or(Vec::is_empty) {
+        return space.search();
+    }
+    if space.has_room_for_any_update() {
+        return PlacementSearch::default();
+    }
+
+    let conditions = Conditions::new(Assumptions::default(), facts);
+    let (wanted, existing) = place::accepted_specs(wanted, cluster, conditions);
+    let deploy = DeployInput { wanted: &wanted, existing: &existing, cluster, options, conditions };
+    let updated = deploy.simulated_updates();
+    if updated.is_empty() && !space.removes_tasks() {
+        return space.search();
+    }
+
+    space.search_with_updates(&updated, &|trial| {
+        place::blocked_tasks(&DeployInput {
+            conditions: Conditions { trial, ..conditions },
+            ..deploy
+        })
+    })
+}

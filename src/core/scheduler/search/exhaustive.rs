@@ -1,0 +1,142 @@
+//! Tries every order of the services and every choice between equally good nodes.
+//!
+//! Many of these lead to the same placement, or to one that only swaps identical nodes. The search
+//! continues from each placement once, which keeps it fast enough for small swarms.
+
+use rustc_hash::FxHashSet;
+
+use crate::scheduler::choice::Choice;
+use crate::scheduler::run::Service;
+use crate::scheduler::search::SearchSpace;
+use crate::scheduler::search::results::TrialResult;
+use crate::scheduler::state::State;
+
+/// The largest number of services with new tasks for which the search is attempted.
+const MAX_SERVICES: usize = 6;
+/// The largest number of nodes for which the search is attempted.
+const MAX_NODES: usize = 8;
+/// The largest number of new tasks for which the search is attempted.
+const MAX_TASKS: usize = 64;
+/// The search gives up after it has placed a service this many times.
+const MAX_STEPS: usize = 1_500;
+
+/// For each node, its class and its number of new tasks of each active service. The number is
+/// `None` if the service has not been created yet.
+type NodeLoads = [(usize, [Option<u8>; MAX_SERVICES]); MAX_NODES];
+
+impl SearchSpace<'_> {
+    /// Whether an exhaustive search is worth attempting.
+    pub(super) fn is_small(&self) -> bool {
+        self.active.len() <= MAX_SERVICES
+            && self.state.nodes.len() <= MAX_NODES
+            && self.active_services().map(Service::pending).sum::<usize>() <= MAX_TASKS
+    }
+
+    /// Returns trials that cover every possible outcome, or `None` if that takes too long.
+    pub(super) fn all_outcomes(&self) -> Option<Vec<TrialResult>> {
+        if !self.is_small() {
+            return None;
+        }
+
+        let mut loads = [(usize::MAX, [None; MAX_SERVICES]); MAX_NODES];
+        for (node, (class, _)) in loads.iter_mut().enumerate().take(self.state.nodes.len()) {
+            *class = (0..node).find(|&other| self.are_interchangeable(node, other)).unwrap_or(node);
+        }
+
+        let mut search = ExhaustiveSearch {
+            space: self,
+            steps_left: MAX_STEPS,
+            visited: FxHashSet::default(),
+            outcomes: Vec::new(),
+        };
+        search.continue_from(&self.state, &loads, TrialResult::default())?;
+        Some(search.outcomes)
+    }
+
+    /// Whether no active service can tell two nodes apart.
+    fn are_interchangeable(&self, one: usize, other: usize) -> bool {
+        let capacity = |node: usize| {
+            let node = &self.state.nodes[node];
+            (node.nano_cpus, node.memory_bytes, node.tasks)
+        };
+        let treats_alike = |service: &Service| {
+            let Service { demand, live, nodes, failures, .. } = service;
+            let view = |node: u32| {
+                let refusal = self.state.first_refusal(demand, live, node);
+                (refusal, live.on(node), nodes.contains(&node), failures.get(&node))
+            };
+            demand.preferences.is_empty()
+                && demand.generic.is_empty()
+                && demand.volumes.is_empty()
+                && view(one as u32) == view(other as u32)
+        };
+        capacity(one) == capacity(other) && self.active_services().all(treats_alike)
+    }
+}
+
+struct ExhaustiveSearch<'s, 'a> {
+    space: &'s SearchSpace<'a>,
+    steps_left: usize,
+    /// The placements that were reached, each with its nodes sorted.
+    visited: FxHashSet<NodeLoads>,
+    outcomes: Vec<TrialResult>,
+}
+
+impl<'a> ExhaustiveSearch<'_, 'a> {
+    /// Tries every way to finish a partial trial. Returns `None` if the steps run out.
+    fn continue_from(
+        &mut self,
+        state: &State<'a>,
+        loads: &NodeLoads,
+        mut so_far: TrialResult,
+    ) -> Option<()> {
+        let remaining = self.space.active.len() - so_far.trial.steps.len();
+        if remaining == 0 {
+            so_far.pending.sort_unstable();
+            self.outcomes.push(so_far);
+            return Some(());
+        }
+
+        for index in self.space.next_services(&so_far.trial) {
+            let mut next_ties = Some(Choice::first_enumerated());
+            while let Some(ties) = next_ties {
+                self.steps_left = self.steps_left.checked_sub(1)?;
+                let mut state = state.clone();
+                let mut used_ties = ties.clone();
+                let service = self.space.place(index, &mut state, &mut used_ties);
+
+                if let Some(loads) = self.visit(loads, index, &service) {
+                    let mut longer = so_far.clone();
+                    longer.trial.steps.push((index, ties));
+                    if service.blocked() > 0 {
+                        longer.pending.push((index, service.blocked()));
+                    }
+                    self.continue_from(&state, &loads, longer)?;
+                }
+
+                // Ties only affect later services, unless the first task claims a cluster volume.
+                let can_matter = remaining > 1 || !service.demand.volumes.is_empty();
+                next_ties = if can_matter { used_ties.next_enumerated() } else { None };
+            }
+        }
+        Some(())
+    }
+
+    /// Adds the new tasks of a service to `loads`. Returns `None` if the result was reached before.
+    fn visit(&mut self, loads: &NodeLoads, index: usize, service: &Service) -> Option<NodeLoads> {
+        let column = self.space.active.iter().position(|&it| it == index)?;
+        let mut counts = [0; MAX_NODES];
+        for task in &service.placed {
+            counts[task.held.node as usize] += 1;
+        }
+
+        let mut loads = *loads;
+        for ((_, tasks), count) in loads.iter_mut().zip(counts) {
+            tasks[column] = Some(count);
+        }
+
+        let mut sorted = loads;
+        sorted.sort_unstable();
+        self.visited.insert(sorted).then_some(loads)
+    }
+}

@@ -1,0 +1,224 @@
+//! Searches the placements that Swarm can choose for a deploy.
+//!
+//! Docker creates the services of a stack in random order, and Swarm chooses randomly between
+//! equally good nodes. On a nearly full swarm, this decides whether every task gets a node. A
+//! [`Trial`] fixes both choices, so that a deploy can be replayed.
+//!
+//! The search is skipped if `contention` proves that there is room. Otherwise it tries the `orders`
+//! with ties broken by name. Unless that finds both a success and a failure, it varies the ties too:
+//! all of them on a small swarm (`exhaustive`), and a sample with fixed seeds on a larger one.
+
+mod contention;
+mod exhaustive;
+mod orders;
+mod results;
+
+pub(crate) use results::Trial;
+pub use results::{OrderCoverage, OrderMatters, PlacementSearch};
+
+use crate::cluster::Cluster;
+use crate::scheduler::choice::Choice;
+use crate::scheduler::empty_cluster::EmptyCluster;
+use crate::scheduler::run::{Run, Service};
+use crate::scheduler::schedule::{Deploy, Options};
+use crate::scheduler::search::contention::TaskScope;
+use crate::scheduler::search::results::{PendingCounts, TrialResult};
+use crate::scheduler::state::State;
+use crate::swarm::spec::ServiceSpec;
+
+/// The work that a sample of trials may take, in the unit of [`SearchSpace::trial_cost`].
+const SAMPLE_BUDGET: usize = 12_000;
+/// How many times more a trial costs if it simulates rolling updates.
+const ROLLOUT_COST_FACTOR: usize = 8;
+/// The number of nodes that the scheduler examines in the time that it takes to place one task.
+const NODES_PER_TASK: usize = 8;
+/// Even the largest swarm gets the default order, and the most constrained services first and last.
+const MIN_ORDERS: usize = 3;
+/// The maximum number of orders with ties broken by name. It covers all orders of four services.
+const MAX_ORDERS: usize = 26;
+/// The maximum number of trials with random ties.
+const MAX_RANDOM_TRIALS: usize = 128;
+/// The maximum number of trials that simulate rolling updates, for each way of breaking ties.
+const MAX_ROLLOUTS: usize = 8;
+
+/// Checks whether the number of pending tasks depends on the order in which the services are
+/// deployed, which is random in Docker. Also finds orders that fail only with unlucky tie-breaking.
+/// Returns `None` if no tried order is worse than the best one.
+pub fn order_matters(
+    services: &[&ServiceSpec],
+    cluster: &Cluster,
+    options: &Options,
+) -> Option<OrderMatters> {
+    let positions = vec![DeployPosition::default(); services.len()];
+    SearchSpace::new(services, &positions, cluster, options).search().order_matters(&|_| true)
+}
+
+/// When a service is deployed, relative to the other services.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct DeployPosition {
+    /// The index of its stack. Docker finishes one stack before it starts the next.
+    pub(crate) stack: usize,
+    /// Stacks with the same number are deployed in the order of their indexes. The order of other
+    /// stacks is unknown.
+    pub(crate) sequence: usize,
+}
+
+/// The services of a deploy, and the swarm just before the first of them is placed.
+pub(crate) struct SearchSpace<'a> {
+    state: State<'a>,
+    /// The deployed services, with their missing tasks queued.
+    services: Vec<Service<'a>>,
+    positions: &'a [DeployPosition],
+    /// The indexes of the services whose order is varied, because they get new tasks.
+    active: Vec<usize>,
+}
+
+impl<'a> SearchSpace<'a> {
+    /// Prepares a search. `positions` has an entry for each of the `specs`.
+    pub(crate) fn new(
+        specs: &[&'a ServiceSpec],
+        positions: &'a [DeployPosition],
+        cluster: &'a Cluster,
+        options: &'a Options,
+    ) -> Self {
+        let empty = EmptyCluster::for_services(cluster, specs, options);
+        let Run { state, mut services, .. } =
+            Run::new(specs, empty, options, Choice::ByName).queue_tasks();
+        services.truncate(specs.len());
+
+        let mut active: Vec<_> =
+            (0..specs.len()).filter(|&it| services[it].pending() > 0).collect();
+        if options.deploy == Deploy::Together {
+            // This is the order of `schedule`: global services first, and then by name.
+            active.sort_by_key(|&it| (services[it].nodes.is_empty(), &specs[it].name));
+        }
+        Self { state, services, positions, active }
+    }
+
+    /// Whether no order can matter, even if the deploy replaces every task.
+    pub(crate) fn has_room_for_any_update(&self) -> bool {
+        contention::has_room(&self.state, self.services.iter(), TaskScope::All)
+    }
+
+    /// Whether the deploy scales a service down, which frees resources only after a while.
+    pub(crate) fn removes_tasks(&self) -> bool {
+        self.services.iter().any(|service| !service.surplus.is_empty())
+    }
+
+    /// Searches the placements of a deploy that only adds tasks.
+    pub(crate) fn search(&self) -> PlacementSearch {
+        if contention::has_room(&self.state, self.active_services(), TaskScope::Missing) {
+            return PlacementSearch::default();
+        }
+        if !self.is_small() && contention::exceeds_capacity(&self.state, self.active_services()) {
+            return PlacementSearch::without_room();
+        }
+
+        let affordable = SAMPLE_BUDGET / self.trial_cost();
+        let run = |trial: Trial| TrialResult { pending: self.pending_after(&trial), trial };
+        let mut search = PlacementSearch::new(self.positions);
+        search.extend(self.trials_by_name(affordable.clamp(MIN_ORDERS, MAX_ORDERS)).map(run));
+
+        let has_both_outcomes = self.is_optimal(&search) && search.has_worse_trial();
+        if !has_both_outcomes {
+            match self.all_outcomes() {
+                Some(outcomes) => search.complete_with(outcomes),
+                None => {
+                    search.extend(self.random_trials(affordable.min(MAX_RANDOM_TRIALS)).map(run))
+                }
+            }
+        }
+
+        if self.is_optimal(&search) {
+            search.coverage = None;
+        }
+        search
+    }
+
+    /// Searches the placements of a deploy that also replaces or removes tasks. `updated` has the
+    /// indexes of the services with replaced tasks, and `simulate` runs the whole deploy.
+    pub(crate) fn search_with_updates(
+        mut self,
+        updated: &[usize],
+        simulate: &dyn Fn(&Trial) -> PendingCounts,
+    ) -> PlacementSearch {
+        let keeps_requirements = !self.removes_tasks()
+            && updated.iter().all(|&it| self.services[it].keeps_requirements());
+        let only_replaces = keeps_requirements && self.active.is_empty();
+        if keeps_requirements && contention::exceeds_capacity(&self.state, self.active_services()) {
+            return PlacementSearch::without_room();
+        }
+
+        self.active.extend(updated);
+        self.active.sort_unstable();
+        self.active.dedup();
+        if contention::has_room(&self.state, self.active_services(), TaskScope::All) {
+            return PlacementSearch::default();
+        }
+
+        // Rollouts are slow to simulate. A routine release, in which each new task fits where the old
+        // one ran, is therefore only searched if it gets stuck.
+        let default_pending = simulate(Trial::DEFAULT);
+        if only_replaces && default_pending.is_empty() {
+            return PlacementSearch::default();
+        }
+
+        // A rollout also loads the tasks of the services that stay unchanged.
+        let running: usize = self.state.nodes.iter().map(|node| node.tasks as usize).sum();
+        let cost = (self.trial_cost() + running) * ROLLOUT_COST_FACTOR;
+        let count = (SAMPLE_BUDGET / cost).min(MAX_ROLLOUTS);
+        let trials = self.trials_by_name(count.max(MIN_ORDERS)).chain(self.random_trials(count));
+
+        let mut search = PlacementSearch::new(self.positions);
+        for trial in trials {
+            search.extend([TrialResult { pending: simulate(&trial), trial }]);
+            if search.best_pending().is_empty() && search.has_worse_trial() {
+                break;
+            }
+        }
+
+        // A trial delays each service a little, which would show in the times of the plan.
+        search.is_default_best = default_pending == search.best_pending();
+        search
+    }
+
+    fn active_services(&self) -> impl Iterator<Item = &Service<'a>> {
+        self.active.iter().map(|&index| &self.services[index])
+    }
+
+    /// Estimates the work of one trial, as a number of placed tasks.
+    fn trial_cost(&self) -> usize {
+        let nodes = self.state.nodes.len();
+        let tasks: usize = self.active_services().map(Service::pending).sum();
+        (nodes + tasks + self.active.len() * nodes / NODES_PER_TASK).max(1)
+    }
+
+    /// Runs a trial, and returns the tasks that get no node.
+    fn pending_after(&self, trial: &Trial) -> PendingCounts {
+        let mut state = self.state.clone();
+        let mut pending = PendingCounts::new();
+        for (index, ties) in &trial.steps {
+            let blocked = self.place(*index, &mut state, &mut ties.clone()).blocked();
+            if blocked > 0 {
+                pending.push((*index, blocked));
+            }
+        }
+        pending.sort_unstable();
+        pending
+    }
+
+    /// Places the tasks of one service in `state`, and returns a copy of the service with the result.
+    fn place(&self, index: usize, state: &mut State<'a>, ties: &mut Choice) -> Service<'a> {
+        let mut service = self.services[index].clone();
+        let counts_ties = false;
+        service.place_queued_tasks(state, ties, counts_ties);
+        service
+    }
+
+    /// Whether the best trial only leaves tasks pending that would not fit even if they came first.
+    fn is_optimal(&self, search: &PlacementSearch) -> bool {
+        search.best_pending().iter().all(|&(index, pending)| {
+            self.place(index, &mut self.state.clone(), &mut Choice::ByName).blocked() >= pending
+        })
+    }
+}

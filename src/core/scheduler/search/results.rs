@@ -1,0 +1,190 @@
+//! The trials of a placement search, and the conclusions from them.
+
+use crate::scheduler::choice::Choice;
+use crate::scheduler::search::DeployPosition;
+
+/// The pending tasks as `(service index, number of tasks)`, sorted and without zero counts.
+pub(crate) type PendingCounts = Vec<(usize, usize)>;
+
+/// One way in which Docker and Swarm can run a deploy.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Trial {
+    /// The indexes of the services in the order of their creation, each with the way to break its
+    /// ties between nodes. Empty for [`Self::DEFAULT`].
+    pub(crate) steps: Vec<(usize, Choice)>,
+}
+
+impl Trial {
+    /// The deploy that [`schedule`](crate::scheduler::schedule()) simulates.
+    pub(crate) const DEFAULT: &'static Self = &Self { steps: Vec::new() };
+
+    fn breaks_ties_by_name(&self) -> bool {
+        self.steps.iter().all(|(_, ties)| matches!(ties, Choice::ByName))
+    }
+
+    /// Returns the order of all `count` services. Those without new tasks come last.
+    fn order(&self, count: usize) -> Vec<usize> {
+        let mut turns = vec![usize::MAX; count];
+        for (turn, (index, _)) in self.steps.iter().enumerate() {
+            turns[*index] = turn;
+        }
+        let mut order: Vec<usize> = (0..count).collect();
+        order.sort_by_key(|&index| turns[index]);
+        order
+    }
+}
+
+/// A trial and the tasks that it leaves pending.
+#[derive(Clone, Debug, Default)]
+pub(super) struct TrialResult {
+    pub(super) trial: Trial,
+    pub(super) pending: PendingCounts,
+}
+
+impl TrialResult {
+    fn total(&self) -> usize {
+        self.pending.iter().map(|(_, tasks)| tasks).sum()
+    }
+
+    fn pending_of(&self, service: usize) -> usize {
+        let found = self.pending.binary_search_by_key(&service, |&(index, _)| index);
+        found.map_or(0, |at| self.pending[at].1)
+    }
+
+    /// Whether more tasks are pending than in `other`, and no service is better off in exchange.
+    fn is_worse_than(&self, other: &Self) -> bool {
+        self.pending != other.pending
+            && other.pending.iter().all(|&(index, tasks)| self.pending_of(index) >= tasks)
+    }
+}
+
+/// Two deploy orders that leave different numbers of tasks pending.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct OrderMatters {
+    /// The better order, as indexes into the given list of services.
+    pub better: Vec<usize>,
+    /// The number of tasks that the better order leaves pending.
+    pub better_pending: usize,
+    pub worse: Vec<usize>,
+    pub worse_pending: usize,
+    /// The pending tasks of the worse order, as `(service index, number of tasks)`.
+    pub waiting: Vec<(usize, usize)>,
+    /// The number of orders that were tried. For a small stack these are all permutations.
+    pub tried: usize,
+    /// The number of tried orders that leave more tasks pending than the better order.
+    pub failing: usize,
+    /// Whether ties between nodes were also varied. If so, the order alone does not decide the
+    /// result.
+    pub is_luck: bool,
+}
+
+/// The evidence that no order of the services has room for all tasks.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum OrderCoverage {
+    /// Every order was tried, or the tasks reserve more than the nodes have in total.
+    Complete,
+    /// Only this many trials were run.
+    Sampled(usize),
+}
+
+/// The result of a search. The default means that the order of the services cannot matter.
+#[doc(hidden)]
+#[derive(Clone, Debug, Default)]
+pub struct PlacementSearch {
+    /// The index of the stack of each service.
+    stacks: Vec<usize>,
+    results: Vec<TrialResult>,
+    /// The index of the best result.
+    best: usize,
+    /// Whether [`Trial::DEFAULT`] is known to be as good as the best result.
+    pub(super) is_default_best: bool,
+    pub(super) coverage: Option<OrderCoverage>,
+}
+
+impl PlacementSearch {
+    pub(super) fn new(positions: &[DeployPosition]) -> Self {
+        Self { stacks: positions.iter().map(|it| it.stack).collect(), ..Self::default() }
+    }
+
+    /// The result for tasks that provably do not fit together.
+    pub(super) fn without_room() -> Self {
+        Self { coverage: Some(OrderCoverage::Complete), ..Self::default() }
+    }
+
+    /// Adds a sample of trials.
+    pub(super) fn extend(&mut self, results: impl IntoIterator<Item = TrialResult>) {
+        self.results.extend(results);
+        let best =
+            (0..self.results.len()).min_by_key(|&it| self.pending_by_stack(&self.results[it]));
+        self.best = best.unwrap_or_default();
+
+        let is_failure = !self.best_pending().is_empty();
+        self.coverage = is_failure.then_some(OrderCoverage::Sampled(self.results.len()));
+    }
+
+    /// Adds trials that cover every possible outcome.
+    pub(super) fn complete_with(&mut self, outcomes: Vec<TrialResult>) {
+        self.extend(outcomes);
+        self.coverage = self.coverage.and(Some(OrderCoverage::Complete));
+    }
+
+    /// Ranks a result. Earlier stacks count first, so that a stack is not blamed for lacking the
+    /// room that a later one needs.
+    fn pending_by_stack(&self, result: &TrialResult) -> Vec<usize> {
+        let mut counts = vec![0; self.stacks.iter().max().map_or(0, |last| last + 1)];
+        for &(index, tasks) in &result.pending {
+            counts[self.stacks[index]] += tasks;
+        }
+        counts
+    }
+
+    /// Returns the trial that all reports are based on.
+    pub(crate) fn best_trial(&self) -> &Trial {
+        match self.results.get(self.best) {
+            Some(best) if !self.is_default_best => &best.trial,
+            _ => Trial::DEFAULT,
+        }
+    }
+
+    /// Returns the pending tasks of the best trial, as `(service index, number of tasks)`.
+    pub fn best_pending(&self) -> &[(usize, usize)] {
+        self.results.get(self.best).map_or(&[], |best| &best.pending)
+    }
+
+    /// Says how thoroughly the orders were searched, if services compete for room in all of them.
+    pub fn coverage(&self) -> Option<OrderCoverage> {
+        self.coverage
+    }
+
+    /// Whether chance can leave more tasks pending than the best trial does.
+    pub fn has_worse_trial(&self) -> bool {
+        self.worse_results().next().is_some()
+    }
+
+    fn worse_results(&self) -> impl DoubleEndedIterator<Item = &TrialResult> {
+        self.results.iter().filter(|result| result.is_worse_than(&self.results[self.best]))
+    }
+
+    /// Compares the best trial with the worst one that harms a service whose index `is_relevant`.
+    pub fn order_matters(&self, is_relevant: &dyn Fn(usize) -> bool) -> Option<OrderMatters> {
+        let best = self.results.get(self.best)?;
+        let is_harmed =
+            |&(index, tasks): &(usize, usize)| tasks > best.pending_of(index) && is_relevant(index);
+        let failures = || self.worse_results().filter(|it| it.pending.iter().any(is_harmed));
+        // Prefer an example that does not also depend on ties, because it is easier to explain.
+        let worst =
+            failures().rev().max_by_key(|it| (it.trial.breaks_ties_by_name(), it.total()))?;
+
+        Some(OrderMatters {
+            better: best.trial.order(self.stacks.len()),
+            better_pending: best.total(),
+            worse: worst.trial.order(self.stacks.len()),
+            worse_pending: worst.total(),
+            waiting: worst.pending.clone(),
+            tried: self.results.len(),
+            failing: failures().count(),
+            is_luck: !best.trial.breaks_ties_by_name() || !worst.trial.breaks_ties_by_name(),
+        })
+    }
+}
