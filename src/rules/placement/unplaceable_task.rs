@@ -6,9 +6,6 @@
 //! Docker's message counts each node only once, with the first reason. The notes of the finding
 //! list all reasons.
 //!
-//! swarm-plan tries other orders of the services before it reports this. On a large swarm it can only
-//! try a sample of them, and the finding says so.
-//!
 //! ## Example
 //!
 //! ```yaml nodes.yml
