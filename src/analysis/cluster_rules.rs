@@ -18,7 +18,7 @@ use crate::analysis::problems::lacks_file_object;
 use crate::analysis::simulation::Simulation;
 use crate::analysis::swarm::{Member, StackInSwarm};
 use crate::analysis::unparsed::UnparsedLines;
-use crate::analysis::{Prepared, Rules, Scope, manual_changes};
+use crate::analysis::{Prepared, Scope, manual_changes};
 use crate::models::traefik::route_change;
 use crate::rules;
 use crate::rules::framework::assumption::Assumption;
@@ -72,14 +72,6 @@ pub(super) fn run(
     if let Some(in_swarm) = in_swarm {
         drop_passing_waits(in_swarm, in_swarm.simulation(), found);
         runner.check_as_last(in_swarm, deployment, found);
-
-        // If the earlier files did not fit either, it is unknown which of their services was left waiting.
-        if scope.rules == Rules::AssumedChange
-            && found.listed.iter().any(is_of_pending)
-            && keeps_pending_count(&deployment, in_swarm.simulation())
-        {
-            found.listed.retain(|it| !is_of_pending(it));
-        }
     }
 }
 
@@ -259,6 +251,7 @@ struct View<'a> {
     in_swarm: &'a StackInSwarm,
     simulation: &'a Simulation,
     deployment: Deployment<'a>,
+    keeps_pending_count: OnceLock<bool>,
 }
 
 impl<'a> View<'a> {
@@ -267,7 +260,7 @@ impl<'a> View<'a> {
         simulation: &'a Simulation,
         deployment: Deployment<'a>,
     ) -> Self {
-        Self { in_swarm, simulation, deployment }
+        Self { in_swarm, simulation, deployment, keeps_pending_count: OnceLock::new() }
     }
 }
 
@@ -284,6 +277,12 @@ impl Simulated for View<'_> {
 
     fn addresses(&self) -> &AddressUsage {
         self.in_swarm.simulation().addresses()
+    }
+
+    fn keeps_pending_count(&self) -> bool {
+        *self
+            .keeps_pending_count
+            .get_or_init(|| keeps_pending_count(&self.deployment, self.simulation))
     }
 
     fn search(&self) -> &PlacementSearch {

@@ -89,6 +89,12 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
         return;
     }
 
+    // If the earlier files did not fit either, it is unknown which of their services was left waiting.
+    let is_compared_with_files = deployment.cluster.running.as_ref().is_some_and(|it| !it.is_whole);
+    if is_compared_with_files && found.simulation.is_some_and(Simulated::keeps_pending_count) {
+        return;
+    }
+
     let has_unknown_needs = has_unknown_count(service)
         || has_unknown_generic_resource(service)
         || has_unknown_amount(service, deployment);

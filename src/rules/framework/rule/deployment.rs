@@ -62,6 +62,9 @@ pub(crate) trait Simulated: std::fmt::Debug + Sync {
     /// The addresses that the tasks of the swarm use.
     fn addresses(&self) -> &AddressUsage;
 
+    /// Whether the stack already had pending tasks before the deploy, and has no more after it.
+    fn keeps_pending_count(&self) -> bool;
+
     /// The orders that were tried, without the services of unknown size. Its indexes refer to
     /// [`Self::certain_schedule`], or to the schedule of the deployment if that is `None`.
     fn search(&self) -> &PlacementSearch;
