@@ -39,7 +39,7 @@ impl StackText {
         used.given.names.retain(|name| self.may_use(name));
         used.method.variables.retain(|name, _| self.may_use(name));
         used.method.lost_variables.retain(|it| self.may_use(&it.name));
-        used.method.created_networks.retain(|name| self.may_use(name));
+        used.method.created_objects.retain(|(_, name)| self.may_use(name));
         Arc::make_mut(&mut used.method.loaded).values.retain(|name, _| self.may_use(name));
 
         // These describe all scripts of the repository. They can change a stack's findings, but not its specs.

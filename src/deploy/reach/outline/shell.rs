@@ -192,9 +192,9 @@ impl Outline {
         let runs_docker = |text: &str| !only_prints && has_docker_command(text);
         let is_script = |text: &str| text.contains(' ') && (has_shell || runs_docker(text));
 
-        let launcher: Vec<_> = command.words.iter().filter(|word| !word.contains(' ')).collect();
+        let outer_words: Vec<_> = command.words.iter().filter(|word| !word.contains(' ')).collect();
         let launched = Scope {
-            launchers: FxBuildHasher.hash_one((scope.launchers, launcher)),
+            launchers: FxBuildHasher.hash_one((scope.launchers, outer_words)),
             ..scope.clone()
         };
 
