@@ -98,6 +98,10 @@ pub(super) fn compare_all(
     for pair in pairs {
         stacks.push(comparer.compare(pair)?);
     }
+    // If no stack was found, a changed file that might be one carries the findings.
+    if stacks.is_empty() {
+        stacks.extend(rest.findings.first().map(|it| StackChange::same(it.deploy.about())));
+    }
     if let Some(first) = stacks.first_mut() {
         first.add_loose_gaps(&rest.gaps, &rest.unchanged_gaps);
         first.add_loose_findings(&rest.findings, &rest.edits, view);

@@ -18,6 +18,7 @@ use crate::cli::{check, choose, live};
 use crate::deploy::lookups;
 use crate::deploy::report::{Baseline, Stacks};
 use crate::deploy::{self, LiveSwarm, StackDeploy, Workspace, neighbors};
+use crate::output::PlanFormat;
 use crate::repository::discovery::root_of;
 use crate::repository::disk::Disk;
 use crate::repository::disk::revision::TreeSource;
@@ -57,7 +58,11 @@ pub(super) fn sides(
             .unwrap_or_default();
         let today = Stacks { chosen: deploys, others, baselines, workspace };
         let (pairs, rest) = revision::pairs(today, is_named, args, global, projects)?;
-        if pairs.is_empty() {
+        // An edit to a skipped file is worth a report even without a stack. JSON and `--exit-code` only describe
+        // stacks, so they would say that nothing has changed.
+        let needs_stack =
+            PlanFormat::from(args.format) == PlanFormat::Json || args.is_saved() || args.exit_code;
+        if pairs.is_empty() && (needs_stack || rest.findings.is_empty()) {
             return Err(check::no_stacks(&args.stack, projects));
         }
         return Ok(Sides { one: is_named && pairs.len() == 1, pairs, rest });

@@ -193,6 +193,7 @@ fn with_command(entry: &Discovered, command: &Discovered) -> Discovered {
     add_inputs(&mut deploy, command);
     deploy.facts.method.clone_from(&command.facts.method);
     deploy.facts.routes.clone_from(&command.facts.routes);
+    deploy.facts.parts.clone_from(&command.facts.parts);
     if command.stack.from != Origin::Look {
         deploy.facts.sourced.clone_from(&command.stack.env_files);
         deploy.facts.unknown = Unknown { name: false, ..command.facts.unknown.clone() };
