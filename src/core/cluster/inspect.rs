@@ -28,7 +28,7 @@ pub(super) fn unusable_output(source: SourceId, text: &str) -> Option<Problem> {
     let start = text.len() - body.len();
     let span = Span::new(source, start, start + first.len());
     Some(Problem::new(Kind::Syntax, span).with_message(format!(
-        "the output of `{command}` is not an inventory; run `swarm-plan nodes export -o nodes.yml`, \
+        "the output of `{command}` is not an inventory; delete this file, and run `swarm-plan nodes export -o nodes.yml`, \
          or `docker node inspect $(docker node ls -q) > nodes.json`"
     )))
 }

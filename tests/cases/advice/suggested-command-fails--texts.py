@@ -6,7 +6,7 @@ from pathlib import Path
 from mocks import Engine, commit, expect, put, run
 
 STACK = "services: {web: {image: 'example/web:1'}}"
-PLACEHOLDERS = {"FILE": "stack.yml", "ID": "unknown-key", "main": "HEAD"}
+PLACEHOLDERS = {"FILE": "stack.yml", "ID": "unknown-key", "main": "HEAD", "OLD": "HEAD", "NEW": "HEAD"}
 # These sentences describe a command, and do not ask anyone to run it.
 DESCRIPTIONS = re.compile(r"`swarm-plan watch` waits|(by|as) `swarm-plan (export|convert)`")
 
@@ -18,6 +18,7 @@ for path in (Path(os.environ["LIB"]).parents[1] / "src").rglob("*"):
                 commands |= set(re.findall(r"`swarm-plan ([a-z][^`{|>]+)[`|>]", DESCRIPTIONS.sub("", line)))
 expect(len(commands) > 20, f"found only {commands}")
 
+# The two commands that create a file run before that file exists.
 put("compose.yml", STACK)
 commands.remove("convert")
 run("convert").exits(0, 1)
@@ -25,6 +26,7 @@ run("convert").exits(0, 1)
 put("deploy.sh", "docker stack deploy -c stack.yml shop\n")
 put("stack.yml", STACK)
 Engine().deploy(STACK)
+commands.remove("nodes export -o nodes.yml")
 run("nodes export -o nodes.yml").exits(0)
 commit()
 for command in sorted(commands):
