@@ -7,7 +7,7 @@ use clap::{Args, ValueEnum};
 use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::ports;
 use swarm_plan_core::swarm::spec::Specs;
-use termcolor::WriteColor;
+use termcolor::{NoColor, WriteColor};
 
 use crate::analysis::not_checked::{Kind, NotChecked};
 use crate::cli::args::{Global, Stack};
@@ -22,32 +22,40 @@ use crate::deploy::StackDeploy;
 use crate::deploy::chosen::Deploys;
 use crate::deploy::exposed::{ExposedPort, exposed_ports};
 use crate::deployers::command::Command;
+use crate::output::finding::{FindingBlock, fold};
 use crate::output::views::planned::Planned;
 use crate::output::{self, Clients, Objections, Peers, PortsExtras, PortsView};
 use crate::rules;
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {
-    /// Stack files, directories or names of stacks; by default all stacks that the repository
-    /// deploys. After `-c`, the name of the stack
+    /// Stack files, directories or stack names. Defaults to all stacks that the repository
+    /// deploys. With `-c`, this is the stack name
     #[arg(value_name = "STACK")]
     pub words: Vec<PathBuf>,
     #[command(flatten)]
     pub stack: Stack,
     #[command(flatten)]
     pub live: Live,
-    /// Show more than the ports; `-v` does the same
+    /// Show additional sections (`-v` shows all)
     #[arg(long, value_name = "SECTION", value_delimiter = ',')]
     pub show: Vec<Section>,
-    /// The format of the list
+    /// Output format
     #[arg(long, value_name = "FORMAT", default_value = "human")]
     pub format: PortsFormat,
-    /// Write firewall rules instead of the list
+    /// Print firewall rules instead of the list of ports
     #[arg(long = "as", value_name = "FIREWALL", conflicts_with = "format")]
     pub rules: Option<Firewall>,
-    /// The clients that can use published ports, such as `203.0.113.0/24`; by default everyone
+    /// Allow only these clients to reach published ports, such as `203.0.113.0/24`. Defaults to everyone
     #[arg(long, value_name = "NETWORK", value_delimiter = ',', requires = "rules")]
     pub clients: Vec<String>,
+}
+
+impl Arguments {
+    /// Whether the output is for people, and can include findings.
+    fn prints_report(&self) -> bool {
+        self.rules.is_none() && !matches!(self.format, PortsFormat::Json)
+    }
 }
 
 /// The values of `--show`.
@@ -161,6 +169,8 @@ struct Published {
     refused: Vec<String>,
     /// Whether two services certainly publish the same port.
     has_conflict: bool,
+    /// The findings about such conflicts, and about missing external objects.
+    errors: Vec<FindingBlock>,
     exposed: Vec<ExposedPort>,
 }
 
@@ -169,10 +179,12 @@ impl Published {
     fn problem(&self) -> Option<&'static str> {
         if self.has_conflict {
             Some("two services publish the same port")
-        } else if self.refused.is_empty() {
-            None
+        } else if !self.refused.is_empty() {
+            Some("this list omits the stacks that Docker will reject")
+        } else if !self.planned.missing_objects.is_empty() {
+            Some("an external object does not exist")
         } else {
-            Some("the list lacks the stacks that Docker refuses")
+            None
         }
     }
 
@@ -255,21 +267,31 @@ fn published(
 
     deploys.all.retain(|(_, is_chosen)| *is_chosen);
     deploys.needs_history = false;
+    deploys.accepts_missing_objects = args.prints_report();
     let mut exposed = Vec::new();
     let (planned, refused) = swarm::judge(deploys, cluster, &source, &args.stack, |it| {
         exposed.extend(exposed_ports(it));
     })?;
 
-    let concerns = planned.concerns().into_iter();
-    let conflicts: Vec<_> = concerns
-        .filter(|it| it.breaks && it.rule == rules::id::PORT_HELD_BY_ANOTHER_SERVICE)
-        .collect();
-    for it in &conflicts {
-        terminal::complain(&output::escaped(&format!("{}:{}: {}", it.path, it.line, it.message)));
+    let is_conflict = |rule: &str| rule == rules::id::PORT_HELD_BY_ANOTHER_SERVICE;
+    let is_missing = |rule: &'static str| {
+        !planned.missing_objects.is_empty() && rules::id::MISSING_EXTERNAL_OBJECTS.contains(&rule)
+    };
+    let mut findings = planned.concerns();
+    findings.retain(|it| it.breaks && (is_conflict(it.rule) || is_missing(it.rule)));
+    let has_conflict = findings.iter().any(|it| is_conflict(it.rule));
+
+    let blocks = fold(findings.iter().map(|it| ((), it.block())));
+    let errors: Vec<_> = blocks.into_iter().map(|((), block)| block).collect();
+    if !args.prints_report() {
+        for error in &errors {
+            let mut text = NoColor::new(Vec::new());
+            error.write(output::WIDTH, &mut text)?;
+            terminal::tell(&String::from_utf8_lossy(text.get_ref()));
+        }
     }
 
-    let has_conflict = !conflicts.is_empty();
-    Ok(Published { planned, source, refused, has_conflict, exposed })
+    Ok(Published { planned, source, refused, has_conflict, errors, exposed })
 }
 
 /// Writes the ports of one swarm, and returns whether all of them are known to be usable.
@@ -301,7 +323,11 @@ fn list(
 
     let succeeds = matrix.is_open() && swarm.problem().is_none();
     let format = output::PortsFormat::from(args.format);
-    if global.quiet && matrix.is_open() && format == output::PortsFormat::Human {
+    if global.quiet
+        && matrix.is_open()
+        && swarm.errors.is_empty()
+        && format == output::PortsFormat::Human
+    {
         return Ok(succeeds);
     }
 
@@ -311,6 +337,7 @@ fn list(
         gaps,
         assumed: source.assumed(),
         problem: swarm.problem(),
+        errors: &swarm.errors,
         objections,
         labels: swarm.labels(),
         on_host_network: on_host_network(&specs).collect(),

@@ -87,6 +87,7 @@ pub(super) fn group(
             workspace: workspace.clone(),
             is_inventory_half_read: false,
             needs_history: true,
+            accepts_missing_objects: false,
         }
     });
     deploys.collect()

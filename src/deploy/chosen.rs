@@ -4,6 +4,7 @@ use std::sync::{Arc, Mutex};
 
 use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::source::Sources;
+use swarm_plan_core::stack::{Fact, Object, Problem};
 
 use crate::analysis::Rules;
 use crate::analysis::outcome::{self, Concern, DeploySign};
@@ -16,7 +17,7 @@ use crate::repository::discovery::Evidence;
 use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;
-use crate::rules::framework::rule::Group;
+use crate::rules::framework::rule::{Group, Stops};
 
 /// The deploys of one swarm, in their order. Each has whether the user has chosen it.
 pub(crate) struct Deploys {
@@ -29,6 +30,8 @@ pub(crate) struct Deploys {
     pub is_inventory_half_read: bool,
     /// Whether the command reports manual changes, which takes a search of the Git history.
     pub needs_history: bool,
+    /// Whether to judge a stack that only lacks external objects. It still fails, but its placement and ports are known.
+    pub accepts_missing_objects: bool,
 }
 
 /// A chosen stack that Docker or the manager refuses.
@@ -94,9 +97,11 @@ impl Deploys {
             let prepared = analysis::prepare(&mut sources, context);
             if let Some(verdict) = prepared.verdict.clone() {
                 let errors = errors(&prepared, &sources);
-                let refused = Refused { sources, stack: prepared.stack, verdict };
-                rejected.push(Rejected { inputs, refused, errors });
-                continue;
+                if !(self.accepts_missing_objects && lacks_only_objects(&prepared, &errors)) {
+                    let refused = Refused { sources, stack: prepared.stack, verdict };
+                    rejected.push(Rejected { inputs, refused, errors });
+                    continue;
+                }
             }
 
             let member = member_of(&prepared, &sources, are_assumed);
@@ -137,7 +142,9 @@ impl Deploys {
         let scope = Scope { rules: Rules::Plan, simulation: None };
         let judgment = &analysis::judge(prepared, &sources, scope);
         let concerns = &concerns(judgment);
-        let sign = outcome::sign(judgment.diff.as_ref(), None, concerns.iter().map(|it| it.sign));
+        let rejection = prepared.verdict.is_some().then(|| DeploySign::of_concern(true));
+        let signs = concerns.iter().map(|it| it.sign).chain(rejection);
+        let sign = outcome::sign(judgment.diff.as_ref(), None, signs);
         accept(JudgedStack { inputs, sources: &sources, prepared, concerns, member, index, sign });
     }
 
@@ -147,6 +154,26 @@ impl Deploys {
         let history = context.history.filter(|_| self.needs_history);
         Context { is_inventory_half_read: self.is_inventory_half_read, history, ..context }
     }
+}
+
+/// Returns the kind and the name of the external object whose absence is this problem, if Docker rejects that.
+pub(crate) fn missing_object(problem: &Problem) -> Option<(Object, &str)> {
+    match &problem.fact {
+        Fact::ExternalMissing { object, name, scope: None, .. } if problem.refusal.is_some() => {
+            Some((*object, name))
+        }
+        _ => None,
+    }
+}
+
+/// Whether Docker will accept a stack once its external objects exist. The `errors` must name them,
+/// which they do not if the rule is turned off.
+fn lacks_only_objects(prepared: &Prepared, errors: &[Finding]) -> bool {
+    let mut rejections = prepared.stack.problems.iter().filter(|it| it.refusal.is_some());
+    let mut blockers = errors.iter().filter(|it| it.stops == Stops::Deploy).peekable();
+    rejections.all(|it| missing_object(it).is_some())
+        && blockers.peek().is_some()
+        && blockers.all(|it| rules::id::MISSING_EXTERNAL_OBJECTS.contains(&it.rule))
 }
 
 /// Returns the concerns of a plan. A lost variable is one, because the simulation has a value for it.

@@ -6,7 +6,7 @@ mod remedy;
 pub(crate) use outage::Outage;
 pub(crate) use remedy::{Edit, Remedy};
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use swarm_plan_core::image::{is_official, repository};
 use swarm_plan_core::plan::WITHDRAWAL;
@@ -18,7 +18,9 @@ use swarm_plan_core::swarm::spec::{PortConfig, ServiceSpec};
 
 use crate::analysis::Prepared;
 use crate::models::calls::{Answer, ServiceId};
+use crate::models::traefik::fault::Effect;
 use crate::models::traefik::{self, Labels, Proxy, View};
+use crate::rules;
 
 /// Traefik's default time between two readings of the tasks, in milliseconds.
 const REFRESH: u64 = 15_000;
@@ -62,12 +64,14 @@ impl Entrances {
     pub(crate) fn new(prepared: &Prepared, sources: &Sources) -> Self {
         let stack = &prepared.stack;
         let mut holders = address_holders(prepared, sources);
+        let unreachable = unreachable_for_traefik(stack);
 
         let mut entrances = BTreeMap::new();
         for service in &stack.services {
             let Some(spec) = prepared.specs.services.get(&service.name.value) else { continue };
             let way = match holders.remove(&spec.name) {
                 Some(proxy) => Way::ResolvedOnce(proxy),
+                None if unreachable.contains(service.name.value.as_str()) => through_ports(spec),
                 None => through_routing_table(service, spec, stack)
                     .unwrap_or_else(|| through_ports(spec)),
             };
@@ -112,6 +116,13 @@ fn address_holders(prepared: &Prepared, sources: &Sources) -> BTreeMap<String, S
         }
     }
     holders
+}
+
+/// Returns the keys of the services that get no requests from Traefik despite their labels.
+fn unreachable_for_traefik(stack: &Stack) -> BTreeSet<&str> {
+    let faults = traefik::tables::faults(stack).iter();
+    let dropped = faults.filter(|it| it.is_outage() && it.effect == Effect::DropsService);
+    dropped.map(|it| it.service.as_str()).chain(rules::cut_off_from_traefik(stack)).collect()
 }
 
 /// Returns the way through Traefik, if the stack's routing table has the service.

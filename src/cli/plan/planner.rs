@@ -111,6 +111,7 @@ impl Planner<'_> {
                 .search()
                 .coverage()
                 .filter(|_| plan.waiting() > 0),
+            missing_objects: &planned.missing_objects,
             closed_ports: closed_ports.as_ref(),
             sign: verdict.sign,
             is_certain: verdict.is_certain,
@@ -228,7 +229,7 @@ fn blockers(refused: &[String]) -> Vec<String> {
     if refused.is_empty() {
         return Vec::new();
     }
-    vec![format!("the plan leaves out {}, which Docker refuses", few(refused))]
+    vec![format!("the plan leaves out {}, which Docker will reject", few(refused))]
 }
 
 /// Names a stage in the progress bar.

@@ -15,6 +15,7 @@ use crate::cli::terminal;
 use crate::deploy::chosen::Deploys;
 use crate::deploy::{StackDeploy, Workspace, lookups};
 use crate::deployers::command::SwarmSelection;
+use crate::output::PlanFormat;
 use crate::output::views::planned::Planned;
 use crate::repository::discovery::SkippedInventory;
 use crate::repository::phase::Phase;
@@ -66,6 +67,9 @@ pub(super) fn prepare(
         }
     }
 
+    // Scripts rely on JSON leaving out every stack that cannot be deployed.
+    deploys.accepts_missing_objects =
+        PlanFormat::from(args.format) != PlanFormat::Json && !args.maintenance;
     let (planned, refused) = swarm::judge(deploys, cluster, &source, &args.stack, |_| {})?;
     Ok(Prepared { planned, refused, source, what_if, inventory, draft_inventory, selection })
 }

@@ -43,7 +43,7 @@ pub fn write_nodes(
 
     let mut remarks = Vec::from_iter(words::quorum(&Quorum::of(cluster)));
     if cluster.nodes.iter().any(|it| it.firewall.is_some()) {
-        remarks.push("Not checked: the ports that stacks need; see `swarm-plan ports`".to_owned());
+        remarks.push("Not checked: the ports that stacks need (run `swarm-plan ports`)".to_owned());
     }
     if !remarks.is_empty() {
         page.blank()?;

@@ -8,9 +8,11 @@ use swarm_plan_core::plan::{Failure, Plan};
 use crate::analysis::requests::Entrances;
 use crate::deployers::command::SwarmSelection;
 use crate::output::escaped;
+use crate::output::finding::FindingBlock;
+use crate::output::links::Links;
 use crate::output::markdown::plain;
 use crate::output::plan::page::Table;
-use crate::output::plan::words::{self, Advice, ProblemText};
+use crate::output::plan::words;
 use crate::output::plan::{PlanExtras, human, mermaid};
 use crate::output::signs::Sign;
 
@@ -22,7 +24,9 @@ pub(super) fn write(
     out: &mut dyn Write,
 ) -> io::Result<()> {
     let verdict = words::verdict_with(plan, swarm, extras);
-    let text = rich(&verdict.text) + &PlanExtras::usual_gaps(extras);
+    let mut findings = PlanExtras::findings(extras, plan);
+    let leading = verdict.leads_with_finding.then(|| findings.remove(0));
+    let text = rich(&leading.as_ref().map_or(verdict.text, FindingBlock::title));
     writeln!(
         out,
         "### {} `{}`: {text}",
@@ -30,14 +34,12 @@ pub(super) fn write(
         code(PlanExtras::title(extras, plan))
     )?;
 
-    problems(plan, swarm, out)?;
-    words::extra_problems(extras).iter().try_for_each(|it| problem(it, out))?;
-    let concerns = PlanExtras::shown(extras, plan);
-    if !concerns.is_empty() {
-        writeln!(out)?;
+    if let Some(finding) = leading {
+        writeln!(out, "\n{}", finding.markdown_details(Links::default()).join("<br>"))?;
     }
-    for concern in concerns {
-        write!(out, "{}", concern.markdown())?;
+    write_findings(&[words::problems(plan, swarm, extras), findings].concat(), out)?;
+    if !verdict.outlook.is_empty() {
+        writeln!(out, "\n{}", rich(&verdict.outlook.join(" ")))?;
     }
 
     if let Some(failure) = &plan.what_if {
@@ -47,18 +49,18 @@ pub(super) fn write(
         writeln!(out)?;
         services(plan, extras, out)?;
     }
-    for advice in PlanExtras::about_updates(extras, plan) {
+    if let Some(advice) = PlanExtras::suggested_order(extras, plan) {
         writeln!(out, "\n{}", rich(&advice))?;
     }
 
-    let shows_risks = verdict.sign != Sign::Fails
+    let shows_risks = (verdict.sign != Sign::Fails || PlanExtras::awaits_objects(extras, plan))
         && !PlanExtras::has_assumed_nodes(extras)
         && plan.what_if.is_none();
     if shows_risks {
         risks(plan, out)?;
     }
     remarks(plan, extras, out)?;
-    folded_sections(plan, PlanExtras::fault(extras), out)
+    folded_sections(plan, extras, out)
 }
 
 /// Writes the effect of `--down` and `--drain` on each service.
@@ -113,10 +115,11 @@ fn remarks(plan: &Plan, extras: Option<PlanExtras>, out: &mut dyn Write) -> io::
     Ok(())
 }
 
-/// Writes the details, in which a shortage or a loss gets the sign `fault`.
-fn folded_sections(plan: &Plan, fault: Sign, out: &mut dyn Write) -> io::Result<()> {
+/// Writes the collapsed sections.
+fn folded_sections(plan: &Plan, extras: Option<PlanExtras>, out: &mut dyn Write) -> io::Result<()> {
+    let fault = PlanExtras::fault(extras);
     if !plan.updates.is_empty() {
-        details(out, "Updates", |out| updates(plan, out))?;
+        details(out, "Updates", |out| updates(plan, extras, out))?;
     }
     if let Some(failures) = human::failures(plan, fault) {
         details(out, "Failures", |out| table(&failures, out))?;
@@ -136,15 +139,6 @@ fn folded_sections(plan: &Plan, fault: Sign, out: &mut dyn Write) -> io::Result<
         return Ok(());
     }
     details(out, "Capacity", |out| table(&human::capacities(plan), out))
-}
-
-/// Writes the problems of a plan with their reasons and fixes.
-pub(in crate::output) fn problems(
-    plan: &Plan,
-    swarm: &SwarmSelection,
-    out: &mut dyn Write,
-) -> io::Result<()> {
-    words::problems(plan, swarm).iter().try_for_each(|it| problem(it, out))
 }
 
 /// Writes the table of services and their nodes.
@@ -168,31 +162,14 @@ fn sign(sign: Sign) -> &'static str {
     }
 }
 
-fn problem(description: &ProblemText, out: &mut dyn Write) -> io::Result<()> {
-    writeln!(out, "\n{}", rich(&description.lead))?;
-    for (at, (name, text)) in description.rows.iter().enumerate() {
-        let gap = if at == 0 { "\n" } else { "" };
-        writeln!(out, "{gap}- {}: {}", plain(name), rich(text))?;
+fn write_findings(findings: &[FindingBlock], out: &mut dyn Write) -> io::Result<()> {
+    if !findings.is_empty() {
+        writeln!(out)?;
     }
-    if !description.end.is_empty() {
-        writeln!(out, "\n{}", rich(&description.end))?;
-    }
-
-    match description.fixes.len() {
-        0 => return Ok(()),
-        1 => writeln!(out, "\nFix:\n")?,
-        _ => writeln!(out, "\nFix one of these:\n")?,
-    }
-    for Advice { text, commands } in &description.fixes {
-        let colon = if commands.is_empty() || text.is_empty() { "" } else { ": " };
-        let commands: Vec<String> =
-            commands.iter().map(|it| format!("<code>{}</code>", plain(it))).collect();
-        writeln!(out, "- {}{colon}{}", rich(text), commands.join("<br>"))?;
-    }
-    Ok(())
+    findings.iter().try_for_each(|it| write!(out, "{}", it.markdown_item(Links::default())))
 }
 
-fn updates(plan: &Plan, out: &mut dyn Write) -> io::Result<()> {
+fn updates(plan: &Plan, extras: Option<PlanExtras>, out: &mut dyn Write) -> io::Result<()> {
     for update in &plan.updates {
         let name = plain(plan.services[update.service].name);
         let crash = match words::crash(update) {
@@ -203,6 +180,9 @@ fn updates(plan: &Plan, out: &mut dyn Write) -> io::Result<()> {
         for (_, text) in words::dead_ends(plan, update).into_iter().filter(|(blocks, _)| !blocks) {
             writeln!(out, "  - {} {}", sign(Sign::Risk), rich(&text))?;
         }
+    }
+    for action in extras.and_then(|it| it.advice).unwrap_or_default().lines() {
+        writeln!(out, "\nHelp: {}", rich(action))?;
     }
     mermaid::updates(plan, out)
 }

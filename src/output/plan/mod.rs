@@ -1,5 +1,6 @@
 //! The output of `plan`. Each format has its own file or directory.
 
+mod chart;
 mod html;
 mod human;
 mod inventory;
@@ -11,22 +12,18 @@ mod page;
 mod refusal;
 mod view;
 mod words;
-mod wrapped;
 
+pub(crate) use chart::UpdateChart;
 pub(in crate::output) use html::{STYLE, SwarmPage, escaped as escaped_html, write_pages};
-pub(in crate::output) use human::{placement, problems, time_axis};
+pub(in crate::output) use human::placement;
 pub use inventory::write_nodes;
 pub(in crate::output) use json::PlanJson;
 pub(crate) use maintenance::{MaintenanceReport, Managers};
-pub(in crate::output) use markdown::{
-    placement as markdown_placement, problems as markdown_problems, table as markdown_table,
-};
+pub(in crate::output) use markdown::{placement as markdown_placement, table as markdown_table};
 pub(in crate::output) use page::{Cell, Page, Table};
 pub(crate) use refusal::{NodeRefusal, node_refusals};
 pub use view::{PlanSection, PlanView};
-pub(in crate::output) use words::{
-    assumed as assumed_times, left_out, nowhere, order_sentence, resumes,
-};
+pub(in crate::output) use words::{left_out, nowhere, order_sentence, resumes};
 
 use std::collections::BTreeMap;
 use std::io;
@@ -34,6 +31,7 @@ use std::sync::LazyLock;
 
 use swarm_plan_core::plan::{Cause, Plan};
 use swarm_plan_core::scheduler::OrderCoverage;
+use swarm_plan_core::stack::Object;
 use termcolor::{Color, WriteColor};
 
 use crate::analysis::not_checked::NotChecked;
@@ -41,6 +39,7 @@ use crate::analysis::outcome;
 use crate::analysis::requests::Entrances;
 use crate::deployers::command::SwarmSelection;
 use crate::output::concern::Broken;
+use crate::output::finding::{FindingBlock, drop_repeated_notes, fold};
 use crate::output::ports::ClosedPorts;
 use crate::output::signs::Sign;
 use crate::output::{Connections, ShownConcern, not_checked};
@@ -58,6 +57,11 @@ pub(in crate::output) fn causes(plan: &Plan) -> Vec<(Color, &'static str, String
         (sign.color(), sign.sign(), text)
     };
     causes.chain(lost_managers(plan).map(|it| (Cause::NotRunning, it))).map(with_sign).collect()
+}
+
+/// Returns the problems of a plan as findings, with the reasons of the nodes and the fixes.
+pub(in crate::output) fn problem_blocks(plan: &Plan, swarm: &SwarmSelection) -> Vec<FindingBlock> {
+    words::problems(plan, swarm, None)
 }
 
 /// Names the nodes that are down, if a manager is among them and the quorum still holds.
@@ -153,6 +157,8 @@ pub(crate) struct PlanExtras<'a> {
     pub blockers: &'a [String],
     /// How thoroughly other orders were searched, if tasks stay pending.
     pub order_coverage: Option<OrderCoverage>,
+    /// The kind of each external object that has to be created before the deploy.
+    pub missing_objects: &'a [Object],
     pub closed_ports: Option<&'a ClosedPorts>,
     pub sign: outcome::DeploySign,
     /// Whether the problems of the plan are certain, and do not rest on a guess about nodes or stacks.
@@ -192,6 +198,7 @@ impl<'a> PlanExtras<'a> {
             not_checked,
             blockers: &[],
             order_coverage: None,
+            missing_objects: &[],
             closed_ports: None,
             sign: outcome::sign_of_problems(plan),
             is_certain: true,
@@ -230,13 +237,14 @@ impl<'a> PlanExtras<'a> {
         if self.labels == self.stacks || self.labels == [plan.stack] { &[] } else { self.labels }
     }
 
-    /// Returns the advice on the order of updates and on their requests, unless the user has asked about a node.
-    fn about_updates(extras: Option<Self>, plan: &Plan) -> Vec<String> {
-        if plan.what_if.is_some() {
-            return Vec::new();
-        }
-        let requests = extras.and_then(|it| it.advice).map(str::to_owned);
-        words::no_waiting(plan, extras).into_iter().chain(requests).collect()
+    /// Returns the advice on the order of updates, unless the user has asked about a node.
+    fn suggested_order(extras: Option<Self>, plan: &Plan) -> Option<String> {
+        if plan.what_if.is_some() { None } else { words::no_waiting(plan, extras) }
+    }
+
+    /// Whether the simulation succeeds, but external objects have to be created first.
+    fn awaits_objects(extras: Option<Self>, plan: &Plan) -> bool {
+        extras.is_some_and(|it| !it.missing_objects.is_empty()) && plan.succeeds()
     }
 
     /// Returns the calls and routes that lead to each service.
@@ -259,14 +267,19 @@ impl<'a> PlanExtras<'a> {
         extras?.broken.get(service).copied()
     }
 
-    /// Returns the end of the verdict, such as `; images not checked`.
-    fn usual_gaps(extras: Option<Self>) -> String {
-        extras.map(|it| not_checked::clause(it.not_checked)).unwrap_or_default()
-    }
-
-    /// Returns the concerns that the plan does not explain itself.
+    /// Returns the findings that the plan does not explain itself, starting with those that fail the deploy.
     fn shown(extras: Option<Self>, plan: &Plan) -> Vec<&'a ShownConcern> {
         let concerns = extras.map(|it| it.concerns).unwrap_or_default();
-        concerns.iter().filter(|it| !it.is_in_plan(plan)).collect()
+        let mut shown: Vec<_> = concerns.iter().filter(|it| !it.is_in_plan(plan)).collect();
+        shown.sort_by_key(|it| !it.breaks);
+        shown
+    }
+
+    /// Like [`Self::shown`], ready to print. Findings with the same message share one block.
+    fn findings(extras: Option<Self>, plan: &Plan) -> Vec<FindingBlock> {
+        let blocks = Self::shown(extras, plan).into_iter().map(|it| (it.breaks, it.block()));
+        let mut blocks: Vec<_> = fold(blocks).into_iter().map(|(_, block)| block).collect();
+        drop_repeated_notes(&mut blocks);
+        blocks
     }
 }

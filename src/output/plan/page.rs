@@ -4,6 +4,7 @@ use std::io;
 
 use termcolor::WriteColor;
 
+use crate::output::finding::FindingBlock;
 use crate::output::signs::Sign;
 use crate::output::style::Style;
 use crate::output::text::{padded, wrap_to};
@@ -85,6 +86,15 @@ impl Page<'_> {
         writeln!(self.out)
     }
 
+    /// Writes each finding after a blank line.
+    pub(in crate::output) fn findings(&mut self, findings: &[FindingBlock]) -> io::Result<()> {
+        for finding in findings {
+            self.blank()?;
+            finding.write(self.width, self.out)?;
+        }
+        Ok(())
+    }
+
     /// Writes names and their descriptions in two columns. Names longer than `most` do not widen
     /// the first column.
     pub(in crate::output) fn items(
@@ -117,7 +127,8 @@ impl Page<'_> {
         if is_narrow { self.blocks(table) } else { self.columns(table) }
     }
 
-    fn columns(&mut self, table: &Table) -> io::Result<()> {
+    /// Writes a table with aligned columns, whatever its width.
+    pub(super) fn columns(&mut self, table: &Table) -> io::Result<()> {
         let widths = table.widths();
         let heads: Vec<Cell> = table.heads.iter().map(|it| Cell::from(it.as_str())).collect();
         let heads = table.laid_out(&heads, &widths);
@@ -191,7 +202,7 @@ impl Table {
     }
 
     /// Returns the width of each column.
-    pub(super) fn widths(&self) -> Vec<usize> {
+    fn widths(&self) -> Vec<usize> {
         let width = |column: usize| {
             let cells = self.rows.iter().filter_map(|it| it.get(column)).map(|it| &it.text);
             let all = cells.chain(&self.heads[column..=column]);

@@ -39,7 +39,7 @@ impl PlanSection {
 #[derive(Clone, Debug)]
 pub struct PlanView {
     pub sections: Vec<PlanSection>,
-    /// The maximum line width. Below 80, tables become blocks of lines.
+    /// The maximum line width. A table that does not fit becomes blocks of lines.
     pub width: usize,
 }
 

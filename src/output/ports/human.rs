@@ -7,9 +7,10 @@ use swarm_plan_core::ports::Matrix;
 use termcolor::WriteColor;
 
 use crate::output::plan::Page;
-use crate::output::ports::words::{self, ClosedPorts, Group};
+use crate::output::ports::words::{self, ClosedPorts};
 use crate::output::ports::{PortsExtras, PortsView};
 use crate::output::signs::Sign;
+use crate::output::text::few;
 use crate::rules::inventory::swarm_port_open_to_all::first_open_port;
 
 /// Writes the report.
@@ -23,11 +24,17 @@ pub(super) fn write(
     let groups = words::groups(matrix);
     let table = words::table(matrix, &groups, extras);
 
-    let (sign, text) = verdict(matrix, view, extras);
-    let assumed = extras.assumed.map(|it| format!("; assumed {it}")).unwrap_or_default();
-    page.verdict(sign, &format!("{}: {text}{assumed}", extras.title(matrix)))?;
+    let title = extras.title(matrix);
+    if let Some((first, others)) = extras.errors.split_first() {
+        first.write_as_verdict(Sign::Fails, title, view.width, page.out)?;
+        page.findings(others)?;
+    } else {
+        let (sign, text) = verdict(matrix, view, extras);
+        let prefix = title.map(|it| format!("{it}: ")).unwrap_or_default();
+        page.verdict(sign, &format!("{prefix}{text}"))?;
+    }
 
-    blocked(matrix, &groups, page)?;
+    page.findings(&words::blocked_findings(matrix, &groups))?;
     if !table.rows.is_empty() {
         page.blank()?;
         page.table(&table)?;
@@ -44,23 +51,25 @@ pub(super) fn write(
         }
     }
 
-    footer(view, page)
+    footer(view, extras, page)
 }
 
-/// Suggests the next command, and the option that shows the notes.
-fn footer(view: &PortsView, page: &mut Page) -> io::Result<()> {
-    if view.next.is_some() || !view.notes {
+/// Writes the assumed nodes, the command for firewall rules, and the option that shows the notes.
+fn footer(view: &PortsView, extras: &PortsExtras, page: &mut Page) -> io::Result<()> {
+    let mut lines = Vec::from_iter(words::assumed_nodes(extras));
+    if let Some(command) = &view.next
+        && extras.problem.is_none()
+    {
+        lines.push(format!("Run `{command}` to generate firewall rules."));
+    }
+    if !view.notes {
+        lines.push("More details: --show notes".to_owned());
+    }
+
+    if !lines.is_empty() {
         page.blank()?;
     }
-    if let Some(next) = &view.next {
-        if "Next: ".len() + next.chars().count() > page.width {
-            page.line(0, "Next:")?;
-            page.command(2, next)?;
-        } else {
-            page.command(0, &format!("Next: {next}"))?;
-        }
-    }
-    if view.notes { Ok(()) } else { page.line(0, "More: --show notes") }
+    lines.iter().try_for_each(|it| page.line(0, it))
 }
 
 /// Returns the sign and the text of the first line. Only what fails the command gets a cross.
@@ -75,8 +84,12 @@ fn verdict(matrix: &Matrix, view: &PortsView, extras: &PortsExtras) -> (Sign, St
     let mut risks = Vec::new();
     risks.extend(ClosedPorts::of(matrix).map(|it| it.clause));
     risks.extend(first_open_port(matrix.cluster).map(|it| format!("{it} is open to everyone")));
-    if matrix.rows.iter().any(|it| extras.objections.to(it).is_some()) {
-        risks.push("`check` objects to a published port".to_owned());
+    let exposed = matrix.rows.iter().filter(|it| extras.objections.to(it).is_some());
+    let exposed: Vec<String> = exposed.map(|it| it.ports.to_string()).collect();
+    match &exposed[..] {
+        [] => {}
+        [port] => risks.push(format!("published port {port} is a security risk")),
+        ports => risks.push(format!("published ports {} are a security risk", few(ports))),
     }
     if !risks.is_empty() {
         return (Sign::Risk, risks.join("; "));
@@ -99,17 +112,4 @@ fn verdict(matrix: &Matrix, view: &PortsView, extras: &PortsExtras) -> (Sign, St
     } else {
         (Sign::Risk, format!("these ports must be open; {inventory} does not say whether they are"))
     }
-}
-
-/// Writes each port that a firewall in the inventory blocks, with the symptom and the fix.
-fn blocked(matrix: &Matrix, groups: &[Group], page: &mut Page) -> io::Result<()> {
-    for group in groups {
-        let Some(blocked) = words::blocked(matrix, group) else { continue };
-        page.blank()?;
-        let sign = if group.purpose.is_inner() { Sign::Fails } else { Sign::Risk };
-        blocked.what.iter().try_for_each(|what| page.marked(0, sign, what))?;
-        page.line(2, blocked.symptom)?;
-        page.entry(2, &format!("Fix: {}", blocked.fix))?;
-    }
-    Ok(())
 }

@@ -4,32 +4,29 @@ use std::io::{self, Write};
 
 use swarm_plan_core::ports::Matrix;
 
+use crate::output::links::Links;
 use crate::output::markdown::{plain, with_code};
 use crate::output::plan::markdown_table;
 use crate::output::ports::{PortsExtras, words};
 
 /// Writes a heading, a list of the problems, the table of ports and the notes.
 pub(super) fn write(matrix: &Matrix, extras: &PortsExtras, out: &mut dyn Write) -> io::Result<()> {
-    let PortsExtras { assumed, problem, .. } = *extras;
-    let what = extras.title(matrix);
-    writeln!(out, "### Ports of {}\n", plain(what))?;
-    if let Some(nodes) = assumed {
-        writeln!(out, "Assumed {nodes}.\n")?;
+    writeln!(out, "### Ports of {}\n", plain(extras.title(matrix).unwrap_or("the swarm")))?;
+    if let Some(assumption) = words::assumed_nodes(extras) {
+        writeln!(out, "{assumption}\n")?;
     }
 
     let groups = words::groups(matrix);
-    let mut blocked = problem.is_some();
-    if let Some(problem) = problem {
+    let blocked = words::blocked_findings(matrix, &groups);
+    if let Some(problem) = extras.problem
+        && extras.errors.is_empty()
+    {
         writeln!(out, "- ⛔ {}", plain(problem))?;
     }
-    for group in &groups {
-        let Some(problem) = words::blocked(matrix, group) else { continue };
-        let sign = if group.purpose.is_inner() { "⛔" } else { "⚠️" };
-        let what = plain(&problem.what.join(", "));
-        writeln!(out, "- {sign} {what}. {} Fix: {}", problem.symptom, plain(&problem.fix))?;
-        blocked = true;
+    for finding in extras.errors.iter().chain(&blocked) {
+        write!(out, "{}", finding.markdown_item(Links::default()))?;
     }
-    if blocked {
+    if extras.problem.is_some() || !blocked.is_empty() {
         writeln!(out)?;
     }
 

@@ -22,6 +22,7 @@ use swarm_plan_core::ports::{Matrix, Row};
 use termcolor::WriteColor;
 
 use crate::analysis::not_checked::NotChecked;
+use crate::output::finding::FindingBlock;
 use crate::output::{WIDTH, escaped, not_checked};
 
 pub(crate) use objection::Objections;
@@ -64,6 +65,8 @@ pub(crate) struct PortsExtras<'a> {
     pub assumed: Option<&'a str>,
     /// A clause about the stacks that fails the command, although no firewall is in the way.
     pub problem: Option<&'a str>,
+    /// The findings that explain the `problem`, if there are any.
+    pub errors: &'a [FindingBlock],
     pub objections: Objections,
     /// The label of each deploy, if one differs from the name of its stack.
     pub labels: Vec<&'a str>,
@@ -72,11 +75,11 @@ pub(crate) struct PortsExtras<'a> {
 }
 
 impl<'a> PortsExtras<'a> {
-    /// Returns what the ports belong to.
-    fn title(&self, matrix: &Matrix<'a>) -> &'a str {
+    /// Returns the label of the stack, if the ports belong to only one.
+    fn title(&self, matrix: &Matrix<'a>) -> Option<&'a str> {
         match self.labels[..] {
-            [only] => only,
-            _ => matrix.stack.unwrap_or("the swarm"),
+            [only] => Some(only),
+            _ => matrix.stack,
         }
     }
 }

@@ -5,9 +5,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use swarm_plan_core::cluster::firewall::{Ports, Transport};
 use swarm_plan_core::ports::{Matrix, Purpose, Row};
 
+use crate::output::finding::{FindingBlock, HelpLine};
 use crate::output::plan::{Cell, Table};
 use crate::output::ports::{PortsExtras, objection};
 use crate::output::text::{few, in_column, listed};
+use crate::rules::framework::diagnostic::Severity;
 
 /// The most nodes that a comment names.
 const NAMED: usize = 8;
@@ -92,7 +94,7 @@ pub(super) fn table(matrix: &Matrix, groups: &[Group], extras: &PortsExtras) -> 
     }
     if !extras.on_host_network.is_empty() {
         let services = few(&extras.on_host_network);
-        add(["anyone", "its node", "unknown", &format!("{services}, on the network of the host")]);
+        add(["anyone", "its node", "unknown", &format!("{services}, on the host network")]);
     }
     table
 }
@@ -124,9 +126,9 @@ pub(super) fn purpose(purpose: &Purpose) -> String {
 fn symptom(group: &Group) -> &'static str {
     match group.purpose {
         Purpose::Control => "A node cannot join the swarm, or the managers report it as down.",
-        Purpose::Gossip => "Containers do not find services on other nodes by their names.",
-        Purpose::DataPath => "Containers find each other by name, but their connections hang.",
-        Purpose::Encryption(_) => "Connections in encrypted networks hang.",
+        Purpose::Gossip => "Containers will not resolve the names of services on other nodes.",
+        Purpose::DataPath => "Service names will resolve, but connections between nodes will hang.",
+        Purpose::Encryption(_) => "Connections in encrypted networks will hang.",
         Purpose::Ingress(_) if group.is_blocked() => "Clients cannot reach the service.",
         Purpose::Ingress(_) => "Clients can use the published port only on some nodes.",
         Purpose::Host(_) => "Clients cannot reach the task.",
@@ -183,6 +185,29 @@ pub(in crate::output) struct Blocked {
     /// The problem that users notice.
     pub symptom: &'static str,
     pub fix: String,
+}
+
+impl Blocked {
+    pub(in crate::output) fn finding(&self, severity: Severity) -> FindingBlock {
+        let mut finding = FindingBlock::new(severity, self.what.join("; "));
+        finding.notes.push(self.symptom.to_owned());
+        finding.help.push(HelpLine::new(self.fix.as_str()));
+        finding
+    }
+}
+
+/// Returns a finding for each group of blocked ports. It is an error if the swarm itself needs them.
+pub(super) fn blocked_findings(matrix: &Matrix, groups: &[Group]) -> Vec<FindingBlock> {
+    let findings = groups.iter().filter_map(|group| {
+        let severity = if group.purpose.is_inner() { Severity::Error } else { Severity::Warning };
+        Some(blocked(matrix, group)?.finding(severity))
+    });
+    findings.collect()
+}
+
+/// Says how many nodes the list assumes, if the real ones are unknown.
+pub(super) fn assumed_nodes(extras: &PortsExtras) -> Option<String> {
+    Some(format!("This list assumes {}. Use --live or nodes.yml for your own.", extras.assumed?))
 }
 
 /// The closed ports that cut off a node or a task. Neither `ports` nor `plan` has a tick with them.
@@ -295,10 +320,11 @@ pub(super) fn warnings(matrix: &Matrix) -> Vec<String> {
         let groups = groups(matrix);
         let inner = groups.iter().filter(|it| it.purpose.is_inner());
         let ports = listed(&inner.map(|it| &it.ports).collect::<Vec<_>>());
-        warnings.push(format!("With one node, keep {ports} closed. A second node needs them."));
+        warnings.push(format!("With one node, keep {ports} closed until you add another."));
     } else if let Some(data_path) = first(|it| matches!(it, Purpose::DataPath)) {
         let ports = &data_path.ports;
-        warnings.push(format!("Allow {ports} only between nodes: it has no authentication."));
+        warnings
+            .push(format!("Allow {ports} only between nodes, because it has no authentication."));
     }
 
     if let Some(published) = first(|it| !it.is_inner()) {

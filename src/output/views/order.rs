@@ -8,11 +8,11 @@ use swarm_plan_core::stack::Stack;
 
 use crate::analysis::Prepared;
 use crate::deploy::Inputs;
-use crate::output::plan::{assumed_times, order_sentence, time_axis};
+use crate::output::plan::{UpdateChart, order_sentence};
 use crate::output::views::compare::Options;
 use crate::output::views::step_hazards::{hazard, is_down};
 use crate::output::views::steps;
-use crate::output::{Comparison, Review, WIDTH};
+use crate::output::{Comparison, Review};
 use crate::rules::shared::order::Dependencies;
 
 /// The sections that the user asks for.
@@ -43,7 +43,7 @@ pub(crate) struct UpdateOrder {
     /// The names of the services in each step. Empty if one step is enough.
     pub steps: Vec<Vec<String>>,
     /// The updates on one time axis, drawn with characters.
-    pub timeline: Option<Listing>,
+    pub timeline: Option<UpdateChart>,
     /// The content of the other sections.
     pub listings: Vec<Listing>,
 }
@@ -61,7 +61,8 @@ impl UpdateOrder {
         let dependencies = &review.connections.dependencies;
         let sections = options.order;
         let updated = updated_services(diff, &prepared.stack, inputs);
-        let steps = safe_order(diff, &updated, dependencies.clone());
+        let constraints = order_constraints(diff, dependencies.clone());
+        let steps = constraints.steps(&updated);
 
         let mut order = Self::default();
         let is_wanted = sections.steps || !diff.is_empty();
@@ -89,8 +90,11 @@ impl UpdateOrder {
                 steps::describe(&steps, diff, dependencies, &prepared.stack, inputs)
             };
         } else if sections.updates {
-            let sentence = order_sentence(&steps, diff.name);
-            order.listings.extend(sentence.map(|it| format!("{it} (--show steps)").into()));
+            let known_to_change = true;
+            let sentence = order_sentence(&steps, &constraints, diff.name, known_to_change);
+            order
+                .listings
+                .extend(sentence.map(|it| format!("{it} Use --show steps to see how.").into()));
         }
         order
     }
@@ -114,12 +118,8 @@ fn updated_services<'a>(diff: &'a Diff, stack: &Stack, inputs: &Inputs) -> BTree
     updated.map(|it| it.name.as_str()).collect()
 }
 
-/// Puts each of the `updated` services in one step.
-fn safe_order<'a>(
-    diff: &Diff,
-    updated: &BTreeSet<&'a str>,
-    mut dependencies: Dependencies,
-) -> Vec<Vec<&'a str>> {
+/// Adds what this deploy requires of the order: ports that move, and services that are down.
+fn order_constraints(diff: &Diff, mut dependencies: Dependencies) -> Dependencies {
     let services = || diff.changes().filter(|it| it.object == Object::Service);
     for change in services() {
         for remark in &change.remarks {
@@ -130,7 +130,7 @@ fn safe_order<'a>(
     }
 
     dependencies.set_down(services().filter(|it| is_down(it, diff)).map(|it| &*it.name));
-    dependencies.steps(updated)
+    dependencies
 }
 
 /// Draws the updates on the known nodes, or else on assumed ones.
@@ -139,27 +139,24 @@ fn timeline(
     review: &Review,
     prepared: &Prepared,
     options: Options,
-) -> Option<Listing> {
+) -> Option<UpdateChart> {
+    // The simulation assumes that the new tasks work.
+    let failing: BTreeSet<_> = review.failing_services().collect();
+    let chart_of = |plan: &Plan| {
+        let works =
+            |service: usize| plan.services[service].key.is_none_or(|key| !failing.contains(key));
+        let updates: Vec<_> =
+            plan.updates.iter().filter(|it| it.is_deploy && works(it.service)).collect();
+        UpdateChart::new(plan, &review.connections.entrances, &updates)
+    };
     if let Some(plan) = comparison.plan {
-        return axis(plan, review, "");
+        return chart_of(plan);
     }
 
     let times = options.simulation.unwrap_or_default().assumptions;
-    prepared.with_assumed_plan(comparison.sources, times, |plan| {
-        axis(plan, review, " The nodes are assumed too.")
-    })?
-}
-
-/// Draws the updates of the deploy, if it makes any. A `remark` ends the text.
-fn axis(plan: &Plan, review: &Review, remark: &str) -> Option<Listing> {
-    // The simulation assumes that the new tasks work.
-    let failing: BTreeSet<_> = review.failing_services().map(Some).collect();
-    let works = |service: usize| !failing.contains(&plan.services[service].key);
-    let updates: Vec<_> =
-        plan.updates.iter().filter(|it| it.is_deploy && works(it.service)).collect();
-
-    let together =
-        if updates.len() > 1 { "Swarm updates these services at the same time. " } else { "" };
-    let text = format!("{together}{}{remark}", assumed_times(plan.assumptions));
-    (!updates.is_empty()).then(|| Listing { text, lines: time_axis(plan, &updates, WIDTH) })
+    let mut chart = prepared.with_assumed_plan(comparison.sources, times, chart_of)??;
+    chart
+        .assumptions
+        .push("The nodes are assumed too. Use --live or nodes.yml for your own.".to_owned());
+    Some(chart)
 }

@@ -5,19 +5,21 @@ use std::sync::Arc;
 
 use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::ports::{self, Purpose};
+use swarm_plan_core::stack::Object;
 use swarm_plan_core::swarm::spec::Specs;
 use swarm_plan_core::swarm::unknown::Unknowns;
 
 use crate::analysis::not_checked::NotChecked;
 use crate::analysis::outcome::DeploySign;
 use crate::analysis::swarm::{Member, Swarm};
-use crate::deploy::chosen::{Deploys, JudgedStack, Rejected};
+use crate::deploy::chosen::{Deploys, JudgedStack, Rejected, missing_object};
 use crate::deploy::{Error, StackDeploy};
 use crate::output::concern::Broken;
 use crate::output::few;
 use crate::output::ports::ClosedPorts;
 use crate::output::views::{concerns, connections};
 use crate::output::{Connections, ShownConcern};
+use crate::rules;
 use crate::rules::framework::copies::first_holders;
 
 impl Deploys {
@@ -59,6 +61,8 @@ pub(crate) struct Planned {
     pub accepted: Vec<Accepted>,
     pub rejected: Vec<Rejected>,
     pub connections: Connections,
+    /// The kind of each external object that the accepted stacks need, and that does not exist yet.
+    pub missing_objects: Vec<Object>,
 }
 
 impl Planned {
@@ -77,6 +81,7 @@ impl Planned {
         let names: Vec<String> = deploys.chosen().map(StackDeploy::stack_name).collect();
         let mut accepted = Vec::new();
         let mut connections = Connections::default();
+        let mut missing = BTreeSet::new();
 
         let (swarm, rejected) = deploys.judge(cluster, are_assumed, |judged| {
             inspect(&judged);
@@ -87,10 +92,16 @@ impl Planned {
             let concerns = concerns::shown(concerns, sources, hidden, !inputs.in_editor);
             connections.extend(connections::describe(prepared, sources, hidden, inputs, &names));
             let not_checked = inputs.not_checked(&prepared.stack, sources, true);
+            if prepared.verdict.is_some() {
+                let objects = prepared.stack.problems.iter().filter_map(missing_object);
+                missing.extend(objects.map(|(kind, name)| (kind, name.to_owned())));
+            }
             let label = inputs.deploy.label();
             accepted.push(Accepted { member, label, index, sign, concerns, not_checked });
         })?;
-        Ok(Self { swarm, accepted, rejected, connections })
+
+        let missing_objects = missing.into_iter().map(|(kind, _)| kind).collect();
+        Ok(Self { swarm, accepted, rejected, connections, missing_objects })
     }
 
     /// The names of the accepted stacks, each once.
@@ -125,9 +136,11 @@ impl Planned {
     pub(crate) fn broken(&self) -> BTreeMap<String, Broken> {
         let mut found = BTreeMap::new();
         for Accepted { member, concerns, .. } in &self.accepted {
-            for (key, broken) in
-                concerns.iter().filter_map(|it| it.service.as_ref().zip(it.broken()))
-            {
+            // The plan shows what will run once the missing objects exist.
+            let lasting = concerns
+                .iter()
+                .filter(|it| !rules::id::MISSING_EXTERNAL_OBJECTS.contains(&it.rule));
+            for (key, broken) in lasting.filter_map(|it| it.service.as_ref().zip(it.broken())) {
                 let worst = found.entry(format!("{}_{key}", member.name)).or_insert(broken);
                 *worst = broken.max(*worst);
             }

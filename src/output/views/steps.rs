@@ -35,7 +35,8 @@ enum Step<'a> {
 }
 
 /// Returns the commands for the `steps`, which have the full names of services, and what the commands leave to the
-/// user. If only a script or a tool can deploy the stack, returns the order in words.
+/// user. If a script supplies values, returns a function for that script. If no command would be correct, returns
+/// the order in words.
 pub(super) fn describe(
     steps: &[Vec<&str>],
     diff: &Diff,
@@ -50,9 +51,15 @@ pub(super) fn describe(
         .map(|step| Step::Deploy(step.iter().filter_map(|it| keys.get(it).copied()).collect()));
     let steps: Vec<Step> = removal(diff).into_iter().chain(updates).collect();
 
-    let listing = match obstacle(&inputs.deploy, stack) {
-        Some(reason) => in_words(&steps, &inputs.deploy, &reason),
-        None => as_commands(&steps, diff, stack, &inputs.deploy),
+    let deploy = &inputs.deploy;
+    let obstacle = obstacle(deploy, stack);
+    let listing = match obstacle {
+        None if !supplies_values(deploy, stack) => as_commands(&steps, diff, stack, deploy),
+        _ if steps.len() == 1 => {
+            format!("{} needs only one step, so deploy it as usual.", deploy.label()).into()
+        }
+        None => as_function(&steps, diff, stack, deploy),
+        Some(reason) => in_words(&steps, deploy, &reason),
     };
     let caveats = costs_of_removal(diff).into_iter().chain(caveat(diff, dependencies));
     [listing].into_iter().chain(caveats.map(Listing::from)).collect()
@@ -103,7 +110,8 @@ fn in_words(steps: &[Step], deploy: &StackDeploy, reason: &str) -> Listing {
     let label = deploy.label();
     Listing {
         text: format!(
-            "There are no commands for {label}, because {reason}. Deploy its changes in this order, and wait for each step:"
+            "There are no commands for {label}, because {reason}. `swarm-plan config --only SERVICES` prints the \
+             stack file for one step. Deploy its changes in this order, and wait for each step:"
         ),
         lines: lines.collect(),
     }
@@ -126,7 +134,10 @@ fn as_commands(steps: &[Step], diff: &Diff, stack: &Stack, deploy: &StackDeploy)
                 lines.push(format!("{}{wait}{link}", remove_part(deploy, names, guessed_name)));
             }
             Step::Deploy(keys) => {
-                lines.push(format!("{} |", print_part(deploy, name, keys)));
+                lines.push(format!(
+                    "{} |",
+                    print_stack(deploy).option("--only", &keys.join(",")).arguments(name)
+                ));
                 lines.push(format!("  {}{link}", deploy_part(deploy, name)));
             }
         }
@@ -141,6 +152,43 @@ fn as_commands(steps: &[Step], diff: &Diff, stack: &Stack, deploy: &StackDeploy)
     Listing {
         text: format!("To deploy {label} in {}, {set}{export}run:", count(steps.len(), "step")),
         lines,
+    }
+}
+
+/// Returns the steps as a shell function, for the script that sets the variables of the stack.
+fn as_function(steps: &[Step], diff: &Diff, stack: &Stack, deploy: &StackDeploy) -> Listing {
+    let is_guessed = stack.unknown.name && !diff.running.is_whole;
+    let name = (!is_guessed).then_some(diff.name);
+
+    let mut calls = Vec::new();
+    for step in steps {
+        match step {
+            Step::Remove { names, wait } => {
+                calls.push(remove_part(deploy, names, is_guessed.then_some(diff.name)).to_string());
+                calls.extend(wait.map(|seconds| format!("sleep {seconds}")));
+            }
+            Step::Deploy(keys) => {
+                calls.push(Command::local("step").words([keys.join(",")]).to_string())
+            }
+        }
+    }
+
+    let script = deploy.script().unwrap_or("your deploy script");
+    let set = if is_guessed { "set STACK to its name, and " } else { "" };
+    Listing {
+        text: format!(
+            "To deploy {} in {}, {set}use this in place of `docker stack deploy`. It needs the \
+             variables that {script} sets, so run it in the same shell:",
+            deploy.label(),
+            count(steps.len(), "step")
+        ),
+        lines: vec![
+            "step() {".to_owned(),
+            format!("  {} |", print_stack(deploy).text("--only \"$1\"").arguments(name)),
+            format!("    {}", deploy_part(deploy, name)),
+            "}".to_owned(),
+            calls.join(" && "),
+        ],
     }
 }
 
@@ -160,10 +208,6 @@ fn remove_part(deploy: &StackDeploy, names: &[&str], guessed_stack: Option<&str>
 
 /// Whether the stack uses values that only its real deploy provides.
 fn supplies_values(deploy: &StackDeploy, stack: &Stack) -> bool {
-    if !stack.unknown.marks.is_empty() {
-        return true;
-    }
-
     let mut variables = stack.services.iter().flat_map(|it| &it.environment);
     let takes_values =
         !stack.variables.is_empty() || variables.any(|it| it.from_shell || it.value.is_none());
@@ -193,7 +237,7 @@ fn obstacle(deploy: &StackDeploy, stack: &Stack) -> Option<String> {
 
     let action = if method.tool() != Tool::Docker {
         "deploys it through another tool"
-    } else if supplies_values(deploy, stack) {
+    } else if !stack.unknown.marks.is_empty() {
         "supplies its values"
     } else if prepares_files {
         "prepares its files"
@@ -210,11 +254,11 @@ fn obstacle(deploy: &StackDeploy, stack: &Stack) -> Option<String> {
     Some(format!("{} {action}", script.unwrap_or("its deploy")))
 }
 
-/// Returns the command that prints the services with these keys. `name` is that of the stack, if it is known.
-fn print_part(deploy: &StackDeploy, name: Option<&str>, keys: &[&str]) -> Command {
-    let command = Command::swarm_plan(SwarmSelection::DEFAULT, "config");
-    let command = command.stack_files(&deploy.files).env_files(&deploy.env_files);
-    command.option("--only", &keys.join(",")).arguments(name)
+/// Returns the start of the command that prints the services of one step.
+fn print_stack(deploy: &StackDeploy) -> Command {
+    Command::swarm_plan(SwarmSelection::DEFAULT, "config")
+        .stack_files(&deploy.files)
+        .env_files(&deploy.env_files)
 }
 
 /// Returns the command that deploys its input, and waits for it. With `--prune`, it would remove all other services.

@@ -85,12 +85,29 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits = Traits { needs_all_files: true, ..Traits::BREAKS };
 
 fn check(stack: &Stack, found: &mut Findings) {
+    for (service, Fault { place, message, help, is_certain }) in faults(stack) {
+        let finding =
+            found.draft().assuming_if(!is_certain, Assumption::Likely).report(place, message);
+        finding.service = Some(service.name.value.clone());
+        finding.note("Requests will fail with `504 Gateway Timeout`.").help(help);
+    }
+}
+
+/// Returns the keys of the services to which Traefik certainly has no network path.
+pub(crate) fn cut_off_from_traefik(stack: &Stack) -> impl Iterator<Item = &str> {
+    let certain = faults(stack).into_iter().filter(|(_, fault)| fault.is_certain);
+    certain.map(|(service, _)| service.name.value.as_str())
+}
+
+/// Returns each service that none of its proxies can connect to, with the reason.
+fn faults(stack: &Stack) -> Vec<(&Named<Service>, Fault)> {
     let views = &table(stack).views;
     let peers = Peer::find(stack, Proxy::Traefik);
     if peers.is_empty() {
-        return;
+        return Vec::new();
     }
 
+    let mut all = Vec::new();
     for service in stack.services.iter().filter(|it| replicas(it) != Some(0)) {
         // Some services only carry labels for another server.
         let Some(labels) = labels_of(service, stack).filter(|it| it.leads_to_tasks()) else {
@@ -105,17 +122,13 @@ fn check(stack: &Stack, found: &mut Findings) {
             |view| fault(peer_of(view, &peers)?, view.proxy()?.provider()?, service, labels, stack);
         // One proxy that can connect is enough.
         let Some(faults) = readers.map(fault_with).collect::<Option<Vec<_>>>() else { continue };
-        let Some(Fault { place, message, help, is_certain }) = faults.into_iter().next() else {
+        let Some(first) = faults.into_iter().next() else {
             continue;
         };
 
-        let finding = found
-            .draft()
-            .assuming_if(!is_read || !is_certain, Assumption::Likely)
-            .report(place, message);
-        finding.service = Some(service.name.value.clone());
-        finding.note("Requests fail with `504 Gateway Timeout`.").help(help);
+        all.push((service, Fault { is_certain: is_read && first.is_certain, ..first }));
     }
+    all
 }
 
 /// Returns the one of `peers` that is the proxy of a view.
@@ -197,9 +210,12 @@ fn join_help(
     let help = if choices.is_empty() {
         format!("add {name} and Traefik to the same external network")
     } else if matches!(proxy, Peer::Neighbor(_)) {
-        format!("add {name} to a network of Traefik, with `external: true`: {}", listed(choices))
+        format!(
+            "add {name} to one of Traefik's networks, with `external: true`: {}",
+            listed(choices)
+        )
     } else {
-        format!("add {name} to a network of Traefik: {}", listed(choices))
+        format!("add {name} to one of Traefik's networks: {}", listed(choices))
     };
     let help = if labels.setting("network").is_some() || provider.has("network") {
         help
@@ -224,7 +240,7 @@ fn label_fault(
     let name = named(service);
     let message =
         format!("Traefik is not on the network {}, which it must use for {name}", code(network));
-    let help = "name a network that both Traefik and this service are on".to_owned();
+    let help = "specify a network that both Traefik and this service are on".to_owned();
     Some(Fault {
         place: label.value_at.place,
         message,
@@ -255,7 +271,7 @@ fn default_fault(
 
     let name = named(service);
     let message = format!(
-        "Traefik can choose the wrong network of {name}, because they do not share {}",
+        "Traefik might choose the wrong network of {name}, because they do not share {}",
         code(network)
     );
     Some(Fault {

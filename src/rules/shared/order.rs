@@ -156,13 +156,32 @@ impl Dependencies {
     }
 
     /// Returns the migrations that precede any of these services, also through others.
-    pub(crate) fn migrations_before<'a>(&'a self, mut open: Vec<&'a str>) -> Vec<&'a str> {
+    pub(crate) fn migrations_before<'a>(&'a self, services: Vec<&'a str>) -> Vec<&'a str> {
+        self.all_before(services).into_iter().filter(|it| self.migrations.contains(*it)).collect()
+    }
+
+    /// Removes the services from `steps` that can be deployed at any time.
+    pub(crate) fn without_independent<'a>(&self, steps: &[Vec<&'a str>]) -> Vec<Vec<&'a str>> {
+        let needed = self.all_before(steps.concat());
+
+        let mut steps = steps.to_vec();
+        for (index, step) in steps.iter_mut().enumerate() {
+            step.retain(|service| {
+                let has_to_wait = index > 0 && self.before(service).next().is_some();
+                has_to_wait || needed.contains(*service) || self.is_member(service)
+            });
+        }
+        steps.retain(|step| !step.is_empty());
+        steps
+    }
+
+    /// Returns the services that precede any of these, directly or through others.
+    fn all_before<'a>(&'a self, mut open: Vec<&'a str>) -> BTreeSet<&'a str> {
         let mut seen = BTreeSet::new();
         while let Some(service) = open.pop() {
             open.extend(self.before(service).filter(|it| seen.insert(*it)));
         }
-
-        seen.into_iter().filter(|it| self.migrations.contains(*it)).collect()
+        seen
     }
 
     /// Whether two services are members of one cluster.

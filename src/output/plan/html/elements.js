@@ -14,8 +14,15 @@ function make(name, attributes, ...children) {
   return it;
 }
 
-/** Lets the names in a text break after their separators, but not inside a variable or a number. */
-const breakable = (text) => text.split(/(?<=[._/])(?=[a-z$])(?!\w*\})/i).map((it, at) => [at ? make("wbr") : null, it]);
+/** A name of up to this many characters fits on one line of a phone, and of a box in the map. */
+const SHORT_NAME = 28;
+/** Lets a long name break after its separators, but not inside a variable or a number. */
+const breakableName = (name) => name.split(/(?<=[._/])(?=[a-z$])(?!\w*\})/i).map((it, at) => [at ? make("wbr") : null, it]);
+/** Keeps the short names in a text whole, such as `api.example-shop.io`, and lets the long ones break. */
+const breakable = (text) => text.split(/(\s+)/).map((word) => {
+  if (word.length > SHORT_NAME) return breakableName(word);
+  return /\w-\w/.test(word) ? make("span", { class: "unbroken" }, word) : word;
+});
 /** Like `breakable`, but a name breaks only if it is longer than a line. */
 const prose = (text) => text.split(/(\s+)/).map((it) => (/[-._/]\w/.test(it) ? make("span", { class: "word" }, breakable(it)) : it));
 /** Returns the parts of a message, with the text between backticks as code. */

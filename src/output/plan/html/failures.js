@@ -12,7 +12,9 @@ function resultOf({ stack, isLarge, ownAndNeeded, short }, failure) {
     if (lost.length) return lost.every((it) => it.outcome === "moved") ? "replaced without the data" : "not replaced";
     return moves.some((it) => it.outcome === "moved") ? "replaced on other nodes" : "stopped with the node";
   };
-  const clauses = [...grouped(services, outcome)].map(([text, them]) => `${text}: ${few(them.map(([name]) => short(name)), 4)}`).sort();
+  const WORST_FIRST = ["not replaced", "replaced without the data", "replaced on other nodes", "stopped with the node"];
+  const groups = [...grouped(services, outcome)].sort(([one], [other]) => WORST_FIRST.indexOf(one) - WORST_FIRST.indexOf(other));
+  const clauses = groups.map(([text, them]) => `${text}: ${few(them.map(([name]) => short(name)), 4)}`);
   return {
     survived: failure.survived || (stack !== null && failure.quorum && ownAndNeeded(failure.moves).every(recovers)),
     text: [...(failure.quorum ? [] : ["no quorum"]), ...clauses].join("; ") || "no task is affected",
@@ -25,11 +27,11 @@ function failureCard(view, failure, restore) {
   const [MOST_SERVICES, MOST_TASKS] = [200, 20];
   const outcomes = {
     moved: (it) => `${it.from} → ${it.to}`,
-    pending: (it) => `is pending: ${it.message}`,
-    "no-quorum": () => "is not replaced: the managers have no quorum",
-    "not-restarted": () => "is not replaced: its restart policy does not start a new task",
-    gone: () => "stops with the node",
-    "not-moved": (it) => `is not replaced until ${it.from} returns, because jobs do not move`,
+    pending: (it) => `will stay pending: ${it.message}`,
+    "no-quorum": () => "will not be replaced: the managers have no quorum",
+    "not-restarted": () => "will not be replaced: its restart policy does not start a new task",
+    gone: () => "will stop with the node",
+    "not-moved": (it) => `will not be replaced until ${it.from} returns, because jobs do not move`,
   };
   const task = (it) => make("p", null, breakable(it.slot === null ? it.service : `${it.service}.${it.slot}`), " ", sign(recovers(it)), " ", outcomes[it.outcome](it),
     it.left_behind.length ? breakable(`; its data stays on ${it.from}: ${it.left_behind.join(", ")}`) : null);
@@ -61,7 +63,7 @@ function failuresSection(view, show) {
   });
   if (!view.judgesFailures || !relevant.length) return null;
   const results = relevant.map((failure) => ({ failure, ...resultOf(view, failure) }));
-  const rows = [...grouped(results, (it) => `${it.survived}\n${it.text}`).values()];
+  const rows = [...grouped(results, (it) => `${it.survived}\n${it.text}`).values()].sort(([one], [other]) => one.survived - other.survived);
   const link = ({ failure }, at) => [at ? ", " : null, make("button", { class: "link", type: "button", onclick: () => show(failure) }, failure.lost)];
   const row = (them) => [make("th", { scope: "row", class: "many" }, them.slice(0, 4).map(link), them.length > 4 ? ` and ${them.length - 4} more` : null),
     [sign(them[0].survived), " ", withCode(them[0].text)]];

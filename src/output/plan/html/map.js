@@ -44,7 +44,7 @@ function buildMap(view, choose) {
   const networkName = (name) => (onlyStack && name.startsWith(`${onlyStack}_`) ? name.slice(onlyStack.length + 1) : name);
   const uses = grouped(shown.flatMap((box) => boxes[box].networks).sort(), (it) => it);
   const networks = [...uses.keys()].sort((one, other) => uses.get(other).length - uses.get(one).length);
-  const networkStyle = (name) => `--h:${(200 + networks.indexOf(name) * 137) % 360}`;
+  const networkStyle = (name) => `--h:${HUES[networks.indexOf(name) % HUES.length]}`;
   const out = grouped(arrows, (it) => it.from);
   // What a failure affects does not depend on what is drawn.
   const into = grouped(answer.map.arrows.filter((it) => !it.is_broken && !it.is_forward), (it) => it.to);

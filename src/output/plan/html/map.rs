@@ -200,7 +200,7 @@ fn mark(plan: &Plan, extras: Option<PlanExtras>, at: usize) -> Option<Mark> {
         |kind, text: &str| mark(kind, &format!("{} {text}", PlanExtras::fault(extras).sign()));
 
     if service.is_refused() {
-        return failed("fails", "refused");
+        return failed("fails", "rejected");
     }
     if words::task_count(plan, extras, at).sign.is_some() {
         let runs = service.running() > 0 && !service.is_rejected();
@@ -222,10 +222,10 @@ fn mark(plan: &Plan, extras: Option<PlanExtras>, at: usize) -> Option<Mark> {
             } else {
                 "restarts"
             };
-            mark(kind, &format!("↻ {}", words::availability(plan, extras, update)))
+            mark(kind, &format!("↻ {}", words::availability(plan, extras, update).full.text))
         }
-        (None, Some(_)) if service.spec.mode.is_job() => mark("restarts", "↻ runs again"),
-        (None, Some(change)) if change.replaced > 0 => mark("restarts", "↻ restarts"),
+        (None, Some(_)) if service.spec.mode.is_job() => mark("restarts", "↻ will run again"),
+        (None, Some(change)) if change.replaced > 0 => mark("restarts", "↻ will restart"),
         // Without a list of the running services, it is unknown which are new.
         (None, None) if plan.cluster.services.is_some() => mark("new", "+ new"),
         (None, _) => None,

@@ -14,9 +14,10 @@ use termcolor::{NoColor, WriteColor};
 use crate::analysis::requests::Entrances;
 use crate::deployers::command::SwarmSelection;
 use crate::output::concern::{Broken, ShownConcern, verdict_word};
+use crate::output::finding::FindingBlock;
 use crate::output::not_checked;
 use crate::output::plan::html::map::Map;
-use crate::output::plan::words::{self, Advice, ProblemText};
+use crate::output::plan::words;
 use crate::output::plan::{Cell, PlanExtras, PlanView, human, json};
 use crate::output::signs::Sign;
 
@@ -161,12 +162,6 @@ fn answers_json(swarms: &[(String, Option<SwarmPage>)]) -> String {
 
 /// Returns the problems, the service table and the map for the page's script, worded as in the terminal.
 fn answer(plan: &Plan, swarm: &SwarmSelection, extras: Option<PlanExtras>) -> Value {
-    let fix = |it: &Advice| json!({ "text": it.text, "commands": it.commands });
-    let problem = |text: ProblemText| {
-        let fixes: Vec<Value> = text.fixes.iter().map(fix).collect();
-        json!({ "lead": text.lead, "rows": text.rows, "end": text.end, "fixes": fixes })
-    };
-    let described = words::problems(plan, swarm).into_iter().chain(words::extra_problems(extras));
     let findings = PlanExtras::shown(extras, plan).into_iter().map(|it| finding(it, extras));
 
     let services = human::services(plan, extras);
@@ -178,8 +173,9 @@ fn answer(plan: &Plan, swarm: &SwarmSelection, extras: Option<PlanExtras>) -> Va
 
     json!({
         "fault": verdict_word(PlanExtras::fault(extras)),
-        "usual_gaps": PlanExtras::usual_gaps(extras).strip_prefix("; "),
-        "problems": described.map(problem).collect::<Value>(),
+        "assumed_nodes": words::assumed_nodes(extras),
+        "outlook": words::verdict_with(plan, swarm, extras).outlook.join(" "),
+        "problems": words::problems(plan, swarm, extras).iter().map(finding_json).collect::<Value>(),
         "findings": findings.collect::<Value>(),
         "map": extras.filter(|it| !it.is_of_diff()).and_then(|it| Map::of(plan, it)),
         "heads": services.heads,
@@ -200,9 +196,25 @@ fn finding(concern: &ShownConcern, extras: Option<PlanExtras>) -> Value {
     };
     let stacks = extras.iter().flat_map(|it| it.concerns_by_stack);
     let stacks = stacks.filter(|(_, own)| own.iter().any(is_same));
-    let mut value = json!(concern);
+    let mut value = finding_json(&concern.block());
+    value["breaks"] = concern.breaks.into();
     value["stacks"] = stacks.map(|(name, _)| *name).collect();
     value
+}
+
+/// Returns the lines of a finding, worded as in the terminal.
+fn finding_json(finding: &FindingBlock) -> Value {
+    let remarks = finding
+        .remarks()
+        .into_iter()
+        .map(|it| json!({ "label": it.label, "text": it.text, "commands": it.commands }));
+    json!({
+        "severity": finding.severity.word(),
+        "message": finding.message,
+        "location": finding.location_text().map(|it| it + &finding.context()),
+        "rule": finding.rule,
+        "remarks": remarks.collect::<Value>(),
+    })
 }
 
 pub(in crate::output) fn escaped(text: &str) -> String {

@@ -96,7 +96,7 @@ window.addEventListener("beforeprint", () => {
     listeners = new AbortController();
     const button = (it) => make("button", { class: "small certain", type: "button", disabled: !it.answer, "aria-current": String(it === swarm),
       onclick: () => { go({ swarm: numberOf(it) }); main.querySelector("[aria-current=true]").focus(); } },
-    make("b", { class: it.verdict }, SIGNS[it.verdict]), ` ${it.name}${it.answer ? "" : ": refused by Docker"}`);
+    make("b", { class: it.verdict }, SIGNS[it.verdict]), ` ${it.name}${it.answer ? "" : ": cannot be deployed"}`);
     main.replaceChildren(...(swarms.length > 1 ? [make("nav", { class: "bar" }, `${swarms.length} swarms:`, swarms.map(button))] : []));
     const index = planned.indexOf(swarm);
     showPlan(main, plans[index], swarm.answer, gaps[index], { ...state, swarm: numberOf(swarm) }, listeners.signal);

@@ -6,7 +6,7 @@ function headline(view, lost) {
   let { summary } = plan;
   if (lost && lost !== plan.what_if) {
     const own = resultOf(view, lost).survived ? "good" : answer.fault;
-    const text = !lost.quorum && !plan.assumed_nodes ? "the managers lose their quorum" : own === "good" ? "all tasks recover" : "not all tasks recover";
+    const text = !lost.quorum && !plan.assumed_nodes ? "the managers will lose their quorum" : own === "good" ? "all tasks will recover" : "not all tasks will recover";
     // A problem of the deploy itself remains in every scenario.
     const remains = !plan.what_if && summary.verdict !== "good";
     summary = {
@@ -20,17 +20,19 @@ function headline(view, lost) {
   return make("header", { class: `card verdict certain ${summary.verdict}` },
     make("span", { class: "sign", "aria-hidden": "true" }, SIGNS[summary.verdict]),
     make("div", null, make("h1", null, `${plan.labels?.length === 1 ? plan.labels[0] : plan.stack}: `, make("span", { class: "said" }, withCode(summary.text))),
-      answer.usual_gaps ? make("p", { class: "soft" }, answer.usual_gaps) : null,
+      answer.assumed_nodes ? make("p", { class: "soft" }, answer.assumed_nodes) : null,
       answer.after_deploy ? make("p", null, answer.after_deploy) : null, answer.map && count ? make("p", null, toProblems) : null));
 }
 
 /** Returns the `name` and the number of `services` of each stack, sorted by name. Its `verdict` is that of its worst row or finding, if it has one. */
 function stacksOf({ plan, answer, service }) {
+  /** This column is about a node failure, so its color says nothing about the deploy. */
+  const FAILURE_COLUMN = 4;
   const rows = grouped(answer.rows, ([name]) => service(name.text).stack);
   return [...plan.stacks].sort().map((name) => {
     const own = rows.get(name) || [];
     const findings = answer.findings.filter((it) => it.stacks.includes(name));
-    const verdicts = [...own.flat().map((it) => it.verdict), ...findings.map((it) => (it.breaks ? "bad" : "doubtful"))];
+    const verdicts = [...own.flatMap((row) => row.slice(0, FAILURE_COLUMN)).map((it) => it.verdict), ...findings.map((it) => (it.breaks ? "bad" : "doubtful"))];
     return { name, services: own.length, verdict: ["bad", "doubtful"].find((it) => verdicts.includes(it)) };
   });
 }
@@ -66,17 +68,15 @@ function stacksSection(view, select) {
 /** The problems of the swarm, with the same text as in the terminal. The findings of other stacks, and the end of a long list, are folded. */
 function problemsSection({ answer, stack }) {
   const MOST = 5;
-  const fixes = (them) => (them.length ? [make("h3", null, them.length === 1 ? "Fix" : "Fix one of these"), make("ul", { class: "helps" }, them.map((it) => make("li", null,
-    withCode(it.text), it.text && it.commands.length ? ":" : "", it.commands.length ? make("pre", { class: "mono" }, it.commands.join(" &&\n")) : null)))] : null);
+  const remark = ({ label, text, commands }) => [make("p", null, make("span", { class: "soft" }, `${label}: `), withCode(text)),
+    commands.length ? make("pre", { class: "mono" }, commands.join("\n")) : null];
   const finding = (it) => make("div", { class: "card certain finding" },
-    make("p", null, make("b", { class: it.severity === "error" ? "bad" : "doubtful" }, it.severity), " ", withCode(it.message)),
-    make("p", { class: "soft" }, breakable(`${it.path}:${it.line} ${it.rule}`)), it.help ? make("p", null, "help: ", withCode(it.help)) : null);
-  const problem = (it) => card(make("p", null, withCode(it.lead)),
-    it.rows.length ? table(["", ""], it.rows.map((row) => row.map(withCode))) : null, it.end ? make("p", null, withCode(it.end)) : null, fixes(it.fixes));
+    make("p", null, make("b", { class: it.severity === "error" ? "bad" : "doubtful" }, it.severity), ": ", withCode(it.message)),
+    it.location && make("p", { class: "soft" }, breakable(`${it.location} ${it.rule}`)), it.remarks.map(remark));
   const worstFirst = [...answer.findings].sort((one, other) => other.breaks - one.breaks);
   const byOwner = grouped(worstFirst, (it) => stack === null || it.stacks.includes(stack));
   const [own, others] = [true, false].map((it) => (byOwner.get(it) || []).map(finding));
-  const cards = stack === null ? [...answer.problems.map(problem), ...own] : [...own, ...answer.problems.map(problem)];
+  const cards = stack === null ? [...answer.problems.map(finding), ...own] : [...own, ...answer.problems.map(finding)];
   const folded = (them, label) => (them.length ? make("details", { class: "folded" }, make("summary", null, label), them) : null);
   const count = cards.length + others.length;
   return count ? section({ id: "problems", title: count === 1 ? "Problem" : "Problems", hint: stack && "of the whole swarm", isOpen: true }, cards.slice(0, MOST),
@@ -88,16 +88,16 @@ function servicesSection({ answer, stack, isLarge, includes, named }, lost) {
   const rows = answer.rows.filter(([name]) => includes(name.text));
   if (!rows.length) return null;
   const cell = (it) => make("span", { class: it.verdict && `certain ${it.verdict}` }, breakable(it.text));
-  const notes = [[answer.order, answer.advice].map((it) => it && make("p", null, withCode(it))), answer.risks.map((it) => make("p", null, make("b", { class: "doubtful" }, "!"), " ", withCode(it)))];
+  const notes = [answer.order && make("p", null, withCode(answer.order)), answer.risks.map((it) => make("p", null, make("b", { class: "doubtful" }, "!"), " ", withCode(it)))];
   const hits = new Map(lost?.services.map((it) => [it.service, it]));
   const after = (name) => {
     const hit = hits.get(name);
-    return lost && (hit ? make("b", { class: hit.after < hit.before && "bad" }, `${hit.after} of ${hit.before} run`) : "unchanged");
+    return lost && (hit ? make("b", { class: hit.after < hit.before && "bad" }, `${hit.after} of ${hit.before} running`) : "unchanged");
   };
   const [first, ...heads] = answer.heads.map((it) => it.toLowerCase());
   const risks = stack === null && answer.risks.length ? [", and ", make("b", { class: "doubtful" }, `${plural(answer.risks.length, "risk")} if a node fails`)] : null;
   return section({ id: "services", title: "Services", hint: isLarge && [`all ${rows.length} in one table`, risks], isOpen: !isLarge },
-    card(table([first, `without ${lost?.lost}`, ...heads], rows.map(([name, ...cells]) => [named(name.text), after(name.text), ...cells.map(cell)])), stack === null ? notes : null));
+    card(answer.outlook && stack === null && !lost ? make("p", { class: "note" }, withCode(answer.outlook)) : null, table([first, `without ${lost?.lost}`, ...heads], rows.map(([name, ...cells]) => [named(name.text), after(name.text), ...cells.map(cell)])), stack === null ? notes : null));
 }
 
 /** The main figures of the whole swarm, after the failure `lost` if there is one. */
@@ -142,7 +142,7 @@ function pendingSection({ plan, isLarge, own, named, FAULT }) {
       make("p", { class: "soft" }, "Docker reports:"),
       it.messages.map((message) => make("p", { class: "swarm mono" }, message.text)),
       table(["nodes", ...shown], it.reasons.map(row)),
-      make("p", { class: "legend" }, "Swarm applies the filters from left to right. It counts each node only for the first filter that refuses it, which is marked. ",
+      make("p", { class: "legend" }, "Swarm applies the filters from left to right. It counts each node only for the first filter that rejects it, which is marked. ",
         passed.length ? `All nodes pass: ${passed.join(", ")}.` : ""));
   }));
 }
@@ -177,7 +177,7 @@ function capacitySection({ plan, own, named }) {
 function quorumSection({ plan, judgesFailures }) {
   const { managers, reachable, needed, spare, kept, warnings } = plan.quorum;
   if (!judgesFailures || !managers.length) return null;
-  const hint = make("span", { class: !kept ? "bad" : !spare && "doubtful" }, !kept ? "Swarm refuses every change" : `tolerates ${spare ? plural(spare, "failure") : "no failure"}`);
+  const hint = make("span", { class: !kept ? "bad" : !spare && "doubtful" }, !kept ? "Swarm will reject every change" : `tolerates ${spare ? plural(spare, "failure") : "no failure"}`);
   return section({ id: "quorum", title: "Quorum", hint, isOpen: warnings.length > 0 }, card(
     make("p", null, `${plural(managers.length, "manager")}${reachable < managers.length ? `, ${reachable} reachable` : ""}, quorum ${needed}`),
     make("p", { class: "soft" }, managers.join(", ")), warnings.map((it) => make("p", { class: "doubtful" }, withCode(it)))));

@@ -7,8 +7,12 @@ const EVENTS = {
 /** Returns the phases of each task as `[kind, from, until]`, in milliseconds. */
 function lanes(update, end) {
   const lanes = new Map();
+  const tasksWith = (...events) => new Set(update.steps.filter((it) => events.includes(it.what)).map((it) => it.task));
+  const [started, stopped] = [tasksWith("runs"), tasksWith("stops", "stopped")];
+  // A replica that the deploy adds starts without replacing an old task.
+  const isAdded = (task) => started.has(task) && !stopped.has(task);
   for (const step of update.steps) {
-    if (!lanes.has(step.task)) lanes.set(step.task, { spans: [], old: ["old", 0], next: null });
+    if (!lanes.has(step.task)) lanes.set(step.task, { spans: [], old: isAdded(step.task) ? null : ["old", 0], next: null });
     const lane = lanes.get(step.task);
     const close = (span) => { if (span && step.at_ms > span[1]) lane.spans.push([span[0], span[1], step.at_ms]); };
     const target = lane.old ? "old" : "next";
@@ -108,10 +112,10 @@ function course(update, nodeOf) {
   return { jump, parts: [make("div", { class: "controls" }, play,
     make("button", { class: "small", type: "button", onclick: () => jump([...times].reverse().find((it) => it < Number(slider.value))) }, "◂ event"),
     make("button", { class: "small", type: "button", onclick: () => jump(times.find((it) => it > Number(slider.value))) }, "event ▸"), status), grid,
-  all.length < update.running ? make("p", { class: "soft" }, `${plural(update.running - all.length, "task")} of ${update.running} would not be reached`) : null,
+  all.length < update.running ? make("p", { class: "soft" }, `${plural(update.running - all.length, "task")} of ${update.running} will not be updated`) : null,
   all.length > 40 ? make("p", { class: "soft" }, `and ${plural(all.length - 40, "task")} more`) : null,
-  make("p", { class: "legend" }, key("background:var(--old)", "old runs"), key(stripes("--old"), "old stops"), key(stripes("--new"), "new is prepared"),
-    key("background:var(--new)", "new runs"), update.duration_ms === null ? key(stripes("--bad"), "waits forever") : null)] };
+  make("p", { class: "legend" }, key("background:var(--old)", "old version"), key(stripes("--old"), "old stopping"), key(stripes("--new"), "new starting"),
+    key("background:var(--new)", "new version"), update.duration_ms === null ? key(stripes("--bad"), "waits forever") : null)] };
 }
 
 /** Draws the updates of one deploy on a common time axis. Returns `null` for fewer than two. */
@@ -129,10 +133,12 @@ function together(all, order) {
     return make("div", { class: "area lane" }, phases.map(({ from, color }) => make("i", { style: `left:${percent(from)};right:0;height:100%;background:var(--${color})` })));
   };
   // Requests can fail while tasks run, at a time that depends on the proxy.
-  const lost = ({ requests }) => requests?.text ? [make("span"), make("small", { class: "bad" }, requests.text)] : null;
+  const outages = updates.filter((it) => it.requests?.text)
+    .map((it) => make("li", null, make("b", null, breakable(it.service)), ": ", make("span", { class: "bad" }, it.requests.text)));
   const key = (color, text) => make("span", null, make("i", { style: `background:var(--${color})` }), text);
-  return make("div", { class: "card", id: "together" }, make("h3", null, "Swarm updates all changed services at the same time"),
-    make("div", { class: "course" }, updates.map((it) => [make("span", null, breakable(it.service)), lane(it), lost(it)]), make("span"),
+  return make("div", { class: "card", id: "together" }, make("h3", null, "Swarm updates services in parallel"),
+    outages.length ? make("ul", { class: "outages" }, outages) : null,
+    make("div", { class: "course" }, updates.map((it) => [make("span", null, breakable(it.service)), lane(it)]), make("span"),
       make("div", { class: "axis", "aria-hidden": "true" }, [...ticks(end), end].map((at) => make("span", { style: `left:${percent(at)}` }, time(at))))),
     make("p", { class: "legend" }, key("old", "updating"), key("bad", "down"), key("new", "updated")), order && make("p", null, withCode(order)));
 }
@@ -144,11 +150,13 @@ function buildUpdates({ plan, answer, stack, own, named, FAULT }) {
   const stuck = updates.filter((it) => it.duration_ms === null).length;
   const placed = plan.placement.filter((it) => plan.nodes.length > 1 && it.slot !== null && it.node !== null);
   const nodeOf = new Map(placed.map((it) => [`${it.service}.${it.slot}`, it.node]));
-  const cards = new Map(updates.slice(0, MOST).map((it, at) => {
-    const isOpen = stuck ? it.duration_ms === null : at === 0 || updates.length <= 4;
+  const cards = new Map(updates.slice(0, MOST).map((it) => {
+    // A single update has no overview, and a stuck one needs attention.
+    const isOpen = updates.length === 1 || it.duration_ms === null;
     const details = make("details", { class: "card", open: isOpen && "", "data-update": it.service },
-      make("summary", null, make("b", null, named(it.service)), make("span", { class: "soft" }, ` · ${it.order}, ${plural(it.at_once, "task")} at a time · `), "at least ",
-        make("b", { class: it.min_running === 0 ? "bad" : it.min_running < it.running ? "doubtful" : "good" }, `${it.min_running} of ${it.running}`), " running, ",
+      make("summary", null, make("b", null, named(it.service)), make("span", { class: "soft" }, ` · ${it.order}, ${plural(it.at_once, "task")} at a time · `),
+        make("b", { class: it.min_running === 0 ? "bad" : it.min_running < it.running ? "doubtful" : "good" },
+          it.min_running === 0 ? "all tasks stop" : `at least ${it.min_running} of ${it.running} running`), ", ",
         it.requests?.text ? make("b", { class: "doubtful" }, `${it.requests.text}, `) : null,
         it.duration_ms === null ? make("b", { class: "bad" }, "cannot finish") : `takes about ${time(it.duration_ms)}`),
       it.dead_ends.filter((end, at, all) => all.findIndex((other) => other.text === end.text) === at).map((end) =>
@@ -170,7 +178,8 @@ function buildUpdates({ plan, answer, stack, own, named, FAULT }) {
   return {
     element: updates.length ? section({ id: "updates", title: "Updates", hint }, together(updates.slice(0, MOST), stack === null ? answer.order : null),
       [...cards.values()].map((it) => it.details), andMore(updates.length - MOST),
-      make("p", { class: "legend" }, `Times assume ${time(pull_ms)} to pull an image, ${time(start_ms)} to start and ${time(stop_ms)} to stop a container (--assume). The order of the tasks is random.`)) : null,
+      stack === null && answer.advice ? card(answer.advice.split("\n").map((action) => make("p", null, "help: ", withCode(action)))) : null,
+      make("p", { class: "legend" }, `Times assume ${time(pull_ms)} to pull an image, ${time(start_ms)} to start and ${time(stop_ms)} to stop a container. Use --assume to adjust them. The order of the tasks is random.`)) : null,
     show(service, at) {
       if (!cards.has(service)) return;
       cards.get(service).fill().jump(at);

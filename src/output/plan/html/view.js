@@ -1,3 +1,6 @@
+/** The colors of services and networks. Red and orange are reserved for problems. */
+const HUES = [212, 152, 265, 186, 95, 290, 235, 125, 70];
+
 /** Returns the names of the services that the included ones and their routes need, directly or through others. */
 function neededBy({ boxes, arrows }, includes) {
   const out = grouped(arrows.filter((it) => it.is_needed), (it) => it.from);
@@ -8,7 +11,6 @@ function neededBy({ boxes, arrows }, includes) {
 
 /** Returns what the sections need to show the plan of a swarm for one `stack`, or for all stacks if that is `null`. */
 function viewOf(plan, answer, stack) {
-  const HUES = [212, 28, 152, 322, 265, 186, 46, 2, 95, 295];
   /** With more services than this, long lists start closed. */
   const MANY_SERVICES = 30;
   // The name of a service is that of its stack, an underscore and its key. Both parts can have underscores too.

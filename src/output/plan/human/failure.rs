@@ -13,12 +13,15 @@ use crate::deployers::command::{Command, SwarmSelection};
 use crate::output::plan::page::{Cell, Page, Table};
 use crate::output::plan::words::{self, Line};
 use crate::output::signs::Sign;
-use crate::output::text::either;
+use crate::output::text::{either, few};
 use crate::rules::advice::Action;
 use crate::rules::advice::dependents::Dependents;
 
 /// The maximum number of failures and of services that are listed.
 const MOST: usize = 40;
+
+/// The maximum number of services that get their own command to spread their tasks.
+const MAX_COMMANDS: usize = 3;
 
 /// Writes the effect of `--down` and `--drain` on each service.
 pub(super) fn write_asked(
@@ -73,13 +76,20 @@ fn rebalance(
         Action::Spread(&plan.services[task.service], slice::from_ref(task)).offer(task.service)
     };
     let services: BTreeSet<usize> = elsewhere.filter_map(can_spread).collect();
-    let Some(first) = services.first() else { return Ok(()) };
+    if services.is_empty() {
+        return Ok(());
+    }
 
     page.line(0, "Swarm does not move tasks back when a node returns. To spread them again:")?;
-    page.command(2, &Command::restart_service(swarm, plan.services[*first].name).to_string())?;
-    match services.len() {
-        1 => Ok(()),
-        more => page.line(2, &format!("and the same for {}", count(more - 1, "other service"))),
+    let names: Vec<&str> = services.iter().map(|it| plan.services[*it].name).collect();
+    let (spelled_out, others) = names.split_at(names.len().min(MAX_COMMANDS));
+    for name in spelled_out {
+        page.command(2, &Command::restart_service(swarm, name).to_string())?;
+    }
+    if others.is_empty() {
+        Ok(())
+    } else {
+        page.line(0, &format!("Do the same for {}.", few(others)))
     }
 }
 
@@ -101,11 +111,11 @@ pub(super) fn write(
 
     let rest = matrix.services.len().saturating_sub(MOST);
     if rest > 0 {
-        page.line(0, &format!("and {} (--format json)", count(rest, "more service")))?;
+        page.line(0, &format!("and {} (use --format json)", count(rest, "more service")))?;
     }
     let more = rows.len().saturating_sub(MOST) + plan.failures_left_out;
     if more > 0 {
-        page.line(0, &format!("and {} (--format json)", count(more, "more failure")))?;
+        page.line(0, &format!("and {} (use --format json)", count(more, "more failure")))?;
     }
 
     explain(&listed_failures, page)?;
@@ -184,9 +194,8 @@ fn explain(listed_failures: &[&Failure], page: &mut Page) -> io::Result<()> {
 
     let now = hit.at_once;
     let after = hit.after;
-    let verb = if now == 1 { "runs" } else { "run" };
     let text = format!(
-        "{now} → {after}: {} {verb} after the failure, {after} after the recovery (about {}).",
+        "{now} → {after} means that {} will run after the failure, and {after} after the recovery (about {}).",
         count(now, "task"),
         time(back)
     );

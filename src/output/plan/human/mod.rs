@@ -1,15 +1,12 @@
 //! The plan for a terminal: the verdict, the problems with their fixes, and a row for each service.
 //! Other sections are optional. Colors only repeat what the text says.
 
-mod axis;
 mod failure;
 mod limits;
 mod node;
-mod problem;
 mod service;
 mod update;
 
-pub(in crate::output) use axis::time_axis;
 pub(super) use failure::failures;
 pub(super) use limits::{addresses, capacities};
 pub(super) use node::nodes;
@@ -18,6 +15,7 @@ pub(super) use service::services;
 use std::io;
 
 use swarm_plan_core::plan::Plan;
+use swarm_plan_core::plural::count;
 use termcolor::WriteColor;
 
 use crate::analysis::requests::Entrances;
@@ -40,26 +38,26 @@ pub(super) fn write(
     let page = &mut Page { out, width: view.width };
     let verdict = words::verdict_with(plan, swarm, extras);
     let title = PlanExtras::title(extras, plan);
-    let gaps = PlanExtras::usual_gaps(extras);
-    page.verdict(verdict.sign, &format!("{title}: {}{gaps}", verdict.text))?;
+    let mut findings = PlanExtras::findings(extras, plan);
+    if verdict.leads_with_finding {
+        findings.remove(0).write_as_verdict(verdict.sign, Some(title), view.width, page.out)?;
+    } else {
+        page.verdict(verdict.sign, &format!("{title}: {}", verdict.text))?;
+    }
 
-    problem::write(plan, swarm, page)?;
-    words::extra_problems(extras).iter().try_for_each(|it| problem::one(it, page))?;
-    for concern in PlanExtras::shown(extras, plan) {
+    page.findings(&words::problems(plan, swarm, extras))?;
+    page.findings(&findings)?;
+    if !verdict.outlook.is_empty() {
         page.blank()?;
-        concern.write(Some(view.width), page.out)?;
+        page.line(0, &verdict.outlook.join(" "))?;
     }
     failure::write_asked(plan, swarm, &PlanExtras::dependents(extras), page)?;
 
     let has_failures = !PlanExtras::has_assumed_nodes(extras) || view.shows(PlanSection::Failures);
     let has_all_rows = service::write(plan, extras, view.is_whole(), has_failures, page)?;
-    for advice in PlanExtras::about_updates(extras, plan) {
-        page.blank()?;
-        page.line(0, &advice)?;
-    }
 
     let has_risks = plan.what_if.is_none() || view.shows(PlanSection::Failures);
-    let works = verdict.sign != Sign::Fails;
+    let works = verdict.sign != Sign::Fails || PlanExtras::awaits_objects(extras, plan);
     if works && has_failures && has_risks {
         risks(plan, view, has_all_rows, page)?;
     }
@@ -106,15 +104,6 @@ pub(in crate::output) fn placement(
     .map(drop)
 }
 
-/// Writes the problems of a plan with their reasons and fixes.
-pub(in crate::output) fn problems(
-    plan: &Plan,
-    swarm: &SwarmSelection,
-    out: &mut dyn WriteColor,
-) -> io::Result<()> {
-    problem::write(plan, swarm, &mut Page { out, width: WIDTH })
-}
-
 /// The maximum number of risks that are listed without `--show failures`.
 const RISKS: usize = 3;
 
@@ -125,7 +114,7 @@ fn risks(plan: &Plan, view: &PlanView, has_all_rows: bool, page: &mut Page) -> i
         words::shared(plan).into_iter().filter(|(decides, _)| *decides).map(|(_, text)| text);
     let mut risks: Vec<String> =
         words::unrecovered(plan, !has_all_rows || view.shows(PlanSection::Failures));
-    risks.extend(shared.map(|it| format!("{}.", capitalized(&it))));
+    risks.extend(shared.map(|it| format!("{}.", words::capitalized(&it))));
 
     let most = if view.shows(PlanSection::Failures) { risks.len() } else { RISKS };
     if !risks.is_empty() {
@@ -135,15 +124,12 @@ fn risks(plan: &Plan, view: &PlanView, has_all_rows: bool, page: &mut Page) -> i
         page.marked(0, Sign::Risk, risk)?;
     }
     if risks.len() > most {
-        page.line(2, &format!("and {} more (--show failures)", risks.len() - most))?;
+        page.line(
+            2,
+            &format!("Use --show failures to see {}.", count(risks.len() - most, "more risk")),
+        )?;
     }
     Ok(())
-}
-
-/// Capitalizes the first letter.
-fn capitalized(text: &str) -> String {
-    let mut chars = text.chars();
-    chars.next().map(|it| it.to_uppercase().chain(chars).collect()).unwrap_or_default()
 }
 
 /// Writes the quorum, the limits of the simulation and the available sections. If the plan `works`,
@@ -157,21 +143,23 @@ fn footer(
 ) -> io::Result<()> {
     let is_last = extras.is_none_or(|it| !it.is_followed);
 
-    let mut lines = Vec::from_iter(words::after_deploy(plan));
+    let mut lines = Vec::from_iter(PlanExtras::suggested_order(extras, plan));
+    lines.extend(words::about_nodes(plan, extras));
+    lines.extend(words::after_deploy(plan));
     lines.extend(words::resumed(plan));
     if works {
         lines.extend(words::partly_known(plan));
     }
-    if works && is_last {
+    // The chart states its own assumptions.
+    if works && is_last && !view.shows(PlanSection::Updates) {
         lines.extend(words::one_possibility(plan));
     }
     lines.extend(words::left_out(plan).map(|text| format!("{text}.")));
-    lines.extend(words::about_nodes(plan, extras));
 
     let unshown = PlanSection::ALL.into_iter().filter(|section| !view.shows(*section));
     let unshown: Vec<&str> = unshown.map(PlanSection::word).collect();
     if is_last && !unshown.is_empty() {
-        lines.push(format!("More: --show {}", unshown.join(",")));
+        lines.push(format!("More details: --show {}", unshown.join(",")));
     }
 
     if !lines.is_empty() {

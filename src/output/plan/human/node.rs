@@ -26,7 +26,7 @@ pub(super) fn write(plan: &Plan, page: &mut Page) -> io::Result<()> {
     page.blank()?;
     page.table(&table)?;
     if more > 0 {
-        page.line(0, &format!("and {} (--format json)", count(more, "more node")))?;
+        page.line(0, &format!("and {} (use --format json)", count(more, "more node")))?;
     }
 
     write_limits(plan, page)?;
@@ -140,7 +140,7 @@ fn write_reasons(plan: &Plan, page: &mut Page) -> io::Result<()> {
     }
 
     page.blank()?;
-    page.title("WHY THERE")?;
+    page.title("Reasons for the placement:")?;
     page.items(0, &rows, 30)?;
     if plan.cluster.nodes.len() > 1 { page.line(0, words::RULE) } else { Ok(()) }
 }

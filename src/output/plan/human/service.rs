@@ -2,14 +2,13 @@
 
 use std::io;
 
+use indexmap::IndexSet;
 use swarm_plan_core::plan::Plan;
 use swarm_plan_core::plural::{abridged, count};
 
-use crate::output::WIDTH;
 use crate::output::plan::PlanExtras;
 use crate::output::plan::page::{Cell, Page, Table};
-use crate::output::plan::words::{self, Row, RowAfter};
-use crate::output::signs::Sign;
+use crate::output::plan::words::{self, FlexibleCell, Row, RowAfter};
 
 /// With more services than this, only those with a problem get a row.
 const MANY: usize = 30;
@@ -30,14 +29,45 @@ struct Columns {
     update: &'static str,
     has_nodes: bool,
     has_failures: bool,
+    /// The number of nodes in the swarm.
+    node_count: usize,
+}
+
+/// How much a table is shortened. Each level includes the ones before it.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Shortening {
+    None,
+    /// A list of several nodes becomes a count.
+    NodeLists,
+    /// Details of the update move to footnotes.
+    Updates,
+    Failures,
+    /// Even a single node is only counted.
+    NodeNames,
+}
+
+impl Shortening {
+    const LEVELS: [Self; 5] =
+        [Self::None, Self::NodeLists, Self::Updates, Self::Failures, Self::NodeNames];
+}
+
+/// The table of services, and the sentences that its cells refer to as `[1]`, `[2]` and so on.
+struct ServiceTable<'r> {
+    table: Table,
+    footnotes: IndexSet<&'r str>,
 }
 
 impl Columns {
     /// With one node, each row would name the same node and the same failure, so both are left out.
     fn of(plan: &Plan, has_failures: bool) -> Self {
         let has_nodes = plan.cluster.nodes.len() != 1;
-        let update = if words::replaces(plan) { "THIS UPDATE" } else { "NEXT UPDATE" };
-        Self { update, has_nodes, has_failures: has_failures && has_nodes }
+        let update = if words::replaces(plan) { "DURING THIS UPDATE" } else { "DURING AN UPDATE" };
+        Self {
+            update,
+            has_nodes,
+            has_failures: has_failures && has_nodes,
+            node_count: plan.cluster.nodes.len(),
+        }
     }
 }
 
@@ -71,8 +101,12 @@ pub(super) fn write(
 
     page.blank()?;
     if !rows.is_empty() {
-        if let Some(table) = for_terminal(&rows, columns, page.width) {
-            page.table(&table)?;
+        let mut tables = Shortening::LEVELS.iter().map(|it| table(&rows, columns, *it));
+        if let Some(fitting) = tables.find(|it| it.table.width() <= page.width) {
+            page.columns(&fitting.table)?;
+            for (index, footnote) in fitting.footnotes.iter().enumerate() {
+                page.entry(0, &format!("[{}] {footnote}", index + 1))?;
+            }
         } else {
             // No table fits the width. Blocks take more lines, so fewer services are shown.
             if !whole && rows.len() > BLOCKS {
@@ -90,8 +124,13 @@ pub(super) fn write(
 fn write_rest(shown: usize, all: usize, page: &mut Page) -> io::Result<()> {
     match all - shown {
         0 => Ok(()),
-        rest if shown == 0 => page.line(0, &format!("{rest} services without a problem")),
-        rest => page.line(0, &format!("and {rest} more services without a problem")),
+        rest if shown == 0 => {
+            page.line(0, &format!("{rest} services have no problems. Use --show all to list them."))
+        }
+        rest => page.line(
+            0,
+            &format!("and {} without a problem (use --show all)", count(rest, "more service")),
+        ),
     }
 }
 
@@ -100,7 +139,7 @@ pub(in crate::output::plan) fn services(plan: &Plan, extras: Option<PlanExtras>)
     let columns = Columns::of(plan, !PlanExtras::has_assumed_nodes(extras));
     match &plan.what_if {
         Some(failure) => table_after(&words::rows_after(plan, extras, failure), columns),
-        None => table(&words::rows(plan, extras), columns),
+        None => table(&words::rows(plan, extras), columns, Shortening::None).table,
     }
 }
 
@@ -116,47 +155,64 @@ fn table_after(rows: &[RowAfter], columns: Columns) -> Table {
     table
 }
 
-fn table(rows: &[Row], columns: Columns) -> Table {
-    let Columns { update, has_nodes, has_failures } = columns;
+fn table(rows: &[Row], columns: Columns, shortening: Shortening) -> ServiceTable<'_> {
+    let Columns { update, has_nodes, has_failures, node_count } = columns;
     let mut heads = vec!["SERVICE", "TASKS"];
     heads.extend(has_nodes.then_some("NODES"));
     heads.push(update);
     heads.extend(has_failures.then_some(FAILURES));
 
     let mut table = Table::new(&heads, &[]);
-    for it in rows {
-        let mut row = vec![Cell::from(it.name.as_str()), it.tasks.clone()];
-        row.extend(has_nodes.then(|| Cell::from(names(&it.nodes, NODES))));
-        row.push(it.update.clone());
-        row.extend(has_failures.then(|| Cell::from(it.failure.as_deref().unwrap_or("-"))));
-        table.rows.push(row);
+    let mut footnotes = IndexSet::new();
+    for row in rows {
+        let mut cells = vec![Cell::from(row.name.as_str()), row.tasks.clone()];
+        if has_nodes {
+            cells.push(nodes_cell(row, node_count, shortening).into());
+        }
+        cells.push(choose_form(&row.update, shortening >= Shortening::Updates, &mut footnotes));
+        if has_failures {
+            cells.push(choose_form(
+                &row.failure,
+                shortening >= Shortening::Failures,
+                &mut footnotes,
+            ));
+        }
+        table.rows.push(cells);
     }
-    table
+    ServiceTable { table, footnotes }
 }
 
-/// Returns the table with its colors, unless it cannot be wrapped to `width`.
-fn for_terminal(rows: &[Row], columns: Columns, width: usize) -> Option<Table> {
-    if width < WIDTH {
-        return None;
-    }
-
-    let mut table = table(rows, Columns { has_failures: false, ..columns });
-    if columns.has_failures {
-        table.heads.push(FAILURES.to_owned());
-        for (cells, row) in table.rows.iter_mut().zip(rows) {
-            cells.push(colored_failure(row));
+/// Returns the full or the short form of a cell, and adds the footnote that the short form needs.
+fn choose_form<'r>(
+    cell: &'r FlexibleCell,
+    is_short: bool,
+    footnotes: &mut IndexSet<&'r str>,
+) -> Cell {
+    match &cell.footnote {
+        _ if !is_short => cell.full.clone(),
+        None => cell.short.clone(),
+        Some(footnote) => {
+            let (index, _) = footnotes.insert_full(footnote);
+            Cell { text: format!("{} [{}]", cell.short.text, index + 1), sign: cell.short.sign }
         }
     }
-    table.wrapped(width)
 }
 
-/// Returns the effect of a lost node, which stands out if it lasts. Other formats would take its sign for
-/// a problem of the deploy.
-fn colored_failure(row: &Row) -> Cell {
-    match &row.failure {
-        Some(effect) if row.is_lost_in_failure => Cell::signed(effect, Sign::Risk),
-        Some(effect) => Cell::from(effect.as_str()),
-        None => Cell::from("-"),
+/// Names or counts the nodes of a service, in a swarm of `node_count` nodes.
+fn nodes_cell(row: &Row, node_count: usize, shortening: Shortening) -> String {
+    let used = row.nodes.len();
+    let is_counted = match used {
+        0 => false,
+        1 => shortening >= Shortening::NodeNames,
+        _ => shortening >= Shortening::NodeLists,
+    };
+
+    if used == node_count && used > 2 && (is_counted || row.has_one_task_per_node) {
+        format!("all {used}")
+    } else if is_counted {
+        count(used, "node")
+    } else {
+        names(&row.nodes, NODES)
     }
 }
 
@@ -177,11 +233,11 @@ fn blocks(rows: &[Row], columns: Columns, page: &mut Page) -> io::Result<()> {
             some => format!(" on {some}"),
         };
         page.entry(0, &format!("{}  {}{nodes}", service_row.name, service_row.tasks.text))?;
-        if service_row.update.text != "-" {
-            page.field(2, &update.to_lowercase(), &service_row.update)?;
+        if service_row.update.full.text != "-" {
+            page.field(2, &update.to_lowercase(), &service_row.update.full)?;
         }
-        if has_failures && service_row.failure.is_some() {
-            page.field(2, &FAILURES.to_lowercase(), &colored_failure(service_row))?;
+        if has_failures && service_row.failure.full.text != "-" {
+            page.field(2, &FAILURES.to_lowercase(), &service_row.failure.full)?;
         }
     }
     Ok(())

@@ -1,78 +1,65 @@
-//! The `updates` section of a plan: one chart, and the details of each service.
+//! The `updates` section of a plan: the chart, and what it does not show.
 
 use std::io;
 
-use swarm_plan_core::amount::time;
 use swarm_plan_core::plan::{Plan, Update};
 
-use crate::output::plan::PlanExtras;
+use crate::output::plan::chart::update_title;
 use crate::output::plan::page::Page;
-use crate::output::plan::words;
+use crate::output::plan::{PlanExtras, UpdateChart, words};
 use crate::output::signs::Sign;
 
-/// The maximum number of updates that get more than a title.
-const MOST: usize = 6;
-
+/// Draws the updates of this deploy. If it makes none, draws an update of every service.
 pub(super) fn write(plan: &Plan, extras: Option<PlanExtras>, page: &mut Page) -> io::Result<()> {
-    super::axis::write(plan, page)?;
-    for job in &plan.jobs {
-        page.blank()?;
-        page.title(&format!("{}: job, {}", plan.services[job.service].name, words::job(job)))?;
+    let name = |update: &Update| plan.services[update.service].name;
+    // The simulation assumes that new tasks work, so its timeline is wrong for a broken service.
+    let (broken, working): (Vec<_>, Vec<_>) =
+        plan.updates.iter().partition(|it| PlanExtras::broken(extras, name(it)).is_some());
+    let is_deploy = words::replaces(plan);
+    let (drawn, later): (Vec<_>, Vec<_>) =
+        working.into_iter().partition(|it| it.is_deploy == is_deploy);
+
+    if let Some(chart) = UpdateChart::new(plan, PlanExtras::entrances(extras), &drawn) {
+        chart.write(page.width, page.out)?;
     }
 
-    for (at, it) in plan.updates.iter().enumerate() {
-        if at <= MOST {
+    let changes = drawn.iter().filter(|it| it.is_deploy).filter_map(|update| {
+        Some(format!("{}: {}", name(update), words::change(&plan.services[update.service])?))
+    });
+    write_list("This deploy changes:", changes, page)?;
+    let errors = broken.iter().map(|it| format!("{}: {}", name(it), words::SEE_ERROR));
+    write_list("Not simulated:", errors, page)?;
+    write_list("In a later update:", later.iter().map(|it| update_title(plan, it)), page)?;
+    let jobs = plan
+        .jobs
+        .iter()
+        .map(|it| format!("{}: {}", plan.services[it.service].name, words::job(it)));
+    write_list("Jobs:", jobs, page)?;
+
+    for update in &plan.updates {
+        for (_, risk) in words::dead_ends(plan, update).into_iter().filter(|(blocks, _)| !blocks) {
             page.blank()?;
+            page.marked(0, Sign::Risk, &format!("{}: {risk}", name(update)))?;
         }
-        one(plan, extras, it, at < MOST, page)?;
-    }
-    if plan.updates.len() > MOST {
-        page.line(0, "--format html draws all updates.")?;
     }
 
-    if plan.updates.is_empty() && plan.jobs.is_empty() {
-        return Ok(());
-    }
+    let Some(advice) = extras.and_then(|it| it.advice) else { return Ok(()) };
     page.blank()?;
-    page.line(0, &words::assumed(plan.assumptions))
+    advice.lines().try_for_each(|action| page.entry(0, &format!("help: {action}")))
 }
 
-/// Writes the title of one update. `has_details` adds what changes, its risks, and what a crash would lead to.
-fn one(
-    plan: &Plan,
-    extras: Option<PlanExtras>,
-    update: &Update,
-    has_details: bool,
+/// Writes indented `items` below a heading, or nothing if there are none.
+fn write_list(
+    heading: &str,
+    items: impl Iterator<Item = String>,
     page: &mut Page,
 ) -> io::Result<()> {
-    let service = &plan.services[update.service];
-    let course = match update.course.done_at {
-        _ if PlanExtras::broken(extras, service.name).is_some() => words::SEE_ERROR.to_owned(),
-        Some(done) if !update.never_ends() => {
-            format!("{}, takes ~{}", words::availability(plan, extras, update), time(done))
+    for (index, item) in items.enumerate() {
+        if index == 0 {
+            page.blank()?;
+            page.line(0, heading)?;
         }
-        _ => "cannot finish".to_owned(),
-    };
-    page.title(&format!("{}: {}, {course}", service.name, words::pace(update)))?;
-    if !has_details {
-        return Ok(());
+        page.entry(2, &item)?;
     }
-
-    if update.is_deploy
-        && let Some(change) = words::change(service)
-    {
-        page.entry(2, &format!("changes: {change}"))?;
-    }
-    for (_, text) in words::dead_ends(plan, update).into_iter().filter(|(blocks, _)| !blocks) {
-        page.marked(2, Sign::Risk, &text)?;
-    }
-
-    let notes = [words::delay(service.spec), words::health(service.spec, update, plan.assumptions)];
-    for note in notes.into_iter().flatten() {
-        page.line(2, &note)?;
-    }
-    match words::crash(update) {
-        crash if crash.is_empty() => Ok(()),
-        crash => page.line(2, &crash),
-    }
+    Ok(())
 }

@@ -45,8 +45,17 @@ fn write_step(step: &Step, verdict: DeploySign, page: &mut Page) -> io::Result<(
         None => {}
     }
 
-    step.actions.iter().try_for_each(|action| match action {
-        Action::Run(command) => page.command(4, command),
-        Action::Wait(text) => page.entry(4, text),
-    })
+    if !step.services.is_empty() || step.quorum.is_some() {
+        page.blank()?;
+    }
+    for action in &step.actions {
+        match action {
+            Action::Run(command) => {
+                page.line(2, "- Run:")?;
+                page.command(6, command)?;
+            }
+            Action::Wait(text) => page.entry(2, &format!("- {text}"))?,
+        }
+    }
+    Ok(())
 }

@@ -12,7 +12,7 @@ use serde::Serialize;
 use swarm_plan_core::cluster::{Availability, NodeStatus};
 use swarm_plan_core::plan::Plan;
 use swarm_plan_core::plan::maintenance::{Maintenance, Placement};
-use swarm_plan_core::plural::{count, plural};
+use swarm_plan_core::plural::count;
 use termcolor::WriteColor;
 
 use crate::analysis::not_checked::NotChecked;
@@ -22,7 +22,7 @@ use crate::output::not_checked;
 use crate::output::plan::maintenance::step::{Step, set_availability};
 use crate::output::plan::page::{Page, Table};
 use crate::output::plan::{PlanExtras, PlanFormat, words};
-use crate::output::text::{column, few};
+use crate::output::text::{column, either, few};
 use crate::rules::advice::Action;
 
 const SCHEMA: &str = "swarm-plan/maintenance/1";
@@ -155,7 +155,7 @@ impl<'a> MaintenanceReport<'a> {
     }
 
     fn headline(&self) -> String {
-        format!("{}: {}{}", self.stack, self.summary, not_checked::clause(self.not_checked))
+        format!("{}: {}", self.stack, self.summary)
     }
 
     fn table(&self) -> Table {
@@ -201,37 +201,49 @@ fn spread_commands(plan: &Plan, swarm: &SwarmSelection, maintenance: &Maintenanc
     commands.collect()
 }
 
-/// Returns the text of the headline, such as `maintenance of 3 nodes; services are down in the step of w1`.
+/// Returns the text of the headline, such as `some services will be down when you drain w1`.
 fn summary(swarm: &SwarmSelection, steps: &[Step], deploy_fails: bool) -> String {
     let nodes_where = |is_wanted: fn(&Step) -> bool| -> Vec<&str> {
         steps.iter().filter(|step| is_wanted(step)).map(|step| step.node).collect()
     };
-    let harms = [
-        ("tasks or their data are lost", nodes_where(|step| step.sign() == DeploySign::Fails)),
-        ("services are down", nodes_where(|step| step.services.iter().any(|it| it.at_once == 0))),
+    let impacts = [
         (
-            "ports change their address",
+            "some tasks will not recover, or will start without their data, if you drain",
+            nodes_where(|step| step.sign() == DeploySign::Fails),
+        ),
+        (
+            "some services will be down when you drain",
+            nodes_where(|step| step.services.iter().any(|it| it.at_once == 0)),
+        ),
+        (
+            "published ports will move when you drain",
             nodes_where(|step| step.services.iter().any(|it| !it.moved_ports.is_empty())),
         ),
-        ("services wait for the node", nodes_where(|step| step.is_awaited)),
-        ("the quorum is lost", nodes_where(|step| !step.has_quorum && !step.is_only_node)),
+        ("some services are waiting for", nodes_where(|step| step.is_awaited)),
+        (
+            "the swarm will lose its quorum when you reboot",
+            nodes_where(|step| !step.has_quorum && !step.is_only_node),
+        ),
     ];
 
     let mut parts = Vec::new();
-    for (text, nodes) in &harms {
+    for (text, nodes) in &impacts {
         if !nodes.is_empty() {
-            parts.push(format!("{text} in the {} of {}", plural(nodes.len(), "step"), few(nodes)));
+            parts.push(format!("{text} {}", either(nodes)));
         }
     }
 
     if deploy_fails {
         let plan = Command::swarm_plan(swarm, "plan").with_same_stacks();
-        parts.insert(0, format!("`{plan}` already fails without it"));
+        parts.insert(0, format!("`{plan}` already fails before any maintenance"));
     }
     if parts.is_empty() {
-        parts.push("no service is down".to_owned());
+        return format!(
+            "no service will be down during the maintenance of {}",
+            count(steps.len(), "node")
+        );
     }
-    format!("maintenance of {}; {}", count(steps.len(), "node"), parts.join("; "))
+    parts.join("; ")
 }
 
 /// Returns what to know before the first step.
@@ -268,11 +280,14 @@ fn unready_nodes(plan: &Plan, maintenance: &Maintenance) -> Vec<String> {
 
     let mut notes = Vec::new();
     if !absent.is_empty() {
-        notes.push(format!("Not ready, and so left out: {}.", words::nodes(plan, &absent)));
+        notes.push(format!(
+            "Nodes that are not ready are skipped: {}.",
+            words::nodes(plan, &absent)
+        ));
     }
     if plan.cluster.nodes.iter().any(|it| it.state.value == NodeStatus::Unknown) {
         notes.push(
-            "Nodes are Unknown for some seconds after an election. Ask again before the next step."
+            "Nodes are Unknown for some seconds after an election. Run this command again before the next step."
                 .to_owned(),
         );
     }
@@ -284,7 +299,7 @@ fn manager_notes(plan: &Plan, swarm: &SwarmSelection, managers: Managers) -> Vec
     let mut notes = Vec::new();
     if managers.leader.is_none() && plan.quorum.reachable.len() > 1 {
         notes.push(format!(
-            "Take the leader last. `{}` shows it, and `--live` uses it.",
+            "Reboot the leader last. Find it with `{}`, or use --live.",
             Command::docker(swarm, "node ls")
         ));
     }
@@ -313,7 +328,7 @@ fn uncertainties(plan: &Plan, maintenance: &Maintenance, extras: PlanExtras) -> 
         notes.push(format!("The placement depends on unknown values: {}.", few(extras.assumed)));
     }
     if maintenance.before != maintenance.after {
-        notes.push("Among equal nodes, Swarm can choose others than these.".to_owned());
+        notes.push("Swarm might move tasks to other nodes than those shown.".to_owned());
         notes.push(words::assumed(plan.assumptions));
     }
     notes
@@ -335,7 +350,9 @@ fn drained_note(
 ) -> Option<String> {
     let name = plan.node(index);
     let Some(step) = maintenance.steps.iter().find(|it| it.node == index) else {
-        return Some(format!("If {name} is rebooting, wait until it is Ready, and ask again."));
+        return Some(format!(
+            "If {name} is rebooting, wait until it is Ready, and run this command again."
+        ));
     };
     if !step.awaited_by.is_empty() {
         return None;
@@ -350,7 +367,7 @@ fn drained_note(
 
     Some(format!(
         "{name} stays drained, as no task waits for it. If you drained it for this \
-         maintenance, {how} after its reboot, and ask again."
+         maintenance, {how} after its reboot, and run this command again."
     ))
 }
 

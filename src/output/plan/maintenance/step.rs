@@ -202,14 +202,14 @@ fn quorum_sentence(plan: &Plan, node: u32, loss: Option<&Loss>) -> Option<String
         None if plan.quorum.managers.contains(&node) => {
             let left = plan.quorum.without(&[node]);
             let total = count(plan.quorum.managers.len(), "manager");
-            Some(format!("The quorum holds, with {left} of {total}."))
+            Some(format!("The quorum will hold, with {left} of {total}."))
         }
         None => None,
         Some(_) if !plan.quorum.is_kept() => {
             Some("The swarm has no quorum, so it cannot drain a node.".to_owned())
         }
         Some(_) if plan.cluster.nodes.len() == 1 => {
-            Some("This is the only node: no task runs until it is active again.".to_owned())
+            Some("This is the only node: no task will run until it is active again.".to_owned())
         }
         Some(loss) => Some(loss.sentence()),
     }
@@ -328,15 +328,14 @@ impl<'a> Effect<'a> {
     fn course(&self, node: &str, moves: &[Move]) -> String {
         let running = |tasks: usize| match tasks {
             0 => "down".to_owned(),
-            _ => format!("{tasks} of {} up", self.before),
+            _ => format!("{tasks} of {} running", self.before),
         };
 
         let mut parts = Vec::new();
         if let Some(duration) = self.back_after_ms {
             let tasks = self.drained - self.at_once;
             let nodes = self.moves_to.keys().collect::<Vec<_>>();
-            let verb = if tasks == 1 { "moves" } else { "move" };
-            parts.push(format!("{} {verb} to {}", count(tasks, "task"), few(&nodes)));
+            parts.push(format!("{} will move to {}", count(tasks, "task"), few(&nodes)));
             parts.push(format!("{} for about {}", running(self.at_once), time(duration)));
         }
 
@@ -347,7 +346,7 @@ impl<'a> Effect<'a> {
                 _ => None,
             });
             let end = if self.restored > self.drained {
-                format!("until {node} is back")
+                format!("until {node} returns")
             } else {
                 "from then on".to_owned()
             };

@@ -6,8 +6,8 @@ use swarm_plan_core::plural::plural;
 use crate::output::text::few;
 
 /// What keeps an address alive when tasks move.
-pub(in crate::output::plan) const KEEP_ADDRESS: &str = "A port in host mode answers only on the node of its task. \
-    Move DNS or a floating address with it, pin the service to its node, or use `mode: global`.";
+pub(in crate::output::plan) const KEEP_ADDRESS: &str = "A host-mode port is only reachable on the node that runs the task. \
+    Move DNS or a floating IP address with it, pin the service to its node, or use `mode: global`.";
 
 /// Returns the ports that these tasks of one service take along, such as `ports 80 and 443`, and their old nodes.
 pub(super) fn moved_ports(plan: &Plan, tasks: &[Move]) -> Option<(String, String)> {
@@ -20,12 +20,12 @@ pub(super) fn moved_ports(plan: &Plan, tasks: &[Move]) -> Option<(String, String
 /// Says in a sentence which address these tasks of one service leave.
 pub(in crate::output::plan) fn dead_address(plan: &Plan, tasks: &[Move]) -> Option<String> {
     let (ports, nodes) = moved_ports(plan, tasks)?;
-    Some(format!("The address of {nodes} stays dead on {ports}, also after the node is back."))
+    Some(format!("{nodes} will no longer answer on {ports}, even after the node returns."))
 }
 
 /// Like [`dead_address`], as a clause for the headline of `--down` and `--drain`.
 pub(super) fn dead_address_clause(plan: &Plan) -> Option<String> {
     let service = plan.first_moved_port()?.service;
     let (ports, nodes) = moved_ports(plan, plan.what_if.as_ref()?.moves_of(service))?;
-    Some(format!("{} takes {ports} away from {nodes}", plan.services[service].name))
+    Some(format!("{ports} of {} will move away from {nodes}", plan.services[service].name))
 }

@@ -40,30 +40,30 @@ pub(in crate::output::plan) fn lost(plan: &Plan, lost: &Lost) -> String {
 }
 
 /// Describes the effect of a failure on a service, such as
-/// `2 of 4 tasks run for about 30s, then all 4`, followed by the reasons for lasting damage.
+/// `2 of 4 tasks will run for about 30s, until Swarm replaces the rest`, followed by the reasons for lasting damage.
 pub(in crate::output::plan) fn hit(plan: &Plan, failure: &Failure, hit: &Hit) -> String {
     let Hit { before, at_once, after, .. } = *hit;
-    let running = |tasks: usize| {
-        format!("{tasks} of {} {}", count(before, "task"), if tasks == 1 { "runs" } else { "run" })
-    };
+    let running = |tasks: usize| format!("{tasks} of {} will run", count(before, "task"));
     let lasts = hit.back_after.map(|it| format!(" for about {}", time(it))).unwrap_or_default();
     let moves = failure.moves_of(hit.service);
     let is_empty = moves.iter().any(starts_with_empty_volume);
 
     let text = match (at_once, after) {
-        (0, 0) => "stays down".to_owned(),
-        (0, _) if after < before => format!("is down{lasts}, then {}", running(after)),
-        (0, _) if is_empty => format!("is down{lasts}, then starts"),
-        (0, _) => format!("is down{lasts}, then runs again"),
+        (0, 0) => "will stay down".to_owned(),
+        (0, _) if after < before => format!("will be down{lasts}, then {}", running(after)),
+        (0, _) if is_empty => format!("will be down{lasts}, then start"),
+        (0, _) => format!("will be down{lasts}, then run again"),
         _ if after == at_once => running(at_once),
-        _ if after == before => format!("{}{lasts}, then all {after} again", running(at_once)),
+        _ if after == before => {
+            format!("{}{lasts}, until Swarm replaces the rest", running(at_once))
+        }
         _ => format!("{}{lasts}, then {after} of {before}", running(at_once)),
     };
 
     let text = match (is_empty, at_once) {
         (false, _) => text,
         (true, 0) => format!("{text} with an empty volume"),
-        (true, _) => format!("{text}; new tasks start with an empty volume"),
+        (true, _) => format!("{text}; new tasks will start with an empty volume"),
     };
 
     let reasons: BTreeSet<String> = moves.iter().filter_map(|it| reason(plan, it, 1)).collect();
@@ -99,8 +99,8 @@ pub(in crate::output::plan) fn chance(plan: &Plan) -> Option<String> {
     let result = match names.as_slice() {
         [] => return None,
         [name] => format!("it varies how many tasks of {name} are left pending"),
-        [one, other] => format!("either {one} or {other} can be left pending"),
-        _ => format!("any of {} can be left pending", few(&names)),
+        [one, other] => format!("either {one} or {other} might be left pending"),
+        _ => format!("any of {} might be left pending", few(&names)),
     };
     Some(format!("Swarm schedules services in random order, so {result}."))
 }

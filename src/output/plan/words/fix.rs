@@ -40,7 +40,7 @@ pub(in crate::output::plan) fn advice(
     if remedy.leaves > 0 {
         let tasks = count(remedy.leaves, "task");
         advice.text = match advice.text.as_str() {
-            "" => format!("only {tasks} cannot run after this"),
+            "" => format!("run this, after which {tasks} still cannot run"),
             text => format!("{text}; {tasks} still cannot run"),
         };
     }
@@ -94,9 +94,8 @@ fn of(plan: &Plan, swarm: &SwarmSelection, fix: &Fix) -> Advice {
         }
         Fix::StopFirst { least, of } => {
             let keep = match (least, of) {
-                (0, 1) => "the service is down while its task restarts".to_owned(),
-                (1, of) => format!("1 of {of} tasks keeps running"),
-                (least, of) => format!("{least} of {of} tasks keep running"),
+                (0, 1) => "the service will be down while its task restarts".to_owned(),
+                (least, of) => format!("{least} of {of} tasks will keep running"),
             };
             format!("set `deploy.update_config.order: stop-first`; {keep}")
         }

@@ -126,9 +126,8 @@ pub(in crate::output::plan) fn summary(plan: &Plan, failure: &Failure) -> String
 
     let services =
         failure.hits.iter().filter_map(|it| moved_ports(plan, failure.moves_of(it.service)));
-    parts.extend(
-        services.map(|(ports, nodes)| format!("the address of {nodes} stays dead on {ports}")),
-    );
+    parts
+        .extend(services.map(|(ports, nodes)| format!("{nodes} will no longer answer on {ports}")));
     if parts.is_empty() {
         parts.push("no task is affected".to_owned());
     }
@@ -143,7 +142,7 @@ pub(in crate::output::plan) fn summary(plan: &Plan, failure: &Failure) -> String
     parts.join("; ")
 }
 
-/// Groups the affected tasks by outcome, best first, such as
+/// Groups the affected tasks by outcome, worst first, such as
 /// `replaced on other nodes: api ×2, web`.
 fn fates(plan: &Plan, failure: &Failure) -> Vec<String> {
     let mut fates: BTreeMap<(u8, &str), BTreeMap<usize, usize>> = BTreeMap::new();
@@ -167,16 +166,16 @@ fn fates(plan: &Plan, failure: &Failure) -> Vec<String> {
 /// Returns the sort rank and the description of a task's outcome.
 fn fate(task: &Move) -> (u8, &'static str) {
     match (&task.outcome, task.left_behind.is_empty()) {
-        (Outcome::To(_), true) => (0, "replaced on other nodes"),
-        (Outcome::To(_), false) => (1, "replaced on other nodes without the data"),
-        (Outcome::Pending(.., true), true) => (2, "pending, because the other nodes are full"),
-        (Outcome::Pending(..), true) => (3, "pending, because no other node is suitable"),
-        (Outcome::Pending(..), false) => (4, "pending, with the data on the failed node"),
-        (Outcome::NoQuorum, _) => (5, "not replaced"),
+        (Outcome::To(_), true) => (7, "replaced on other nodes"),
+        (Outcome::To(_), false) => (6, "replaced on other nodes without the data"),
+        (Outcome::Pending(.., true), true) => (0, "pending, because the other nodes are full"),
+        (Outcome::Pending(..), true) => (1, "pending, because no other node is suitable"),
+        (Outcome::Pending(..), false) => (2, "pending, with the data on the failed node"),
+        (Outcome::NoQuorum, _) => (3, "not replaced"),
         (Outcome::NotMoved, _) => {
-            (6, "not replaced until the node returns, because jobs do not move")
+            (4, "not replaced until the node returns, because jobs do not move")
         }
-        (Outcome::NotRestarted, _) => (7, "not replaced because of the restart policy"),
+        (Outcome::NotRestarted, _) => (5, "not replaced because of the restart policy"),
         (Outcome::Gone, _) => (8, "stopped with the node"),
     }
 }

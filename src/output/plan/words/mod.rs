@@ -1,6 +1,8 @@
 //! The wording of a plan, shared by all formats.
 
 mod address;
+mod availability;
+mod cell;
 mod failure;
 mod fix;
 mod holder;
@@ -19,6 +21,8 @@ mod verdict;
 mod why;
 
 pub(super) use address::{KEEP_ADDRESS, dead_address};
+pub(super) use availability::availability;
+pub(super) use cell::FlexibleCell;
 pub(super) use failure::{
     affected, after_deploy, breach, breaches, chance, hit, limit, lost, lost_short,
 };
@@ -28,17 +32,16 @@ pub(super) use lack::{constraint, lack, lacks, needs};
 pub(super) use loss::{is_harmless, is_worth_listing, summary};
 pub(super) use matrix::{Cell, Line, matrix};
 pub(in crate::output) use nowhere::nowhere;
-pub(super) use order::{example, near, order};
-pub(super) use problem::{ProblemText, extra_problems, problems, waiting};
-pub(super) use quorum::{about_nodes, lost_nodes, quorum, shared};
+pub(super) use order::{example, order};
+pub(super) use problem::{problems, waiting};
+pub(super) use quorum::{about_nodes, assumed_nodes, lost_nodes, quorum, shared};
 pub(super) use row::{
     Row, RowAfter, SEE_ERROR, new_nodes, replaces, rows, rows_after, task_count, unrecovered,
 };
 pub(in crate::output) use steps::order_sentence;
 pub(super) use steps::{no_waiting, safe_order};
-pub(in crate::output) use update::assumed;
 pub(super) use update::{
-    availability, change, crash, dead_end, dead_ends, delay, health, job, pace, place,
+    assumed, change, crash, crash_result, dead_end, dead_ends, delay, health, job, pace, place,
 };
 pub(super) use verdict::{
     Conclusion, changed, one_possibility, partly_known, resumed, tasks, verdict, verdict_with,
@@ -62,4 +65,10 @@ pub(super) fn known_as<'a>(plan: &'a Plan, index: u32) -> &'a str {
     let namesakes = plan.cluster.nodes.iter().filter(|it| it.hostname.value == node.hostname.value);
     let is_unique = namesakes.count() == 1 && !node.hostname.value.is_empty();
     if is_unique { &node.hostname.value } else { &node.id.value }
+}
+
+/// Capitalizes the first letter.
+pub(super) fn capitalized(text: &str) -> String {
+    let mut chars = text.chars();
+    chars.next().map(|it| it.to_uppercase().chain(chars).collect()).unwrap_or_default()
 }

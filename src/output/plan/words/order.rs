@@ -1,9 +1,8 @@
 //! The wording of plans whose result depends on the order in which services are deployed.
 
-use swarm_plan_core::plan::{Plan, Waits};
+use swarm_plan_core::plan::Plan;
 use swarm_plan_core::scheduler::OrderMatters;
 
-use crate::output::plan::words::{lacks, nodes};
 use crate::output::text::few;
 
 /// Describes how many simulated orders leave tasks pending, and of which services.
@@ -13,23 +12,17 @@ pub(in crate::output::plan) fn order(plan: &Plan, order: &OrderMatters) -> Strin
     let more = if order.better_pending > 0 { "more tasks" } else { "tasks" };
     if order.is_luck {
         return format!(
-            "Swarm chooses randomly between equally good nodes, and some choices leave {more} of {} pending.",
+            "Swarm chooses randomly between equally good nodes, and some choices leave {more} of {} pending",
             few(&names)
         );
     }
     format!(
         "Docker deploys services in random order, and {} of {} simulated orders leave {more} of {} \
-         pending.",
+         pending",
         order.failing,
         order.tried,
         few(&names)
     )
-}
-
-/// Returns the nodes that could run the pending task in another order, and what they lack in this
-/// one.
-pub(in crate::output::plan) fn near(plan: &Plan, waits: &Waits) -> Vec<(String, String)> {
-    waits.near.iter().map(|it| (nodes(plan, &it.nodes), lacks(plan, it))).collect()
 }
 
 /// Describes an order that leaves tasks pending, such as `shop_api and shop_jobs come first`.

@@ -1,6 +1,5 @@
 //! The wording of a plan's problems, with their reasons and fixes.
 
-use swarm_plan_core::amount::{cpus_named, memory_next_to};
 use swarm_plan_core::plan::{
     Addresses, Cause, Fix, Pending, Plan, Problem, Reason, Service, Update, is_pending,
 };
@@ -10,43 +9,55 @@ use swarm_plan_core::scheduler::Lack;
 
 use crate::deployers::command::{Command, SwarmSelection};
 use crate::models::words::tried_orders;
+use crate::output::finding::{FindingBlock, HelpLine};
 use crate::output::plan::PlanExtras;
-use crate::output::plan::words::{Advice, advice, breaches, example, lacks, near, nodes, order};
-use crate::output::text::{few, listed};
+use crate::output::plan::words::{Advice, advice, breaches, example, lacks, order};
+use crate::output::text::few;
 use crate::rules::advice::Action;
+use crate::rules::framework::diagnostic::Severity;
+
+/// The maximum number of fixes that are shown for one problem.
+const MAX_FIXES: usize = 5;
 
 /// The text of one problem.
 #[derive(Default)]
-pub(in crate::output::plan) struct ProblemText {
-    /// The sentences that state the problem. They end with a colon if `rows` follow.
-    pub(in crate::output::plan) lead: String,
-    /// Details in two columns, such as nodes and the reasons why they are unsuitable.
-    pub(in crate::output::plan) rows: Vec<(String, String)>,
-    /// A closing sentence about the consequence. Can be empty.
-    pub(in crate::output::plan) end: String,
-    /// The suggested fixes, best first.
-    pub(in crate::output::plan) fixes: Vec<Advice>,
+struct ProblemText {
+    message: String,
+    /// Sentences with details, such as why each node is unsuitable.
+    notes: Vec<String>,
+    /// Alternative fixes, best first.
+    fixes: Vec<Advice>,
+    /// The keys of the affected services in their stack files.
+    services: Vec<String>,
     waiting: Option<Waiting>,
 }
 
-/// Describes what only the `plan` command knows, to follow the [`problems`].
-pub(in crate::output::plan) fn extra_problems(extras: Option<PlanExtras>) -> Vec<ProblemText> {
-    let coverage = extras.and_then(|it| it.order_coverage);
-    let orders =
-        coverage.map(|it| ProblemText { lead: tried_orders(it), ..ProblemText::default() });
-    orders.into_iter().chain(closed_ports(extras)).collect()
+impl ProblemText {
+    fn into_finding(self, severity: Severity) -> FindingBlock {
+        let message = self.waiting.as_ref().map_or(self.message, pending_message);
+        let mut finding = FindingBlock::new(severity, message);
+        finding.notes = self.notes;
+        finding.named_services.clone_from(&self.services);
+        finding.services = self.services;
+
+        let omitted = self.fixes.len().saturating_sub(MAX_FIXES);
+        let shown = self.fixes.into_iter().take(MAX_FIXES).enumerate();
+        finding.help = shown.map(|(index, fix)| help_line(fix, index > 0)).collect();
+        if omitted > 0 {
+            let more = count(omitted, "more option");
+            finding.help.push(HelpLine::new(format!("use --format json to see {more}")));
+        }
+        finding
+    }
 }
 
-/// Describes the ports that the firewalls of the inventory block, in the words of `ports`.
-fn closed_ports(extras: Option<PlanExtras>) -> Vec<ProblemText> {
-    let Some(closed) = extras.and_then(|it| it.closed_ports) else { return Vec::new() };
-
-    let problems = closed.details.iter().map(|blocked| ProblemText {
-        lead: format!("{}. {}", blocked.what.join("; "), blocked.symptom),
-        fixes: vec![Advice { text: blocked.fix.clone(), commands: Vec::new() }],
-        ..ProblemText::default()
-    });
-    problems.collect()
+fn help_line(Advice { text, mut commands }: Advice, is_alternative: bool) -> HelpLine {
+    for command in commands.iter_mut().rev().skip(1) {
+        command.push_str(" &&");
+    }
+    let prefix = if is_alternative { "or " } else { "" };
+    let action = if text.is_empty() { "run" } else { &text };
+    HelpLine::with_commands(format!("{prefix}{action}"), commands)
 }
 
 /// Tasks that are pending for the same reasons.
@@ -62,26 +73,56 @@ const GROUPS: usize = 8;
 
 /// Describes all problems, except those of `--down` and `--drain`, which have their own section.
 /// Pending tasks with the same reasons and fixes are merged.
-pub(in crate::output::plan) fn problems(plan: &Plan, swarm: &SwarmSelection) -> Vec<ProblemText> {
-    let mut all: Vec<ProblemText> = Vec::new();
-    for mut description in plan.problems().iter().filter_map(|it| problem(plan, swarm, it)) {
-        let alike = all.iter_mut().find(|it| are_pending_alike(it, &description));
-        if let Some(same) = alike.and_then(|it| it.waiting.as_mut())
+pub(in crate::output::plan) fn problems(
+    plan: &Plan,
+    swarm: &SwarmSelection,
+    extras: Option<PlanExtras>,
+) -> Vec<FindingBlock> {
+    let mut all: Vec<(Cause, ProblemText)> = Vec::new();
+    for issue in &plan.problems() {
+        let Some(mut description) = problem(plan, swarm, issue) else { continue };
+        description.services = service_keys(plan, issue);
+
+        let alike = all.iter_mut().find(|(_, it)| are_pending_alike(it, &description));
+        if let Some((_, ProblemText { waiting: Some(same), services, .. })) = alike
             && let Some(more) = description.waiting.take()
         {
             same.tasks += more.tasks;
             same.names.extend(more.names);
+            services.extend(description.services);
         } else {
-            all.push(description);
+            all.push((issue.cause, description));
         }
     }
 
-    for description in &mut all {
-        if let Some(waiting) = &description.waiting {
-            description.lead = lead(waiting);
-        }
+    if let Some(coverage) = extras.and_then(|it| it.order_coverage)
+        && let Some((_, first)) = all.iter_mut().find(|(cause, _)| *cause == Cause::Pending)
+    {
+        first.notes.push(tried_orders(coverage));
     }
-    all
+
+    let is_certain = extras.is_none_or(|it| it.is_certain);
+    let findings = all.into_iter().map(|(cause, description)| {
+        let is_error = cause.is_fatal() && is_certain;
+        description.into_finding(if is_error { Severity::Error } else { Severity::Warning })
+    });
+
+    // A closed port does not keep any task from running.
+    let closed = extras.and_then(|it| it.closed_ports).into_iter().flat_map(|it| &it.details);
+    findings.chain(closed.map(|it| it.finding(Severity::Warning))).collect()
+}
+
+/// Returns the keys of the services that have a problem.
+fn service_keys(plan: &Plan, issue: &Problem) -> Vec<String> {
+    let indexes = match issue.cause {
+        Cause::Refused | Cause::Rejected | Cause::Pending => vec![issue.at],
+        Cause::UpdateStuck | Cause::NextUpdateStuck => vec![plan.updates[issue.at].service],
+        Cause::OrderMatters => {
+            plan.order.iter().flat_map(|it| &it.waiting).map(|(index, ..)| *index).collect()
+        }
+        _ => Vec::new(),
+    };
+    indexes.into_iter().filter_map(|index| plan.services[index].key).map(str::to_owned).collect()
 }
 
 /// Whether both are about pending tasks of one kind, with the same reasons and fixes.
@@ -89,18 +130,17 @@ fn are_pending_alike(one: &ProblemText, other: &ProblemText) -> bool {
     let has_node = |text: &ProblemText| text.waiting.as_ref().map(|it| it.has_node);
     one.waiting.is_some()
         && has_node(one) == has_node(other)
-        && one.rows == other.rows
+        && one.notes == other.notes
         && one.fixes == other.fixes
 }
 
-fn lead(waiting: &Waiting) -> String {
-    let verb = if waiting.tasks == 1 { "is" } else { "are" };
+fn pending_message(waiting: &Waiting) -> String {
     let why = match (waiting.has_node, waiting.tasks) {
         (true, 1) => "its node is not suitable",
         (true, _) => "their nodes are not suitable",
         (false, _) => "no node is suitable",
     };
-    format!("{} {verb} pending, because {why}:", few(&waiting.names))
+    format!("{} will stay pending, because {why}", few(&waiting.names))
 }
 
 fn problem(plan: &Plan, swarm: &SwarmSelection, issue: &Problem) -> Option<ProblemText> {
@@ -112,8 +152,11 @@ fn problem(plan: &Plan, swarm: &SwarmSelection, issue: &Problem) -> Option<Probl
         Cause::UpdateStuck | Cause::NextUpdateStuck => stuck(plan, swarm, &plan.updates[issue.at]),
         Cause::NoAddresses | Cause::AddressesInUpdate => addresses(&plan.addresses[issue.at]),
         Cause::Policy => ProblemText {
-            lead: "Broken rules, from `[plan]` in the settings:".to_owned(),
-            rows: breaches(plan),
+            message: "the plan violates the `[plan]` settings".to_owned(),
+            notes: breaches(plan)
+                .iter()
+                .map(|(rule, result)| format!("{rule}: {result}."))
+                .collect(),
             ..ProblemText::default()
         },
         Cause::NotSurvived | Cause::NotRunning => return None,
@@ -135,12 +178,12 @@ fn no_quorum(plan: &Plan) -> ProblemText {
     let verb = if here == 1 { "is" } else { "are" };
 
     ProblemText {
-        lead: format!(
-            "Only {here} of {} {verb} reachable, and the quorum is {}. Swarm refuses every change \
-             until {missing} more can be reached.",
+        message: format!(
+            "only {here} of {} {verb} reachable, and the quorum is {}",
             count(all, "manager"),
             quorum.needed()
         ),
+        notes: vec![format!("Swarm will reject every change until {missing} more can be reached.")],
         fixes: vec![text(format!("start {missing} of these managers: {}", few(&away)))],
         ..ProblemText::default()
     }
@@ -151,9 +194,8 @@ fn refused(plan: &Plan, swarm: &SwarmSelection, at: usize) -> ProblemText {
     let message = service.change.as_ref().and_then(|it| it.refused).unwrap_or_default();
     let name = service.name;
     ProblemText {
-        lead: format!(
-            "Swarm refuses the change of {name}, and the deploy stops there. Docker's error: {message}"
-        ),
+        message: format!("Swarm will reject the change to {name}"),
+        notes: vec![format!("Docker's error: {message}")],
         fixes: vec![Advice {
             text: Action::Recreate(service.spec).advise("remove the service first"),
             commands: vec![Command::remove_service(swarm, name, None).into()],
@@ -167,8 +209,8 @@ fn rejected(swarm: &SwarmSelection, service: &Service) -> Option<ProblemText> {
     if service.lacks_image() {
         let name = service.name;
         return Some(ProblemText {
-            lead: format!(
-                "The nodes reject each new task of {name}, because the registry does not have its image."
+            message: format!(
+                "the nodes will reject each new task of {name}, because the registry does not have its image"
             ),
             fixes: vec![text("correct the tag, or push the image before the deploy".to_owned())],
             ..ProblemText::default()
@@ -177,10 +219,11 @@ fn rejected(swarm: &SwarmSelection, service: &Service) -> Option<ProblemText> {
 
     let reason = service.rejected.as_ref()?;
     Some(ProblemText {
-        lead: format!(
-            "The nodes reject each task of {}, and Swarm tries again forever. Docker's error: {reason}",
+        message: format!(
+            "the nodes will reject each task of {}, and Swarm will retry forever",
             service.name
         ),
+        notes: vec![format!("Docker's error: {reason}")],
         fixes: vec![text(format!(
             "correct the value; `{}` shows its line",
             Command::swarm_plan(swarm, "check").with_same_stacks()
@@ -195,7 +238,7 @@ fn pending(plan: &Plan, swarm: &SwarmSelection, pending: &Pending) -> ProblemTex
     let has_node = own.next().is_some_and(|it| it.node.is_some());
 
     ProblemText {
-        rows: reasons(plan, &pending.reasons, lacks),
+        notes: reasons(plan, &pending.reasons),
         fixes: fixes_for_pending(plan, swarm, pending),
         waiting: Some(Waiting { names, tasks, has_node }),
         ..ProblemText::default()
@@ -256,135 +299,102 @@ pub(in crate::output::plan) fn waiting(plan: &Plan, pending: &Pending) -> (Vec<S
     (waiting.iter().map(|it| name(it.slot, it.node)).collect(), waiting.len())
 }
 
-/// Returns a row for each group of unsuitable nodes, beginning with those that lack the least.
-fn reasons(
-    plan: &Plan,
-    them: &[Reason],
-    words: fn(&Plan, &Reason) -> String,
-) -> Vec<(String, String)> {
-    let shown = &them[..them.len().min(GROUPS)];
-    let mut rows: Vec<_> =
-        shown.iter().map(|it| (nodes(plan, &it.nodes), words(plan, it))).collect();
-    let rest: usize = them[shown.len()..].iter().map(|it| it.nodes.len()).sum();
+/// Returns a sentence for each group of unsuitable nodes, beginning with those that lack the least.
+fn reasons(plan: &Plan, groups: &[Reason]) -> Vec<String> {
+    let (shown, omitted) = groups.split_at(groups.len().min(GROUPS));
+    let mut notes: Vec<_> = shown
+        .iter()
+        .map(|group| {
+            let names: Vec<&str> = group.nodes.iter().map(|it| plan.node(*it)).collect();
+            format!("{} {}.", few(&names), lacks(plan, group))
+        })
+        .collect();
+
+    let rest: usize = omitted.iter().map(|it| it.nodes.len()).sum();
     if rest > 0 {
-        rows.push((count(rest, "more node"), "not suitable for other reasons".to_owned()));
+        notes.push(format!("{} cannot be used for other reasons.", count(rest, "more node")));
     }
-    rows
+    notes
 }
 
 /// Describes an update that cannot finish, and its fixes.
 fn stuck(plan: &Plan, swarm: &SwarmSelection, update: &Update) -> ProblemText {
+    let service = &plan.services[update.service];
     let kind = update.dead_ends.iter().map(|it| it.kind).find(|it| *it != DeadEndKind::Overlap);
-    let lead = why_stuck(&plan.services[update.service], update, kind);
-    let rows = match kind {
-        Some(DeadEndKind::StartFirstNoRoom) => reasons(plan, &update.reasons, free),
-        Some(
-            DeadEndKind::StartFirstHostPort
-            | DeadEndKind::StartFirstMaxReplicas
-            | DeadEndKind::Silent,
-        ) => Vec::new(),
-        _ => reasons(plan, &update.reasons, lacks),
-    };
 
-    let next = if update.is_deploy { "Swarm" } else { "In the next update, Swarm" };
+    let mut notes = Vec::new();
+    if update.start_first && kind != Some(DeadEndKind::Silent) {
+        notes.push(
+            "With `order: start-first`, Swarm starts a new task before it stops an old one."
+                .to_owned(),
+        );
+    }
+    if matches!(kind, None | Some(DeadEndKind::StartFirstNoRoom | DeadEndKind::Pending)) {
+        notes.extend(reasons(plan, &update.reasons));
+    }
+    let subject = if update.is_deploy { "Swarm" } else { "In the next update, Swarm" };
+    notes.push(format!("{subject} will wait forever and will not roll back."));
+
     ProblemText {
-        lead,
-        rows,
-        end: format!("{next} waits forever and does not roll back."),
+        message: why_stuck(service, kind),
+        notes,
         fixes: update.remedies.iter().map(|it| advice(plan, swarm, it)).collect(),
         ..ProblemText::default()
     }
 }
 
-/// Says why the new task of an update does not start. The text ends with a colon if the reasons of the nodes follow.
-fn why_stuck(service: &Service, update: &Update, kind: Option<DeadEndKind>) -> String {
+/// Says why the new task of an update does not start.
+fn why_stuck(service: &Service, kind: Option<DeadEndKind>) -> String {
     let name = service.name;
-    let order = format!(
-        "{name} uses `order: start-first`, so Swarm starts a new task before it stops an old one."
-    );
-
     match kind {
         Some(DeadEndKind::StartFirstNoRoom) => {
-            let needs = missing(&update.reasons).unwrap_or_else(|| "more resources".to_owned());
-            format!("{order} The new task needs {needs}, and no node has it:")
+            format!("no node has room for an extra task of {name}")
         }
         Some(DeadEndKind::StartFirstHostPort) => {
             let ports = service.spec.endpoint_spec.iter().flat_map(|it| &it.ports);
             let ports = ports.filter(|it| it.publish_mode == "host");
             let ports: Vec<String> =
                 ports.map(|it| format!("{}/{}", it.published_port, it.transport())).collect();
-            format!(
-                "{order} Both need port {} of the node, and only 1 task can use it.",
-                few(&ports)
-            )
+            format!("the old and the new task of {name} both need port {} of the node", few(&ports))
         }
         Some(DeadEndKind::StartFirstMaxReplicas) => {
             let placement = service.spec.task_template.placement.as_ref();
             let most = placement.map_or(0, |it| it.max_replicas);
             format!(
-                "{order} `max_replicas_per_node: {most}` does not allow 1 more task on any node."
+                "`max_replicas_per_node: {most}` does not allow an extra task of {name} on any node"
             )
         }
-        Some(DeadEndKind::Silent) => format!("The new task of {name} neither starts nor fails."),
-        _ if update.start_first => format!("{order} No node is suitable for the new task:"),
-        _ => format!("No node is suitable for the new task of {name}:"),
+        Some(DeadEndKind::Silent) => format!("the new task of {name} will neither start nor fail"),
+        _ => format!("no node is suitable for the new task of {name}"),
     }
 }
 
-/// Describes the CPUs and memory that the new task needs and a node lacks, such as
-/// `1 CPU and 512 MiB of memory`.
-fn missing(reasons: &[Reason]) -> Option<String> {
-    let lacks = || reasons.iter().flat_map(|it| &it.refusals).flat_map(|it| &it.lacks);
-    let cpus = lacks().find_map(|it| match it {
-        Lack::Cpus { wanted, .. } => Some(cpus_named(*wanted)),
-        _ => None,
-    });
-    let amounts = lacks().filter_map(|it| match it {
-        Lack::Memory { wanted, free } => Some((*free, *wanted)),
-        _ => None,
-    });
-    let memory =
-        amounts.max().map(|(free, wanted)| format!("{} of memory", memory_next_to(wanted, free)));
-
-    let parts: Vec<String> = cpus.into_iter().chain(memory).collect();
-    (!parts.is_empty()).then(|| listed(&parts))
-}
-
-/// Returns the free amounts, such as `0.5 CPUs free`, if the nodes lack only resources. Otherwise
-/// returns all reasons.
-fn free(plan: &Plan, reason: &Reason) -> String {
-    let lacks = reason.refusals.iter().flat_map(|it| &it.lacks);
-    let part = |it: &Lack| match it {
-        Lack::Cpus { free, .. } => Some(format!("{} free", cpus_named(*free))),
-        Lack::Memory { free, wanted } => {
-            Some(format!("{} of memory free", memory_next_to(*free, *wanted)))
-        }
-        _ => None,
-    };
-    let parts: Option<Vec<String>> = lacks.map(part).collect();
-    parts.filter(|it| !it.is_empty()).map_or_else(|| self::lacks(plan, reason), |it| it.join(", "))
-}
-
 fn addresses(network: &Addresses) -> ProblemText {
-    let name = &network.name;
     let size = network.size.unwrap_or_default();
-    let used = network.used();
-    let lead = if network.is_exhausted() {
-        format!(
-            "Network {name} has {size} addresses and needs {used}. Tasks without an address stay in \
-             the state `New`, and Swarm reports no error."
-        )
+    let noun = if size == 1 { "IP address" } else { "IP addresses" };
+    let (verb, effect) = if network.is_exhausted() {
+        ("needs", "Tasks without an address will stay in the state `New`, and Swarm will report no error.".to_owned())
     } else {
-        format!(
-            "Network {name} has {size} addresses and uses {used}. An update of all services needs {} \
-             more, so it waits for free addresses.",
-            network.surge
+        (
+            "uses",
+            format!(
+                "An update of all services needs {} more, so it will wait for free addresses.",
+                network.surge
+            ),
         )
     };
 
     let subnet = larger(network).map(|it| format!(", such as a `/{it}`")).unwrap_or_default();
-    let fixes = vec![text(format!("create the network with a larger subnet{subnet}"))];
-    ProblemText { lead, fixes, ..ProblemText::default() }
+    ProblemText {
+        message: format!(
+            "network {} has {size} {noun} and {verb} {}",
+            network.name,
+            network.used()
+        ),
+        notes: vec![effect],
+        fixes: vec![text(format!("create the network with a larger subnet{subnet}"))],
+        ..ProblemText::default()
+    }
 }
 
 /// Returns the prefix length of the smallest subnet with twice the needed addresses, to leave room
@@ -396,14 +406,14 @@ fn larger(network: &Addresses) -> Option<u32> {
 
 fn order_matters(plan: &Plan, swarm: &SwarmSelection) -> Option<ProblemText> {
     let matters = plan.order.as_ref()?;
-    let rows: Vec<_> = plan.order_waits.iter().flat_map(|it| near(plan, it)).collect();
-    let example = example(plan, matters).map(|it| match rows.as_slice() {
-        [] => format!(" This can happen if {it}."),
-        _ => format!(" If {it}:"),
-    });
+    let example = example(plan, matters).map(|it| format!("This can happen if {it}."));
+    let full_nodes = plan.order_waits.iter().flat_map(|it| reasons(plan, &it.near));
     Some(ProblemText {
-        lead: format!("{}{}", order(plan, matters), example.unwrap_or_default()),
-        rows,
+        message: order(plan, matters),
+        notes: example
+            .into_iter()
+            .chain(full_nodes.map(|it| format!("In that case, {it}")))
+            .collect(),
         fixes: plan.order_remedies.iter().map(|it| advice(plan, swarm, it)).collect(),
         ..ProblemText::default()
     })

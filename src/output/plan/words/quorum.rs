@@ -8,20 +8,28 @@ use swarm_plan_core::plural::{count, plural};
 use crate::output::plan::PlanExtras;
 use crate::output::text::{few, listed};
 
-/// Returns a line such as `3 managers, quorum 2: tolerates 1 failure`, or `None` if no manager is
-/// known.
+/// Says how many managers can fail, or returns `None` if no manager is known.
 pub(in crate::output) fn quorum(quorum: &Quorum) -> Option<String> {
     let all = quorum.managers.len();
-    let here = quorum.reachable.len();
-    let reachable = if all == here { String::new() } else { format!(", {here} reachable") };
-    let tolerates = match quorum.spare() {
-        _ if !quorum.is_kept() => "Swarm refuses every change".to_owned(),
-        0 => "tolerates no failure".to_owned(),
-        spare => format!("tolerates {}", count(spare, "failure")),
+    let reachable = quorum.reachable.len();
+    let mut managers = count(all, "manager");
+    if reachable < all {
+        managers = format!("{reachable} of {managers} reachable");
+    }
+
+    let result = match quorum.spare() {
+        _ if !quorum.is_kept() => "has no quorum, and will reject every change".to_owned(),
+        0 if all == 1 => "will lose its quorum if that manager fails".to_owned(),
+        0 => "will lose its quorum if 1 fails".to_owned(),
+        1 => "keeps its quorum if 1 fails".to_owned(),
+        spare => format!("keeps its quorum if {spare} fail"),
     };
-    let text =
-        format!("{}{reachable}, quorum {}: {tolerates}", count(all, "manager"), quorum.needed());
-    (all > 0).then_some(text)
+    (all > 0).then(|| format!("With {managers}, the swarm {result}."))
+}
+
+/// Says how many nodes the plan assumes, if the real ones are unknown.
+pub(in crate::output::plan) fn assumed_nodes(extras: Option<PlanExtras>) -> Option<String> {
+    Some(format!("This plan assumes {}.", extras?.assumed_nodes?))
 }
 
 /// Returns the line about the nodes that ends a plan: the quorum, or why there is none to speak of.
@@ -29,29 +37,29 @@ pub(in crate::output::plan) fn about_nodes(
     plan: &Plan,
     extras: Option<PlanExtras>,
 ) -> Option<String> {
-    if PlanExtras::has_assumed_nodes(extras) {
-        let extras = extras.filter(|it| !it.is_followed)?;
+    if let Some(assumption) = assumed_nodes(extras) {
+        let Some(extras) = extras.filter(|it| !it.is_followed) else { return Some(assumption) };
         let advice = match (extras.draft_inventory, extras.inventory) {
-            (Some(path), _) => format!("correct or confirm those in {path}"),
-            (None, Some(path)) => format!("list them in {path}"),
-            (None, None) => "describe them with `swarm-plan init`".to_owned(),
+            (Some(path), _) => format!("Use --live, or correct or confirm the nodes in {path}"),
+            (None, Some(path)) => format!("Use --live, or list your nodes in {path}"),
+            (None, None) => "Use --live, or run `swarm-plan init` to list yours".to_owned(),
         };
-        Some(format!("For your real nodes, add --live, or {advice}."))
+        Some(format!("{assumption} {advice}."))
     } else if plan.cluster.nodes.len() == 1 && plan.quorum.is_kept() {
-        Some(format!("{} is the only node: if it fails, every service is down.", plan.node(0)))
+        Some(format!("{} is the only node. If it fails, every service will be down.", plan.node(0)))
     } else if plan.quorum.is_kept()
         && let Some(failure) = &plan.what_if
     {
         quorum_after(&plan.quorum, failure)
     } else if plan.quorum.is_kept() && plan.quorum.spare() == 0 {
-        quorum(&plan.quorum).map(|it| format!("{it}. {NO_QUORUM}"))
+        quorum(&plan.quorum).map(|it| format!("{it} {NO_QUORUM}"))
     } else {
         quorum(&plan.quorum)
     }
 }
 
 const NO_QUORUM: &str =
-    "Without a quorum, tasks keep running, but Swarm replaces none and refuses every deploy.";
+    "Without a quorum, tasks keep running, but Swarm cannot replace them and rejects every deploy.";
 
 /// Says what is left of the quorum after a failure. Returns `None` if no manager is lost.
 fn quorum_after(quorum: &Quorum, failure: &Failure) -> Option<String> {
@@ -59,14 +67,11 @@ fn quorum_after(quorum: &Quorum, failure: &Failure) -> Option<String> {
     let needed = quorum.needed();
     let result = match left.checked_sub(needed) {
         _ if left == quorum.reachable.len() => return None,
-        None => format!(". {NO_QUORUM}"),
-        Some(0) => ": tolerates no further failure".to_owned(),
-        Some(spare) => format!(": tolerates {}", count(spare, "more failure")),
+        None => format!("but the quorum is {needed}. {NO_QUORUM}"),
+        Some(0) => "so the swarm will lose its quorum if another fails.".to_owned(),
+        Some(spare) => format!("so the quorum can survive {}.", count(spare, "more failure")),
     };
-    Some(format!(
-        "{left} of {} left, quorum {needed}{result}",
-        count(quorum.managers.len(), "manager")
-    ))
+    Some(format!("{left} of {} will be left, {result}", count(quorum.managers.len(), "manager")))
 }
 
 /// Names the nodes that are not ready, such as `the manager m2 and the worker w1 are down`.
@@ -81,7 +86,7 @@ pub(in crate::output::plan) fn lost_nodes(plan: &Plan) -> Option<String> {
 
     let clauses = [
         in_state(plan, &down, "down"),
-        in_state(plan, &silent, "Unknown, as for some seconds after an election"),
+        in_state(plan, &silent, "Unknown, which is normal just after a leader election"),
     ];
     clauses.into_iter().flatten().reduce(|one, other| format!("{one}; {other}"))
 }
@@ -107,7 +112,7 @@ pub(in crate::output::plan) fn shared(plan: &Plan) -> Vec<(bool, String)> {
         let names: Vec<&str> = them.iter().map(|it| plan.node(*it)).collect();
         listed(&names)
     };
-    let without = ": if it fails, the managers have no quorum";
+    let without = ": if it fails, the managers will have no quorum";
 
     let mut found = Vec::new();
     for WeakSpot { domain, name, managers } in quorum.weak_spots() {

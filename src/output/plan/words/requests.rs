@@ -7,7 +7,7 @@ use swarm_plan_core::swarm::spec::ServiceSpec;
 use crate::analysis::requests::{Edit, Entrances, Outage, Remedy, Way};
 use crate::output::downtime::Downtime;
 use crate::output::plan::words::replaces;
-use crate::output::text::{few, listed};
+use crate::output::text::few;
 
 impl Entrances {
     /// Says which requests from the outside fail, such as `down for up to 13s behind Traefik`. Returns `None` if none is
@@ -63,7 +63,7 @@ impl Entrances {
             Way::HostPort if update.course.min_running > 0 => {
                 return Some(Downtime::OnEachNode(format!("for {lasts}")));
             }
-            _ if is_only_unready => "until it listens".to_owned(),
+            _ if is_only_unready => "until the new task is ready".to_owned(),
             Way::Traefik { .. } => format!("for up to {lasts} behind Traefik"),
             _ => format!("for {lasts}"),
         };
@@ -105,7 +105,7 @@ impl Entrances {
         }
     }
 
-    /// Returns the one sentence that says how the updates of these services stop losing requests.
+    /// Returns help on how the updates of these services stop losing requests, with one action per line.
     pub(in crate::output) fn advice<'a>(
         &self,
         services: impl IntoIterator<Item = &'a ServiceSpec>,
@@ -113,7 +113,7 @@ impl Entrances {
         let Remedy { edits, is_partial } = self.remedy(services);
         let clause = |(edit, names): (&Edit, &Vec<&str>)| match edit {
             Edit::Refresh { proxy, option } => {
-                format!("give {} {option}", proxy.as_deref().unwrap_or("Traefik 3"))
+                format!("configure {} with {option}", proxy.as_deref().unwrap_or("Traefik 3"))
             }
             Edit::VirtualAddress { provider } => {
                 format!(
@@ -121,15 +121,19 @@ impl Entrances {
                     few(names)
                 )
             }
-            Edit::HealthCheck => format!("give {} a health check", few(names)),
+            Edit::HealthCheck => format!("add a health check to {}", few(names)),
             Edit::StartFirst => {
-                format!("use `order: start-first` for {} (also in `rollback_config`)", few(names))
+                format!(
+                    "use `order: start-first` for {}, in `update_config` and `rollback_config`",
+                    few(names)
+                )
             }
         };
 
         let clauses: Vec<String> = edits.iter().map(clause).collect();
-        let goal = if is_partial { "lose fewer requests" } else { "keep answering" };
-        (!clauses.is_empty()).then(|| format!("To {goal} during an update, {}.", listed(&clauses)))
+        let goal = if is_partial { "reduce failed requests" } else { "avoid failed requests" };
+        (!clauses.is_empty())
+            .then(|| format!("to {goal} during an update, {}", clauses.join("\nalso ")))
     }
 
     /// Like [`Self::advice`], for the updates in the table of a plan.

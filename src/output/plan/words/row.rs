@@ -12,7 +12,7 @@ use crate::output::plan::PlanExtras;
 use crate::output::plan::page::Cell;
 use crate::output::plan::words::address::moved_ports;
 use crate::output::plan::words::loss::reason;
-use crate::output::plan::words::{availability, job};
+use crate::output::plan::words::{FlexibleCell, availability};
 use crate::output::signs::Sign;
 use crate::output::text::few;
 
@@ -26,12 +26,12 @@ pub(in crate::output::plan) struct Row {
     pub(in crate::output::plan) tasks: Cell,
     /// The nodes with their numbers of tasks, such as `w1 ×2`.
     pub(in crate::output::plan) nodes: Vec<String>,
-    /// The availability and duration of an update, such as `no downtime, takes ~2m45s`.
-    pub(in crate::output::plan) update: Cell,
-    /// The effect of the node failure that is worst for the service, such as `stays down (w1)`.
-    pub(in crate::output::plan) failure: Option<String>,
-    /// Whether the service stays down after that failure, or loses its data.
-    pub(in crate::output::plan) is_lost_in_failure: bool,
+    /// Whether each of those nodes has exactly one task.
+    pub(in crate::output::plan) has_one_task_per_node: bool,
+    /// The availability during an update, such as `no downtime`.
+    pub(in crate::output::plan) update: FlexibleCell,
+    /// The effect of the node failure that is worst for the service, such as `down until w1 returns`.
+    pub(in crate::output::plan) failure: FlexibleCell,
     pub(in crate::output::plan) is_bad: bool,
 }
 
@@ -56,8 +56,8 @@ fn row(plan: &Plan, extras: Option<PlanExtras>, at: usize, is_deploy: bool, wors
     let service = &plan.services[at];
     let tasks = task_count(plan, extras, at);
     let update = match update(plan, extras, at, is_deploy) {
-        cell if cell.sign.is_none() && PlanExtras::broken(extras, service.name).is_some() => {
-            Cell::signed(SEE_ERROR, Sign::Fails)
+        cell if cell.full.sign.is_none() && PlanExtras::broken(extras, service.name).is_some() => {
+            FlexibleCell::new(Cell::signed(SEE_ERROR, Sign::Fails))
         }
         cell => cell,
     };
@@ -66,16 +66,22 @@ fn row(plan: &Plan, extras: Option<PlanExtras>, at: usize, is_deploy: bool, wors
     // tasks.
     let has_failure_cell = !service.spec.mode.is_job() && !service.is_rejected();
     let failure = match worst {
-        Some((failure, hit)) if has_failure_cell => Some(outcome(plan, failure, hit)),
-        _ => None,
+        Some((failure, hit)) if has_failure_cell => {
+            let mut cell = outcome(plan, failure, hit);
+            let sign = (hit.after == 0 || loses_data(failure, at)).then_some(Sign::Risk);
+            cell.full.sign = sign;
+            cell.short.sign = sign;
+            cell
+        }
+        _ => FlexibleCell::new("-"),
     };
+    let nodes = places(plan, nodes_of(service));
 
     Row {
         name: service.name.to_owned(),
-        nodes: places(plan, nodes_of(service)),
-        is_lost_in_failure: worst
-            .is_some_and(|(failure, hit)| hit.after == 0 || loses_data(failure, at)),
-        is_bad: tasks.sign.is_some() || update.sign.is_some(),
+        has_one_task_per_node: nodes.len() == nodes_of(service).count(),
+        nodes,
+        is_bad: tasks.sign.is_some() || update.full.sign.is_some(),
         tasks,
         update,
         failure,
@@ -174,7 +180,7 @@ fn targets(moves: &[Move]) -> impl Iterator<Item = u32> {
 /// Says where the lost tasks of a service start again, if any does.
 pub(in crate::output::plan) fn new_nodes(plan: &Plan, moves: &[Move]) -> Option<String> {
     let nodes = places(plan, targets(moves));
-    (!nodes.is_empty()).then(|| format!("Moves to {}.", few(&nodes)))
+    (!nodes.is_empty()).then(|| format!("Will move to {}.", few(&nodes)))
 }
 
 /// Returns the node of each running task.
@@ -199,23 +205,31 @@ fn places(plan: &Plan, nodes: impl Iterator<Item = u32>) -> Vec<String> {
 
 /// Returns the cell about the update of the service with the index `at`. With `is_deploy`, the column is about this
 /// deploy, and otherwise about a later update.
-fn update(plan: &Plan, extras: Option<PlanExtras>, at: usize, is_deploy: bool) -> Cell {
+fn update(plan: &Plan, extras: Option<PlanExtras>, at: usize, is_deploy: bool) -> FlexibleCell {
     let fault = PlanExtras::fault(extras);
     let service = &plan.services[at];
-    let failed = |text: &str| Cell::signed(&format!("{} {text}", fault.sign()), fault);
+    let failed =
+        |text: &str| FlexibleCell::new(Cell::signed(&format!("{} {text}", fault.sign()), fault));
 
     if service.is_refused() {
-        return failed("refused");
+        return failed("rejected");
     }
     if let Some(simulated) = plan.job_of(at) {
-        return Cell::from(format!("job: {}", job(simulated)));
+        return match simulated.done_at {
+            Some(_) => FlexibleCell::new("runs as a job"),
+            None => FlexibleCell::new(format!(
+                "job: only {} of {} can finish",
+                simulated.completed, simulated.total
+            ))
+            .or_short("job cannot finish"),
+        };
     }
     if service.missing() > 0 || service.is_rejected() {
-        return Cell::from("-");
+        return FlexibleCell::new("-");
     }
 
     let Some(update) = plan.update_of(at) else {
-        return Cell::from("-");
+        return FlexibleCell::new("-");
     };
     if update.never_ends() {
         return failed(if update.is_deploy == is_deploy {
@@ -225,21 +239,10 @@ fn update(plan: &Plan, extras: Option<PlanExtras>, at: usize, is_deploy: bool) -
         });
     }
     if is_deploy && !update.is_deploy {
-        return Cell::from(if service.change.is_none() { "new" } else { "-" });
+        return FlexibleCell::new(if service.change.is_none() { "new" } else { "-" });
     }
 
-    let running = availability(plan, extras, update);
-    let Some(done) = update.course.done_at else { return Cell::from(running) };
-
-    // Next to an outage, the total duration adds little.
-    let stops_all_tasks = update.course.min_running == 0 && update.course.initial_running > 0;
-    let has_outage =
-        stops_all_tasks || PlanExtras::entrances(extras).lost_requests(plan, update).is_some();
-    if has_outage {
-        Cell::from(running)
-    } else {
-        Cell::from(format!("{running}, takes ~{}", time(done)))
-    }
+    availability(plan, extras, update)
 }
 
 /// The node failure that is worst for a service, and its effect on that service.
@@ -275,27 +278,44 @@ fn name(plan: &Plan, failure: &Failure) -> String {
 
 /// Describes how many tasks run until Swarm has replaced the lost ones, or permanently if it
 /// cannot.
-fn outcome(plan: &Plan, failure: &Failure, hit: &Hit) -> String {
+fn outcome(plan: &Plan, failure: &Failure, hit: &Hit) -> FlexibleCell {
     let Hit { before, at_once, after, back_after, .. } = *hit;
     let node = name(plan, failure);
+    let moves = failure.moves_of(hit.service);
     if loses_data(failure, hit.service) {
-        return format!("starts without data ({node})");
+        return FlexibleCell::new("starts without its data").or_short("data left behind");
     }
-    if let Some((ports, _)) = moved_ports(plan, failure.moves_of(hit.service)) {
-        return format!("old address stays dead on {ports} ({node})");
+    if let Some((ports, _)) = moved_ports(plan, moves) {
+        return FlexibleCell::new(format!("{ports} will move away from {node}"))
+            .or_short("port will move");
     }
 
     let wanted = plan.services[hit.service].wanted().max(before as u64);
-    let effect = match (back_after, at_once) {
-        (Some(back), 0) if after == before => format!("down for {}", time(back)),
-        (Some(back), _) if after == before => format!("{at_once}/{wanted} run for {}", time(back)),
-        _ if after == 0 => "stays down".to_owned(),
-        _ => format!("stays at {after}/{wanted}"),
-    };
+    if let Some(duration) = back_after.filter(|_| after == before).map(time) {
+        return match at_once {
+            0 => FlexibleCell::new(format!("down for {duration}")),
+            _ => FlexibleCell::new(format!("{at_once} of {wanted} running for {duration}"))
+                .or_short(format!("{at_once} of {wanted} for {duration}")),
+        };
+    }
 
-    let is_stopped = |it: &Move| it.outcome == Outcome::NoQuorum;
-    let why = if failure.moves_of(hit.service).iter().any(is_stopped) { ": no quorum" } else { "" };
-    format!("{effect} ({node}{why})")
+    let has_outcome = |outcome: Outcome| moves.iter().any(|it| it.outcome == outcome);
+    let running = format!("{after} of {wanted} running");
+    let (full, short) = match after {
+        0 if has_outcome(Outcome::NotRestarted) => {
+            (format!("stays down if {node} fails"), "stays down")
+        }
+        0 => (format!("down until {node} returns"), "stays down"),
+        _ => (running.clone(), running.as_str()),
+    };
+    if has_outcome(Outcome::NoQuorum) {
+        let reason =
+            format!("If {node} fails, the swarm will have no quorum and cannot replace tasks.");
+        return FlexibleCell::new(format!("{full} (no quorum)"))
+            .or_short(short)
+            .with_footnote(reason);
+    }
+    FlexibleCell::new(full).or_short(short)
 }
 
 /// Returns warnings for services that stay down or lose their data if one node fails. Equal
@@ -339,9 +359,8 @@ pub(in crate::output::plan) fn unrecovered(plan: &Plan, with_pinned: bool) -> Ve
 
 fn unrecovered_verb(is_data_lost: bool, services: usize) -> &'static str {
     match services {
-        1 if is_data_lost => "starts without its data",
-        _ if is_data_lost => "start without their data",
-        1 => "does not recover",
-        _ => "do not recover",
+        1 if is_data_lost => "will start without its data",
+        _ if is_data_lost => "will start without their data",
+        _ => "will not recover",
     }
 }

@@ -4,7 +4,8 @@ use swarm_plan_core::plan::{Plan, Service};
 
 use crate::output::plan::PlanExtras;
 use crate::output::plan::words::replaces;
-use crate::output::text::in_column;
+use crate::output::text::shortened;
+use crate::rules::shared::order::Dependencies;
 
 /// The most steps in a sentence, and the most services in each.
 const MAX_STEPS: usize = 12;
@@ -33,25 +34,44 @@ pub(in crate::output::plan) fn no_waiting(
     plan: &Plan,
     extras: Option<PlanExtras>,
 ) -> Option<String> {
-    order_sentence(&safe_order(plan, extras), plan.stack)
+    order_sentence(
+        &safe_order(plan, extras),
+        &extras?.connections.dependencies,
+        plan.stack,
+        replaces(plan),
+    )
 }
 
-/// Gives an order such as `db → (api, worker) → web`, without the name of the `stack`. Returns `None` for a
-/// single step.
-pub(in crate::output) fn order_sentence(steps: &[Vec<&str>], stack: &str) -> Option<String> {
+/// Suggests an order for the services that depend on each other, without the name of the `stack`.
+/// Unless they are `known_to_change`, the advice is for a later deploy. Returns `None` if no order is needed.
+pub(in crate::output) fn order_sentence(
+    steps: &[Vec<&str>],
+    dependencies: &Dependencies,
+    stack: &str,
+    known_to_change: bool,
+) -> Option<String> {
+    let steps = dependencies.without_independent(steps);
     let prefix = format!("{stack}_");
-    let step = |names: &Vec<&str>| {
+    let describe = |names: &Vec<&str>| {
         let keys: Vec<&str> =
             names.iter().map(|it| it.strip_prefix(&prefix).unwrap_or(it)).collect();
-        let list = in_column(&keys, MAX_NAMES);
-        if keys.len() > 1 { format!("({list})") } else { list }
+        shortened(&keys, MAX_NAMES, "and")
     };
 
-    let mut shown: Vec<String> = steps.iter().take(MAX_STEPS).map(step).collect();
+    let mut shown: Vec<String> = steps.iter().take(MAX_STEPS).map(describe).collect();
     if steps.len() > MAX_STEPS {
-        shown.push("… (--format json)".to_owned());
+        shown.push("the rest (use --format json)".to_owned());
     }
-    (steps.len() > 1).then(|| {
-        format!("Swarm does not wait between services. A safe order: {}", shown.join(" → "))
-    })
+    let order = match &shown[..] {
+        [] | [_] => return None,
+        [first, second] => format!("{first} before {second}"),
+        _ => shown.join(", then "),
+    };
+
+    let advice = match steps.iter().flatten().count() {
+        _ if known_to_change => "To be safe, deploy",
+        2 => "If both change, deploy",
+        _ => "If several change, deploy",
+    };
+    Some(format!("Swarm updates services in parallel. {advice} {order}."))
 }

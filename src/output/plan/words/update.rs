@@ -7,7 +7,6 @@ use swarm_plan_core::rollout::{DeadEnd, DeadEndKind, PATIENCE, Place, UpdateStat
 use swarm_plan_core::swarm::spec::ServiceSpec;
 use swarm_plan_core::value::image;
 
-use crate::output::plan::PlanExtras;
 use crate::output::text::listed;
 
 /// Names a task, such as `shop_api.2` or `shop_agent on w1`.
@@ -22,35 +21,10 @@ pub(in crate::output::plan) fn place(plan: &Plan, update: &Update, place: Place)
 /// Describes the order and parallelism of an update, such as `start-first, 2 tasks at a time`.
 pub(in crate::output::plan) fn pace(update: &Update) -> String {
     let order = if update.start_first { "start-first" } else { "stop-first" };
+    if update.tracks.len() == 1 {
+        return order.to_owned();
+    }
     format!("{order}, {} at a time", count(update.at_once, "task"))
-}
-
-/// Describes the requests that fail during an update, or else its fewest tasks: `no downtime`, `3 of 4 up` or
-/// `down for 12s`.
-pub(in crate::output::plan) fn availability(
-    plan: &Plan,
-    extras: Option<PlanExtras>,
-    update: &Update,
-) -> String {
-    let entrances = PlanExtras::entrances(extras);
-    if let Some(downtime) = entrances.downtime(plan, update) {
-        return downtime.to_string();
-    }
-
-    let mut before = update.course.initial_running;
-    // Tasks that the deploy removes by scaling down do not count as downtime.
-    if update.is_deploy
-        && let Some(service) = plan.services.get(update.service)
-    {
-        before = before.min(service.wanted());
-    }
-
-    let least = update.course.min_running;
-    if least >= before {
-        entrances.no_downtime(plan.services[update.service].spec).to_owned()
-    } else {
-        format!("{least} of {before} up")
-    }
 }
 
 /// Swarm's default for `monitor`, in milliseconds.
@@ -97,8 +71,9 @@ pub(in crate::output::plan) fn health(
     };
 
     let after = time(start);
-    (start != assumptions.start)
-        .then(|| format!("A new task runs after its first health check, {after} after its start."))
+    (start != assumptions.start).then(|| {
+        format!("A new task will be ready after {after}, when its first health check passes.")
+    })
 }
 
 /// Describes each distinct obstacle of an update. The flag is set if it keeps the update from
@@ -136,7 +111,7 @@ pub(in crate::output::plan) fn dead_end(
         DeadEndKind::Silent => "the new task neither starts nor fails",
         DeadEndKind::Overlap => return overlap(plan.services[update.service].spec, &update.shared),
     };
-    format!("cannot finish: {why}. Swarm waits forever and does not roll back")
+    format!("cannot finish: {why}. Swarm will wait forever and will not roll back")
 }
 
 /// Explains that old and new tasks overlap if `stop_grace_period` is longer than Swarm waits.
@@ -170,29 +145,38 @@ pub(in crate::output) fn assumed(assumptions: Assumptions) -> String {
 
 /// Describes how an update ends if the new tasks crash. Returns an empty string if that is unknown.
 pub(in crate::output::plan) fn crash(update: &Update) -> String {
+    crash_result(update).map(|it| format!("If the new version crashes, {it}.")).unwrap_or_default()
+}
+
+/// Like [`crash`], as a clause without the condition.
+pub(in crate::output::plan) fn crash_result(update: &Update) -> Option<String> {
     let crash = &update.crash;
     let all = update.course.initial_running;
     let run = |tasks: u64| match tasks {
-        0 => "the service is down".to_owned(),
-        1 => format!("1 of {all} tasks runs the old version"),
-        more => format!("{more} of {all} tasks run the old version"),
+        0 => "the service will be down".to_owned(),
+        more => format!("{more} of {all} tasks will run the old version"),
     };
 
     let end = match crash.state {
-        UpdateState::Paused => format!("the update pauses, and {}", run(crash.old_running)),
+        UpdateState::Paused => format!("the update will pause, and {}", run(crash.old_running)),
         UpdateState::RollbackCompleted | UpdateState::RollbackStarted if crash.min_running == 0 => {
-            "Swarm rolls back, and the service can be down meanwhile".to_owned()
+            "Swarm will roll back, and the service might be down meanwhile".to_owned()
         }
         UpdateState::RollbackCompleted | UpdateState::RollbackStarted => {
-            format!("Swarm rolls back, with at least {} of {all} tasks running", crash.min_running)
+            format!(
+                "Swarm will roll back, with at least {} of {all} tasks running",
+                crash.min_running
+            )
         }
-        UpdateState::RollbackPaused => "the rollback fails too, and pauses".to_owned(),
-        UpdateState::Completed => format!("the update continues, and {}", run(crash.old_running)),
-        UpdateState::Updating if update.never_ends() => return String::new(),
-        UpdateState::Updating => "the update never finishes".to_owned(),
-        UpdateState::None => return String::new(),
+        UpdateState::RollbackPaused => "the rollback will also fail, and will pause".to_owned(),
+        UpdateState::Completed => {
+            format!("the update will continue, and {}", run(crash.old_running))
+        }
+        UpdateState::Updating if update.never_ends() => return None,
+        UpdateState::Updating => "the update will never finish".to_owned(),
+        UpdateState::None => return None,
     };
-    format!("If the new version crashes, {end}.")
+    Some(end)
 }
 
 /// Lists the changes that replace the tasks of a running service, such as `image 1.4 → 1.5`.
@@ -222,12 +206,12 @@ fn versions(old: &str, new: &str) -> String {
     }
 }
 
-/// Describes the run of a job, such as `3 tasks, 1 at a time, takes ~1m15s`.
+/// Describes the run of a job, such as `3 tasks, 1 at a time, takes about 1m15s`.
 pub(in crate::output::plan) fn job(job: &Job) -> String {
     let pace = if job.total > 1 { format!(", {} at a time", job.at_once) } else { String::new() };
     let tasks = count(job.total, "task");
     match job.done_at {
-        Some(done) => format!("{tasks}{pace}, takes ~{}", time(done)),
+        Some(done) => format!("{tasks}{pace}, takes about {}", time(done)),
         None => format!("{tasks}{pace}, only {} can finish", job.completed),
     }
 }

@@ -5,13 +5,16 @@ use swarm_plan_core::plural::{count, plural};
 
 use crate::analysis::outcome;
 use crate::deployers::command::{Command, SwarmSelection};
+use crate::output::ShownConcern;
 use crate::output::plan::PlanExtras;
 use crate::output::plan::words::address::dead_address_clause;
+use crate::output::plan::words::capitalized;
 use crate::output::plan::words::loss::starts_with_empty_volume;
 use crate::output::plan::words::{lost, lost_nodes};
 use crate::output::signs::Sign;
 use crate::output::text::few;
 use crate::rules;
+use crate::rules::framework::rule::Stops;
 
 /// The headline of a plan, and its problems with the worst first.
 pub(in crate::output::plan) struct Conclusion {
@@ -19,6 +22,10 @@ pub(in crate::output::plan) struct Conclusion {
     /// The headline, which follows the stack's name and a colon.
     pub(in crate::output::plan) text: String,
     pub(in crate::output::plan) causes: Vec<(Cause, String)>,
+    /// Whether the first of [`PlanExtras::findings`] is the most serious problem, and replaces the headline.
+    pub(in crate::output::plan) leads_with_finding: bool,
+    /// What the simulation found, if a finding replaces the headline. These sentences precede the table.
+    pub(in crate::output::plan) outlook: Vec<String>,
 }
 
 /// Returns the verdict on a plan.
@@ -37,16 +44,61 @@ pub(in crate::output::plan) fn verdict_with(
 
     let mut text = headline(plan, swarm, extras, &causes, sign);
     // Without a quorum, the problem itself names the managers.
-    if plan.quorum.is_kept()
-        && let Some(nodes) = lost_nodes(plan)
-    {
-        text.extend(["; ", &nodes]);
-    }
-    if let Some(nodes) = extras.and_then(|it| it.assumed_nodes) {
-        text.extend(["; assumed ", nodes]);
+    let down_nodes = lost_nodes(plan).filter(|_| plan.quorum.is_kept());
+    if let Some(nodes) = &down_nodes {
+        text.extend(["; ", nodes]);
     }
 
-    Conclusion { sign: sign.into(), text, causes }
+    let leading = extras.filter(|it| is_finding_most_serious(plan, *it));
+    let mut outlook = Vec::new();
+    if let Some(extras) = leading {
+        outlook.extend(down_nodes.map(|it| format!("{}.", capitalized(&it))));
+        outlook.extend(result_despite_findings(plan, extras));
+    }
+
+    Conclusion { sign: sign.into(), text, causes, leads_with_finding: leading.is_some(), outlook }
+}
+
+/// Whether a finding of the rules is more serious than every problem of the simulation.
+fn is_finding_most_serious(plan: &Plan, extras: PlanExtras) -> bool {
+    let findings = PlanExtras::shown(Some(extras), plan);
+    let Some(worst) = findings.first() else { return false };
+
+    let others = simulated_causes(plan, extras);
+    if worst.breaks {
+        others.iter().all(|(cause, _)| !cause.is_fatal())
+    } else {
+        others.is_empty() && extras.sign != outcome::DeploySign::Fails
+    }
+}
+
+/// Returns a sentence such as `Once the secret exists, all 9 tasks can run:`, unless an error
+/// makes the result of the simulation meaningless.
+fn result_despite_findings(plan: &Plan, extras: PlanExtras) -> Option<String> {
+    let (missing, others): (Vec<_>, Vec<_>) = PlanExtras::shown(Some(extras), plan)
+        .into_iter()
+        .partition(|it| rules::id::MISSING_EXTERNAL_OBJECTS.contains(&it.rule));
+    if let Some((_, problem)) = simulated_causes(plan, extras).first() {
+        return Some(format!("Also, {problem}."));
+    }
+    if others.iter().any(|it| it.breaks) || tasks(plan) == 0 {
+        return None;
+    }
+
+    let end = if plan.what_if.is_some() { '.' } else { ':' };
+    let result = format!("{}{end}", success(plan));
+    Some(if others.iter().any(|it| might_stop_tasks(it)) {
+        match plan.what_if {
+            Some(_) => format!("Assuming that the tasks start, {result}"),
+            None => "This table assumes that the tasks will start:".to_owned(),
+        }
+    } else if missing.is_empty() {
+        capitalized(&result)
+    } else if let [only] = extras.missing_objects {
+        format!("Once the {} exists, {result}", only.word())
+    } else {
+        format!("Once these external objects exist, {result}")
+    })
 }
 
 /// Returns a clause for each problem of the simulation and of the extras, the fatal ones first.
@@ -69,6 +121,21 @@ fn all_causes(plan: &Plan, extras: Option<PlanExtras>) -> Vec<(Cause, String)> {
 /// Returns the clauses for the headline: the [`causes`] of the simulation, and what the `plan` command knows besides.
 /// Each of the latter borrows a [`Cause`] that is as serious.
 fn causes_with(plan: &Plan, extras: PlanExtras) -> Vec<(Cause, String)> {
+    let mut all = simulated_causes(plan, extras);
+    for concern in PlanExtras::shown(Some(extras), plan) {
+        let cause = if concern.breaks { Cause::Rejected } else { Cause::NotRunning };
+        all.push((cause, concern.message.clone()));
+    }
+
+    if !extras.assumed.is_empty() {
+        let text = format!("this depends on an assumption about {}", few(extras.assumed));
+        all.push((Cause::NotRunning, text));
+    }
+    all
+}
+
+/// Returns the clauses for the problems that are not findings of the rules.
+fn simulated_causes(plan: &Plan, extras: PlanExtras) -> Vec<(Cause, String)> {
     let mut all = Vec::new();
 
     // If the simulated order loses tasks too, the plan has that problem already.
@@ -77,7 +144,7 @@ fn causes_with(plan: &Plan, extras: PlanExtras) -> Vec<(Cause, String)> {
         && failure.is_survived()
     {
         let event = lost(plan, &failure.lost);
-        let text = format!("whether all tasks recover if {event} depends on chance");
+        let text = format!("whether all tasks will recover if {event} depends on chance");
         all.push((Cause::OrderMatters, text));
     }
 
@@ -89,15 +156,6 @@ fn causes_with(plan: &Plan, extras: PlanExtras) -> Vec<(Cause, String)> {
     }
 
     all.extend(extras.closed_ports.map(|it| (Cause::NotRunning, it.clause.clone())));
-    for concern in PlanExtras::shown(Some(extras), plan) {
-        let cause = if concern.breaks { Cause::Rejected } else { Cause::NotRunning };
-        all.push((cause, concern.message.clone()));
-    }
-
-    if !extras.assumed.is_empty() {
-        let text = format!("this rests on an assumption about {}", few(extras.assumed));
-        all.push((Cause::NotRunning, text));
-    }
     all
 }
 
@@ -112,7 +170,7 @@ fn headline(
     let fatal_count = causes.iter().filter(|(cause, _)| cause.is_fatal()).count();
     let runs_nowhere = tasks(plan) == 0 && plan.without_node().next().is_some();
     let what_works = success(plan);
-    let stops = || format!("the deploy stops; `{}` shows where", diff_command(swarm));
+    let stops = || format!("the deploy will stop; `{}` shows where", diff_command(swarm));
 
     let Some((cause, text)) = causes.first() else {
         return match sign {
@@ -134,16 +192,19 @@ fn headline(
         }
     } else if sign == outcome::DeploySign::Fails {
         stops()
-    } else if runs_nowhere || loses_variable(extras) {
+    } else if runs_nowhere
+        || (plan.what_if.is_none()
+            && PlanExtras::shown(extras, plan).into_iter().any(might_stop_tasks))
+    {
         text.clone()
     } else {
         format!("{what_works}, but {text}")
     }
 }
 
-/// Whether the deploy lacks a value that the simulation has, so that its tasks may not run.
-fn loses_variable(extras: Option<PlanExtras>) -> bool {
-    extras.iter().flat_map(|it| it.concerns).any(|it| rules::traits(it.rule).loses_variable)
+/// Whether tasks might not run although the simulation has placed them, as with the mount `d:/d`.
+fn might_stop_tasks(finding: &ShownConcern) -> bool {
+    finding.stops != Stops::Nothing || rules::traits(finding.rule).loses_variable
 }
 
 /// Returns the headline of a plan without a fatal problem. With `--down` or `--drain`, it answers
@@ -160,11 +221,11 @@ fn success(plan: &Plan) -> String {
 
     let event = lost(plan, &failure.lost);
     if failure.hits.is_empty() {
-        format!("no task is affected if {event}")
+        format!("no task will be affected if {event}")
     } else if failure.hits.iter().any(|it| it.after < it.before) {
-        format!("all tasks recover if {event}, except those of global services")
+        format!("all tasks will recover if {event}, except those of global services")
     } else {
-        format!("all tasks recover if {event}")
+        format!("all tasks will recover if {event}")
     }
 }
 
@@ -190,8 +251,12 @@ fn diff_command(swarm: &SwarmSelection) -> Command {
 /// Says which parts of the plan are only one possible result.
 pub(in crate::output::plan) fn one_possibility(plan: &Plan) -> Option<String> {
     let varies = plan.services.iter().any(|it| it.key.is_some() && it.varies);
-    let nodes = if varies { ", and Swarm may choose other nodes" } else { "" };
-    (!plan.updates.is_empty()).then(|| format!("The times are estimates (--assume){nodes}."))
+    let text = if varies {
+        "Times are estimates, and Swarm might choose other nodes."
+    } else {
+        "Times are estimates. Use --assume to adjust them."
+    };
+    (!plan.updates.is_empty()).then(|| text.to_owned())
 }
 
 /// Names the simulations that were skipped because the swarm is large.
@@ -238,8 +303,10 @@ fn clause(plan: &Plan, cause: Cause, problems: &[Problem]) -> String {
     let has = if problems.len() == 1 { "has" } else { "have" };
 
     match cause {
-        Cause::NoQuorum => "the managers have no quorum, so Swarm refuses the deploy".to_owned(),
-        Cause::Refused => format!("the deploy stops at {}", services()),
+        Cause::NoQuorum => {
+            "the managers have no quorum, so Swarm will reject the deploy".to_owned()
+        }
+        Cause::Refused => format!("the deploy will stop at {}", services()),
         Cause::Rejected => format!("no task of {} can start", services()),
         Cause::Pending => {
             format!("{} of {} cannot run", plan.waiting(), count(tasks(plan), "task"))
@@ -247,9 +314,9 @@ fn clause(plan: &Plan, cause: Cause, problems: &[Problem]) -> String {
         Cause::UpdateStuck => format!("the {update} of {} cannot finish", services()),
         Cause::NextUpdateStuck => format!("the next {update} of {} cannot finish", services()),
         Cause::NoAddresses => {
-            format!("{network} {} {has} too few addresses", networks())
+            format!("{network} {} {has} too few IP addresses", networks())
         }
-        Cause::Policy => "the plan breaks a rule of the settings".to_owned(),
+        Cause::Policy => "the availability requirements are not met".to_owned(),
         Cause::NotSurvived => {
             plan.what_if.as_ref().map(|it| not_survived(plan, it)).unwrap_or_default()
         }
@@ -271,7 +338,7 @@ fn clause(plan: &Plan, cause: Cause, problems: &[Problem]) -> String {
 fn not_survived(plan: &Plan, failure: &Failure) -> String {
     let event = lost(plan, &failure.lost);
     if !failure.has_quorum {
-        return format!("the managers lose their quorum if {event}");
+        return format!("the managers will lose their quorum if {event}");
     }
 
     let is_replaced = |task: &Move| matches!(task.outcome, Outcome::To(_) | Outcome::Gone);
@@ -281,11 +348,10 @@ fn not_survived(plan: &Plan, failure: &Failure) -> String {
         .filter(|it| failure.moves_of(it.service).iter().any(starts_with_empty_volume));
     let names: Vec<&str> = emptied.map(|it| plan.services[it.service].name).collect();
     if names.is_empty() || !failure.moves.iter().all(is_replaced) {
-        return format!("not all tasks recover if {event}");
+        return format!("not all tasks will recover if {event}");
     }
 
-    let verb = if names.len() == 1 { "starts" } else { "start" };
-    format!("{} {verb} with an empty volume if {event}", few(&names))
+    format!("{} will start with an empty volume if {event}", few(&names))
 }
 
 /// Describes a service that is down, such as `0 of 3 tasks of shop_web run now`, with its error.
@@ -302,7 +368,7 @@ pub(in crate::output) fn resumes(service: Option<&str>, tasks: Option<usize>) ->
     let of = service.map(|it| format!(" of {it}")).unwrap_or_default();
     let tasks = tasks.map_or_else(|| "all tasks".to_owned(), |it| count(it, "task"));
     format!(
-        "The last update{of} did not finish. This deploy continues it and replaces {tasks} of the old \
+        "The last update{of} did not finish. This deploy will continue it and replace {tasks} of the old \
          version."
     )
 }

@@ -1,0 +1,109 @@
+//! Lays out an [`UpdateChart`] for a terminal or for Markdown.
+
+use std::collections::BTreeSet;
+use std::io;
+
+use swarm_plan_core::plural::count;
+use termcolor::{NoColor, WriteColor};
+
+use crate::output::WIDTH;
+use crate::output::markdown::block;
+use crate::output::plan::chart::UpdateChart;
+use crate::output::plan::chart::bar::{SlotState, time_axis};
+use crate::output::plan::page::Page;
+use crate::output::text::padded;
+
+const MIN_BAR_WIDTH: usize = 10;
+const MAX_BAR_WIDTH: usize = 52;
+
+/// The maximum width of the service names in the list of crashes.
+const MAX_NAMES_WIDTH: usize = 36;
+
+impl UpdateChart {
+    /// Writes a blank line and the chart, in at most `width` columns.
+    pub(in crate::output) fn write(
+        &self,
+        width: usize,
+        out: &mut dyn WriteColor,
+    ) -> io::Result<()> {
+        let page = &mut Page { out, width };
+        page.blank()?;
+        let states = self.write_bars(page)?;
+        if self.omitted_services > 0 {
+            page.line(0, &format!("and {}", count(self.omitted_services, "more service")))?;
+        }
+
+        page.blank()?;
+        write_legend(&states, page)?;
+
+        if !self.crashes.is_empty() {
+            page.blank()?;
+            page.line(0, "If the new version crashes:")?;
+            page.items(2, &self.crashes, MAX_NAMES_WIDTH)?;
+        }
+
+        page.blank()?;
+        self.assumptions.iter().try_for_each(|it| page.line(0, it))
+    }
+
+    /// Returns a blank line and the chart as a code block.
+    pub(in crate::output) fn markdown(&self) -> String {
+        let mut text = NoColor::new(Vec::new());
+        // Writing to memory cannot fail.
+        let _ = self.write(WIDTH, &mut text);
+        format!("\n{}", block(String::from_utf8_lossy(text.get_ref()).trim()))
+    }
+
+    /// Writes the services and the time axis. Returns the states that appear in the bars.
+    fn write_bars(&self, page: &mut Page) -> io::Result<BTreeSet<SlotState>> {
+        let tasks = || self.services.iter().flat_map(|it| &it.tasks);
+        let name_width = tasks().map(|it| it.name.chars().count()).max().unwrap_or(0);
+        let label = |name: &str, node: &str| {
+            format!("  {}  {node}", padded(name, name_width)).trim_end().to_owned()
+        };
+        let label_widths = tasks().map(|it| label(&it.name, &it.node).chars().count());
+        let indent = label_widths.max().unwrap_or(0) + 2;
+        let columns =
+            page.width.min(WIDTH).saturating_sub(indent).clamp(MIN_BAR_WIDTH, MAX_BAR_WIDTH);
+
+        let mut states = BTreeSet::new();
+        for (index, service) in self.services.iter().enumerate() {
+            page.title(&service.title)?;
+            for task in &service.tasks {
+                let bar = task.handover.bar(self.end, columns);
+                write!(page.out, "{}", padded(&label(&task.name, &task.node), indent))?;
+                write_bar(&bar, page.out)?;
+                states.extend(bar);
+            }
+            if index + 1 == self.services.len() {
+                page.command(indent, &time_axis(self.end, columns))?;
+            }
+            service.notes.iter().try_for_each(|it| page.line(2, it))?;
+        }
+        Ok(states)
+    }
+}
+
+fn write_bar(bar: &[SlotState], out: &mut dyn WriteColor) -> io::Result<()> {
+    for run in bar.chunk_by(PartialEq::eq) {
+        run[0].style().write(&run[0].symbol().repeat(run.len()), out)?;
+    }
+    writeln!(out)
+}
+
+fn write_legend(states: &BTreeSet<SlotState>, page: &mut Page) -> io::Result<()> {
+    let mut column = 0;
+    for state in states {
+        let entry_width = "   x ".len() + state.meaning().len();
+        if column > 0 && column + entry_width > page.width.min(WIDTH) {
+            writeln!(page.out)?;
+            column = 0;
+        }
+
+        write!(page.out, "{}", if column == 0 { "  " } else { "   " })?;
+        state.style().write(state.symbol(), page.out)?;
+        write!(page.out, " {}", state.meaning())?;
+        column += entry_width;
+    }
+    writeln!(page.out)
+}

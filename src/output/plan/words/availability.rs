@@ -1,0 +1,73 @@
+//! Describes how available a service is during an update, both in full and for a narrow table.
+
+use swarm_plan_core::amount::time;
+use swarm_plan_core::plan::{Plan, Update};
+
+use crate::analysis::requests::{Entrance, Way};
+use crate::output::downtime::Downtime;
+use crate::output::plan::PlanExtras;
+use crate::output::plan::words::FlexibleCell;
+
+/// Describes the requests that fail during an update, or else its fewest tasks: `no downtime`,
+/// `3 of 4 running` or `down for 12s`.
+pub(in crate::output::plan) fn availability(
+    plan: &Plan,
+    extras: Option<PlanExtras>,
+    update: &Update,
+) -> FlexibleCell {
+    let entrances = PlanExtras::entrances(extras);
+    let service = &plan.services[update.service];
+    let entrance = entrances.of(service.spec);
+    if let Some(downtime) = entrances.downtime(plan, update) {
+        return downtime_cell(plan, update, &entrance, &downtime);
+    }
+
+    let mut before = update.course.initial_running;
+    // Tasks that the deploy removes by scaling down do not count as downtime.
+    if update.is_deploy {
+        before = before.min(service.wanted());
+    }
+    if update.course.min_running < before {
+        return FlexibleCell::new(format!("{} of {before} running", update.course.min_running));
+    }
+
+    let cell = FlexibleCell::new(entrances.no_downtime(service.spec)).or_short("no downtime");
+    match entrance.has_health_check {
+        Some(true) => cell,
+        Some(false) => cell
+            .with_footnote("Only if a new task is ready at once, because it has no health check."),
+        None => cell.with_footnote("Only if the image has a health check."),
+    }
+}
+
+/// The short form keeps the duration, and moves the circumstances to a footnote.
+fn downtime_cell(
+    plan: &Plan,
+    update: &Update,
+    entrance: &Entrance,
+    downtime: &Downtime,
+) -> FlexibleCell {
+    let cell = FlexibleCell::new(downtime.to_string());
+    let outage = entrance.outage(update, plan.assumptions).unwrap_or_default();
+    let down = format!("down for {}", time(outage.all));
+
+    match (downtime, &entrance.way) {
+        (Downtime::Partial(duration), _) => cell
+            .or_short("some errors")
+            .with_footnote(format!("Some requests will fail {duration}.")),
+        (Downtime::OnEachNode(_), _) => cell
+            .or_short(down)
+            .with_footnote("On each node in turn, because its port is published in host mode."),
+        (Downtime::PortMoves, _) => cell
+            .or_short("port will move")
+            .with_footnote("Its host-mode port will move to another node."),
+        (_, Way::ResolvedOnce(proxy)) => {
+            cell.or_short("down").with_footnote(format!("Until {proxy} restarts."))
+        }
+        (_, Way::Traefik { .. }) if outage.all > 0 => cell
+            .or_short(down)
+            .with_footnote("At most. This includes the time until Traefik notices the new task."),
+        _ if outage.all > 0 => cell.or_short(down),
+        _ => cell,
+    }
+}

@@ -1,0 +1,23 @@
+# Each service has one row at 80 columns, and what does not fit moves to a footnote.
+. "$LIB/lib.sh"
+put stack.yml <<'END'
+services:
+  node-exporter:
+    image: example/exporter:1.4
+    deploy: {mode: global}
+  prometheus:
+    image: example/metrics:1.4
+    deploy: {placement: {constraints: [node.hostname == swarm-01]}}
+  dashboard:
+    image: example/web:1.4
+    deploy: {replicas: 2, update_config: {order: start-first}}
+END
+printf 'nodes:\n' | put nodes.yml
+printf '  swarm-0%s: {role: manager}\n' 1 2 3 >> nodes.yml
+COLUMNS=80 run plan -c stack.yml -n nodes.yml monitoring; exits 0
+says 'SERVICE TASKS NODES DURING AN UPDATE IF ONE NODE FAILS'
+says 'monitoring_node-exporter 3/3 all 3 2 of 3 running'
+says 'monitoring_prometheus 1/1 swarm-01 down for 12s stays down'
+says 'monitoring_dashboard 2/2 2 nodes no downtime \[1\]'
+says '\[1\] Only if the image has a health check'
+[ "$(grep -c '.\{81\}' <<< "$out")" = 0 ] || fail 'a line is wider than 80 columns'

@@ -1,0 +1,17 @@
+# If a script sets the variables, the steps are a function for that script. One step needs no instructions.
+. "$LIB/lib.sh"
+put stack.yml <<'END'
+services:
+  api: {image: "example/api:${TAG}", depends_on: [store]}
+  store: {image: "example/store:2.1"}
+  mailer: {image: "example/mailer:3.0"}
+END
+echo TAG=1.4 > prod.env
+echo 'set -a; . ./prod.env; docker stack deploy -c stack.yml shop' > deploy.sh
+commit
+run plan; says 'If both change, deploy store before api\.'
+echo TAG=1.5 > prod.env
+run diff HEAD --show steps; says 'only one step'; lacks 'step\(\)'
+sed -i 's/2\.1/2.2/' stack.yml
+run diff HEAD --show steps
+says 'variables that deploy.sh sets'; says 'step\(\) \{ swarm-plan config -c stack.yml'; says 'step store && step api'
