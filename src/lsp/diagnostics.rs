@@ -90,7 +90,7 @@ fn as_shown(mut finding: Finding, snapshot: &Snapshot) -> Diagnostic {
 /// Returns the hint for a file that looks like a stack file, but that `check` does not take for one.
 pub(super) fn not_checked(range: Range) -> LspDiagnostic {
     let message = "this file is not checked, because it belongs to no stack\n\
-                   if it is deployed to a swarm, list it under `[[stacks]]` in swarm-plan.toml";
+                   help: if it is deployed to a swarm, list it under `[[stacks]]` in swarm-plan.toml";
     LspDiagnostic {
         range,
         severity: Some(DiagnosticSeverity::Hint),
@@ -120,8 +120,12 @@ impl Converter<'_> {
         let related: Vec<_> = related.collect();
 
         let mut message = finding.message().to_string();
-        for line in finding.advice().into_iter().chain(finding.remarks()) {
-            message.push('\n');
+        for line in finding.help_lines() {
+            message.push_str("\nhelp: ");
+            message.push_str(line);
+        }
+        for line in finding.remarks() {
+            message.push_str("\nnote: ");
             message.push_str(line);
         }
 
@@ -168,7 +172,7 @@ pub(super) fn of_settings(
         code_description: None,
         source: Some(SOURCE.to_owned()),
         message: Message::String(match mistake.help {
-            Some(help) => format!("{}\n{help}", mistake.message),
+            Some(help) => format!("{}\nhelp: {help}", mistake.message),
             None => mistake.message,
         }),
         tags: None,

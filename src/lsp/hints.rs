@@ -17,6 +17,9 @@ use crate::lsp::typing::{ChangedLines, services};
 /// The editor command that shows the plan of a file.
 const PLAN: &str = "swarm-plan.plan";
 
+/// The maximum number of characters in a lens. Editors do not wrap lenses.
+const MAX_LENS_LENGTH: usize = 100;
+
 /// Builds the response from the cached preview, which may be outdated, using the current positions
 /// of the services.
 pub(super) fn answer(
@@ -57,11 +60,23 @@ pub(super) fn answer(
 
 /// Returns the command of a lens, which shows the plan if the client can, and else does nothing.
 fn lens_command(server: &Server, path: &Path, title: &str) -> Value {
+    let title = shortened(title);
     if server.client.has_command(PLAN) {
         json!({ "title": title, "command": PLAN, "arguments": [server.client.uri(path)] })
     } else {
         json!({ "title": title, "command": "" })
     }
+}
+
+/// Cuts a long lens at a word boundary. The hover of the service has the full text.
+fn shortened(title: &str) -> String {
+    if title.chars().count() <= MAX_LENS_LENGTH {
+        return title.to_owned();
+    }
+
+    let start: String = title.chars().take(MAX_LENS_LENGTH - 1).collect();
+    let words = start.rsplit_once(' ').map_or(start.as_str(), |(words, _)| words);
+    format!("{}…", words.trim_end_matches([' ', ',', ';', ':', '|']))
 }
 
 fn inlay_hint(position: Position, placement: &Placement) -> Value {

@@ -113,7 +113,7 @@ fn describe_update(update: &Update, lost: Option<String>) -> String {
         Some(done) if !update.never_ends() => {
             let effect =
                 lost.unwrap_or_else(|| format!("at least {} running", update.course.min_running));
-            format!("update takes ~{}, {effect}", time(done))
+            format!("an update will take about {}, {effect}", time(done))
         }
         _ => "update cannot finish".to_owned(),
     }

@@ -40,7 +40,7 @@ fn placements_after(comparison: &Reviewed) -> Vec<Placement> {
     let mut placements = placement::of_plan(plan, &comparison.review.connections.entrances);
     for placement in &mut placements {
         if comparison.review.failing_services().any(|it| it == placement.service) {
-            placement.update = Some("the update fails".to_owned());
+            placement.update = Some("the update will fail".to_owned());
         }
     }
     placements

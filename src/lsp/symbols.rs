@@ -113,6 +113,17 @@ pub(super) fn of(tree: &Tree) -> Vec<Symbol> {
     found
 }
 
+/// Returns the names of the services in a file that refer to an object.
+pub(super) fn services_using<'a>(tree: &'a Tree, kind: Kind, name: &str) -> Vec<&'a str> {
+    let refers_to_object = |service: &&Entry| {
+        let mut collector = SymbolCollector { tree, found: Vec::new() };
+        collector.service(&service.node);
+        collector.found.iter().any(|it| it.kind == kind && it.name == name)
+    };
+    let services = entries(tree.document.root.get("services"));
+    services.filter(refers_to_object).map(|it| it.key.text.as_str()).collect()
+}
+
 /// Returns the entries of a mapping.
 pub(super) fn entries(node: Option<&Node>) -> impl Iterator<Item = &Entry> {
     node.and_then(Node::as_map).into_iter().flat_map(|it| &it.entries)

@@ -238,12 +238,54 @@ pub(super) fn hover(
         }
     }
 
-    let text = format!(
+    let mut text = format!(
         "**{}** (Traefik): {}",
         setting.path.rsplit('.').next()?,
         traefik::describe(setting.key)
     );
+    if let Some(meaning) = setting.key.meaning {
+        text.push_str("\n\n");
+        text.push_str(&explain(meaning));
+    }
     Some((text, Span::new(SourceId::default(), setting.range.start, setting.range.end)))
+}
+
+/// Explains, in Markdown, what the value of a key refers to.
+fn explain(meaning: Meaning) -> String {
+    let text = match meaning {
+        Meaning::EntryPoint => {
+            "An entry point is a port that Traefik listens on. Define it in the static \
+             configuration, for example with `--entrypoints.NAME.address=:443`."
+        }
+        Meaning::Middleware => {
+            "Middlewares process requests in the listed order. To use one from another provider, \
+             add a suffix, as in `auth@file`."
+        }
+        Meaning::Service => {
+            "The Traefik service that receives the traffic. This is the NAME in labels such as \
+             `traefik.http.services.NAME`, which can differ from the Swarm service name."
+        }
+        Meaning::Transport => {
+            "The servers transport that controls how Traefik connects to the backend."
+        }
+        Meaning::TlsOptions => {
+            "The name of a set of TLS options from the dynamic configuration, such as `modern@file`."
+        }
+        Meaning::Resolver => {
+            "The certificate resolver that obtains TLS certificates, for example from Let's \
+             Encrypt. Define it in the static configuration, under `certificatesresolvers.NAME`."
+        }
+        Meaning::Rule => "The condition that traffic must match, such as a hostname or a path.",
+        Meaning::Range => "IP addresses or CIDR ranges, such as `10.0.0.0/8`.",
+        Meaning::Regex => "A regular expression in Go syntax. Write `$` as `$$` in a stack file.",
+        Meaning::Address => "The address to listen on, such as `:443` or `:53/udp`.",
+        Meaning::Port => "A port number. For a backend, use the port inside the container.",
+        Meaning::Url => "A URL that includes the scheme, such as `http://auth:9091`.",
+        Meaning::Status => "HTTP status codes or ranges, such as `404` or `500-599`.",
+        Meaning::Formula => "An expression that Traefik evaluates to true or false.",
+        Meaning::OneOf(words) => return format!("Valid values: `{}`.", words.replace('|', "`, `")),
+    };
+    text.to_owned()
 }
 
 /// Returns the files and bytes that define the name at an offset of the file at `path`.

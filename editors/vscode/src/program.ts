@@ -60,8 +60,8 @@ function spelled(file: string, machine: Machine, tools: path.PlatformPath): stri
 export function missing(wish: string, places: readonly string[]): string {
   if (wish.trim() !== "") {
     return places.length === 1 && places[0] !== undefined && /[/\\]/.test(wish)
-      ? `The setting swarm-plan.path is ${places[0]}, but there is no executable program there.`
+      ? `The setting swarm-plan.path is ${places[0]}, but there is no executable there.`
       : `The setting swarm-plan.path is ${wish.trim()}, but no directory in PATH contains this program.`;
   }
-  return "Stack files are not checked, because the program swarm-plan is not installed.";
+  return "Stack files are not checked, because swarm-plan is not installed.";
 }

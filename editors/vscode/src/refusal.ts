@@ -7,16 +7,21 @@ export interface Refusal {
   readonly hasProblems: boolean;
 }
 
-/** A heading, and the first finding below it: its wrapped message, and then its file and line. */
-const FIRST_FINDING = /^(?<heading>.+)\n {2}error: (?<message>[^]+?)\n {4}(?<place>.+:\d+)\s+[a-z\d-]+$/m;
+/** The first error: its message, which can be wrapped, and then its file and line after `-->`. */
+const FIRST_FINDING = /^error: (?<message>.+(?:\n +(?!-->|= )\S.*)*)(?:\n *--> (?<location>.+?:\d+))?/m;
+
+/** The start of the line that suggests `swarm-plan check`. */
+const SUGGESTION = /\n+ *(?=run `swarm-plan check\b)/i;
 
 /** Reads the standard error of the program. Of a list of findings, it keeps the first. */
 export function readRefusal(stderr: string): Refusal {
-  const [text = "", suggestion] = stderr.replace(/^swarm-plan: /, "").split(/\n(?=run `swarm-plan check )/);
+  const [text = "", suggestion] = stderr.replace(/^swarm-plan: /, "").split(SUGGESTION);
   const hasProblems = suggestion !== undefined;
 
-  const { heading, message, place } = FIRST_FINDING.exec(text)?.groups ?? {};
+  const { message, location } = FIRST_FINDING.exec(text)?.groups ?? {};
   if (message === undefined) return { text, hasProblems };
 
-  return { text: `${heading}: ${message.replace(/\n +/g, " ")} (${place})`, hasProblems };
+  const heading = text.split(/^(?:error|warning): /m)[0]?.trim();
+  const sentence = [heading, message].filter(Boolean).join(": ").replace(/\n */g, " ");
+  return { text: location === undefined ? sentence : `${sentence} (${location})`, hasProblems };
 }

@@ -19,7 +19,7 @@ declare const PUBLISHED: boolean;
 /** The interval between searches for a missing executable, in milliseconds. */
 const PAUSE = 2_000;
 
-const CHOOSE: Remedy = { title: "Choose a program…", command: "swarm-plan.choose" };
+const CHOOSE: Remedy = { title: "Choose an executable…", command: "swarm-plan.choose" };
 const INSTALL: Remedy = { title: "Install", command: "swarm-plan.install" };
 const OUTPUT: Remedy = { title: "Show output", command: "swarm-plan.output" };
 const OPEN_SETTINGS: Remedy = { title: "Open settings", command: "workbench.action.openSettings", args: ["swarm-plan.path"] };
@@ -146,13 +146,13 @@ export class Server implements Disposable {
     const refusal = await window.withProgress(options, () => run.install(this.ways, this.storage));
     if (refusal === undefined) return this.restart();
     this.output.error(refusal);
-    this.fail("The program swarm-plan could not be installed.", OUTPUT);
+    this.fail("swarm-plan could not be installed.", OUTPUT);
   }
 
   /** Lets the user choose the executable. Updating the setting restarts the server. */
   async choose(): Promise<void> {
-    const title = "The program swarm-plan";
-    const [file] = (await window.showOpenDialog({ title, openLabel: "Use this program" })) ?? [];
+    const title = "Select the swarm-plan executable";
+    const [file] = (await window.showOpenDialog({ title, openLabel: "Use this executable" })) ?? [];
     if (file === undefined) return;
     await workspace.getConfiguration("swarm-plan").update("path", file.fsPath, ConfigurationTarget.Global);
   }

@@ -47,8 +47,8 @@ test("the error message explains why the executable was not found", () => {
     return search.missing;
   };
   assert.deepEqual(places("").slice(0, 3), ["/a", "/b", "/home/ada/.cargo/bin"]);
-  assert.match(missing("", places("")), /^Stack files are not checked, because the program swarm-plan is not installed/);
-  assert.match(missing("/opt/sp", places("/opt/sp")), /is \/opt\/sp, but there is no executable program/);
+  assert.match(missing("", places("")), /^Stack files are not checked, because swarm-plan is not installed/);
+  assert.match(missing("/opt/sp", places("/opt/sp")), /is \/opt\/sp, but there is no executable there/);
   assert.match(missing("~/sp", places("~/sp")), /is \/home\/ada\/sp,/);
   assert.match(missing("sp", places("sp")), /is sp, but no directory in PATH/);
 });

@@ -4,18 +4,19 @@ import { readRefusal } from "../src/refusal";
 
 test("a list of findings becomes one sentence with the first", () => {
   const stderr = [
-    "swarm-plan: Docker refuses shop",
-    "  error: `depends_on` must be a list in a stack file,",
-    "    not a mapping",
-    "    my stack.yml:5  depends-on-long-form",
-    "    help: remove `depends_on`; Swarm ignores it",
-    "  error: unknown key `imaeg`",
-    "    my stack.yml:9  unknown-key",
+    "swarm-plan: Docker will reject shop",
+    "error: `depends_on` must be a list in a stack file,",
+    "       not a mapping",
+    "  --> my stack.yml:5:7 (service web)  depends-on-long-form",
+    "   = help: remove `depends_on`; Swarm ignores it",
+    "",
+    "error: unknown key `imaeg`",
+    "  --> my stack.yml:9:5  unknown-key",
     "run `swarm-plan check -c 'my stack.yml'` to see all problems and how to fix them",
   ].join("\n");
 
   assert.deepEqual(readRefusal(stderr), {
-    text: "Docker refuses shop: `depends_on` must be a list in a stack file, not a mapping (my stack.yml:5)",
+    text: "Docker will reject shop: `depends_on` must be a list in a stack file, not a mapping (my stack.yml:5)",
     hasProblems: true,
   });
 });
@@ -25,4 +26,11 @@ test("any other error stays whole", () => {
     text: "cannot read nodes.yml",
     hasProblems: false,
   });
+});
+
+test("an inventory error has no heading, and earlier warnings are dropped", () => {
+  const error = "error: unknown key `lables`\n  --> nodes.yml:3:5\n   = help: did you mean `labels`?";
+  for (const before of ["", "warning: unknown key `rack`\n  --> nodes.yml:2:5\n"]) {
+    assert.equal(readRefusal(before + error).text, "unknown key `lables` (nodes.yml:3)");
+  }
 });

@@ -24,7 +24,7 @@ use crate::rules::framework::rule::{Group, Options, Preset, Rule};
 pub use declare::declare_given;
 pub(crate) use deploys::{DeploySettings, StackDeploy, WILDCARD};
 pub use read::parse;
-pub(crate) use read::parse_all;
+pub(crate) use read::{parse_all, spelling_fixes};
 pub(crate) use rendering::{Placeholder, Rendering};
 
 /// The content of a settings file.

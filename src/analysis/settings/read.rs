@@ -16,7 +16,7 @@ use crate::analysis::settings::{
 };
 use crate::deployers::{Flags, ResolveImage, Tool};
 use crate::rules;
-use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::diagnostic::{Edit, Severity};
 use crate::rules::framework::rule::Preset;
 
 type Value<'a> = Toml<DeValue<'a>>;
@@ -29,10 +29,29 @@ pub fn parse(source: SourceId, text: &str) -> (Settings, Vec<Mistake>) {
 
 /// Reads all keys of a settings file. [`parse`] returns the released part of them.
 pub(crate) fn parse_all(source: SourceId, text: &str) -> (Settings, DeploySettings, Vec<Mistake>) {
+    let (settings, reader) = read(source, text);
+    (settings, reader.deploys, reader.mistakes)
+}
+
+/// Returns the edits that correct misspelled keys, values and rule IDs. The span of each edit is that
+/// of its mistake, and includes any quotes.
+pub(crate) fn spelling_fixes(source: SourceId, text: &str) -> Vec<Edit> {
+    let (_, mut reader) = read(source, text);
+    for fix in &mut reader.spelling_fixes {
+        if text.get(fix.span.range()).is_some_and(|it| it.starts_with(['"', '\''])) {
+            fix.replacement = format!("\"{}\"", fix.replacement);
+        }
+    }
+    reader.spelling_fixes
+}
+
+/// Returns the settings, and the reader with everything else that it collected.
+fn read(source: SourceId, text: &str) -> (Settings, Reader) {
     let mut reader = Reader {
         source,
         deploys: DeploySettings::default(),
         mistakes: Vec::new(),
+        spelling_fixes: Vec::new(),
         policy_ids: Vec::new(),
     };
 
@@ -42,7 +61,7 @@ pub(crate) fn parse_all(source: SourceId, text: &str) -> (Settings, DeploySettin
         let at = error.span().unwrap_or(0..0);
         let message = error.message().lines().next().unwrap_or_default().to_owned();
         reader.mistake(at, message, None);
-        return (Settings::default(), reader.deploys, reader.mistakes);
+        return (Settings::default(), reader);
     }
 
     // `[rules]` can name policies, so these are read first.
@@ -54,13 +73,14 @@ pub(crate) fn parse_all(source: SourceId, text: &str) -> (Settings, DeploySettin
     }
 
     let settings = reader.settings(table.get_ref());
-    (settings, reader.deploys, reader.mistakes)
+    (settings, reader)
 }
 
 struct Reader {
     source: SourceId,
     deploys: DeploySettings,
     mistakes: Vec<Mistake>,
+    spelling_fixes: Vec<Edit>,
     policy_ids: Vec<&'static str>,
 }
 
@@ -189,7 +209,7 @@ impl Reader {
             }
 
             let Some(entry) = rules::find(name) else {
-                let help = rules::nearest(name).map(did_you_mean);
+                let help = rules::nearest(name).map(|it| self.suggest(key.span(), it));
                 let help =
                     help.or_else(|| Some("run `swarm-plan rules` to list all rules".to_owned()));
                 self.mistake(key.span(), format!("unknown rule `{name}`"), help);
@@ -393,7 +413,8 @@ impl Reader {
     }
 
     fn invalid_choice(&mut self, value: &Value, text: &str, words: &[&str]) {
-        let help = rules::near(text, words.iter().copied()).map(did_you_mean);
+        let help =
+            rules::near(text, words.iter().copied()).map(|it| self.suggest(value.span(), it));
         let help = help.or_else(|| Some(format!("use one of {}", words.join(", "))));
         self.mistake(value.span(), format!("`{text}` is not a valid value"), help);
     }
@@ -444,10 +465,17 @@ impl Reader {
             if known.contains(&name) {
                 continue;
             }
-            let help = rules::near(name, known.iter().copied()).map(did_you_mean);
+            let help =
+                rules::near(name, known.iter().copied()).map(|it| self.suggest(key.span(), it));
             let help = help.or_else(|| Some(format!("use one of {}", known.join(", "))));
             self.mistake(key.span(), format!("unknown key `{name}`"), help);
         }
+    }
+
+    /// Records that the text at a range is probably a misspelling of `word`, and returns the help.
+    fn suggest(&mut self, at: Range<usize>, word: &str) -> String {
+        self.spelling_fixes.push(Edit { span: self.span(at), replacement: word.to_owned() });
+        format!("did you mean `{word}`?")
     }
 
     fn wrong_type(&mut self, value: &Value, wanted: &str) {
@@ -469,8 +497,4 @@ impl Reader {
 /// Trims and lowercases a keyword.
 fn normalized(word: &str) -> String {
     word.trim().to_lowercase()
-}
-
-fn did_you_mean(word: &str) -> String {
-    format!("did you mean `{word}`?")
 }

@@ -36,10 +36,10 @@ pub(super) fn of(context: &ActionContext, projects: &Projects) -> Vec<Action> {
 
     let mut found = Vec::new();
     if all.len() > 1 {
-        let title = format!("Declare all {} variables as given by the deploy", all.len());
+        let title = format!("Declare all {} variables as set at deploy time", all.len());
         found.extend(declare(context, projects, here, &all, title));
     }
-    let title = format!("Declare `{}` as given by the deploy", one.join(", "));
+    let title = format!("Declare `{}` as set at deploy time", one.join(", "));
     found.extend(declare(context, projects, here, &one, title));
     found
 }

@@ -7,6 +7,7 @@ mod forms;
 mod given_variables;
 mod ignore;
 mod inventory;
+mod settings;
 mod unset;
 
 use std::collections::BTreeMap;
@@ -55,6 +56,10 @@ pub(super) fn actions(server: &mut Server, params: &CodeActionParams) -> Vec<Val
         return Vec::new();
     }
 
+    if matches!(server.role(&path), Role::Settings) && is_requested("quickfix", params) {
+        return settings::of(server, &path, params);
+    }
+
     let stacks = snapshots(server, &path);
     let listed = diagnostics::of(&path, stacks.iter().map(|it| &**it).collect(), &server.client);
 
@@ -100,9 +105,7 @@ fn find(
     let files = server.files();
     let context = ActionContext { snapshot, source, range, files: &files };
 
-    let only = serde_json::to_value(&params.context.only).unwrap_or_default();
-    let only: Option<Vec<String>> = serde_json::from_value(only).unwrap_or_default();
-    let wants = |kind: &str| is_requested(kind, only.as_deref());
+    let wants = |kind: &str| is_requested(kind, params);
 
     let mut found = Vec::new();
     if server.is_stack(path) {
@@ -128,7 +131,9 @@ fn find(
 }
 
 /// Whether a client that asks for `only` some kinds of action, or for any, wants this kind.
-fn is_requested(kind: &str, only: Option<&[String]>) -> bool {
+fn is_requested(kind: &str, params: &CodeActionParams) -> bool {
+    let only = serde_json::to_value(&params.context.only).unwrap_or_default();
+    let only: Option<Vec<String>> = serde_json::from_value(only).unwrap_or_default();
     match only {
         Some(only) => {
             only.iter().any(|it| it.is_empty() || kind == it || kind.starts_with(&format!("{it}.")))

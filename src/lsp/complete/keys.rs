@@ -180,7 +180,7 @@ pub(in crate::lsp) fn kind(shape: &'static Shape) -> String {
         Shape::Duration { .. } => "duration",
         Shape::Port(_) => "port",
         Shape::Enum(words) => return words.join(" or "),
-        Shape::Size => "whole number",
+        Shape::Size => "integer",
         Shape::List { item, .. } => return format!("list of {}", plural(&kind(first(item)))),
         Shape::Map(_) | Shape::Record(_) => "mapping",
         Shape::OneOf(them) => {
@@ -205,7 +205,7 @@ fn type_word(kind: Type) -> &'static str {
     match kind {
         Type::Text => "string",
         Type::Number => "number",
-        Type::Integer => "whole number",
+        Type::Integer => "integer",
         Type::Bool => "true or false",
         Type::Mapping => "mapping",
         Type::List => "list",

@@ -44,9 +44,8 @@ pub(super) fn values(
     let setting = Setting::at(text, offset)?;
 
     let item = |Choice { name, noun, values }| {
-        let item = Item::word(&name)
-            .of_kind(CompletionItemKind::Value)
-            .detail(format!("{noun} of Traefik"));
+        let item =
+            Item::word(&name).of_kind(CompletionItemKind::Value).detail(format!("Traefik {noun}"));
         match values {
             0 => item,
             _ if text[setting.word.end..].starts_with('(') => item,
@@ -93,11 +92,8 @@ fn label_item(context: &Context, pattern: &str, sign: &str, value: &str) -> Item
 
     let kind = if sign == "=" { CompletionItemKind::Value } else { CompletionItemKind::Property };
     let is_under_deploy = context.place.path.get(2).is_some_and(|it| it == "deploy");
-    let detail = if is_under_deploy {
-        "label of Traefik"
-    } else {
-        "in a swarm, Traefik reads `deploy.labels`"
-    };
+    let detail =
+        if is_under_deploy { "Traefik label" } else { "in a swarm, Traefik reads `deploy.labels`" };
     item.of_kind(kind).detail(detail)
 }
 
@@ -119,7 +115,7 @@ fn options(context: &Context) -> Vec<Item> {
         let usual = if pattern.starts_with("entrypoints") { "web" } else { "le" };
         let name = named(&format!("--{pattern}"), typed, usual);
         let item = Item::word(&name).of_kind(CompletionItemKind::Value);
-        item.inserting(format!("{name}{sign}")).detail("option of Traefik")
+        item.inserting(format!("{name}{sign}")).detail("Traefik option")
     };
     all.iter().map(option).collect()
 }

@@ -1,5 +1,6 @@
 //! Hover information. It never shows the value of a secret.
 
+mod object;
 mod schema;
 mod value;
 pub(super) mod variable;
@@ -10,7 +11,6 @@ use std::path::Path;
 use gen_lsp_types::{Contents, Hover, HoverParams, MarkupContent, MarkupKind};
 use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::keys::{KeyDoc, Usage};
-use swarm_plan_core::yaml::Node;
 
 use crate::lsp::complete::{keys, matches};
 use crate::lsp::convert::path_of;
@@ -71,7 +71,7 @@ fn text_at(server: &mut Server, path: &Path, text: &str, offset: usize) -> Optio
     let mut span = target.span();
     if let Some(symbol) = symbols::at(&trees, path, offset) {
         span = Span::new(span.source, symbol.range.start, symbol.range.end);
-        parts.extend(describe(&trees, symbol.kind, &symbol.name));
+        parts.extend(object::describe(&trees, symbol.kind, &symbol.name));
         if symbol.is_declaration && symbol.kind == Kind::Service {
             parts.extend(value::placement(server, path, &symbol.name));
         }
@@ -163,26 +163,6 @@ fn anchor(tree: &Tree, offset: usize) -> Option<(String, Span)> {
         }
     }
     None
-}
-
-/// Describes a declared service, network, volume, secret or config.
-fn describe(trees: &[Tree], kind: Kind, name: &str) -> Option<String> {
-    let section = kind.section()?;
-    let found = trees.iter().find_map(|it| it.document.root.get(section)?.get(name))?;
-
-    let mut words = Vec::new();
-    let text = |key: &str| found.get(key).and_then(Node::as_text);
-    let is_external = found.get("external").is_some_and(|it| it.as_bool() != Some(false));
-    if is_external {
-        words.push("external: it must exist before the deploy".to_owned());
-    }
-    let shown = ["image", "driver", "file", "name"];
-    words.extend(shown.iter().filter_map(|it| Some(format!("{it} `{}`", text(it)?))));
-    let mode = found.get("deploy").and_then(|it| it.get("mode")).and_then(Node::as_text);
-    words.extend(mode.map(|it| format!("mode `{it}`")));
-
-    let details = if words.is_empty() { String::new() } else { format!(": {}", words.join(", ")) };
-    Some(format!("**{}** `{name}`{details}", kind.word()))
 }
 
 /// Whether the path of `target` matches `pattern`.

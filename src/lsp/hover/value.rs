@@ -103,8 +103,8 @@ fn ports(text: &str) -> Option<String> {
         (count, _) => format!("{count} ports ({protocol}) on every node"),
     };
     let target = match found.ports.len() {
-        1 => format!(" leads to port {} of the tasks (mode `ingress`).", first.target),
-        _ => " lead to the ports of the tasks (mode `ingress`).".to_owned(),
+        1 => format!(" forwards to port {} of the tasks (mode `ingress`).", first.target),
+        _ => " forward to the ports of the tasks (mode `ingress`).".to_owned(),
     };
     description.push_str(&target);
 
@@ -196,7 +196,7 @@ mod tests {
     fn port_hover_describes_the_routing_mesh() {
         let description = ports("127.0.0.1:8080:80").unwrap_or_default();
         assert!(
-            description.contains("Port 8080 (tcp) on every node leads to port 80"),
+            description.contains("Port 8080 (tcp) on every node forwards to port 80"),
             "{description}"
         );
         assert!(description.contains("ignores the address `127.0.0.1`"), "{description}");

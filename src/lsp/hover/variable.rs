@@ -87,7 +87,7 @@ fn describe(server: &mut Server, path: &Path, used: &VariableUse) -> String {
         }
         Some((_, source)) => format!("is a hidden value, from {source}"),
         None if jobs.iter().any(|it| it.deploy.given.holds(name)) => {
-            "gets its value during the deploy".to_owned()
+            "is set at deploy time".to_owned()
         }
         None => "is not set".to_owned(),
     };
@@ -117,6 +117,6 @@ fn if_unset(used: &VariableUse, is_public: impl Fn(&str) -> bool) -> String {
             format!("\n\nThe default is `{}`.", used.argument.replace('`', "'"))
         }
         Some(DefaultIfEmpty | DefaultIfUnset) => "\n\nIt has a default.".to_owned(),
-        Some(_) => "\n\nDocker refuses the file if it is not set.".to_owned(),
+        Some(_) => "\n\nDocker will reject the file if the variable is not set.".to_owned(),
     }
 }

@@ -25,11 +25,11 @@ pub(super) fn left_running(
 
     let describe = |rule: &str| {
         let finding = findings.iter().find(|it| it.rule == rule)?;
-        Some(format!("{}; {}", finding.message(), finding.advice()?))
+        Some(format!("{}; {}", finding.message(), finding.help_lines().next()?))
     };
-    if let Some(harm) = describe(id::SINGLE_WRITER_START_FIRST) {
+    if let Some(impact) = describe(id::SINGLE_WRITER_START_FIRST) {
         return Err(format!(
-            "Docker does not rename services: {harm}. To go on, change the name by hand"
+            "Docker does not rename services: {impact}. To rename it anyway, edit the name manually"
         ));
     }
     Ok(describe(id::ORPHANED_SERVICE).map(|it| format!("After the next deploy, {it}")))
@@ -44,5 +44,5 @@ pub(super) fn restarts(before: &Analysis, after: &Analysis) -> Option<String> {
             names.push(format!("`{key}`"));
         }
     }
-    (!names.is_empty()).then(|| format!("The next deploy restarts {}", few(&names)))
+    (!names.is_empty()).then(|| format!("The next deploy will restart {}", few(&names)))
 }

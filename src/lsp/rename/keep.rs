@@ -64,7 +64,8 @@ impl Rename<'_> {
         };
         let advice = || {
             format!(
-                "the {} `{old}` would become another one; first give it the `name:` that it has in the swarm",
+                "the {} `{old}` would be replaced by a new one; first set `name:` to its current \
+                 name in the swarm",
                 kind.word()
             )
         };
@@ -167,7 +168,7 @@ impl Rename<'_> {
 
         let Some(edit) = edit else {
             return Err(format!(
-                "the file of the {} `{old}` would move; first give each use a `target:`",
+                "the file of the {} `{old}` would move; first set `target:` wherever it is used",
                 self.symbol.kind.word()
             ));
         };

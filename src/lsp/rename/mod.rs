@@ -166,7 +166,7 @@ fn check_new_name(symbol: &Symbol, new: &str) -> Result<(), String> {
     }
 
     if symbol.kind == Kind::Network && [new, symbol.name.as_str()].contains(&"default") {
-        return Err("`default` is the network of all services that name none".to_owned());
+        return Err("`default` is reserved for services that do not list any networks".to_owned());
     }
     Ok(())
 }

@@ -137,7 +137,7 @@ const tests = {
     await page.locator(".quick-input-list .monaco-list-row", { hasText: "stack.yml" }).first().click();
     await status("error");
     await picture("missing");
-    await note("the program swarm-plan is not installed").getByRole("button", { name: "Install" }).click();
+    await note("swarm-plan is not installed").getByRole("button", { name: "Install" }).click();
     await status("check");
     await note("swarm-plan").waitFor({ state: "detached" });
   },

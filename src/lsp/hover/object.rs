@@ -1,0 +1,71 @@
+//! Hover information for the names of services, networks, volumes, secrets and configs.
+
+use std::collections::BTreeSet;
+
+use swarm_plan_core::yaml::Node;
+
+use crate::lsp::symbols::{self, Kind};
+use crate::lsp::trees::Tree;
+use crate::output::few;
+
+/// Describes a declared service, network, volume, secret or config.
+pub(super) fn describe(trees: &[Tree], kind: Kind, name: &str) -> Option<String> {
+    let section = kind.section()?;
+    let found = trees.iter().find_map(|it| it.document.root.get(section)?.get(name))?;
+
+    let mut words = Vec::new();
+    let text = |key: &str| found.get(key).and_then(Node::as_text);
+    let is_external = found.get("external").is_some_and(|it| it.as_bool() != Some(false));
+    if is_external {
+        words.push("external: it must exist before the deploy".to_owned());
+    }
+    let shown = ["image", "driver", "file", "name"];
+    words.extend(shown.iter().filter_map(|it| Some(format!("{it} `{}`", text(it)?))));
+    let mode = found.get("deploy").and_then(|it| it.get("mode")).and_then(Node::as_text);
+    words.extend(mode.map(|it| format!("mode `{it}`")));
+
+    let details = if words.is_empty() { String::new() } else { format!(": {}", words.join(", ")) };
+    let mut paragraphs = vec![format!("**{}** `{name}`{details}", kind.word())];
+    paragraphs.extend(used_by(trees, kind, name));
+
+    // Any file of the stack can add a driver, for example to store a volume on NFS.
+    let mut declarations = trees.iter().filter_map(|it| it.document.root.get(section)?.get(name));
+    let is_customized = |declaration: &Node| {
+        ["external", "driver", "driver_opts", "x-cluster-spec"]
+            .iter()
+            .any(|it| declaration.get(it).is_some())
+    };
+    if !declarations.any(is_customized) {
+        paragraphs.extend(default_behavior(kind).map(str::to_owned));
+    }
+    Some(paragraphs.join("\n\n"))
+}
+
+/// Names the services that use a volume, a network, a secret or a config.
+fn used_by(trees: &[Tree], kind: Kind, name: &str) -> Option<String> {
+    // Services can use each other, and the default network, without listing them.
+    if kind == Kind::Service || (kind == Kind::Network && name == "default") {
+        return None;
+    }
+
+    let users = trees.iter().flat_map(|it| symbols::services_using(it, kind, name));
+    let users: BTreeSet<_> = users.map(|it| format!("`{it}`")).collect();
+    (!users.is_empty()).then(|| format!("Used by {}.", few(&Vec::from_iter(users))))
+}
+
+/// Explains how Swarm treats an object that the stack creates with the default driver.
+fn default_behavior(kind: Kind) -> Option<&'static str> {
+    match kind {
+        Kind::Volume => Some(
+            "Each node has its own copy of this volume. If a task moves to another node, its data \
+             does not move with it.",
+        ),
+        Kind::Network => {
+            Some("Services on this overlay network can reach each other by name, across nodes.")
+        }
+        Kind::Secret | Kind::Config => {
+            Some("Its content cannot change once it is deployed. To update it, use a new `name`.")
+        }
+        Kind::Service | Kind::Anchor => None,
+    }
+}
