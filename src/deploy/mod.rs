@@ -63,7 +63,7 @@ use crate::deployers::command::SwarmSelection;
 use crate::deployers::{Flags, Method};
 use crate::repository::discovery::{
     Configuration, DeployId, Deployment, Evidence, Origin, Project, Route, ScriptReads,
-    SettingsFile, SkippedInventory, deployed_by, label,
+    SettingsFile, SkippedInventory, default_stack_name, deployed_by, label,
 };
 use crate::repository::disk;
 
@@ -321,7 +321,12 @@ impl StackDeploy {
 
     /// The name of the stack, or the guess that replaces it.
     pub(crate) fn stack_name(&self) -> String {
-        let guess = || disk::stack_name(self.directory().as_deref().unwrap_or(Path::new("")));
+        let guess = || self.default_name(self.directory().as_deref().unwrap_or(Path::new("")));
         self.name.clone().unwrap_or_else(guess)
+    }
+
+    /// The name to use if none is known. `directory` is the absolute directory of the first file.
+    fn default_name(&self, directory: &Path) -> String {
+        default_stack_name(directory, self.files.first().map(PathBuf::as_path))
     }
 }

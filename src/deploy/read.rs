@@ -147,7 +147,7 @@ impl StackDeploy {
     /// As [`StackDeploy::read`], but never in an editor.
     pub(crate) fn read_from(mut self, workspace: &Workspace) -> Result<Inputs, Error> {
         let working_dir = workspace.directory(&self)?;
-        let name = self.name.clone().unwrap_or_else(|| disk::stack_name(&working_dir));
+        let name = self.name.clone().unwrap_or_else(|| self.default_name(&working_dir));
         let (environment, given_up) = variables::of_deploy(&self, &name, workspace)?;
 
         let mut sources = Sources::default();

@@ -2,15 +2,16 @@
 
 use std::path::Path;
 
+use crate::repository::discovery::default_name::default_stack_name;
 use crate::repository::discovery::{Deployment, Project};
-use crate::repository::disk::stack_name;
 
-/// Returns the name of a stack, which defaults to the name of its directory. The stack's paths are
+/// Returns the name of a stack, which is inferred from its path by default. The stack's paths are
 /// relative to `root`.
 pub fn name_of(root: &Path, stack: &Deployment) -> Option<String> {
-    let folder = stack.files.first().map(|it| root.join(it));
-    let folder = folder.as_deref().and_then(Path::parent);
-    stack.name.clone().or_else(|| folder.map(stack_name))
+    stack.name.clone().or_else(|| {
+        let file = root.join(stack.files.first()?);
+        Some(default_stack_name(file.parent()?, Some(&file)))
+    })
 }
 
 impl Project {

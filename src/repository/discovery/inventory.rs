@@ -1,5 +1,5 @@
 //! Finds the inventory for a directory: the one that the settings name, or else the nearest
-//! `nodes.yml`.
+//! `nodes.yml` or `nodes.json`.
 
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
@@ -15,6 +15,9 @@ use crate::rules::near;
 
 /// The file names of an inventory.
 const NAMES: [&str; 2] = ["nodes.yml", "nodes.yaml"];
+
+/// The file name under which the output of `docker node inspect` is found.
+const INSPECT_OUTPUT: &str = "nodes.json";
 
 /// The nodes that `swarm-plan init` used to write. They are fictional, so such a file is never used.
 const EXAMPLE: [(&str, &str); 4] = [
@@ -121,14 +124,29 @@ impl Inventories {
 
         let own = NAMES.iter().filter_map(|it| classify(folder.join(it), files));
         let mut found = own.min_by_key(Result::is_err);
-        if !matches!(found, Some(Ok(_))) && !is_repository(folder, files) {
-            let above = folder.parent().and_then(|it| self.nearest(it, files));
-            found = found.into_iter().chain(above).min_by_key(Result::is_err);
+        if !matches!(found, Some(Ok(_))) {
+            let inspected = inspect_output_in(folder, files).map(Ok);
+            let parent = folder.parent().filter(|_| !is_repository(folder, files));
+            let above = parent.and_then(|it| self.nearest(it, files));
+            // A `nodes.yml` in any parent directory takes precedence over `nodes.json`.
+            let candidates = found.into_iter().chain(inspected).chain(above);
+            found = candidates.min_by_key(|candidate| {
+                (candidate.is_err(), candidate.as_ref().is_ok_and(|it| !is_named_inventory(it)))
+            });
         }
 
         self.0.insert(folder.into(), found.clone());
         found
     }
+}
+
+/// Returns the `nodes.json` in `folder` if it contains the output of `docker node inspect`. Many
+/// other tools use that file name, so any other content is ignored without a message.
+fn inspect_output_in(folder: &Path, files: &dyn Files) -> Option<PathBuf> {
+    let path = folder.join(INSPECT_OUTPUT);
+    let text = decode(files.size(&path).and_then(|_| files.read(&path)).ok()?).ok()?;
+    let docker_fields = ["\"Spec\"", "\"Role\"", "\"Availability\""];
+    docker_fields.iter().all(|it| text.contains(it)).then_some(path)
 }
 
 /// Like [`classify`], for a file that the user passes where stack files are expected. Returns `None` if it may be one.

@@ -21,6 +21,7 @@ mod conflicts;
 mod created;
 mod debug_log;
 mod declared;
+mod default_name;
 mod deployment;
 mod doubt;
 mod earlier;
@@ -67,6 +68,7 @@ mod writes;
 
 pub use crate::compat::WithMade;
 pub(crate) use absent::AbsentFile;
+pub(crate) use default_name::default_stack_name;
 pub use deployment::{Deployment, Found, LeftOut, Origin, Reason};
 pub use earlier::name_of;
 pub(crate) use evidence::Evidence;

@@ -14,17 +14,17 @@ use crate::analysis::not_checked::GivenUp;
 use crate::deployers::shell_file::misread::MisreadFile;
 use crate::repository::discovery::absent::AbsentFile;
 use crate::repository::discovery::declared::Declarations;
+use crate::repository::discovery::default_name::name_siblings;
 use crate::repository::discovery::facts::Discovered;
 use crate::repository::discovery::role::NodesByEnvironment;
 use crate::repository::discovery::settings::{
     Configuration, SettingsCache, SettingsFile, Unreadable, is_repository,
 };
-use crate::repository::discovery::words::GENERIC;
 use crate::repository::discovery::{
     DeployFacts, DeployId, Deployment, Evidence, LeftOut, Overview, Reason, Tree, debug_log,
-    discover, forgotten, label, listed, name_of, path,
+    discover, forgotten, label, listed, name_of,
 };
-use crate::repository::disk::{base, below, clean, is_tidy, stack_name};
+use crate::repository::disk::{base, below, clean, is_tidy};
 use crate::repository::phase::Phase;
 
 /// The stacks of a repository, both discovered and listed in the settings.
@@ -71,31 +71,6 @@ pub(super) fn relative_to(root: &Path, path: &Path) -> String {
     let path = if is_tidy(path) { Cow::from(path) } else { clean(path).into() };
     let path = below(&path, root).unwrap_or(&path).to_string_lossy().into_owned();
     if cfg!(windows) { path.replace('\\', "/") } else { path }
-}
-
-/// Names unnamed stacks after their files if several share a directory. They would otherwise all
-/// get the directory's name.
-fn name_siblings(stacks: &mut [Deployment]) {
-    let folder =
-        |stack: &Deployment| stack.files.first().map_or("", |it| path::folder(it)).to_owned();
-    let mut counts: FxHashMap<String, usize> = FxHashMap::default();
-    for stack in stacks.iter().filter(|it| it.name.is_none()) {
-        *counts.entry(folder(stack)).or_default() += 1;
-    }
-
-    for stack in stacks.iter_mut().filter(|it| it.name.is_none()) {
-        if counts.get(&folder(stack)).is_some_and(|count| *count > 1) {
-            stack.name = stack.files.last().and_then(|it| name_after_file(it));
-        }
-    }
-}
-
-/// Returns a stack name from the name of a file, or `None` if that has only generic words.
-fn name_after_file(file: &str) -> Option<String> {
-    let name = path::name(file);
-    let stem = name.rsplit_once('.').map_or(name, |(stem, _)| stem);
-    let words: Vec<_> = stem.split(['.', '-']).filter(|it| !GENERIC.contains(it)).collect();
-    (!words.is_empty()).then(|| stack_name(Path::new(&words.join("-"))))
 }
 
 impl Project {

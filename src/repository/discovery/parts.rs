@@ -86,8 +86,8 @@ fn referenced_files(world: &World, file: &str) -> Vec<String> {
     let root = yaml::parse(SourceId::default(), &text).root;
     let services = script::entries(root.get("services"));
     let extended = services.iter().filter_map(|it| it.node.get("extends")?.get("file"));
-    let includes = root.get("include").into_iter().flat_map(one_or_many);
-    let included = includes.flat_map(|it| one_or_many(it.get("path").unwrap_or(it)));
+    let entries = root.get("include").into_iter().flat_map(one_or_many);
+    let included = entries.flat_map(|it| one_or_many(it.get("path").unwrap_or(it)));
 
     let written = extended.chain(included).filter_map(Node::as_text);
     written.map(|it| path::join(path::folder(file), it)).filter(|it| world.tree.has(it)).collect()

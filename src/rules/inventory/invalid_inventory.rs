@@ -3,7 +3,7 @@
 //! ## Why
 //!
 //! swarm-plan does not know what the part with the error means. Findings that depend on the nodes are
-//! then only warnings, and `plan` refuses the file.
+//! then only warnings, and `plan` rejects the file.
 //!
 //! ## Example
 //!
@@ -25,7 +25,7 @@
 //!
 //! `swarm-plan schema nodes`.
 
-use swarm_plan_core::cluster::{Kind, Problem};
+use swarm_plan_core::cluster::{Kind, Problem, inventory};
 use swarm_plan_core::sentence::Sentence;
 
 use crate::models::words::{code, did_you_mean, listed};
@@ -66,22 +66,28 @@ fn check(problem: &Problem, found: &mut Findings) {
 }
 
 /// Returns advice for a problem, or `None` if this rule does not report it.
-fn help(kind: &Kind) -> Option<Sentence> {
+pub(crate) fn help(kind: &Kind) -> Option<Sentence> {
     let text = match kind {
         Kind::Drift(_) | Kind::LabelNotText { .. } => return None,
         Kind::Syntax => "correct the YAML here, or in the line above".to_owned(),
         Kind::DuplicateKey { .. } => "remove one of them".to_owned(),
-        Kind::UnknownKey { key: word, known } | Kind::UnknownWord { word, known, .. } => {
-            let known = known.iter().copied();
-            if let Some(meant) = did_you_mean(word, known.clone()) {
+        Kind::UnknownKey { key, known } => {
+            if let Some(meant) = did_you_mean(key, known.iter().copied()) {
                 return Some(meant);
             }
-            let custom_key = if matches!(kind, Kind::UnknownKey { .. }) {
-                "; start a key of your own with `x-`"
-            } else {
-                ""
-            };
-            format!("use one of {}{custom_key}", listed(known))
+            match inventory::proper_location(key, known) {
+                Some(location) => format!("put it {location}"),
+                None => format!(
+                    "use one of {}, or prefix a custom key with `x-`",
+                    listed(known.iter().copied())
+                ),
+            }
+        }
+        Kind::UnknownWord { word, known, .. } => {
+            if let Some(meant) = did_you_mean(word, known.iter().copied()) {
+                return Some(meant);
+            }
+            format!("use one of {}", listed(known.iter().copied()))
         }
         Kind::WrongType { wanted, .. } => format!("use {wanted}"),
         Kind::BadValue { .. } => {

@@ -4,6 +4,7 @@
 mod documents;
 mod firewall;
 mod keys;
+mod misplaced;
 mod node;
 mod object;
 mod reader;
@@ -15,6 +16,8 @@ mod task;
 #[cfg(test)]
 mod tests;
 
+#[doc(hidden)]
+pub use misplaced::proper_location;
 pub use schema::json_schema;
 #[doc(hidden)]
 pub use spelling::reported_architecture;

@@ -1,0 +1,15 @@
+# The only file in `stacks` has the same name as it would have next to other files.
+. "$LIB/lib.sh"
+echo 'services: {web: {image: "nginx:1.28", deploy: {mode: global}}}' | put stacks/monitoring.yml
+commit
+
+run plan; says 'monitoring_web'
+run plan monitoring; says 'monitoring_web'
+run plan -c stacks/monitoring.yml; says 'monitoring_web'
+run plan -s metrics; says 'metrics_web'
+
+sed -i s/1.28/1.29/ stacks/monitoring.yml
+run diff HEAD --format json; holds 'list(outcomes) == ["monitoring_web"]'
+
+mv stacks wiki
+run plan -c wiki/monitoring.yml; says 'wiki_web'
