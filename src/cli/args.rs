@@ -15,25 +15,27 @@ use crate::rules::framework::rule;
 #[derive(Clone, Debug, Args)]
 pub(super) struct Global {
     /// When to use colors
-    #[arg(long_help = "When to use colors; the variable `NO_COLOR` also turns them off")]
+    #[arg(long_help = "When to use colors. Setting `NO_COLOR` also disables them")]
     #[arg(long, global = true, value_name = "WHEN", default_value = "auto")]
     pub color: Color,
-    /// Print only what makes the command fail
+    /// Print only problems that cause a failure
     #[arg(short, long, global = true, conflicts_with = "verbose")]
     pub quiet: bool,
     /// Print more details
-    #[arg(long_help = "Print also skipped files, the settings in use, and each finding in full")]
+    #[arg(
+        long_help = "Also print skipped files, the settings in use, and all details of findings"
+    )]
     #[arg(short, long, global = true)]
     pub verbose: bool,
     /// Use this settings file instead of the nearest `swarm-plan.toml`
     #[arg(long, global = true, value_name = "FILE", hide_short_help = true)]
     pub settings: Option<PathBuf>,
-    /// The version of the Docker CLI that deploys, `28` or `29`; by default the version of the
-    /// managers, or the newest
+    /// Version of the Docker CLI that you deploy with, `28` or `29`. Defaults to the managers'
+    /// version if known, otherwise the latest
     #[arg(long, global = true, value_name = "VERSION", hide_short_help = true)]
     pub docker: Option<Release>,
-    /// Treat unknown files, and variables that the deploy does not set, as absent; report what would
-    /// then fail
+    /// Assume that missing files and unset variables will also be missing at deploy time, and
+    /// report the resulting errors
     #[arg(long, global = true, hide_short_help = true)]
     pub strict: bool,
 }
@@ -41,21 +43,21 @@ pub(super) struct Global {
 /// The options that select one stack and its inputs.
 #[derive(Clone, Debug, Default, Args)]
 pub(super) struct Stack {
-    /// A stack file, or `-` for standard input; several files are merged in this order
+    /// Stack file, or `-` to read from standard input. Repeat to merge several files in order
     #[arg(short = 'c', long = "compose-file", value_name = "FILE", value_delimiter = ',')]
     #[arg(allow_hyphen_values = true)]
     pub files: Vec<PathBuf>,
-    /// The name of the stack, or of one under `[[stacks]]` in the settings; by default the name in
-    /// its deploy command, or else that of its directory
+    /// Stack name. Selects a known stack, or sets the name to use. Defaults to the name in the
+    /// deploy command, or a name inferred from the file's path
     #[arg(short = 's', long = "stack", value_name = "NAME")]
     pub name: Option<String>,
-    /// A file with values for variables that the shell does not set
+    /// Read variables from an env file. Variables set in the shell take precedence
     #[arg(long = "env-file", value_name = "FILE")]
     pub env_files: Vec<PathBuf>,
-    /// The inventory of the swarm, such as `nodes.yml`
+    /// Node inventory file, such as `nodes.yml`
     #[arg(short, long, value_name = "FILE", value_parser = PathBufValueParser::new().try_map(inventory))]
     pub nodes: Option<PathBuf>,
-    /// Print the values of secrets
+    /// Show secret values instead of masking them
     #[arg(long)]
     pub show_secrets: bool,
 }
@@ -76,7 +78,7 @@ impl Stack {
 fn inventory(path: PathBuf) -> Result<PathBuf, &'static str> {
     if path.to_string_lossy().parse::<usize>().is_ok() && !path.exists() {
         return Err(
-            "name a file such as `nodes.yml`; `plan --add 2x4cpu8GiB` simulates 2 more nodes",
+            "expected a file such as `nodes.yml`; to simulate 2 more nodes, use `plan --add 2x4cpu8GiB`",
         );
     }
     Ok(path)
@@ -85,17 +87,17 @@ fn inventory(path: PathBuf) -> Result<PathBuf, &'static str> {
 /// Flags of `docker stack deploy`, in Docker's syntax, such as `--detach=false`.
 #[derive(Clone, Debug, Args)]
 pub(super) struct DeployWords {
-    /// Send the registry login to the nodes
+    /// Send registry credentials to the nodes
     #[arg(long, value_name = "BOOL", hide_possible_values = true, num_args = 0..=1, require_equals = true, default_missing_value = "true")]
     pub with_registry_auth: Option<bool>,
     /// Accepted as in `docker stack deploy`, but has no effect
     #[arg(short, long, hide = true, num_args = 0..=1, require_equals = true, default_missing_value = "true")]
     pub detach: Option<bool>,
-    /// When Docker reads the digest of an image from the registry
+    /// When Docker queries the registry to resolve image digests
     #[arg(long, value_name = "WHEN")]
     pub resolve_image: Option<ResolveImage>,
-    /// Read the images from their registries; `--images=false` also keeps `--live` from asking the
-    /// manager about them
+    /// Look up images in their registries. With `--live`, use `--images=false` to also skip image
+    /// lookups through the manager
     #[arg(long, value_name = "BOOL", num_args = 0..=1, require_equals = true, default_missing_value = "true", hide_possible_values = true)]
     pub images: Option<bool>,
 }
@@ -117,11 +119,11 @@ pub(super) enum Color {
 
 #[derive(Clone, Copy, Debug, ValueEnum)]
 pub(super) enum FindingsFormat {
-    /// The line of the file, and how to fix it
+    /// Source excerpts with suggested fixes
     Human,
     /// One line for each finding
     Short,
-    /// JSON, with the schema `check`
+    /// JSON (see `swarm-plan schema check`)
     Json,
     /// SARIF 2.1.0, for code scanning
     Sarif,
@@ -133,7 +135,7 @@ pub(super) enum FindingsFormat {
     Junit,
     /// Checkstyle XML
     Checkstyle,
-    /// For the comment on a pull request
+    /// Markdown, for a pull request comment
     Markdown,
 }
 
@@ -157,7 +159,7 @@ impl From<FindingsFormat> for CheckFormat {
 pub(super) enum PlanFormat {
     /// Text for a terminal
     Human,
-    /// JSON, with the schema that has the name of the command
+    /// JSON (see `swarm-plan schema`)
     Json,
     /// Markdown, for a pull request
     Markdown,
@@ -186,9 +188,9 @@ pub(super) enum ListFormat {
 pub(super) enum Preset {
     /// Problems that matter in every stack
     Default,
-    /// Also good practice that many stacks do not follow
+    /// Also best practices that many stacks do not follow
     Pedantic,
-    /// Also guesses and matters of style
+    /// Also style rules and less certain heuristics
     All,
 }
 

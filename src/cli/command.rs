@@ -66,36 +66,36 @@ impl Arguments {
 
 #[derive(Debug, Subcommand)]
 pub(super) enum Command {
-    /// Find errors in stack files
+    /// Check stack files for problems
     #[command(aliases = ["lint", "validate"])]
     Check(check::Arguments),
-    /// Show what `docker stack deploy` would change
+    /// Show what `docker stack deploy` will change
     Diff(diff::Arguments),
-    /// Show where tasks run, and what an update or a node failure does
+    /// Simulate task placement, rolling updates and node failures
     Plan(plan::Arguments),
-    /// Follow a deploy until all services run, or cannot
+    /// Follow a deploy until it succeeds or fails
     Watch(watch::Arguments),
-    /// List the configs, secrets and networks that nothing needs
+    /// List unused configs, secrets and networks
     Unused(unused::Arguments),
-    /// Print a stack file for a running stack
+    /// Generate a stack file from a running stack
     Export(export::Arguments),
-    /// Export the inventory of a swarm, or check one
+    /// Export or check the node inventory (`nodes.yml`)
     Nodes(nodes::Arguments),
     /// Save the state of a swarm as JSON, without secrets
     Snapshot(snapshot::Arguments),
-    /// List the ports between nodes, or write firewall rules
+    /// List the ports that must be open, or generate firewall rules
     Ports(ports::Arguments),
     /// Print the merged stack, like `docker stack config`
     Config(config::Arguments),
-    /// Print the specs that a deploy sends, as JSON
+    /// Print the specs that Docker will send to the manager, as JSON
     Specs(specs::Arguments),
-    /// List all rules, or explain one
+    /// List, search or explain rules
     Rules(rules::Arguments),
     /// Explain an error message from Docker
     Explain(explain::Arguments),
     /// Create `swarm-plan.toml` and `nodes.yml`
     Init(init::Arguments),
-    /// Write a stack file for a Compose project
+    /// Convert a Docker Compose project to a stack file
     Convert(convert::Arguments),
     /// Start the language server for editors
     Lsp {
@@ -107,7 +107,7 @@ pub(super) enum Command {
     Schema(schema::Arguments),
     /// Print the completion script for a shell
     Completions(completions::Arguments),
-    /// Print the manual, or write its pages
+    /// Generate man pages
     Man(completions::Manual),
     /// Show an intermediate result, for developers of swarm-plan
     #[command(hide = true)]

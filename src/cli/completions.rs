@@ -1,7 +1,7 @@
 //! `swarm-plan completions SHELL` and `swarm-plan man`, generated from the argument definitions.
 
 use std::fs;
-use std::io;
+use std::io::{self, IsTerminal};
 use std::path::{Path, PathBuf};
 
 use clap::builder::PossibleValuesParser;
@@ -86,12 +86,17 @@ fn offered(all: &Command) -> Command {
 
 #[derive(Debug, Args)]
 pub(super) struct Manual {
-    /// Write a page for the program and for each command into this directory, where `man` finds them
+    /// Write a man page for each command to this directory
     #[arg(short, long, value_name = "DIRECTORY")]
     pub output: Option<PathBuf>,
 }
 
-/// Prints one page with all commands, or writes a page for each.
+/// Follows the help that `man` prints in a terminal, where the roff source would be unreadable.
+const HOW_TO_READ: &str = "\
+To read the full manual, save it and open it with `man`:
+  swarm-plan man > swarm-plan.1 && man ./swarm-plan.1";
+
+/// Prints one page with all commands, or writes a page for each. A terminal gets plain text.
 pub(super) fn manual(
     args: &Manual,
     all: Command,
@@ -106,6 +111,11 @@ pub(super) fn manual(
     }
 
     let out = &mut terminal.out();
+    if io::stdout().is_terminal() {
+        writeln!(out, "{}\n{HOW_TO_READ}", command.render_help())?;
+        return Ok(Outcome::Clean);
+    }
+
     Man::new(command.clone()).render(out)?;
     exit_codes(out)?;
     command.get_subcommands().try_for_each(|it| part(it, "", out))?;
@@ -140,8 +150,7 @@ const CODES: [(&str, &str); 4] = [
     ("1", "Findings, or a plan or a comparison with problems."),
     (
         "2",
-        "The command could not run: wrong arguments, an unreadable file, or no answer from a \
-         swarm.",
+        "The command could not run: invalid arguments, an unreadable file, or an unreachable swarm.",
     ),
     ("101", "A bug in swarm\\-plan."),
 ];

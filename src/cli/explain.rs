@@ -24,7 +24,7 @@ pub(super) struct Arguments {
     /// The error message from Docker or Traefik, or `-` for standard input
     #[arg(required = true)]
     pub text: Vec<String>,
-    /// The format of the explanation
+    /// Output format
     #[arg(long, value_name = "FORMAT", default_value = "human")]
     pub format: ListFormat,
 }

@@ -19,13 +19,13 @@ use crate::repository::disk::Disk;
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {
-    /// The running stack; with `--output`, all stacks by default
+    /// Name of the running stack. With `--output`, defaults to all stacks
     #[arg(value_name = "STACK")]
     pub stack: Option<String>,
     /// Write each stack to DIR/STACK.yml instead of standard output
     #[arg(short, long, value_name = "DIR")]
     pub output: Option<PathBuf>,
-    /// Write passwords as they are, instead of variables
+    /// Write passwords in plain text instead of replacing them with variables
     #[arg(long)]
     pub show_secrets: bool,
     #[command(flatten)]
@@ -93,7 +93,7 @@ fn choose_stacks<'a>(
         Some(name) if running.contains(&name) => return Ok(vec![name]),
         Some(name) => format!("{source} shows no stack `{name}`; it shows {}", few(&running)),
         None if args.output.is_some() => return Ok(running),
-        None => format!("name a stack ({}), or write all with `-o DIR`", few(&running)),
+        None => format!("specify a stack ({}), or export all stacks with `-o DIR`", few(&running)),
     };
     Err(Error::usage(problem))
 }

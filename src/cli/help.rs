@@ -12,17 +12,20 @@ const EXAMPLES: &[(&str, &[Example])] = &[
     (
         "swarm-plan",
         &[
-            ("Check all stacks of this repository", "check"),
-            ("Show what a deploy changes, compared with a Git revision", "diff main"),
+            ("Check all stacks in this repository", "check"),
+            ("Show what a deploy will change, compared with a Git revision", "diff main"),
             ("Show where the tasks will run", "plan -n nodes.yml"),
         ],
     ),
     (
         "check",
         &[
-            ("Check all stacks of this repository", "check"),
+            ("Check all stacks in this repository", "check"),
             ("Check one stack as it is deployed", "check -c stack.yml --env-file prod.env shop"),
-            ("Fail only for what your branch adds", "check --new=main --fail-on warning"),
+            (
+                "Fail only for problems that your branch introduces",
+                "check --new=main --fail-on warning",
+            ),
             ("Print one line for each finding", "check --format short"),
             ("Preview the fixes; `--fix` applies them", "check --diff"),
         ],
@@ -30,10 +33,10 @@ const EXAMPLES: &[(&str, &[Example])] = &[
     (
         "plan",
         &[
-            ("Place the stacks on the nodes of the nearest `nodes.yml`", "plan"),
+            ("Simulate task placement on the nodes in the nearest `nodes.yml`", "plan"),
             ("Show what happens if a node fails", "plan --down w1"),
             ("Show the timeline of each update", "plan shop --show updates"),
-            ("Write a page for a browser", "plan --format html > plan.html"),
+            ("Save the plan as an HTML page", "plan --format html > plan.html"),
         ],
     ),
     (
@@ -93,7 +96,10 @@ const EXAMPLES: &[(&str, &[Example])] = &[
     (
         "config",
         &[
-            ("Print the stack with its variables", "config -c stack.yml --env-file prod.env"),
+            (
+                "Print the stack with its variables interpolated",
+                "config -c stack.yml --env-file prod.env",
+            ),
             (
                 "Print one service, ready to deploy",
                 "config -c stack.yml --env-file prod.env --only web",
@@ -104,13 +110,19 @@ const EXAMPLES: &[(&str, &[Example])] = &[
     (
         "rules",
         &[
-            ("List all rules", "rules"),
+            ("Browse the rules", "rules"),
             ("Search the rules", "rules secret"),
             ("Explain one rule", "rules undefined-network"),
         ],
     ),
-    ("explain", &[("Explain a message", "explain 'services.web.depends_on must be a list'")]),
-    ("lsp", &[("The command to configure in an editor", "lsp")]),
+    (
+        "explain",
+        &[(
+            "Explain an error message from Docker",
+            "explain 'services.web.depends_on must be a list'",
+        )],
+    ),
+    ("lsp", &[("Configure your editor to run this command", "lsp")]),
     ("init", &[("Create the files in the current directory", "init")]),
     (
         "convert",
@@ -121,21 +133,21 @@ const EXAMPLES: &[(&str, &[Example])] = &[
     ),
     ("schema", &[("Save the schema of `check --format json`", "schema check > check.json")]),
     ("completions", &[("Save the completions for Bash", "completions bash > swarm-plan.bash")]),
-    ("man", &[("Write one page for each command", "man -o man/man1")]),
+    ("man", &[("Write a man page for each command", "man -o man/man1")]),
 ];
 
 /// The heading of each group of commands, and the name of its first command.
 const COMMAND_GROUPS: &[(&str, &str)] = &[
-    ("Commands for each change", "check"),
+    ("Commands to run before a deploy", "check"),
     ("Commands for a running swarm", "watch"),
-    ("Commands that look things up", "ports"),
-    ("Commands for the setup", "init"),
+    ("Commands for reference", "ports"),
+    ("Commands for setup", "init"),
 ];
 
 /// The heading of each group, and the long names of its options.
 const GROUPS: &[(&str, &[&str])] = &[
     ("Stack", &["changed", "compose-file", "stack", "env-file", "skip-interpolation"]),
-    ("As in docker stack deploy", &["prune", "resolve-image", "with-registry-auth"]),
+    ("Options of docker stack deploy", &["prune", "resolve-image", "with-registry-auth"]),
     ("Compare with", &["git", "snapshot", "check"]),
     ("Swarm", &["nodes", "live", "host", "context", "images", "engine"]),
     ("Simulation", &["down", "drain", "maintenance", "add", "assume"]),
@@ -152,27 +164,27 @@ type Common = (&'static str, Option<&'static str>);
 const SHORT_HELP: &[(&str, &[Common])] = &[("check", COMMON_IN_CHECK), ("diff", COMMON_IN_DIFF)];
 
 const COMMON_IN_CHECK: &[Common] = &[
-    ("paths", Some("Stack files, directories or names of stacks; by default all stacks")),
-    ("files", Some("A stack file; several are merged in this order")),
-    ("env_files", Some("A file with values for variables")),
+    ("paths", Some("Stack files, directories or stack names [default: all stacks]")),
+    ("files", Some("Stack file; repeat to merge several files")),
+    ("env_files", Some("Read variables from an env file")),
     ("nodes", None),
     ("live", Some("Read the nodes and services from the running swarm")),
-    ("show", Some("Show more")),
+    ("show", Some("Extra sections")),
     ("format", None),
-    ("fix", Some("Fix the files where this is safe")),
+    ("fix", Some("Apply safe fixes")),
     ("diff", None),
-    ("new", Some("Report only what you add to HEAD, or to a revision")),
-    ("fail_on", Some("The lowest severity that fails")),
+    ("new", Some("Report only problems added since HEAD or REVISION")),
+    ("fail_on", Some("Minimum severity to fail on")),
 ];
 
 const COMMON_IN_DIFF: &[Common] = &[
-    ("sides", Some("A Git revision, a stack, or both; or two stack files")),
-    ("files", Some("A stack file; several are merged in this order")),
+    ("sides", Some("Git revision to compare with, or two stack files")),
+    ("files", Some("Stack file; repeat to merge several files")),
     ("live", Some("Compare with the running swarm")),
     ("prune", Some("Remove services that are not in the file")),
     ("with_registry_auth", None),
-    ("resolve_image", Some("When to read digests")),
-    ("fail_on", Some("Fail for a new finding of this severity")),
+    ("resolve_image", Some("When to query digests")),
+    ("fail_on", Some("Fail on new findings of this severity")),
     ("exit_code", None),
     ("format", None),
 ];
@@ -220,7 +232,7 @@ fn complete_command(command: Command, path: &str) -> Command {
     }
 
     if let Some((_, common)) = SHORT_HELP.iter().find(|(name, _)| *name == path) {
-        let more = format!("All options, and examples: swarm-plan {path} --help");
+        let more = format!("Run `swarm-plan {path} --help` for all options and examples.");
         return command.mut_args(|it| shortened(it, common)).after_help(more).after_long_help(text);
     }
     command.after_help(text)

@@ -23,7 +23,9 @@ pub(super) fn report<'a>(
     format: PlanFormat,
 ) -> Result<MaintenanceReport<'a>, Error> {
     if format == PlanFormat::Html {
-        return Err(Error::usage("`--maintenance` has the formats human, markdown and json"));
+        return Err(Error::usage(
+            "`--maintenance` supports only the formats human, markdown and json",
+        ));
     }
     if extras.assumed_nodes.is_some() {
         return Err(Error::usage("`--maintenance` needs your nodes: add `--live` or `-n FILE`"));

@@ -26,6 +26,7 @@ mod plan;
 mod ports;
 mod project;
 mod refusal;
+mod rule_groups;
 mod rule_selection;
 mod rules;
 mod running_stacks;

@@ -58,17 +58,17 @@ pub(super) struct NodesExport {
 
 #[derive(Debug, Args)]
 pub(super) struct NodesCheck {
-    /// The inventory; by default those of all stacks
+    /// Inventory file to check. Defaults to the inventories of all stacks
     pub file: Option<PathBuf>,
     #[command(flatten)]
     pub live: Compared,
-    /// The format of the findings
+    /// Output format
     #[arg(long, value_name = "FORMAT", default_value = "human")]
     pub format: FindingsFormat,
-    /// The set of rules to use; the settings can change single rules
+    /// Set of rules to enable. The settings can override individual rules
     #[arg(long, value_name = "PRESET")]
     pub preset: Option<Preset>,
-    /// The lowest severity that makes the command fail; by default `error`
+    /// Exit with code 1 if a finding has at least this severity. Defaults to `error`
     #[arg(long, value_name = "SEVERITY")]
     pub fail_on: Option<Level>,
 }
@@ -88,7 +88,7 @@ fn export(args: &NodesExport, global: &Global, terminal: &mut Terminal) -> Resul
     let output = args.written.output.as_deref();
     if let Some(path) = output.filter(|it| !args.force && it.exists()) {
         return Err(Error::usage(format!(
-            "{} already exists and can contain manual changes; choose a different file, or add \
+            "{} already exists and might contain manual changes; choose a different file, or add \
              `--force`",
             shown(path)
         )));
@@ -120,7 +120,9 @@ fn inventories(
     if all.len() > 1 && args.live.live {
         let names: Vec<_> = all.iter().map(|it| shown(it)).collect();
         let names = output::shortened(&names, MAX_NAMED, "or");
-        return Err(Error::usage(format!("pass the inventory of the running swarm: {names}")));
+        return Err(Error::usage(format!(
+            "specify which inventory describes the running swarm: {names}"
+        )));
     }
 
     match projects.search_nodes(folder)? {

@@ -6,6 +6,7 @@ use clap::Args;
 
 use crate::cli::args::Preset;
 use crate::cli::error::Error;
+use crate::cli::rule_groups;
 use crate::cli::rules::unknown;
 use crate::deploy::StackDeploy;
 use crate::rules;
@@ -16,13 +17,13 @@ const ALWAYS_SELECTED: &str = rules::id::YAML_SYNTAX;
 /// The options that select rules.
 #[derive(Clone, Debug, Args)]
 pub(super) struct RuleOptions {
-    /// Run only these rules, also if the settings turn them off
+    /// Run only these rules or rule groups, even if the settings disable them
     #[arg(long, value_name = "RULE", value_delimiter = ',')]
     pub select: Vec<String>,
-    /// Do not run these rules
+    /// Disable these rules or rule groups
     #[arg(long, value_name = "RULE", value_delimiter = ',')]
     pub ignore: Vec<String>,
-    /// The set of rules to use; the settings can change single rules
+    /// Set of rules to enable. The settings can override individual rules
     #[arg(long, value_name = "PRESET")]
     pub preset: Option<Preset>,
 }
@@ -32,7 +33,7 @@ impl RuleOptions {
     ///
     /// # Errors
     ///
-    /// If a name is neither the id of a rule nor that of a policy.
+    /// If a name is not a rule, a policy or a rule group.
     pub(super) fn apply(&self, deploys: &mut [StackDeploy]) -> Result<(), Error> {
         let policies: Vec<_> = deploys.iter().flat_map(|it| it.levels.policy_ids()).collect();
         self.apply_with(deploys, &policies)
@@ -66,10 +67,15 @@ fn resolve_ids(
 ) -> Result<BTreeSet<&'static str>, Error> {
     let names = names.iter().map(|it| it.trim()).filter(|it| !it.is_empty() && !rules::is_gone(it));
     let policy = |name: &str| policies.iter().copied().find(|it| *it == name);
-    names
-        .map(|name| {
-            let id = rules::find(name).map(|it| it.rule.id);
-            id.or_else(|| policy(name)).ok_or_else(|| unknown(name))
-        })
-        .collect()
+
+    let mut ids = BTreeSet::new();
+    for name in names {
+        if let Some(id) = rules::find(name).map(|it| it.rule.id).or_else(|| policy(name)) {
+            ids.insert(id);
+        } else {
+            let members = rule_groups::members(name).ok_or_else(|| unknown(name))?;
+            ids.extend(members.iter().map(|it| it.rule.id));
+        }
+    }
+    Ok(ids)
 }

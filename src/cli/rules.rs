@@ -1,7 +1,7 @@
 //! `swarm-plan rules [ID|WORD]`: the list of rules, the page of one rule, or a search.
 
 use clap::Args;
-use std::io;
+use std::io::{self, IsTerminal};
 use std::sync::LazyLock;
 
 use regex::Regex;
@@ -13,6 +13,7 @@ use crate::cli::args::{Global, ListFormat};
 use crate::cli::error::{Error, shown};
 use crate::cli::outcome::Outcome;
 use crate::cli::project::Projects;
+use crate::cli::rule_groups;
 use crate::cli::terminal::{self, Terminal};
 use crate::output::{escaped, wrap_to};
 use crate::rules::framework::diagnostic::Severity;
@@ -21,10 +22,10 @@ use crate::rules::{self, Entry};
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {
-    /// The rule to explain, or a word to search for
+    /// Rule to explain, or a group name or keyword to search for
     #[arg(value_name = "ID|WORD")]
     pub id: Option<String>,
-    /// The format of the list
+    /// Output format
     #[arg(long, value_name = "FORMAT", default_value = "human")]
     pub format: ListFormat,
 }
@@ -72,12 +73,18 @@ pub(super) fn run(
         return Ok(Outcome::Clean);
     }
 
+    // The full list fills many screens, so a terminal shows it one group at a time. Scripts that
+    // read a pipe get every matching rule.
+    let is_browsing =
+        io::stdout().is_terminal() && args.format == ListFormat::Human && !global.verbose;
+
     let chosen: Vec<&Entry> = match (query, exact) {
         (_, Some(entry)) => vec![entry],
         (None, _) => rules::ALL.iter().collect(),
         _ if is_gone => Vec::new(),
         (Some(query), _) => {
-            let matches = search(query);
+            let group = rule_groups::members(query).filter(|_| is_browsing);
+            let matches = group.unwrap_or_else(|| search(query));
             if matches.is_empty() {
                 return Err(unknown(query));
             }
@@ -95,6 +102,9 @@ pub(super) fn run(
         (ListFormat::Human, None) if is_gone => {
             let id = escaped(query.unwrap_or_default());
             writeln!(out, "`{id}` was a rule in an earlier release, and has no effect any more")?;
+        }
+        (ListFormat::Human, None) if is_browsing && query.is_none() => {
+            rule_groups::write_overview(width, out)?;
         }
         (ListFormat::Human, None) => list(&chosen, width, out)?,
     }
@@ -163,7 +173,7 @@ fn search(query: &str) -> Vec<&'static Entry> {
 
 /// Returns the error for an unknown rule id.
 pub(super) fn unknown(id: &str) -> Error {
-    let help = match rules::nearest(id) {
+    let help = match rule_groups::nearest(id).or_else(|| rules::nearest(id)) {
         Some(near) => format!("did you mean `{near}`?"),
         None => "run `swarm-plan rules` to list all rules".to_owned(),
     };
@@ -209,7 +219,7 @@ fn list(entries: &[&Entry], width: usize, out: &mut dyn WriteColor) -> io::Resul
         writeln!(out)?;
     }
 
-    let note = "These are the usual severities. That of a finding depends on how certain and how harmful it is.";
+    let note = "These are the usual severities. The severity of each finding depends on its certainty and impact.";
     writeln!(out, "{}", wrap_to(note, 0, 0, width))?;
     writeln!(out, "{}", wrap_to("Run `swarm-plan rules ID` to read about a rule.", 0, 0, width))
 }

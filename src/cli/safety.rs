@@ -58,8 +58,8 @@ fn explain_stars() {
     files.sort_unstable();
     if !files.is_empty() {
         terminal::complain(&format!(
-            "content from outside the repository is shown as stars: {}; to see it, name the file \
-             on the command line, or add `--show-secrets`",
+            "content from outside the repository is masked: {}; to see it, pass the file on the \
+             command line, or add `--show-secrets`",
             shortened(&files, 3, "and")
         ));
     }

@@ -14,17 +14,25 @@ pub(super) struct Arguments {
 
 /// The name, summary and content of each schema.
 const SCHEMAS: &[(&str, &str, &str)] = &[
-    ("check", "what `check --format json` prints", include_str!("../../schemas/check.schema.json")),
+    (
+        "check",
+        "the output of `check --format json`",
+        include_str!("../../schemas/check.schema.json"),
+    ),
     (
         "convert",
-        "what `convert --format json` prints",
+        "the output of `convert --format json`",
         include_str!("../../schemas/convert.schema.json"),
     ),
-    ("diff", "what `diff --format json` prints", include_str!("../../schemas/diff.schema.json")),
-    ("diffs", "the same over several stacks", include_str!("../../schemas/diffs.schema.json")),
+    ("diff", "the output of `diff --format json`", include_str!("../../schemas/diff.schema.json")),
+    (
+        "diffs",
+        "the output of `diff --format json` for several stacks",
+        include_str!("../../schemas/diffs.schema.json"),
+    ),
     (
         "maintenance",
-        "what `plan --maintenance --format json` prints",
+        "the output of `plan --maintenance --format json`",
         include_str!("../../schemas/maintenance.schema.json"),
     ),
     (
@@ -32,18 +40,22 @@ const SCHEMAS: &[(&str, &str, &str)] = &[
         "the inventory of a swarm, `nodes.yml`",
         include_str!("../../schemas/nodes.schema.json"),
     ),
-    ("plan", "what `plan --format json` prints", include_str!("../../schemas/plan.schema.json")),
-    ("ports", "what `ports --format json` prints", include_str!("../../schemas/ports.schema.json")),
+    ("plan", "the output of `plan --format json`", include_str!("../../schemas/plan.schema.json")),
+    (
+        "ports",
+        "the output of `ports --format json`",
+        include_str!("../../schemas/ports.schema.json"),
+    ),
     (
         "settings",
         "the settings file, `swarm-plan.toml`",
         include_str!("../../schemas/settings.schema.json"),
     ),
-    ("snapshot", "what `snapshot` saves", include_str!("../../schemas/snapshot.schema.json")),
+    ("snapshot", "the output of `snapshot`", include_str!("../../schemas/snapshot.schema.json")),
     ("stack", "a stack file, as Docker reads it", include_str!("../../schemas/stack.schema.json")),
     (
         "unused",
-        "what `unused --format json` prints",
+        "the output of `unused --format json`",
         include_str!("../../schemas/unused.schema.json"),
     ),
     (

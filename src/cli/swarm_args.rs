@@ -11,10 +11,10 @@ use crate::remote::engine::{self, ClientOptions, Target};
 /// The options that select the Docker Engine.
 #[derive(Clone, Debug, Args)]
 pub(super) struct Engine {
-    /// The address of a manager, such as `ssh://deploy@manager`; by default `DOCKER_HOST`
+    /// Manager to connect to, such as `ssh://deploy@manager`. Defaults to `DOCKER_HOST`
     #[arg(short = 'H', long, value_name = "URL", conflicts_with = "context")]
     pub host: Option<String>,
-    /// The Docker context of a manager; by default the current one
+    /// Docker context to connect with. Defaults to the current context
     #[arg(long, value_name = "NAME")]
     pub context: Option<String>,
     /// Taken from the command that `watch` runs.
@@ -46,7 +46,7 @@ impl Engine {
 /// The options that read a running swarm instead of an inventory.
 #[derive(Clone, Debug, Args)]
 pub(super) struct Live {
-    /// Get the nodes and services from the running swarm; it is only read, never changed
+    /// Read the nodes and services from the running swarm, without changing it
     #[arg(long, conflicts_with = "nodes")]
     pub live: bool,
     #[command(flatten)]
@@ -63,7 +63,7 @@ impl Live {
 /// The options that compare an inventory with a running swarm.
 #[derive(Clone, Debug, Args)]
 pub(super) struct Compared {
-    /// Also show how the running swarm differs
+    /// Also compare the inventory with the running swarm
     #[arg(long)]
     pub live: bool,
     #[command(flatten)]
@@ -73,10 +73,10 @@ pub(super) struct Compared {
 /// The options for writing a snapshot or an export to a file.
 #[derive(Clone, Debug, Args)]
 pub(super) struct Written {
-    /// Write to this file instead of standard output; only you can read the file
+    /// Write to this file instead of standard output. The file will be readable only by you
     #[arg(short, long, value_name = "FILE")]
     pub output: Option<PathBuf>,
-    /// Write possible secrets as they are, instead of their SHA-256
+    /// Write values that might be secrets in plain text instead of as SHA-256 hashes
     #[arg(long)]
     pub show_secrets: bool,
 }

@@ -30,6 +30,24 @@ const FOR_COMMANDS: &[(&[&str], &str)] = &[
 /// Stands for every command in [`FOR_OPTIONS`].
 const ANY: &[&str] = &[];
 
+/// Options that users try when they want to simulate the loss of a node.
+const NODE_FAILURE_OPTIONS: &[&str] = &[
+    "--down",
+    "--exclude-node",
+    "--fail-node",
+    "--failure",
+    "--kill",
+    "--kill-node",
+    "--lose",
+    "--node-down",
+    "--node-failure",
+    "--offline",
+    "--remove-node",
+    "--simulate-failure",
+    "--without",
+    "--without-node",
+];
+
 /// Our commands, options of other tools that they lack, and what to do instead. The first row that fits applies.
 const FOR_OPTIONS: &[(&[&str], &[&str], &str)] = &[
     (ANY, &["-o", "--output"], "to write the output to a file, add `> FILE`"),
@@ -52,7 +70,7 @@ const FOR_OPTIONS: &[(&[&str], &[&str], &str)] = &[
     (
         &["check"],
         &["--staged", "--cached"],
-        "`--new` reports what your files add to the last commit, staged or not",
+        "`--new` reports the problems introduced since the last commit, staged or not",
     ),
     (
         &["diff"],
@@ -62,9 +80,13 @@ const FOR_OPTIONS: &[(&[&str], &[&str], &str)] = &[
     (
         &["check"],
         &["--since", "--base", "--git"],
-        "`--new=main` reports what you have added since your branch left `main`",
+        "`--new=main` reports the problems introduced since your branch diverged from `main`",
     ),
-    (&["diff"], &["--since", "--base"], "name the revision, as in `swarm-plan diff main`"),
+    (
+        &["diff"],
+        &["--since", "--base"],
+        "pass the revision as an argument, as in `swarm-plan diff main`",
+    ),
     (
         &["check", "diff"],
         &["--severity", "--min-severity", "--max-warnings", "--level"],
@@ -72,7 +94,11 @@ const FOR_OPTIONS: &[(&[&str], &[&str], &str)] = &[
     ),
     (&["check", "diff"], &["--disable", "--skip"], "`--ignore RULE` turns a rule off"),
     (&["check"], &["--dry-run"], "`--diff` prints what `--fix` would change"),
-    (&["diff", "plan", "unused"], &["--dry-run"], "leave it out; swarm-plan never changes a swarm"),
+    (
+        &["diff", "plan", "unused"],
+        &["--dry-run"],
+        "omit this option; swarm-plan never changes a swarm",
+    ),
     (
         &["check"],
         &["--stdin", "--stdin-filename"],
@@ -81,12 +107,18 @@ const FOR_OPTIONS: &[(&[&str], &[&str], &str)] = &[
     (
         &["check"],
         &["--add-noqa"],
-        "to accept all present findings, save `--format json` to a file, and pass it to `--baseline`",
+        "to accept all existing findings, save `--format json` to a file, and pass it to `--baseline`",
     ),
     (
         &["diff"],
         &["--stat", "--name-only", "--name-status"],
         "the first line of the report is a summary; `--format json` has each service's outcome",
+    ),
+    (&["plan"], NODE_FAILURE_OPTIONS, "use `--down NODE` to simulate a node failure"),
+    (
+        &["check", "diff", "ports"],
+        NODE_FAILURE_OPTIONS,
+        "run `swarm-plan plan --down NODE` to simulate a node failure",
     ),
     (
         &["plan"],
@@ -103,7 +135,7 @@ const FOR_OPTIONS: &[(&[&str], &[&str], &str)] = &[
         &["--format", "--json"],
         "`specs` always prints JSON; `swarm-plan config` prints the stack as YAML",
     ),
-    (&["check"], &["--check"], "leave it out; `check` changes files only with `--fix`"),
+    (&["check"], &["--check"], "omit this option; `check` changes files only with `--fix`"),
     (
         &["diff", "plan"],
         &["--diff", "--fix"],
@@ -157,7 +189,7 @@ pub(super) fn for_value(command: &str, option: &str, value: &str) -> Option<Stri
             )
         }
         ("diff", "--check", "") => {
-            "`--check` reads a file of `diff --output`; to fail for any change, use `--exit-code`"
+            "`--check` needs a file saved by `diff --output`; to fail on any change, use `--exit-code`"
                 .to_owned()
         }
         ("ports", "--format", _) if Firewall::from_str(value, false).is_ok() => {

@@ -17,7 +17,10 @@ pub(super) fn troubles(swarm: &SwarmSelection, running: &Running) -> Vec<(String
     let mut found = Vec::new();
     for (name, service) in &running.services {
         if !service.spec.labels.contains_key(NAMESPACE_LABEL) {
-            found.push((name.clone(), "was created by hand, and no file has it".to_owned()));
+            found.push((
+                name.clone(),
+                "was created by hand, and is not in any stack file".to_owned(),
+            ));
         }
 
         let shortfall = service.shortfall_among(None, Some(running));

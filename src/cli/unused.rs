@@ -21,7 +21,7 @@ use crate::repository::disk::Disk;
 pub(super) struct Arguments {
     #[command(flatten)]
     pub engine: Engine,
-    /// The format of the list
+    /// Output format
     #[arg(long, value_name = "FORMAT", default_value = "human")]
     pub format: ListFormat,
 }
@@ -39,8 +39,8 @@ pub(super) fn run(
     let place = target.to_string();
     if crate::remote::engine::may_hide_objects(&place) {
         terminal::complain(
-            "Portainer can hide services from you, and those may use what is listed; remove it only \
-             if you use the key of an administrator",
+            "Portainer can hide services from you, and they might use the listed objects; check \
+             with an administrator's API key before you remove anything",
         );
     }
 

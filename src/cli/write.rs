@@ -36,7 +36,7 @@ pub(super) fn replace(path: &Path, read: &str, text: &str) -> io::Result<()> {
     let bytes = encode(text, &before);
     if decode(before).ok().as_deref() != Some(read) {
         return Err(io::Error::other(
-            "another program changed it meanwhile; run the command again",
+            "another process changed it in the meantime; run the command again",
         ));
     }
 
@@ -112,7 +112,7 @@ pub(super) fn spare_stack_file(path: &Path) -> Result<(), Error> {
 pub(super) fn check_inside(path: &Path) -> io::Result<()> {
     if boundary::is_outside(path) {
         let text =
-            "it is outside the repository; to change it, name its real path on the command line";
+            "it is outside the repository; to change it, pass its real path on the command line";
         return Err(io::Error::new(ErrorKind::PermissionDenied, text));
     }
     Ok(())

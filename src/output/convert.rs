@@ -13,6 +13,7 @@ use crate::deployers::convert::{Conversion, Kind, Note};
 use crate::output::json::{Range, range};
 use crate::output::{escaped, place, wrap_to};
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::diagnostic::help_lines;
 use crate::secrecy::escape::write_json;
 
 const SCHEMA: &str = "swarm-plan/convert/1";
@@ -125,12 +126,13 @@ impl ConversionReport<'_> {
         // Services that share an anchor share its translations.
         let line = |it: &Note| (it.span, format!("{}: {}", self.place(it), escaped(&it.message)));
         let translations: BTreeSet<_> = self.of_kind(Kind::Translation).map(line).collect();
-        let hint = if is_verbose || translations.is_empty() { "" } else { "; `-v` lists them" };
+        let hint =
+            if is_verbose || translations.is_empty() { "" } else { ". Use -v to list them." };
         writeln!(
             out,
             "Wrote {} with {}{hint}",
             escaped(self.stack_file()),
-            count(translations.len(), "translation")
+            count(translations.len(), "automatic change")
         )?;
 
         if is_verbose {
@@ -147,7 +149,7 @@ impl ConversionReport<'_> {
             if file.is_private {
                 writeln!(
                     out,
-                    "Wrote {} with the mode 600; it may hold passwords, so keep it out of Git",
+                    "Wrote {} with mode 600; it might contain passwords, so keep it out of Git",
                     escaped(&file.shown)
                 )?;
             } else if file.shown != self.stack_file() {
@@ -178,7 +180,9 @@ impl ConversionReport<'_> {
             out.reset()?;
             writeln!(out, ": {}", wrap_to(&escaped(message), label.len() + 2, 2, width))?;
             self.write_places(out, &notes)?;
-            writeln!(out, "  help: {}", wrap_to(&escaped(choices), 8, 8, width))?;
+            for action in help_lines(choices) {
+                writeln!(out, "  help: {}", wrap_to(&escaped(action), 8, 8, width))?;
+            }
         }
         Ok(())
     }

@@ -202,14 +202,14 @@ fn ended<'a>(
             "Make sure that the health check can pass. ",
         ),
         EndedServer::Stopped => (
-            "It was stopped, as after a failed health check or by `docker stop`, or its program \
-             has ended.",
+            "It was stopped, as after a failed health check or by `docker stop`, or its process exited.",
             "",
         ),
     };
 
     [
-        "The server exited with 0. That is no failure, so its restart policy starts no other task."
+        "The server exited with 0. Its restart policy does not treat that as a failure, so Swarm \
+         will not start another task."
             .to_owned(),
         why.to_owned(),
         format!(
@@ -222,12 +222,14 @@ fn ended<'a>(
 /// Returns the meaning, the cause and the remedy of a failed health check.
 fn unhealthy(health: HealthFailure) -> [String; 3] {
     let bound = if health.is_exact { "" } else { "at most " };
-    let lived = format!("The task lived {bound}{}", time(health.lifetime.div_ceil(1000) * 1000));
-    let inspect = "`docker inspect` of the container, on its node, shows the output of the check.";
+    let lived = format!("The task ran for {bound}{}", time(health.lifetime.div_ceil(1000) * 1000));
+    let inspect =
+        "To see the output of the check, run `docker inspect` for the container on its node.";
     if health.was_healthy {
         return [
             format!("{lived}. It was healthy at first, and then failed its health check."),
-            "The program stopped working, or answers more slowly than `timeout` allows.".to_owned(),
+            "The application stopped working, or answers more slowly than `timeout` allows."
+                .to_owned(),
             inspect.to_owned(),
         ];
     }
@@ -235,7 +237,7 @@ fn unhealthy(health: HealthFailure) -> [String; 3] {
     let longer = health.lifetime.max(health.start_period).saturating_mul(2).div_ceil(MINUTE).max(1);
     [
         format!("{lived}, and never passed its health check."),
-        "The program needs longer to start, or the check cannot succeed.".to_owned(),
+        "The application needs longer to start, or the check cannot succeed.".to_owned(),
         format!("If it starts slowly, set `healthcheck.start_period: {longer}m`. {inspect}"),
     ]
 }
@@ -282,7 +284,7 @@ fn write_refusals(evidence: &Evidence, page: &mut Page) -> io::Result<()> {
 
     for (services, refusals) in groups {
         page.blank()?;
-        page.line(0, &format!("No node takes the pending task of {}:", listed(&services)))?;
+        page.line(0, &format!("No node can run the pending task of {}:", listed(&services)))?;
         let rows =
             refusals.iter().take(MAX_REFUSALS).map(|it| (column(&it.nodes), it.text.clone()));
         page.items(2, &rows.collect::<Vec<_>>(), MAX_NODES_WIDTH)?;
@@ -294,7 +296,7 @@ fn write_refusals(evidence: &Evidence, page: &mut Page) -> io::Result<()> {
     if !evidence.refusals.is_empty() {
         let plan =
             Command::reading_swarm(&evidence.swarm, "plan --live").words(&evidence.file_options);
-        page.line(0, &format!("`{plan}` suggests fixes."))?;
+        page.line(0, &format!("Run `{plan}` for suggested fixes."))?;
     }
     Ok(())
 }

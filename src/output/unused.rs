@@ -151,7 +151,8 @@ impl UnusedReport<'_> {
 
         page.blank()?;
         if self.stacks == 0 {
-            page.line(0, "No stack file found here: only the swarm was checked.")?;
+            page.line(0, "No stack file was found here, so objects that a future deploy needs might be listed \
+             as unused.")?;
         }
 
         let nodes = if self.nodes.is_empty() { "each node".to_owned() } else { few(self.nodes) };
@@ -160,7 +161,7 @@ impl UnusedReport<'_> {
             &format!("Each node has its own volumes. To list the unused ones, run on {nodes}:"),
         )?;
         page.command(2, VOLUMES)?;
-        page.line(0, "Their data can belong to a service that now runs on a different node.")
+        page.line(0, "An unused volume might still hold the data of a service that moved to a different node.")
     }
 
     fn of(&self, kind: Object) -> impl Iterator<Item = &Unused> {

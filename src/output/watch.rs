@@ -242,7 +242,7 @@ impl WatchView {
             "starting" => "has not passed its health check yet",
             "stopping" => "has not stopped yet",
             "ready" => "is waiting for its restart delay or for the old task to stop",
-            "new" => "is waiting for an address in its network",
+            "new" => "is waiting for an IP address in its network",
             "pending" => "is waiting for a node",
             _ => "is waiting for its node to respond",
         };
@@ -271,11 +271,11 @@ impl WatchView {
             State::Updating => format!("{tasks} replaced"),
             State::Restarting => format!("{tasks} {run}{because}"),
             State::Watched => format!("{tasks} {run}, checking for failures"),
-            State::RollingBack if is_manual => "a rollback by hand is under way".to_owned(),
+            State::RollingBack if is_manual => "a manual rollback is in progress".to_owned(),
             State::RolledBack if is_manual => {
                 "rolled back to the previous version by hand".to_owned()
             }
-            State::RollingBack => format!("Swarm rolls the update back{because}"),
+            State::RollingBack => format!("Swarm is rolling back the update{because}"),
             State::Paused => format!("the update is paused{because}"),
             State::RolledBack => format!("rolled back to the previous version{because}"),
             State::RollbackPaused => format!("the rollback is paused{because}"),
@@ -288,10 +288,12 @@ impl WatchView {
             State::Failed if details.is_some_and(|it| it.has_next_run) => {
                 format!("failed, and is waiting for its next run{because}")
             }
-            State::Failed => format!("failed, and Swarm does not restart it{because}"),
+            State::Failed => format!("failed, and Swarm will not restart it{because}"),
             State::NoImage => format!("{task} cannot start: {error}"),
             State::NoNetwork => {
-                format!("{task} waits for its network; the log of the manager has the reason")
+                format!(
+                    "{task} is waiting for its network; see the manager's daemon log for the reason"
+                )
             }
             State::Removed => "the service was removed".to_owned(),
         }
@@ -447,12 +449,12 @@ pub(super) fn with_current_error<'a>(end: &'a WatchEnd, evidence: &Evidence) -> 
     failed
 }
 
-/// Returns the verb for the tasks that count as done.
+/// Describes the state of the tasks that count as done.
 fn doing(progress: &Progress, details: Option<&Details>) -> &'static str {
     match details.map_or(0, |it| it.completed) {
-        0 => "run",
-        completed if completed < progress.done => "have ended or still run",
-        _ => "have ended",
+        0 => "running",
+        completed if completed < progress.done => "running or completed",
+        _ => "completed",
     }
 }
 
@@ -464,11 +466,10 @@ fn still_running(progress: &Progress, details: &Details) -> Option<String> {
     let shows_count = matches!(state, State::Starting | State::Restarting);
     let is_down = state.is_bad() && state != State::Removed && tasks > 0;
 
-    let verb = |number: u64| if number == 1 { "runs" } else { "run" };
     let old = || {
         let version = if is_rollback { "failed" } else { "old" };
         let tasks = count(old_tasks as usize, "task");
-        format!("{tasks} of the {version} version still {}", verb(old_tasks))
+        format!("{tasks} of the {version} version still running")
     };
     let current = || {
         let version = if is_rollback { "previous" } else { "new" };
@@ -484,7 +485,7 @@ fn still_running(progress: &Progress, details: &Details) -> Option<String> {
     }
 
     match (done, old_tasks) {
-        (0, 0) => Some("no task runs".to_owned()),
+        (0, 0) => Some("no tasks running".to_owned()),
         (0, _) => Some(old()),
         (_, 0) => Some(current()),
         _ => Some(format!("{}, and {}", current(), old())),

@@ -44,24 +44,25 @@ impl WatchNote {
                 format!("The last update of {} was rolled back to this version.", few(services))
             }
             Self::Ended(service, age) => format!(
-                "{service} exited with 0 after {}, and Swarm does not restart it. If it should keep running, set \
-                 `deploy.restart_policy.condition` to `any`.",
+                "{service} exited with 0 after {}, and Swarm will not restart it. If it should \
+                 keep running, set `deploy.restart_policy.condition` to `any`.",
                 time(age / 1000 * 1000)
             ),
             Self::Forgotten { service, restart } => format!(
-                "Swarm may have forgotten the pending task of {service}, and another deploy does not \
-                 start it. Once a node can take it, {restart}."
+                "Swarm might have forgotten the pending task of {service}, and another deploy \
+                 will not start it. Once a node can take it, {restart}."
             ),
             Self::LostManagers(names) => match names.as_slice() {
                 [name] => format!("The manager {name} is down."),
                 _ => format!("The managers {} are down.", few(names)),
             },
             Self::Foreign(names) => format!(
-                "Not followed: {}, which changed meanwhile, but which the command is not known to deploy.",
+                "Not watched: {}, which changed at the same time but might not be part of this deploy.",
                 few(names)
             ),
             Self::Unattributed(names) => format!(
-                "Someone else may have changed {}, so there is no undo. To get one, name the stack before `--`.",
+                "Someone else might have changed {}, so no rollback is suggested. To get \
+                 rollback commands, pass the stack name before `--`.",
                 few(names)
             ),
             Self::Moved(MovedTask { service, volume, from, to }) => {
@@ -71,8 +72,9 @@ impl WatchNote {
                 };
                 let [from, to] = [from, to].map(|id| nodes.get(id).unwrap_or(id));
                 format!(
-                    "{service} moved from {from} to {to}, and the data of its volume {volume} stayed on \
-                     {from}. The constraint `{constraint}` brings it back."
+                    "{service} moved from {from} to {to}, and the data of its volume {volume} \
+                     stayed on {from}. Add the constraint `{constraint}` to move the service \
+                     back."
                 )
             }
         }

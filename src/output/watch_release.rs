@@ -93,11 +93,11 @@ impl Evidence {
                 && self.details.get(name).is_none_or(|it| !it.has_next_run)
                 && versions.has_failed_slot();
             if versions.current() == VersionState::Failed && versions.serving().next().is_some() {
-                sentences.push(format!("While {name} fails, each deploy of this version stops an old task that still serves."));
+                sentences.push(format!("While {name} is failing, each deploy of this version will stop another working old task."));
             } else if has_no_attempt || service.shortfall(None).is_some_and(|it| it.is_given_up) {
                 let advice = try_again(&self.swarm, &service.spec);
                 sentences.push(format!(
-                    "A deploy of the same version does not run {name} again: {advice}."
+                    "Deploying the same version will not run {name} again: {advice}."
                 ));
             }
         }
@@ -142,7 +142,7 @@ impl Evidence {
     }
 }
 
-/// Names the images that run: `runs api:2`, or `runs api:1 (2 tasks) and api:2 (1 task)`.
+/// Names the images that run: `running api:2`, or `running api:1 (2 tasks) and api:2 (1 task)`.
 pub(super) fn versions(details: &Details) -> Option<String> {
     let tags: BTreeSet<&str> = details.images.keys().map(|it| without_digest(it)).collect();
     let describe = |(image, tasks): (&String, &u64)| {
@@ -158,7 +158,7 @@ pub(super) fn versions(details: &Details) -> Option<String> {
     };
 
     let images: Vec<String> = details.images.iter().map(describe).collect();
-    (!images.is_empty()).then(|| format!("runs {}", listed(&images)))
+    (!images.is_empty()).then(|| format!("running {}", listed(&images)))
 }
 
 /// The length of `@sha256:` and 12 digits.

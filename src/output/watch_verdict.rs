@@ -35,18 +35,29 @@ impl WatchVerdict<'_> {
 
         match self.end {
             WatchEnd::AsDeclared { with_networks } => {
-                self.running(good, &format!("{all_run} as the files say, after {took}"), page)?;
+                self.running(
+                    good,
+                    &format!("{all_run} as specified in the stack files (took {took})"),
+                    page,
+                )?;
                 if *with_networks { Ok(()) } else { page.line(0, NO_NETWORKS) }
             }
             WatchEnd::Converged => {
-                self.running(good, &format!("{all_run}, after {took}"), page)?;
+                self.running(good, &format!("{all_run} (took {took})"), page)?;
                 if self.is_partial() {
                     return Ok(());
                 }
-                page.line(0, "No stack file was compared; name it with `-c FILE`.")
+                page.line(
+                    0,
+                    "The result was not compared with a stack file. Use `-c FILE` to compare it.",
+                )
             }
             WatchEnd::Differs(keys) => {
-                self.running(Sign::Fails, &format!("{all_run}, but not as the files say"), page)?;
+                self.running(
+                    Sign::Fails,
+                    &format!("{all_run}, but the swarm differs from the stack files"),
+                    page,
+                )?;
                 self.differences(keys, page)
             }
             WatchEnd::Failed(all) | WatchEnd::TimedOut(all) => self.failure(all.len(), page),
@@ -69,10 +80,10 @@ impl WatchVerdict<'_> {
     fn all_run(&self) -> &'static str {
         let has_ended = self.evidence.details.values().any(|it| it.completed > 0);
         match (has_ended, self.is_partial()) {
-            (false, false) => "all services run",
-            (false, true) => "all changed services run",
-            (true, false) => "each service runs or has ended",
-            (true, true) => "each changed service runs or has ended",
+            (false, false) => "all services are running",
+            (false, true) => "all changed services are running",
+            (true, false) => "all services are running or have completed",
+            (true, true) => "all changed services are running or have completed",
         }
     }
 
@@ -119,8 +130,7 @@ impl WatchVerdict<'_> {
         let verb = match (end, unconverged.len()) {
             (WatchEnd::TimedOut(_), 1) => format!("is not ready after {}", self.took()),
             (WatchEnd::TimedOut(_), _) => format!("are not ready after {}", self.took()),
-            (_, 1) => "does not run as deployed".to_owned(),
-            _ => "do not run as deployed".to_owned(),
+            _ => "failed to deploy".to_owned(),
         };
         self.headline(Sign::Fails, &format!("{which} {verb}"), page)?;
 

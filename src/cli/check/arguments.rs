@@ -19,15 +19,17 @@ use crate::repository::disk::{Checkout, Disk, history};
 #[derive(Clone, Debug, Args)]
 #[command(group = clap::ArgGroup::new("fixing").multiple(true))]
 pub(in crate::cli) struct Arguments {
-    /// Stack files, directories or names of stacks, or `-` for standard input; by default all stacks
-    /// that the repository deploys. After `-c`, the name of the stack
+    /// Stack files, directories or stack names, or `-` to read from standard input. Defaults to all
+    /// stacks that the repository deploys. With `-c`, this is the stack name
     #[arg(value_name = "PATH")]
     pub paths: Vec<PathBuf>,
-    /// Treat the paths as changed files, and check only the stacks that use them; without paths, ask Git
+    /// Check only the stacks that use the listed files. If no files are listed, use those that Git
+    /// reports as changed
     #[arg(long, conflicts_with = "files")]
     pub changed: bool,
 
-    /// Report only what the files add to the last commit, or to where the branch left this revision
+    /// Report only problems introduced since the last commit, or since your branch diverged from
+    /// REVISION
     #[arg(long, value_name = "REVISION", num_args = 0..=1, require_equals = true, value_parser = revision)]
     #[expect(clippy::option_option, reason = "this is how clap takes an optional value")]
     pub new: Option<Option<String>>,
@@ -48,27 +50,27 @@ pub(in crate::cli) struct Arguments {
     /// Assume that all nodes run this version of Docker, such as `29.7.2`
     #[arg(long, value_name = "VERSION", value_parser = engine_version)]
     pub engine: Option<Version>,
-    /// Show more than errors and warnings; `-v` shows all
+    /// Show additional sections (`-v` shows all)
     #[arg(long, value_name = "SECTION", value_delimiter = ',')]
     pub show: Vec<Section>,
-    /// The format of the findings
+    /// Output format
     #[arg(long, value_name = "FORMAT", default_value = "human")]
     pub format: FindingsFormat,
-    /// Fix the files where this is safe; with standard input, print the fixed file
+    /// Apply safe fixes. When reading from standard input, print the fixed file
     #[arg(long, group = "fixing")]
     pub fix: bool,
-    /// Also apply fixes that can change what the stack does
+    /// Also apply fixes that might change how the stack behaves
     #[arg(long, requires = "fixing")]
     pub unsafe_fixes: bool,
-    /// Print what `--fix` would change, without changing the files
+    /// Print the fixes as a diff instead of applying them
     #[arg(long, group = "fixing")]
     pub diff: bool,
-    /// Report only findings that are not in this file, an earlier report with `--format json`
+    /// Hide the findings listed in this file, which is an earlier `--format json` report
     #[arg(long, value_name = "FILE")]
     pub baseline: Option<PathBuf>,
     #[command(flatten)]
     pub rules: RuleOptions,
-    /// The lowest severity that makes the command fail; by default `error`
+    /// Exit with code 1 if a finding has at least this severity. Defaults to `error`
     #[arg(long, value_name = "SEVERITY")]
     pub fail_on: Option<Level>,
     #[arg(skip)]
@@ -165,20 +167,20 @@ impl Arguments {
 /// A part of the output that is shown on request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub(in crate::cli) enum Section {
-    /// Findings that are only worth knowing, a line for each
+    /// Info-level findings
     Info,
-    /// The number of findings of every stack
+    /// The number of findings in each stack
     Stacks,
-    /// Every finding in full
+    /// All findings, with all details
     All,
 }
 
 /// An empty revision comes from a variable that is not set, and would compare the files with themselves.
 fn revision(text: &str) -> Result<String, &'static str> {
-    let error = "name a revision, or write `--new` alone to compare with the last commit";
+    let error = "specify a revision, or use `--new` alone to compare with the last commit";
     if text.trim().is_empty() { Err(error) } else { Ok(text.to_owned()) }
 }
 
 fn engine_version(text: &str) -> Result<Version, &'static str> {
-    Version::read(text).ok_or("write a version of Docker, such as `29` or `29.7.2`")
+    Version::read(text).ok_or("expected a Docker version, such as `29` or `29.7.2`")
 }

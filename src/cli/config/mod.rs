@@ -24,7 +24,7 @@ use crate::secrecy::mask::Mask;
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {
-    /// A stack file, a directory, or the name of a stack. After `-c`, the name of the stack
+    /// Stack file, directory or stack name. With `-c`, this is the stack name
     #[arg(value_name = "STACK")]
     pub word: Option<PathBuf>,
     #[command(flatten)]

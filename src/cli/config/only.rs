@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::io::{self, IsTerminal};
 
-use swarm_plan_core::source::Sources;
+use swarm_plan_core::source::{Sources, Span};
 use swarm_plan_core::stack::environment::Environment;
 use swarm_plan_core::stack::neighborhood::Neighborhood;
 use swarm_plan_core::stack::{self, Stack, Step};
@@ -32,6 +32,9 @@ pub(super) fn run(
     let whole =
         prepare(&mut sources, Context { request, contents: Contents::Read, ..inputs.context() });
     if let Some(verdict) = whole.verdict.clone().filter(|it| it.step < Step::Manager) {
+        if let Some(reason) = verdict.at.and_then(|it| unset_variables_at(it, &whole.stack)) {
+            terminal::complain(&reason);
+        }
         refusal::report(inputs, Refused { sources, stack: whole.stack, verdict }, &args.stack);
         return Ok(Outcome::Findings);
     }
@@ -47,7 +50,8 @@ pub(super) fn run(
     let must_hide_secrets = io::stdout().is_terminal() && !args.stack.show_secrets;
     if must_hide_secrets && may_contain_secrets(&text, inputs, &sources, &whole.stack) {
         return Err(Error::usage(
-            "the stack may contain secrets; pipe it into the deploy, or add `--show-secrets`",
+            "the stack might contain secrets; pipe it to `docker stack deploy -c -`, or add \
+             `--show-secrets`",
         ));
     }
 
@@ -94,12 +98,29 @@ fn unknown(stack: &Stack, keys: &[&str]) -> Option<String> {
         ));
     }
 
-    let names = Vec::from_iter(variables_without_value(stack, keys));
+    ask_for_values(variables_without_value(stack, keys))
+}
+
+/// Names the unset variables in a value that Docker rejects. Docker's own error, such as "invalid
+/// reference format" for `nginx:${TAG}`, does not mention them.
+fn unset_variables_at(rejected: Span, stack: &Stack) -> Option<String> {
+    let overlaps = |value: Span| {
+        value.source == rejected.source
+            && value.start() <= rejected.end()
+            && rejected.start() <= value.end()
+    };
+    let unset = stack.variables.iter().filter(|it| !it.is_set && !it.has_default);
+    ask_for_values(unset.filter(|it| overlaps(it.place.span)).map(|it| &it.name).collect())
+}
+
+/// Explains how to set these variables. Returns `None` if there are none.
+fn ask_for_values(names: BTreeSet<&String>) -> Option<String> {
+    let names = Vec::from_iter(names);
     if names.is_empty() {
         return None;
     }
     let names = few(&names);
-    Some(format!("no value is known for {names}; export it, even if empty, or pass `--env-file`"))
+    Some(format!("no value is known for {names}; export a value, or pass `--env-file`"))
 }
 
 /// Returns the unset and unknown variables that the printed services, their env files or the stack's objects use.
@@ -140,5 +161,7 @@ fn altered(whole: &Prepared, text: &str, keys: &[&str]) -> Option<String> {
 
     let key =
         keys.iter().find(|it| !is_sound || own.services.get(**it) != all.services.get(**it))?;
-    Some(format!("one file cannot give `{key}` the same spec; deploy the whole stack"))
+    Some(format!(
+        "deploying `{key}` from a separate file would change its spec; deploy the whole stack"
+    ))
 }

@@ -23,7 +23,7 @@ use crate::secrecy::mask::stream;
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {
-    /// The Compose files; by default, those that Compose finds
+    /// Compose files to convert. Defaults to the files that `docker compose` would use
     #[arg(value_name = "FILE")]
     pub paths: Vec<PathBuf>,
     /// A Compose file, as in `docker compose -f`; can be repeated
@@ -41,10 +41,10 @@ pub(super) struct Arguments {
     /// Replace the files of an earlier conversion
     #[arg(long)]
     pub force: bool,
-    /// The format of the report
+    /// Output format
     #[arg(long, value_enum, default_value = "human")]
     pub format: ListFormat,
-    /// Write nothing, and run this command with the variables that Compose reads from `.env`
+    /// Instead of converting, run this command with the variables that Compose reads from `.env`
     #[arg(last = true, value_name = "COMMAND")]
     pub command: Vec<OsString>,
 }
@@ -86,7 +86,7 @@ fn request(args: &Arguments) -> Result<Request<'_>, Error> {
     let files = if args.files.is_empty() { &args.paths } else { &args.files };
     if files.iter().chain([&args.output]).any(|it| it == Path::new("-")) {
         return Err(Error::usage(
-            "`convert` needs the names of files, because paths start at them",
+            "`convert` needs file names instead of `-`, because it must resolve relative paths",
         ));
     }
 
@@ -152,7 +152,7 @@ fn check_targets(conversion: &Conversion, force: bool) -> Result<(), Error> {
     for file in conversion.files.iter().rev().filter(|it| it.path.symlink_metadata().is_ok()) {
         let name = shown(Path::new(if file.shown.is_empty() { "." } else { &file.shown }));
         let problem = if fs::canonicalize(&file.path).is_ok_and(|it| inputs.contains(&it)) {
-            "is a part of the project; choose another file with `--output`"
+            "is part of the project; choose another file with `--output`"
         } else if !file.path.is_file() {
             "exists, and is not a regular file; choose another with `--output`"
         } else if force {

@@ -16,8 +16,10 @@ use crate::rules::framework::diagnostic::Severity;
 
 #[derive(Debug, Args)]
 pub(in crate::cli) struct Arguments {
-    /// The old and the new side, each a Git revision, a directory or a stack file; or a revision, a
-    /// stack, or both. A stack is a name, a file or a directory. After `-c`, the name of the stack
+    /// What to compare. `diff main` compares your files with a Git revision, and `diff main shop`
+    /// limits this to one stack. `diff shop` compares a stack with the running swarm. `diff OLD
+    /// NEW` compares two revisions, directories or stack files. You can select a stack by its name,
+    /// file or directory. With `-c`, the last argument is the stack name
     #[arg(value_names = ["OLD", "NEW"], num_args = 1..=2)]
     pub sides: Vec<PathBuf>,
     #[command(flatten)]
@@ -25,45 +27,46 @@ pub(in crate::cli) struct Arguments {
     /// Compare with this Git revision, even if a stack or a file has the same name
     #[arg(long, value_name = "REVISION", group = "old")]
     pub git: Option<String>,
-    /// With a revision, leave out the stacks whose files have not changed, even if they have errors
+    /// When comparing with a revision, skip stacks whose files are unchanged, even if they have
+    /// errors
     #[arg(long)]
     pub changed: bool,
-    /// Fail only for what the change adds: not for a stack that failed in the old revision, or for
-    /// an unchanged service that is already down
+    /// Fail only for problems that the change introduces. Ignore stacks that already failed in the
+    /// old revision, and unchanged services that are already down
     #[arg(long)]
     pub new: bool,
-    /// Compare with a swarm that `swarm-plan snapshot` saved to this file
+    /// Compare with a file saved by `swarm-plan snapshot`
     #[arg(long, value_name = "FILE", group = "old")]
     pub snapshot: Option<PathBuf>,
     #[command(flatten)]
     pub live: Live,
-    /// Remove services that are not in the file any more
+    /// Simulate `--prune`, which removes services that are no longer in the stack file
     #[arg(long, value_name = "BOOL", hide_possible_values = true, num_args = 0..=1, require_equals = true, default_missing_value = "true")]
     pub prune: Option<bool>,
     #[command(flatten)]
     pub deploy: args::DeployWords,
     #[command(flatten)]
     pub rules: RuleOptions,
-    /// Exit with code 1 if the deploy changes anything
+    /// Exit with code 1 if there are changes
     #[arg(long)]
     pub exit_code: bool,
     /// Exit with code 1 if the change adds a finding of at least this severity
     #[arg(long, value_name = "SEVERITY")]
     pub fail_on: Option<args::Level>,
 
-    /// Save the changes and the version of each service, for a later `--check`
+    /// Save the planned changes to a file, so that `--check` can verify them before you deploy
     #[arg(short, long, value_name = "FILE")]
     pub output: Option<PathBuf>,
     /// Exit with code 1 if the changes differ from those that `--output` saved to this file
     #[arg(long, value_name = "FILE")]
     pub check: Option<PathBuf>,
-    /// The times that containers need in an update, such as `pull=45s,start=20s,stop=5s`
+    /// Durations to assume when estimating updates, such as `pull=45s,start=20s,stop=5s`
     #[arg(long, value_name = "TIMES", value_delimiter = ',')]
     pub assume: Vec<String>,
-    /// What else to show; `--verbose` shows everything
+    /// Show additional sections (`-v` shows all)
     #[arg(long, value_name = "SECTION", value_delimiter = ',')]
     pub show: Vec<Section>,
-    /// The format of the changes
+    /// Output format
     #[arg(long, value_name = "FORMAT", default_value = "human")]
     pub format: args::PlanFormat,
     /// The values of `check --engine` and `check --baseline`, if these arguments come from that command.
@@ -123,9 +126,9 @@ impl From<check::Arguments> for Arguments {
 /// A part of the output that is shown on request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub(in crate::cli) enum Section {
-    /// The names of what does not change
+    /// Unchanged services and other objects
     Unchanged,
-    /// Where the tasks run after the deploy
+    /// Where the tasks will run after the deploy
     Placement,
     /// A chart of the rolling updates, task by task
     Updates,

@@ -29,7 +29,7 @@ use crate::repository::disk::Disk;
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {
-    /// The directory for the new files
+    /// Directory in which to create the files
     #[arg(default_value = ".")]
     pub folder: PathBuf,
 }
@@ -66,20 +66,27 @@ pub(super) fn run(
     let out = terminal.out();
     let has_new_settings = create_or_keep(&args.folder.join("swarm-plan.toml"), &settings, out)?;
     if has_guesses && !has_new_settings {
-        writeln!(out, "to correct the stacks, start it with these lines:\n\n{stacks}")?;
+        writeln!(
+            out,
+            "to correct the inferred stacks, add these lines at the top of that file:\n\n{stacks}"
+        )?;
     }
     let has_assumed_nodes = create_or_keep(&args.folder.join("nodes.yml"), &nodes, out)?;
 
     if has_guesses {
-        writeln!(out, "next: correct the list in swarm-plan.toml, then run swarm-plan check")?;
+        writeln!(
+            out,
+            "Next, review the stack list in swarm-plan.toml, then run `swarm-plan check`."
+        )?;
     } else {
-        writeln!(out, "next: swarm-plan check")?;
+        writeln!(out, "Next, run `swarm-plan check`.")?;
     }
 
     if has_assumed_nodes {
         writeln!(
             out,
-            "the nodes in nodes.yml are assumed until you change them or remove its first line"
+            "The nodes in nodes.yml are assumed. Edit them to match your swarm, or remove\nthe \
+             first line of the file to confirm them."
         )?;
     }
     suggest_inventories(&swarms, out)?;
@@ -101,7 +108,10 @@ fn create_or_keep(path: &Path, text: &str, out: &mut dyn Write) -> Result<bool, 
 
 fn suggest_inventories(swarms: &[Swarm], out: &mut dyn Write) -> io::Result<()> {
     if !swarms.is_empty() {
-        writeln!(out, "nodes.yml is for one swarm; for several, set `nodes` for each stack:")?;
+        writeln!(
+            out,
+            "nodes.yml describes one swarm. If you have several, set `nodes` for each stack:"
+        )?;
     }
     for Swarm { inventory, labels } in swarms.iter().take(MAX_SWARMS) {
         writeln!(out, "  nodes = \"{inventory}\" for {}", escaped(&few(labels)))?;
@@ -179,9 +189,9 @@ fn given(project: &Project, is_part_of_list: bool) -> String {
     }
     let setting = format!("# given = {}", stack_list::array(&names));
     if is_part_of_list {
-        format!("{setting}  # variables that only the deploy sets\n")
+        format!("{setting}  # variables that are set at deploy time\n")
     } else {
-        format!("\n# Variables that only the deploy sets.\n{setting}\n")
+        format!("\n# Variables that are set at deploy time.\n{setting}\n")
     }
 }
 

@@ -49,7 +49,7 @@ impl StackList<'_> {
 
             let entry = self.entry(stack, &deploy);
             if self.disabled.contains(&stack.files) {
-                entries.push(format!("# {entry}; listing it can change the result of `check`"));
+                entries.push(format!("# {entry}; listing it might change the result of `check`"));
                 continue;
             }
             entries.push(entry);
@@ -104,9 +104,9 @@ impl StackList<'_> {
         }
 
         let source = match &stack.from {
-            Origin::Look => "guessed".to_owned(),
+            Origin::Look => "inferred from its files".to_owned(),
             Origin::Deployed { path, line } | Origin::Settings { path, line } => {
-                let guess = if deploy.unknown.name { "; the name is a guess" } else { "" };
+                let guess = if deploy.unknown.name { "; the name was inferred" } else { "" };
                 format!("{}:{line}{guess}", escaped(path))
             }
         };

@@ -13,38 +13,40 @@ use crate::output::{PlanSection, PlanView};
 
 #[derive(Debug, Args)]
 pub(in crate::cli) struct Arguments {
-    /// Stack files, directories or names of stacks; by default all stacks that the repository
-    /// deploys. After `-c`, the name of the stack
+    /// Stack files, directories or stack names. Defaults to all stacks that the repository deploys.
+    /// With `-c`, this is the stack name
     #[arg(value_name = "STACK")]
     pub words: Vec<PathBuf>,
     #[command(flatten)]
     pub stack: Stack,
     #[command(flatten)]
     pub deploy: DeployWords,
-    /// Remove services that are not in the file any more
+    /// Simulate `--prune`, which removes services that are no longer in the stack file
     #[arg(long, num_args = 0..=1, require_equals = true, default_missing_value = "true")]
     pub prune: Option<bool>,
     #[command(flatten)]
     pub live: Live,
-    /// Show what happens if this node fails, or all with a zone or label such as `zone=b`; with `--live` now, otherwise after the deploy
+    /// Simulate the failure of a node, or of all nodes with a zone or label such as `zone=b`.
+    /// Starts from the current state with `--live`, and otherwise from the state after the deploy
     #[arg(long, value_name = "NODE", value_delimiter = ',')]
     pub down: Vec<String>,
-    /// Show what happens if this node is drained; with `--live` now, otherwise after the deploy
+    /// Simulate draining a node. Starts from the same state as `--down`
     #[arg(long, value_name = "NODE", value_delimiter = ',')]
     pub drain: Vec<String>,
-    /// Show the steps that drain, reboot and restore each node in turn
+    /// Show how to drain, reboot and restore the nodes one at a time
     #[arg(long, conflicts_with_all = ["down", "drain", "show"])]
     pub maintenance: bool,
-    /// Add nodes before the deploy, such as `2x4cpu8GiB,storage=ssd`
+    /// Simulate additional nodes. For example, `2x4cpu8GiB,storage=ssd` adds 2 labeled nodes with 4
+    /// CPUs and 8 GiB each
     #[arg(long, value_name = "SPEC")]
     pub add: Vec<String>,
-    /// The times that containers need in an update, such as `pull=45s,start=20s,stop=5s`
+    /// Durations to assume when estimating updates, such as `pull=45s,start=20s,stop=5s`
     #[arg(long, value_name = "TIMES", value_delimiter = ',')]
     pub assume: Vec<String>,
-    /// Show more than the problems and 1 row for each service; `-v` shows all
+    /// Show additional sections (`-v` shows all)
     #[arg(long, value_name = "SECTION", value_delimiter = ',')]
     pub show: Vec<Section>,
-    /// The format of the plan
+    /// Output format
     #[arg(long, value_name = "FORMAT", default_value = "human")]
     pub format: args::PlanFormat,
 }
@@ -66,13 +68,13 @@ impl Arguments {
 /// The values of `--show`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub(in crate::cli) enum Section {
-    /// How the tasks of each service are replaced, and how long it takes
+    /// A chart of each rolling update, with its duration
     Updates,
     /// What happens when a node, a zone or 2 managers fail
     Failures,
     /// The tasks on each node, and why they run there
     Nodes,
-    /// How many addresses the networks have
+    /// IP address usage in each network
     Addresses,
     /// How many more tasks of each service fit
     Capacity,
@@ -100,7 +102,8 @@ pub(in crate::cli) fn assumptions(texts: &[String]) -> Result<Assumptions, Error
     for text in texts {
         let usage = || {
             Error::usage(format!(
-                "--assume `{text}`: write pull=45s, start=20s, stop=5s or work=1m"
+                "invalid --assume `{text}`: expected a value such as pull=45s, start=20s, \
+                 stop=5s or work=1m"
             ))
         };
         let (name, value) = text.split_once('=').ok_or_else(usage)?;

@@ -141,7 +141,7 @@ pub(super) fn run(words: &[String], is_json: bool) -> Result<bool, Error> {
     }
 
     let status = command.status().map_err(|error| match error.kind() {
-        ErrorKind::NotFound => Error::usage(format!("cannot run {program}: no such program")),
+        ErrorKind::NotFound => Error::usage(format!("cannot run {program}: command not found")),
         _ => Error::usage(format!("cannot run {program}: {error}")),
     })?;
     Ok(status.success())

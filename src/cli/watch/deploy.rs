@@ -40,8 +40,8 @@ impl<'a> WatchedDeploy<'a> {
         let command_line = DeployCommand::read(&args.command).unwrap_or_default();
         if command_line.waits {
             return Err(Error::usage(
-                "`docker stack deploy --detach=false` can wait forever; leave `--detach` out, as \
-                 `swarm-plan watch` waits for the services",
+                "`docker stack deploy --detach=false` might wait forever; omit `--detach`, \
+                 because `swarm-plan watch` waits for the services",
             ));
         }
 

@@ -87,7 +87,9 @@ pub(super) fn follow(
                 }
 
                 if timeout.is_none() && is_hopeless(&reports) {
-                    printer.notice("the deploy makes no progress; to wait longer, set `--timeout`");
+                    printer.notice(
+                        "the deploy is making no progress; to wait longer, set `--timeout`",
+                    );
                     return Ok((WatchEnd::TimedOut(latest), now));
                 }
             }
@@ -139,11 +141,11 @@ impl Silence {
         if is_late {
             let seconds = length.as_secs().max(1);
             printer.notice(&format!(
-                "the manager does not answer; the last known state is {seconds}s old"
+                "the manager is not responding; the last known state is {seconds}s old"
             ));
         } else if !self.has_warned && length >= SILENCE_NOTICE {
             self.has_warned = true;
-            printer.notice(&format!("the manager does not answer, still trying: {error}"));
+            printer.notice(&format!("the manager is not responding, still trying: {error}"));
         }
         Ok(())
     }

@@ -94,7 +94,7 @@ impl Evidence {
         let mut reason = if previous == Some(VersionState::Failed) {
             PREVIOUS_FAILED.to_owned()
         } else {
-            "its previous spec is not the version that served last".to_owned()
+            "its previous spec is not the last working version".to_owned()
         };
 
         for method in target.methods() {
@@ -131,7 +131,7 @@ impl Evidence {
                 return self.set_image(&target);
             }
             return Undo::Withheld(format!(
-                "The rollback of {name} cannot go on, because the version that it returns to fails too."
+                "The rollback of {name} cannot continue, because the previous version is failing too."
             ));
         }
 
@@ -234,7 +234,7 @@ fn asks_more_of_nodes(service: &RunningService) -> bool {
 fn withheld(service: &RunningService, reason: &str) -> Undo {
     let last = match service.versions().last_good() {
         Some(good) => format!(
-            " The version that served last has the image {}.",
+            " The last working version has the image {}.",
             without_digest(&good.container_spec.image)
         ),
         None => String::new(),

@@ -8,12 +8,13 @@ use crate::deployers::compose::convert::nodes;
 use crate::deployers::tree;
 
 const NO_SHELL: Topic = (
-    "no shell runs this command, and Compose drops all from `&`, `|`, `;`, `<` or `>` on, so that is left out",
+    "no shell runs this command, and Compose drops everything after `&`, `|`, `;`, `<` or `>`, \
+     so that part is left out",
     "do without the rest, or run the whole line with `sh -c`",
 );
 
 const NOT_EMPTIED: Topic = (
-    "Docker cannot empty this key, so the one of the image applies",
+    "Docker cannot empty this key, so the image's default applies",
     "write the whole command line in `entrypoint`",
 );
 
@@ -45,11 +46,7 @@ impl Converter<'_, '_> {
                 tree::remove(service, "command").filter(|it| !nodes::is_blank(&it.node))
             {
                 nodes::set(service, &["entrypoint"], command.node);
-                self.translated(
-                    "entrypoint",
-                    span,
-                    "`command` takes the place of the empty `entrypoint`",
-                );
+                self.translated("entrypoint", span, "`command` replaces the empty `entrypoint`");
             } else {
                 self.decide("entrypoint", span, "", NOT_EMPTIED);
             }

@@ -29,9 +29,9 @@ const ON_EVERY_NODE: [&str; 9] = [
 ];
 
 const STORAGE: Topic = (
-    "with a second node, a task that moves leaves its volumes and paths behind",
-    "pin each service to a node with a constraint, or use shared storage; a path must exist on that \
-     node, and a file that is only read can be a config",
+    "if you add a second node, a task that moves will leave its volumes and paths behind",
+    "pin each service to a node with a constraint, or use shared storage; a path must exist on \
+     that node, and a read-only file can be a config",
 );
 
 const KEPT: Topic = (
@@ -40,7 +40,7 @@ const KEPT: Topic = (
 );
 
 const ANONYMOUS: Topic = (
-    "Compose keeps a volume without a name for the next container, but each task gets an empty one",
+    "Compose keeps an anonymous volume for the next container, but each task gets an empty one",
     "if its data matters, copy it to a named volume before you stop the project",
 );
 
@@ -248,7 +248,7 @@ impl Converter<'_, '_> {
         nodes::push(service, &[section], reference);
 
         self.replaced_mounts.insert(span);
-        self.translated("volumes", span, &format!("a file that is only read becomes a {word}"));
+        self.translated("volumes", span, &format!("a read-only file becomes a {word}"));
         true
     }
 

@@ -23,7 +23,7 @@ const NO_NETWORK: Topic = (
 const SHARED_MODE: Topic = (
     "Swarm cannot share the network of a container: the service gets its own, and traffic that went \
      through a VPN leaves directly",
-    "call the other service by its name, or run both programs in one container",
+    "call the other service by its name, or run both processes in one container",
 );
 
 const EXTERNAL: Topic = (
@@ -38,7 +38,7 @@ const ADDRESS_FAMILY: Topic = (
 
 const HOST_GATEWAY: Topic = (
     "whether `host-gateway` works in a service depends on the Engine",
-    "test it, or write an address",
+    "test it, or use an IP address",
 );
 
 impl Converter<'_, '_> {
@@ -96,7 +96,7 @@ impl Converter<'_, '_> {
                 self.translated(
                     "",
                     span,
-                    &format!("`{old}` becomes `{new}`, because Swarm refuses a dot"),
+                    &format!("`{old}` becomes `{new}`, because Swarm rejects names with a dot"),
                 );
                 tree::entries_mut(objects)[index].key.text.clone_from(&new);
                 renamed.push((old, new));

@@ -17,17 +17,17 @@ const FROM_VARIABLE: Topic = (
 );
 
 const WITH_VARIABLES: Topic = (
-    "Docker fills no variables into a config, so it is external",
-    "fill them into the file and create it with the command below, or use `template_driver: golang`",
+    "Docker does not interpolate variables in a config, so it is external",
+    "substitute them in the file and create it with the command below, or use `template_driver: golang`",
 );
 
 const WITH_DEFAULTS: Topic = (
-    "Docker fills no variables into a config, so its file has their defaults",
+    "Docker does not interpolate variables in a config, so its file has their defaults",
     "edit the file, or use `template_driver: golang`",
 );
 
 const IMMUTABLE: Topic = (
-    "Swarm copies the file of a config or secret once, and refuses a new content under the same name",
+    "Swarm copies the file of a config or secret once, and rejects new content under the same name",
     "give the object a new `name` when its file changes",
 );
 

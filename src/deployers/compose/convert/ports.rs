@@ -11,7 +11,7 @@ use crate::deployers::compose::variables::fields;
 use crate::deployers::tree;
 
 const PRIVATE: Topic = (
-    "Swarm cannot publish a port on one address, so the port is left out",
+    "Swarm cannot publish a port on a single IP address, so the port is left out",
     "reach it through a network of the stack or a proxy, or publish it behind a firewall",
 );
 
@@ -26,7 +26,7 @@ const RANGE: Topic = (
 );
 
 const MESH: Topic = (
-    "published ports go through the routing mesh, which hides the address of the client",
+    "published ports go through the routing mesh, which hides the client's IP address",
     "use `mode: host` if a service needs it",
 );
 
@@ -51,7 +51,7 @@ impl Converter<'_, '_> {
             let span = item.span();
             let shown = shown(item);
             if !port.target.starts_with(|it: char| it.is_ascii_digit()) {
-                return Err(Invalid::at(span, "this port has no number for the container"));
+                return Err(Invalid::at(span, "this port has no target port"));
             }
             let is_on_all_addresses =
                 matches!(port.address.as_str(), "" | "0.0.0.0" | "::" | "[::]");

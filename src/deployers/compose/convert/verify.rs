@@ -97,7 +97,7 @@ impl Converter<'_, '_> {
         let document = Document { root: root.clone(), ..Document::default() };
         let stack = stack::load_documents(self.sources, &input, vec![(first, document)], None);
         config_verdict(&stack.problems).map_or(Ok(()), |verdict| {
-            let message = format!("Docker would refuse the result: {}", verdict.text);
+            let message = format!("Docker would reject the result: {}", verdict.text);
             Err(Invalid { span: verdict.at, message })
         })
     }
