@@ -168,7 +168,7 @@ fn as_function(steps: &[Step], diff: &Diff, stack: &Stack, deploy: &StackDeploy)
                 calls.extend(wait.map(|seconds| format!("sleep {seconds}")));
             }
             Step::Deploy(keys) => {
-                calls.push(Command::local("step").words([keys.join(",")]).to_string())
+                calls.push(Command::local("step").words([keys.join(",")]).to_string());
             }
         }
     }
