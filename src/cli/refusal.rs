@@ -4,9 +4,9 @@
 use std::io::{self, Write};
 use std::path::PathBuf;
 
-use swarm_plan_core::cluster::Kind;
+use swarm_plan_core::cluster::{Kind, Problem};
 use swarm_plan_core::plural::count;
-use swarm_plan_core::source::{Sources, Span};
+use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack;
 use termcolor::NoColor;
 
@@ -15,11 +15,14 @@ use crate::deploy::Inputs;
 use crate::deploy::chosen::Rejected;
 use crate::deploy::compare::Refused;
 use crate::deployers::command::Command;
+use crate::output::finding::{FindingBlock, FindingLocation, HelpLine, fold};
 use crate::output::views::concerns;
 use crate::output::{self, Checked};
 use crate::rules;
+use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::invisible::Invisible;
 use crate::rules::framework::rule::Stops;
+use crate::rules::inventory::invalid_inventory;
 
 /// Reports why Docker refuses a stack, and the command that shows all of its problems.
 pub(super) fn report(inputs: &Inputs, refused: Refused, args: &args::Stack) {
@@ -38,16 +41,18 @@ pub(super) fn report_findings(rejected: Rejected, args: &args::Stack) -> io::Res
         return Ok(());
     }
 
+    let label = rejected.inputs.deploy.label();
+    let blocks = fold(errors.iter().map(|it| ((), it.block())));
     let mut text = NoColor::new(Vec::new());
-    for error in errors.iter().take(MAX_ERRORS) {
-        error.write(Some(output::WIDTH), &mut text)?;
+    for ((), block) in blocks.iter().take(MAX_ERRORS) {
+        block.write(output::WIDTH, &mut text)?;
+        writeln!(text)?;
     }
-    if errors.len() > MAX_ERRORS {
-        writeln!(text, "  and {}", count(errors.len() - MAX_ERRORS, "more error"))?;
+    if blocks.len() > MAX_ERRORS {
+        writeln!(text, "and {}", count(blocks.len() - MAX_ERRORS, "more error"))?;
     }
 
-    let label = rejected.inputs.deploy.label();
-    terminal::complain(&format!("Docker refuses {}", output::escaped(&label)));
+    terminal::complain(&format!("Docker will reject {}", output::escaped(&label)));
     terminal::tell(&String::from_utf8_lossy(text.get_ref()));
     suggest_check(&rejected.inputs, args);
     Ok(())
@@ -69,7 +74,7 @@ fn suggest_check(inputs: &Inputs, args: &args::Stack) {
 pub(super) fn describe(inputs: &Inputs, refused: Refused, show_secrets: bool) -> String {
     let Refused { sources, stack, verdict } = refused;
     let docker = verdict.sentence();
-    let location = verdict.at.map(|span| format!("{}: ", location(&sources, span)));
+    let location = verdict.at.map(|span| format!("{}: ", FindingLocation::of(&sources, span)));
 
     // If only this program rejects the text, Docker has no error for it.
     let mut errors = stack.files.iter().flat_map(|it| &it.document.errors);
@@ -103,37 +108,48 @@ fn mask_env_lines(mut message: String, problems: &[stack::Problem]) -> String {
 
 /// Reports the mistakes of the inventory, and returns whether it can be used despite them.
 pub(super) fn check_inventory(inputs: &Inputs) -> bool {
-    let mut is_usable = true;
-    for problem in &inputs.inventory {
-        let at = location(&inputs.sources, problem.span);
-        terminal::complain(&format!("{at}: {}", problem.message()));
-        is_usable &= !(problem.kind.is_unreadable() || is_misspelled(&problem.kind));
+    let blocks: Vec<_> =
+        inputs.inventory.iter().map(|it| inventory_block(it, &inputs.sources)).collect();
+    blocks.iter().for_each(print_block);
 
-        if let Some(cause) = Invisible::at(&inputs.sources, problem.span) {
-            let at = location(&inputs.sources, cause.span);
-            terminal::complain(&format!("{at}: this is {cause}; {}", cause.help()));
-            is_usable &= !matches!(problem.kind, Kind::UnknownKey { .. });
-        }
-    }
-
-    if inputs.inventory.iter().any(|it| matches!(it.kind, Kind::UnknownKey { .. })) {
-        terminal::complain("start a key of your own with `x-`");
-    }
     if inputs.inventory.iter().any(|it| it.kind.loses_value()) {
         terminal::complain("an inventory looks like this:");
-        rules::inventory::invalid_inventory::EXAMPLE.into_iter().for_each(terminal::tell);
+        invalid_inventory::EXAMPLE.into_iter().for_each(terminal::tell);
     }
-    is_usable
+    blocks.iter().all(|it| it.severity < Severity::Error)
+}
+
+/// Describes a mistake in the inventory. It is an error if the inventory cannot be used.
+fn inventory_block(problem: &Problem, sources: &Sources) -> FindingBlock {
+    let invisible = Invisible::at(sources, problem.span);
+    let hides_key = invisible.is_some() && matches!(problem.kind, Kind::UnknownKey { .. });
+    let is_fatal = problem.kind.is_unreadable() || is_misspelled(&problem.kind) || hides_key;
+
+    let severity = if is_fatal { Severity::Error } else { Severity::Warning };
+    let mut block = FindingBlock::new(severity, problem.message().to_string());
+    block.locations.push(FindingLocation::of(sources, problem.span));
+    if let Some(cause) = invisible {
+        block
+            .notes
+            .push(format!("There is {cause} at {}.", FindingLocation::of(sources, cause.span)));
+        block.help.push(HelpLine::new(cause.help()));
+    } else if let Some(help) = invalid_inventory::help(&problem.kind) {
+        block.help = HelpLine::split(&help);
+    }
+    block
+}
+
+/// Prints a finding and a blank line to standard error.
+fn print_block(block: &FindingBlock) {
+    let mut text = NoColor::new(Vec::new());
+    // Writing to a `Vec` cannot fail.
+    let _ = block.write(output::WIDTH, &mut text);
+    terminal::tell(&String::from_utf8_lossy(text.get_ref()));
+    terminal::tell("");
 }
 
 /// Whether a key is most likely a typo for another one, whose value is then missing.
 fn is_misspelled(kind: &Kind) -> bool {
     let Kind::UnknownKey { key, known } = kind else { return false };
     rules::near(key, known.iter().copied()).is_some()
-}
-
-/// `file:line:column`, counted from one.
-fn location(sources: &Sources, span: Span) -> String {
-    let (line, column) = output::place(sources, span, span.start());
-    format!("{}:{line}:{column}", sources.get(span.source).name)
 }

@@ -41,7 +41,7 @@ fn error(
     };
 
     let mut message = finding.message().to_string();
-    if let Some(help) = finding.advice() {
+    for help in finding.help_lines() {
         message.push_str("; ");
         message.push_str(help);
     }

@@ -1,22 +1,17 @@
 //! The findings that keep a deploy from getting a tick, as `diff` and `plan` show them.
 
-use std::fmt::Write;
-use std::io;
-
 use serde::{Serialize, Serializer};
 use swarm_plan_core::plan::Plan;
-use termcolor::WriteColor;
 
 use crate::analysis::outcome;
-use crate::output::escaped;
-use crate::output::markdown::{code, with_code};
+use crate::output::finding::{FindingBlock, FindingLocation, HelpLine, IgnoreHint};
 use crate::output::signs::Sign;
-use crate::output::style::Style;
-use crate::output::text::wrap_to;
-use crate::rules;
+use crate::output::{Mark, fingerprint};
 use crate::rules::framework::copies::Copies;
-use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::diagnostic::{DOCKER_ERROR, Severity};
+use crate::rules::framework::identity::Identity;
 use crate::rules::framework::rule::{Group, Harm, Stops};
+use crate::rules::{self, ChangeDoubt};
 
 /// A finding that affects the verdict on a deploy.
 #[derive(Clone, Debug, Serialize)]
@@ -45,7 +40,7 @@ pub(crate) struct ShownConcern {
     /// Whether Docker rejects the files as they are written.
     #[serde(skip)]
     pub is_rejection: bool,
-    /// Sentences that say why Docker might still get other files than these.
+    /// The notes that the compact form keeps, such as assumptions.
     #[serde(skip)]
     pub caveats: Vec<String>,
     /// Whether the table of the changes says the same.
@@ -68,9 +63,15 @@ pub(crate) struct ShownConcern {
     pub doubted_service: Option<String>,
     #[serde(skip)]
     pub harm: Harm,
-    /// Whether it is about a service that has left the stack.
+    /// The full name of the service whose removal causes it.
     #[serde(skip)]
-    pub is_of_removal: bool,
+    pub removed_service: Option<String>,
+    /// Why the effect of a change is unknown, if that is what it reports.
+    #[serde(skip)]
+    pub doubt: ChangeDoubt,
+    /// The error that Docker will print.
+    #[serde(skip)]
+    pub docker_error: Option<String>,
     /// The messages of the other findings that it stands for.
     #[serde(skip)]
     pub effects: Vec<String>,
@@ -80,6 +81,12 @@ pub(crate) struct ShownConcern {
     /// What a comment names to accept it, if a change can have this effect on purpose.
     #[serde(skip)]
     pub accepted_by: Option<String>,
+    /// The services that the message names.
+    #[serde(skip)]
+    pub named_services: Vec<String>,
+    /// Identifies the finding regardless of its wording.
+    #[serde(skip)]
+    pub identities: Vec<Identity>,
 }
 
 /// The part of a service's row in a plan that an error disproves, from least to most.
@@ -131,47 +138,33 @@ impl ShownConcern {
         self.is_of_placement && plan.problems().iter().any(is_enough)
     }
 
-    /// The sign next to the finding itself.
-    pub(super) fn mark(&self) -> Sign {
-        if self.severity == Severity::Error { Sign::Fails } else { Sign::Risk }
+    /// Whether `check` has reported the same finding, given that the rules are equal.
+    pub(super) fn is_same_as(&self, mark: &Mark) -> bool {
+        let key = |it: &Identity| (it.subject, it.value);
+        self.identities.iter().any(|own| mark.identities.iter().any(|it| key(it) == key(own)))
     }
 
-    /// Writes the message, the location and the help as indented lines of at most `width` columns.
-    pub(crate) fn write(&self, width: Option<usize>, out: &mut dyn WriteColor) -> io::Result<()> {
-        let width = width.unwrap_or(usize::MAX);
-        let Self { severity, message, rule, .. } = self;
-        let wrap = |text: &str, column, indent| wrap_to(text, column, indent, width);
+    /// Returns the finding in its compact form.
+    pub(crate) fn block(&self) -> FindingBlock {
+        let location =
+            FindingLocation { path: self.path.clone(), line: self.line, column: self.column };
+        let ignore_comment =
+            self.accepted_by.clone().map(|name| IgnoreHint { location: location.clone(), name });
+        let effects = self.effects.iter().map(|it| format!("Also, {it}."));
+        let error = self.docker_error.iter().map(|it| format!("{DOCKER_ERROR}{it}"));
+        let conflict = self.copies.conflict.as_ref();
 
-        write!(out, "  ")?;
-        self.mark().color_text(severity.word(), out)?;
-        Style::Prose.write_line(
-            &format!(": {}", wrap(&escaped(message), severity.word().len() + 4, 4)),
-            out,
-        )?;
-
-        write!(out, "    ")?;
-        Style::Dim.write_line(&wrap(&format!("{}  {rule}", escaped(&self.place())), 4, 4), out)?;
-        match &self.help {
-            Some(help) => writeln!(out, "    help: {}", wrap(&escaped(help), 10, 6)),
-            None => Ok(()),
+        FindingBlock {
+            rule: Some(self.rule),
+            locations: vec![location],
+            services: Vec::from_iter(self.service.clone()),
+            named_services: self.named_services.clone(),
+            conflict: conflict.map(|(rule, _, subject)| fingerprint::of_conflict(rule, subject)),
+            notes: effects.chain(error).chain(self.caveats.iter().cloned()).collect(),
+            help: self.help.as_deref().map(HelpLine::split).unwrap_or_default(),
+            ignore_comments: Vec::from_iter(ignore_comment),
+            ..FindingBlock::new(self.severity, &self.message)
         }
-    }
-
-    fn place(&self) -> String {
-        format!("{}:{}", self.path, self.line)
-    }
-
-    /// Returns the finding as an item of a Markdown list.
-    pub(super) fn markdown(&self) -> String {
-        let sign = if self.severity == Severity::Error { "❌" } else { "⚠️" };
-        let location = code(&self.place());
-        let mut item =
-            format!("- {sign} {} ({location}, {})", with_code(&self.message), code(self.rule));
-        if let Some(help) = &self.help {
-            // Writing to a `String` cannot fail.
-            let _ = write!(item, "<br>{}", with_code(help));
-        }
-        item + "\n"
     }
 }
 

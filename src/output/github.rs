@@ -50,7 +50,7 @@ fn annotation(report: CheckView, stack: &Checked, finding: &Diagnostic) -> Strin
     }
 
     let mut message = escaped(finding.message()).into_owned();
-    if let Some(help) = finding.advice() {
+    for help in finding.help_lines() {
         message.push_str("\nhelp: ");
         message.push_str(&escaped(help));
     }

@@ -111,8 +111,8 @@ fn found<W: io::Write>(
 
     let mut text =
         format!("{file}:{line}:{column}: {}: {}", finding.severity, fit(finding.message()));
-    let help = finding.advice().into_iter().map(|help| ("help", help));
-    for (lead, more) in help.chain(finding.remarks().map(|note| ("note", note))) {
+    let help = finding.help_lines().map(|help| ("help", help));
+    for (lead, more) in help.chain(finding.remarks().map(|note| ("note", &**note))) {
         text.extend(["\n", lead, ": ", &*fit(more)]);
     }
 

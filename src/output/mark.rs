@@ -3,11 +3,11 @@
 use std::cmp::Reverse;
 
 use crate::output::{CheckExtras, CheckView, Checked, few, fingerprint};
-use crate::rules;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::finding::{Finding, Listing};
 use crate::rules::framework::identity::Identity;
 use crate::rules::framework::rule::{Harm, Stops};
+use crate::rules::{self, ChangeDoubt};
 
 /// The facts that go with one finding of a report.
 #[derive(Clone, Debug)]
@@ -25,20 +25,27 @@ pub(crate) struct Mark {
     pub only_in: Option<String>,
     /// What a comment names to accept it, if it can be planned. Secrets are not masked.
     pub accepted_by: Option<String>,
+    /// See [`Finding::named_services`].
+    pub named_services: Vec<String>,
+    /// See [`Finding::essential_notes`].
+    pub essential_notes: Vec<usize>,
+    /// See [`Finding::is_error_in_diff`].
+    pub is_error_in_diff: bool,
+    /// Whether it is caused by the removal of a service.
+    pub is_of_removal: bool,
+    /// See [`Finding::doubt`]. Secrets are not masked.
+    pub doubt: ChangeDoubt,
 }
 
 impl Mark {
-    /// Returns the note for a finding that only these stacks have.
-    pub(crate) fn note(stacks: &str) -> String {
-        format!("This applies to {stacks}.")
-    }
-
     /// Returns a listed finding as reports show it, and the facts about it.
     pub(crate) fn split(mut finding: Finding) -> (Diagnostic, Self) {
         let Listing { labels, is_partial, is_new } = finding.listing.take().unwrap_or_default();
         let only_in = is_partial.then(|| few(&labels));
+        let mut essential_notes: Vec<_> = finding.essential_notes().collect();
         if let Some(stacks) = &only_in {
-            finding.note(Self::note(stacks));
+            essential_notes.push(finding.notes.len());
+            finding.note(format!("This applies to {stacks}."));
         }
 
         let mark = Self {
@@ -48,6 +55,11 @@ impl Mark {
             conflict: finding.conflict().map(|it| fingerprint::of_conflict(finding.rule, it)),
             identities: std::mem::take(&mut finding.identities),
             accepted_by: finding.can_be_planned().then(|| finding.name_in_comment()),
+            named_services: std::mem::take(&mut finding.named_services),
+            essential_notes,
+            is_error_in_diff: finding.is_error_in_diff,
+            is_of_removal: finding.removed_service.is_some(),
+            doubt: std::mem::take(&mut finding.doubt),
             stacks: labels,
             only_in,
         };
@@ -67,8 +79,8 @@ pub(super) struct Ranked<'a> {
     pub is_new: bool,
     /// See [`Mark::only_in`].
     pub only_in: Option<&'a str>,
-    /// See [`Mark::accepted_by`].
-    pub accepted_by: Option<&'a str>,
+    /// `None` if a library user has supplied the finding.
+    pub mark: Option<&'a Mark>,
 }
 
 /// Returns all findings of a report, the worst first: errors and warnings before the others, those that a change
@@ -90,7 +102,7 @@ pub(super) fn ranked<'a>(
                 harm: mark.map_or_else(|| rules::traits(finding.rule).usual_harm(), |it| it.harm),
                 is_new: mark.is_some_and(|it| it.is_new),
                 only_in: mark.and_then(|it| it.only_in.as_deref()),
-                accepted_by: mark.and_then(|it| it.accepted_by.as_deref()),
+                mark,
             }
         }));
     }

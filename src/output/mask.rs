@@ -98,6 +98,8 @@ impl Mask {
             caveats: concern.caveats.iter().map(|it| self.text(it)).collect(),
             outages: concern.outages.iter().map(|it| self.text(it)).collect(),
             accepted_by: concern.accepted_by.as_ref().map(|it| self.text(it)),
+            docker_error: concern.docker_error.as_ref().map(|it| self.text(it)),
+            doubt: concern.doubt.map_paths(|it| self.text(it)),
             ..concern.clone()
         }
     }

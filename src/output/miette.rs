@@ -92,8 +92,11 @@ impl Finding {
             elsewhere: Vec::new(),
         });
 
-        let advice: Vec<_> =
-            finding.advice().into_iter().chain(finding.remarks()).map(|it| escaped(it)).collect();
+        let advice: Vec<_> = finding
+            .help_lines()
+            .chain(finding.notes.iter().map(String::as_str))
+            .map(escaped)
+            .collect();
         Self {
             message: escaped(finding.message()).into(),
             severity: match finding.severity {

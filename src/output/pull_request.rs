@@ -8,12 +8,13 @@ use termcolor::{NoColor, WriteColor};
 use crate::analysis::not_checked::NotChecked;
 use crate::output::CheckExtras;
 use crate::output::Sign;
-use crate::output::human::{causes, findings, names, sentence};
+use crate::output::finding::RemarkLine;
+use crate::output::human::{by_severity, causes, findings, names};
 use crate::output::links::Links;
-use crate::output::mark::ranked;
+use crate::output::mark::Ranked;
 use crate::output::markdown::{Comment, block, code, folded, with_code};
 use crate::output::not_checked;
-use crate::output::novelty::with_doubts;
+use crate::output::summary::{CheckSummary, finding_counts};
 use crate::output::text::few;
 use crate::output::{CheckView, Checked, Show, WIDTH, place};
 use crate::rules;
@@ -22,9 +23,6 @@ use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 /// With more findings than this, the table has one row per rule.
 const MOST: usize = 20;
 
-/// A finding and its stack.
-type StackFinding<'a> = (&'a Checked<'a>, &'a Diagnostic);
-
 /// Writes the comment. Many findings are summarized by cause, with the full list folded below.
 pub(super) fn write(
     report: CheckView,
@@ -32,40 +30,31 @@ pub(super) fn write(
     gaps: &NotChecked,
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
-    let all = ranked(report, extras).into_iter().map(|it| (it.stack, it.finding));
-    let (reported, mild): (Vec<StackFinding>, Vec<_>) =
-        all.partition(|(_, finding)| finding.severity >= report.least);
-    let novelty = extras.and_then(|it| it.novelty);
+    let (reported, mild): (Vec<_>, Vec<_>) =
+        by_severity(report, extras).into_iter().partition(|it| it.finding.severity >= report.least);
 
-    let (sign, verdict) = match novelty {
-        Some(novelty) => novelty.verdict(report, extras.map(|it| it.labels).unwrap_or_default()),
-        None => with_doubts(report, worst_sign(&reported), sentence(report, gaps)),
-    };
+    let CheckSummary { status, verdict, details } = CheckSummary::of(report, extras);
+    let status = status.unwrap_or(if reported.is_empty() { Sign::Works } else { Sign::Risk });
     let mut comment = Comment::default();
-    comment.close(&format!("### {} {}\n", sign.emoji(), with_code(&verdict)));
+    comment.close(&format!("### {} {}\n", status.emoji(), with_code(&verdict)));
+    for sentence in details {
+        comment.add(&format!("\n{}\n", with_code(&sentence)));
+    }
 
     if reported.len() > MOST {
         table(&by_cause(report, extras), &mut comment);
         fold("All errors and warnings", &rows(report, &reported), &mut comment);
     } else if !reported.is_empty() {
-        let has_help = novelty.is_some();
-        table(&rows_with(report, &reported, has_help, Links::default()), &mut comment);
+        table(&rows_with(report, &reported, true, Links::default()), &mut comment);
     }
     if !reported.is_empty() {
         add_details(report, extras, &mut comment)?;
     }
 
-    fold("Worth knowing", &rows(report, &mild), &mut comment);
+    let title = finding_counts(mild.iter().map(|it| it.finding.severity));
+    fold(&title, &rows(report, &mild), &mut comment);
     comment.close(&not_checked::markdown(gaps));
     write!(out, "{}", comment.into_text())
-}
-
-fn worst_sign(reported: &[StackFinding]) -> Sign {
-    match reported.iter().map(|(_, finding)| finding.severity).max() {
-        Some(Severity::Error) => Sign::Fails,
-        Some(_) => Sign::Risk,
-        None => Sign::Works,
-    }
 }
 
 /// Adds the findings as a terminal shows them, collapsed.
@@ -92,9 +81,7 @@ pub(super) fn add_findings(
     links: Links,
     comment: &mut Comment,
 ) {
-    let mut found: Vec<_> =
-        ranked(report, None).into_iter().map(|it| (it.stack, it.finding)).collect();
-    found.sort_by_key(|(_, it)| std::cmp::Reverse(it.severity));
+    let found = by_severity(report, None);
     if is_folded {
         fold(title, &rows_with(report, &found, false, links), comment);
     } else {
@@ -104,7 +91,7 @@ pub(super) fn add_findings(
 }
 
 /// The header rows of every table.
-const HEAD: &str = "| | Problem | Where |\n|---|---|---|\n";
+const HEAD: &str = "| Severity | Problem | Location |\n|---|---|---|\n";
 
 fn table(rows: &[String], comment: &mut Comment) {
     comment.add(&format!("\n{HEAD}"));
@@ -125,28 +112,23 @@ fn fold(title: &str, lines: &[String], comment: &mut Comment) {
 }
 
 /// A row for each finding.
-fn rows(report: CheckView, found: &[StackFinding]) -> Vec<String> {
+fn rows(report: CheckView, found: &[Ranked]) -> Vec<String> {
     rows_with(report, found, false, Links::default())
 }
 
 /// Like [`rows`]. If they `have_help`, it follows the message.
-fn rows_with(
-    report: CheckView,
-    found: &[StackFinding],
-    have_help: bool,
-    links: Links,
-) -> Vec<String> {
-    let row = |(stack, finding): &StackFinding| {
-        let message = with_code(finding.message());
-        let help = match finding.advice() {
-            Some(help) if have_help => format!("<br>{}", with_code(help)),
-            _ => String::new(),
-        };
+fn rows_with(report: CheckView, found: &[Ranked], have_help: bool, links: Links) -> Vec<String> {
+    let row = |ranked: &Ranked| {
+        let Ranked { stack, finding, .. } = ranked;
+        let mut parts = vec![with_code(finding.message())];
+        if have_help {
+            parts.extend(ranked.compact_block().remarks().iter().map(RemarkLine::markdown));
+        }
 
         let (number, _) = place(stack.sources, finding.span, finding.span.start());
         let location = code(&line(report, stack, finding));
         let location = links.to(&report.path(stack, finding.span), number, location);
-        format!("| {} | {message}{help} | {location} |\n", finding.severity)
+        format!("| {} | {} | {location} |\n", finding.severity, parts.join("<br>"))
     };
     found.iter().map(row).collect()
 }
@@ -166,7 +148,8 @@ fn by_cause(report: CheckView, extras: Option<CheckExtras>) -> Vec<String> {
         };
 
         places.dedup();
-        format!("| {} × {severity} | {} | {} |\n", found.len(), with_code(title), few(&places))
+        let count = finding_counts(found.iter().map(|_| severity));
+        format!("| {count} | {} | {} |\n", with_code(title), few(&places))
     });
     rows.collect()
 }

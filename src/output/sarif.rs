@@ -128,8 +128,8 @@ fn result(
     print: &str,
 ) -> Map<String, Value> {
     let mut text = escaped(finding.message()).into_owned();
-    let help = finding.advice().into_iter().map(|it| ("help", it));
-    for (lead, more) in help.chain(finding.remarks().map(|it| ("note", it))) {
+    let help = finding.help_lines().map(|it| ("help", it));
+    for (lead, more) in help.chain(finding.remarks().map(|it| ("note", &**it))) {
         text.extend(["\n", lead, ": ", &*escaped(more)]);
     }
 

@@ -3,6 +3,17 @@
 use swarm_plan_core::plural::{NAMED, joined};
 pub(crate) use swarm_plan_core::plural::{few, in_column, shortened};
 
+use crate::output::escaped;
+
+/// The minimum and maximum width to which prose is wrapped.
+const MIN_PROSE_WIDTH: usize = 40;
+pub(super) const MAX_PROSE_WIDTH: usize = 100;
+
+/// Returns the width of prose in a terminal of `width` columns. `usize::MAX` means no limit.
+pub(super) fn prose_width(width: usize) -> usize {
+    if width == usize::MAX { width } else { width.clamp(MIN_PROSE_WIDTH, MAX_PROSE_WIDTH) }
+}
+
 /// Splits text at spaces. A code span counts as one word, because it can be a command to copy.
 fn words(text: &str) -> Vec<&str> {
     let mut words = Vec::new();
@@ -49,6 +60,25 @@ pub(crate) fn wrap_to(text: &str, column: usize, indent: usize, most: usize) -> 
     lines
 }
 
+/// Shortens a name to `most` characters by replacing its middle with `…`.
+pub(super) fn cut(name: &str, most: usize) -> String {
+    let length = name.chars().count();
+    if length <= most {
+        return name.to_owned();
+    }
+    let before = most / 2;
+    let after = length - (most - before - 1);
+    let start: String = name.chars().take(before).collect();
+    start + "…" + &name.chars().skip(after).collect::<String>()
+}
+
+/// Escapes `text` and wraps it to `most` columns. `lead` begins the first line and sets the
+/// indentation of the others.
+pub(super) fn wrapped(lead: &str, text: &str, most: usize) -> String {
+    let indent = lead.chars().count();
+    format!("{lead}{}", wrap_to(&escaped(text), indent, indent, most))
+}
+
 /// Pads text with spaces to `width` characters.
 pub(super) fn padded(text: &str, width: usize) -> String {
     let missing = width.saturating_sub(text.chars().count());
@@ -72,7 +102,19 @@ pub(super) fn column(names: &[impl AsRef<str>]) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::{column, either, few, listed, wrap_to};
+    use super::{column, cut, either, few, listed, wrap_to, wrapped};
+
+    #[test]
+    fn long_name_is_shortened_in_the_middle() {
+        assert_eq!(cut("monitoring", 10), "monitoring");
+        assert_eq!(cut("monitoring", 7), "mon…ing");
+    }
+
+    #[test]
+    fn continuation_lines_align_with_the_text() {
+        assert_eq!(wrapped("help: ", "use a b", 11), "help: use a\n      b");
+        assert_eq!(wrapped("help: ", "use a b", usize::MAX), "help: use a b");
+    }
 
     #[test]
     fn long_texts_are_broken_between_words() {

@@ -10,8 +10,8 @@ use crate::rules::framework::diagnostic::Diagnostic;
 use crate::rules::id;
 
 /// Explains why a file can fail although its directory passes.
-const NAMED_FILE: &str = "Nothing deploys the file that you named, so only the variables of this shell count. \
-    Without its name, `check` assumes that a deploy sets them.";
+const NAMED_FILE: &str = "No deploy command uses this file, so only the variables of this shell are used. \
+    Without the file argument, `check` assumes that they are set at deploy time.";
 
 /// The listed and the unlisted findings of a stack.
 pub(super) struct CheckedStack {

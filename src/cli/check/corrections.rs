@@ -4,6 +4,7 @@ use crate::cli::check::arguments::Arguments;
 use crate::cli::check::checked_stack::CheckedStack;
 use crate::models::words::is_spelling;
 use crate::output::Corrections;
+use crate::repository::discovery::Evidence;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::{self, id};
 
@@ -11,22 +12,53 @@ use crate::rules::{self, id};
 pub(super) fn suggest(checked: &[CheckedStack], args: &Arguments) -> Corrections {
     // A hook would repeat the guesses at every commit.
     let shows_guesses = !args.changed && args.new.is_none() && args.stack.name.is_none();
+    // With a single file, there was nothing to choose from.
+    let is_lone_file = matches!(checked, [only] if only.about.files.len() == 1);
 
     let mut corrections = Corrections::default();
     for stack in checked {
         let open = stack.open_questions;
-        if shows_guesses && open.is_guessed {
+        if shows_guesses && open.is_guessed && !is_lone_file {
             corrections.guessed.push(stack.report.label.clone());
         }
         for finding in stack.diagnostics.iter().filter(|it| is_repairable_refusal(it)) {
             if [id::MISSING_FILE, id::ENV_FILE_MISSING].contains(&finding.rule) {
                 corrections.suggests_ignoring |= open.may_have_ignored_files;
             } else {
-                corrections.suggests_rendering |= open.may_be_rendered;
+                let source = &stack.report.sources.get(finding.span.source);
+                let line = || source.text.lines().nth(source.line_of(finding.span.start()));
+                // If such a stack is deployed at all, its deploy command could not be followed.
+                corrections.suggests_rendering |= open.may_be_rendered
+                    && (stack.evidence == Evidence::Deployed
+                        || line().is_some_and(looks_like_template));
             }
         }
     }
     corrections
+}
+
+/// Whether a line has a placeholder, such as `{{ tag }}`, `<tag>`, `@tag@` or `IMAGE_TAG`.
+fn looks_like_template(line: &str) -> bool {
+    const DELIMITERS: [(&str, &str); 8] = [
+        ("{{", "}}"),
+        ("#{", "}"),
+        ("$(", ")"),
+        ("[[", "]]"),
+        ("<", ">"),
+        ("%", "%"),
+        ("@", "@"),
+        ("__", "__"),
+    ];
+    let is_delimited = |(open, close): &(&str, &str)| {
+        line.split_once(open).is_some_and(|(_, rest)| rest.contains(close))
+    };
+
+    // The key of `DB_HOST: db` is not a placeholder, and neither is `${TAG}`.
+    let value = line.split_once(": ").map_or(line, |(_, value)| value);
+    let is_capitalized =
+        |word: &str| word.len() > 2 && word.chars().all(|it| it.is_ascii_uppercase() || it == '_');
+    DELIMITERS.iter().any(is_delimited)
+        || value.split([' ', ':', '/', '"', '\'']).any(is_capitalized)
 }
 
 /// Whether Docker refuses the file as it is, for another reason than a typo.

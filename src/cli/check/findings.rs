@@ -77,7 +77,7 @@ pub(super) fn judge(
 
 fn warn_about_ignored_harms(report: &Report) {
     for harm in novelty::unnamed_harms(report) {
-        terminal::complain(&format!("a comment ignores that {harm}"));
+        terminal::complain(&format!("ignored by a comment: {harm}"));
     }
 }
 

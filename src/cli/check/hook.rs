@@ -16,6 +16,11 @@ use crate::repository::discovery::root_of;
 use crate::repository::disk::revision::TreeSource;
 use crate::repository::disk::{Checkout, Disk, ask_git, has_many_files, history, touched};
 
+/// Returns the width of the report. pre-commit captures the output and prints it to a terminal of unknown width.
+pub(super) fn report_width(available: usize) -> usize {
+    if available == usize::MAX && is_run_by_pre_commit() { crate::output::WIDTH } else { available }
+}
+
 fn is_run_by_pre_commit() -> bool {
     variable("PRE_COMMIT").is_some()
 }

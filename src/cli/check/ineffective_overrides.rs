@@ -10,7 +10,7 @@ pub(super) fn warn_about_rules(deploys: &[StackDeploy]) {
     let rules: BTreeSet<_> = deploys.iter().flat_map(|it| it.levels.powerless()).collect();
     for rule in rules {
         terminal::complain(&format!(
-            "`{rule}` is always an error, because Docker refuses the deploy; remove it from the settings \
+            "`{rule}` is always an error, because Docker rejects the deploy; remove it from the settings \
              and from `--ignore`"
         ));
     }
@@ -20,6 +20,6 @@ pub(super) fn warn_about_rules(deploys: &[StackDeploy]) {
 pub(super) fn warn_about_baseline(count: usize) {
     let findings = if count == 1 { "1 finding" } else { &format!("{count} findings") };
     terminal::complain(&format!(
-        "{findings} of the baseline cannot be accepted, because Docker refuses the deploy"
+        "{findings} in the baseline cannot be accepted, because Docker rejects the deploy"
     ));
 }

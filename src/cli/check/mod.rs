@@ -44,7 +44,7 @@ pub(super) fn run(
 ) -> Result<Outcome, Error> {
     let mut selected = select(args, global)?;
     let levels = Levels::new(args, global, selected.fail_on);
-    let printer = Printer::new(args, global, levels, terminal.room())?;
+    let printer = Printer::new(args, global, levels, hook::report_width(terminal.room()))?;
 
     let mut fixer = Fixer::from_args(args, global, levels.fixed);
     let mut findings = judge(&mut selected, fixer.as_mut(), levels, args, global, terminal);

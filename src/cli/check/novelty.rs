@@ -75,7 +75,7 @@ pub(super) fn open(
     }
     if args.new.is_some() && !global.quiet && !history::is_unborn(&root) {
         terminal::complain(&format!(
-            "cannot compare with the last commit, so all findings count: {error}"
+            "cannot compare with the last commit, so all findings are reported: {error}"
         ));
     }
 
@@ -103,7 +103,7 @@ pub(super) fn mark(
     if args.new.is_some() {
         for (label, error) in difference.unreadable {
             terminal::complain(&format!(
-                "cannot read the previous version of {label}, so all its findings count: {}",
+                "cannot read the previous version of {label}, so all its findings are reported: {}",
                 Error::from(error)
             ));
         }
@@ -199,7 +199,7 @@ fn old_failure(stack: &StackReport, deploy: Option<&Consequences>) -> Option<Old
 
 fn place_and_rule(finding: &Finding, stack: &StackReport) -> String {
     let (line, _) = place(&stack.sources, finding.span, finding.span.start());
-    format!("{}:{line} {}", stack.file_of(finding.span), finding.rule)
+    format!("{} at {}:{line}", finding.rule, stack.file_of(finding.span))
 }
 
 /// Takes the findings that were there before out of the report, and counts them.

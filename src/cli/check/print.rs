@@ -3,6 +3,7 @@
 use std::path::{Path, PathBuf};
 use std::time::Instant;
 
+use rustc_hash::FxHashMap;
 use swarm_plan_core::parallel;
 use termcolor::WriteColor;
 
@@ -19,7 +20,8 @@ use crate::cli::statistics;
 use crate::cli::terminal::{self, Terminal};
 use crate::deploy;
 use crate::output::{
-    Again, CheckExtras, CheckFormat, CheckView, Checked, Corrections, Quoted, Show,
+    Again, CheckExtras, CheckFormat, CheckView, Checked, MAX_HIGHLIGHTS, Quoted, Show,
+    is_highlighted,
 };
 use crate::repository::discovery::root_of;
 use crate::repository::disk::Disk;
@@ -166,7 +168,7 @@ impl<'a> Printer<'a> {
         let extras = CheckExtras {
             tools: &tools,
             labels: &labels,
-            not_checked: &self.gaps(findings, corrections.as_ref()),
+            not_checked: &self.gaps(findings),
             marks: &marks,
             corrections: corrections.as_ref(),
             novelty: findings.novelty.as_ref(),
@@ -177,7 +179,7 @@ impl<'a> Printer<'a> {
     }
 
     /// Returns the content of the section `Not checked`.
-    fn gaps(&self, findings: &Findings, corrections: Option<&Corrections>) -> NotChecked {
+    fn gaps(&self, findings: &Findings) -> NotChecked {
         if self.is_for_people() && self.global.quiet {
             return NotChecked::default();
         }
@@ -191,8 +193,9 @@ impl<'a> Printer<'a> {
             gaps.remove_usual();
         }
 
-        // The corrections already name the stacks that were guessed.
-        if corrections.is_some_and(|it| !it.guessed.is_empty()) {
+        // The summary says which stacks were inferred, if that matters.
+        let has_inferred_stack = findings.stacks.iter().any(|it| it.open_questions.is_guessed);
+        if self.is_for_people() && has_inferred_stack {
             gaps.remove(Kind::StackName);
         }
         gaps
@@ -202,15 +205,23 @@ impl<'a> Printer<'a> {
 /// Returns the stacks with their secrets located. That is expensive, so a summary does it only for the stacks
 /// that it quotes.
 fn masked_views(checked: &[CheckedStack], quoted: Quoted) -> Vec<Checked<'_>> {
-    parallel::in_parallel(checked.iter().collect(), |stack: &CheckedStack| {
-        let mut findings = stack.diagnostics.iter().zip(&stack.marks);
-        if quoted == Quoted::All
-            || findings.any(|(it, mark)| quoted.includes(mark.harm, it.severity))
-        {
-            stack.masked_view()
-        } else {
-            stack.summary_view()
+    let mut highlights_by_rule: FxHashMap<&str, usize> = FxHashMap::default();
+    let mut stacks = Vec::new();
+    for stack in checked {
+        let mut is_quoted = quoted == Quoted::All;
+        for (finding, mark) in stack.diagnostics.iter().zip(&stack.marks) {
+            is_quoted |= quoted.needs_masking(mark.harm, finding.severity);
+            if is_highlighted(finding) {
+                let count = highlights_by_rule.entry(finding.rule).or_default();
+                *count += 1;
+                is_quoted |= *count <= MAX_HIGHLIGHTS;
+            }
         }
+        stacks.push((stack, is_quoted));
+    }
+
+    parallel::in_parallel(stacks, |(stack, is_quoted): (&CheckedStack, bool)| {
+        if is_quoted { stack.masked_view() } else { stack.summary_view() }
     })
 }
 

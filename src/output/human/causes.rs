@@ -2,7 +2,7 @@
 //! deploy or break something, counts the others by rule, and names the stacks with the most.
 
 use indexmap::IndexMap;
-use rustc_hash::FxHashMap;
+use rustc_hash::{FxHashMap, FxHashSet};
 use std::collections::BTreeMap;
 use std::io;
 use swarm_plan_core::plural;
@@ -10,11 +10,11 @@ use swarm_plan_core::plural;
 use termcolor::WriteColor;
 
 use crate::output::CheckExtras;
-use crate::output::human::finding::color;
-use crate::output::human::{MAX_WIDTH, count, files, repeated, words};
+use crate::output::finding::{FindingBlock, FindingLocation, HelpLine, fold, repetitions};
+use crate::output::human::{count, files};
 use crate::output::mark::{Ranked, ranked};
 use crate::output::style::Style;
-use crate::output::{CheckView, Checked, escaped, place, text};
+use crate::output::{CheckView, Checked, escaped, text};
 use crate::rules;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::rule::Harm;
@@ -47,31 +47,29 @@ pub(super) fn needs_summary(report: CheckView) -> bool {
 }
 
 /// Returns whether the report may be shortened. That requires a command that can show the rest.
-pub(super) fn shortens(report: CheckView) -> bool {
+fn shortens(report: CheckView) -> bool {
     report.again.is_some() && !report.whole
-}
-
-/// Returns the number of stacks with visible findings, and the total number of these findings.
-pub(super) fn shown(report: CheckView) -> (usize, usize) {
-    counts(report).fold((0, 0), |(stacks, all), it| (stacks + 1, all + it))
 }
 
 /// Returns the number of visible findings for each stack that has any.
 fn counts(report: CheckView<'_>) -> impl Iterator<Item = usize> {
     // A group of repeated findings counts as one.
     let of_stack = move |stack: &Checked| {
-        let groups = repeated::groups(stack.diagnostics).into_iter().zip(stack.diagnostics);
-        groups.filter(|(group, it)| group.is_some() && it.severity >= report.least).count()
+        let groups = repetitions(stack.diagnostics, &[]);
+        groups
+            .iter()
+            .filter(|(first, _)| stack.diagnostics[*first].severity >= report.least)
+            .count()
     };
     report.stacks.iter().map(of_stack).filter(|it| *it > 0)
 }
 
+/// Writes the findings under a heading for each kind of impact.
 pub(super) fn write(
     report: CheckView,
     extras: Option<CheckExtras>,
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
-    let names = names(report, extras);
     let quoted = Quoted::of(report);
     let mut all = ranked(report, extras);
     all.retain(|it| it.finding.severity >= report.least || report.show.info);
@@ -83,38 +81,45 @@ pub(super) fn write(
 
     for (heading, found) in sections {
         Style::Strong.write_line(heading, out)?;
-        section(report, &names, quoted, found, out)?;
+        section(report, quoted, found, out)?;
         writeln!(out)?;
     }
-
-    let has_table = report.show.stacks || quoted == Quoted::Failures;
-    if has_table && report.stacks.len() > 1 { stacks(report, &names, out) } else { Ok(()) }
+    Ok(())
 }
 
 /// Writes the messages of the findings under one heading that can be quoted, and counts the others by rule.
 fn section(
     report: CheckView,
-    names: &[String],
     quoted: Quoted,
     found: Vec<Ranked>,
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
-    let mut listed: IndexMap<_, Vec<Ranked>> = IndexMap::new();
-    let mut counted = Vec::new();
-    for ranked in found {
-        // Findings that read the same share an entry.
-        let finding = ranked.finding;
-        let key = (finding.rule, finding.severity, finding.message.as_str(), ranked.only_in);
-        let has_room = || listed.len() < MOST_LISTED || listed.contains_key(&key);
-        if quoted.includes(ranked.harm, finding.severity) && has_room() {
-            listed.entry(key).or_default().push(ranked);
+    let (quotable, mut counted): (Vec<_>, Vec<_>) =
+        found.into_iter().partition(|it| quoted.includes(it.harm, it.finding.severity));
+
+    let mut messages = FxHashSet::default();
+    let mut listed = Vec::new();
+    for ranked in quotable {
+        let key = (ranked.finding.message.as_str(), ranked.only_in);
+        if messages.len() < MOST_LISTED || messages.contains(&key) {
+            messages.insert(key);
+            listed.push(ranked);
         } else {
             counted.push(ranked);
         }
     }
 
-    listed.values().try_for_each(|it| message(report, it, out))?;
-    causes(report, names, &counted, out)
+    let mut explained_rules = FxHashSet::default();
+    let blocks = listed.iter().map(|ranked| {
+        let mut block = ranked.compact_block();
+        // Only the first finding of each rule shows its help.
+        if !explained_rules.insert(ranked.finding.rule) {
+            block.help.clear();
+        }
+        (ranked.only_in, block)
+    });
+    fold(blocks).iter().try_for_each(|(_, block)| block.write(report.width, out))?;
+    causes(report, &counted, out)
 }
 
 /// The findings whose messages a report can show. Their secrets must be located first.
@@ -140,8 +145,13 @@ impl Quoted {
         }
     }
 
+    /// Whether the report might print the message or the help of such a finding.
+    pub(crate) fn needs_masking(self, harm: Harm, severity: Severity) -> bool {
+        severity == Severity::Error || self.includes(harm, severity)
+    }
+
     /// Whether such a finding is among them.
-    pub(crate) fn includes(self, harm: Harm, severity: Severity) -> bool {
+    fn includes(self, harm: Harm, severity: Severity) -> bool {
         match self {
             Self::All => true,
             Self::From(least) => severity >= least,
@@ -155,33 +165,11 @@ fn heading(it: Ranked) -> &'static str {
         (Severity::Hint, _) => "HINTS",
         (Severity::Info, _) => "INFO",
         (_, Harm::Refusal) => "STOPS THE DEPLOY",
-        (_, Harm::Failure) => "BREAKS OR LOSES DATA",
-        (_, Harm::Exposure) => "EXPOSED",
+        (_, Harm::Failure) => "OUTAGES AND DATA LOSS",
+        (_, Harm::Exposure) => "SECURITY",
         (Severity::Error, Harm::Other) => "OTHER ERRORS",
         (Severity::Warning, Harm::Other) => "OTHER WARNINGS",
     }
-}
-
-/// Writes the message that some findings share, their places and their rule.
-fn message(report: CheckView, found: &[Ranked], out: &mut dyn WriteColor) -> io::Result<()> {
-    let Some(it) = found.first() else { return Ok(()) };
-    let Diagnostic { severity, rule, .. } = it.finding;
-    let places =
-        locations(report, &found.iter().map(|it| (it.stack_index, it.finding)).collect::<Vec<_>>());
-    let only_in = it.only_in.map(|it| format!(" in {it}")).unwrap_or_default();
-    let width = report.text_width();
-
-    write!(out, "  ")?;
-    out.set_color(&color(*severity))?;
-    write!(out, "{severity}")?;
-    out.reset()?;
-    let message = format!(": {}", escaped(it.finding.message()));
-    Style::Prose.write_line(&text::wrap_to(&message, 2 + severity.word().len(), 4, width), out)?;
-
-    let places = words::wrapped("    ", &(places + &only_in), width.min(MAX_WIDTH));
-    let end = places.lines().next_back().unwrap_or_default().chars().count();
-    let gap = if end + 2 + rule.len() <= width.min(MAX_WIDTH) { "  " } else { "\n    " };
-    Style::Dim.write_line(&format!("{places}{gap}{}", escaped(rule)), out)
 }
 
 /// Groups the findings of one severity by rule, the largest group first. Each finding comes with
@@ -202,92 +190,40 @@ pub(in crate::output) fn of(
 }
 
 /// Writes an entry for each rule of the findings, the worst first.
-fn causes(
-    report: CheckView,
-    names: &[String],
-    findings: &[Ranked],
-    out: &mut dyn WriteColor,
-) -> io::Result<()> {
-    const MIN_COUNT_WIDTH: usize = 4;
-
+fn causes(report: CheckView, findings: &[Ranked], out: &mut dyn WriteColor) -> io::Result<()> {
     let causes = by_rule(findings);
-    let width = findings.len().to_string().len().max(MIN_COUNT_WIDTH);
     // List every rule with errors, because each error fails the command.
     let with_errors =
         causes.iter().filter(|(_, found)| worst_severity(found) == Some(Severity::Error));
     let most = with_errors.count() + MOST;
 
     for (rule, found) in causes.iter().take(most) {
-        let title = rules::find(rule).map_or(*rule, |it| it.rule.summary);
-        let lead = format!("{:>width$}  ", found.len());
-        writeln!(out, "{}", words::wrapped(&lead, title, report.text_width()))?;
-
-        let places = match worst_severity(found) {
-            Some(Severity::Error) => format!("{rule} (error): {}", locations(report, found)),
-            _ if found.len() <= plural::NAMED => format!("{rule}: {}", locations(report, found)),
-            _ => format!("{rule}: {}", places(report, names, found)),
-        };
-        let lead = " ".repeat(width + 2);
-        // The list can be very long, so it is wrapped in a pipe too.
-        Style::Dim
-            .write_line(&words::wrapped(&lead, &places, report.text_width().min(MAX_WIDTH)), out)?;
+        rule_block(report, rule, found).write(report.width, out)?;
     }
 
     if causes.len() > most {
-        writeln!(out, "{:width$}  and {} more", "", causes.len() - most)?;
+        writeln!(out, "and findings from {}", plural::count(causes.len() - most, "more rule"))?;
     }
     Ok(())
 }
 
-/// The most places in one file that a summary lists for a rule with many findings.
-const PLACES_IN_FILE: usize = 3;
+/// Returns one block for all findings of a rule, with the title of the rule as its message.
+fn rule_block(report: CheckView, rule: &'static str, found: &[InStack]) -> FindingBlock {
+    let severity = worst_severity(found).unwrap_or(Severity::Hint);
+    let title = rules::find(rule).map_or(rule, |it| it.rule.summary);
+    let message = format!("{title} ({})", plural::count(found.len(), "finding"));
 
-/// Returns the number of the line in which a finding starts.
-fn line(stack: &Checked, finding: &Diagnostic) -> usize {
-    let (line, _) = place(stack.sources, finding.span, finding.span.start());
-    line
-}
-
-/// The first lines with a finding in each file, which a terminal or an editor can open.
-fn locations(report: CheckView, found: &[(usize, &Diagnostic)]) -> String {
-    let location = |(index, finding): &(usize, &Diagnostic)| {
-        let stack = &report.stacks[*index];
-        (stack.sources.get(finding.span.source).name.as_str(), line(stack, finding))
-    };
-    let mut locations: Vec<_> = found.iter().map(location).collect();
-    locations.dedup();
-
-    let by_file = locations.chunk_by(|(left, _), (right, _)| left == right);
-    let most = if locations.len() <= FINDINGS { FINDINGS } else { PLACES_IN_FILE };
-    let first = by_file.flat_map(|it| it.iter().take(most));
-    let shown: Vec<_> = first.map(|(file, line)| format!("{file}:{line}")).collect();
-    match locations.len() - shown.len() {
-        0 => shown.join(", "),
-        more => format!("{} and {more} more", shown.join(", ")),
+    let location =
+        |(stack, it): &InStack| FindingLocation::of(report.stacks[*stack].sources, it.span);
+    let limit = if severity == Severity::Error { found.len() } else { plural::NAMED };
+    let first_error = found.iter().find(|(_, it)| it.severity == Severity::Error);
+    FindingBlock {
+        rule: Some(rule),
+        locations: found.iter().take(limit).map(location).collect(),
+        omitted_locations: found.len().saturating_sub(limit),
+        help: first_error.iter().flat_map(|(_, it)| it.help_lines()).map(HelpLine::new).collect(),
+        ..FindingBlock::new(severity, message)
     }
-}
-
-/// Returns a short list of where a rule has findings: stack names, or lines if there is only one
-/// stack.
-fn places(report: CheckView, names: &[String], found: &[(usize, &Diagnostic)]) -> String {
-    let file = found.first().map(|(_, finding)| finding.span.source);
-    let is_one_file = found.iter().all(|(_, finding)| Some(finding.span.source) == file);
-    let place = |(at, it): &(usize, &Diagnostic)| match report.stacks {
-        [stack] if is_one_file => line(stack, it).to_string(),
-        [stack] => format!("{}:{}", stack.sources.get(it.span.source).name, line(stack, it)),
-        _ => names[*at].clone(),
-    };
-
-    // The findings are sorted by stack and line, so duplicates are adjacent.
-    let mut places: Vec<_> = found.iter().map(place).collect();
-    places.dedup();
-
-    let word = match (report.stacks, places.len()) {
-        ([_], 1) if is_one_file => "line ",
-        ([_], _) if is_one_file => "lines ",
-        _ => "",
-    };
-    format!("{word}{}", text::few(&places))
 }
 
 /// Returns a label for each stack: that of `extras`, or else its name, or its first file if the name is not unique.
@@ -333,13 +269,13 @@ struct StackRow {
     counts: [usize; 3],
 }
 
-/// Returns a row for each stack with findings to show, the worst first.
+/// Returns a row for each stack with findings to show, or for all with `--show stacks`. The worst comes first.
 fn stack_rows(report: CheckView, names: &[String]) -> Vec<StackRow> {
-    let least = if report.show.stacks || report.show.info { Severity::Hint } else { report.least };
+    let least = if report.show.info { Severity::Hint } else { report.least };
 
     let mut rows = Vec::new();
     for (stack, name) in report.stacks.iter().zip(names) {
-        if stack.diagnostics.iter().any(|it| it.severity >= least) {
+        if report.show.stacks || stack.diagnostics.iter().any(|it| it.severity >= least) {
             let [hints, info, warnings, errors] =
                 Severity::ALL.map(|severity| count(stack.diagnostics, severity));
             let counts = [errors, warnings, info + hints];
@@ -352,7 +288,11 @@ fn stack_rows(report: CheckView, names: &[String]) -> Vec<StackRow> {
 }
 
 /// Writes a table with the number of findings per stack, the worst stack first.
-fn stacks(report: CheckView, names: &[String], out: &mut dyn WriteColor) -> io::Result<()> {
+pub(super) fn stacks(
+    report: CheckView,
+    names: &[String],
+    out: &mut dyn WriteColor,
+) -> io::Result<()> {
     const MIN_NAME_ROOM: usize = 10;
 
     let rows = stack_rows(report, names);
@@ -360,7 +300,7 @@ fn stacks(report: CheckView, names: &[String], out: &mut dyn WriteColor) -> io::
     let (shown, rest) = rows.split_at(rows.len().min(most));
 
     let name_room = report.width.saturating_sub(COUNTS).max(MIN_NAME_ROOM);
-    let cut_names: Vec<_> = shown.iter().map(|row| words::cut(&row.name, name_room)).collect();
+    let cut_names: Vec<_> = shown.iter().map(|row| text::cut(&row.name, name_room)).collect();
     let longest = cut_names.iter().map(|name| name.chars().count()).max().unwrap_or_default();
     let width = longest.max("STACK".len());
 
@@ -371,7 +311,11 @@ fn stacks(report: CheckView, names: &[String], out: &mut dyn WriteColor) -> io::
         writeln!(out, "  {errors:6}  {warnings:8}  {info:4}")?;
     }
     if !rest.is_empty() {
-        writeln!(out, "and {} (--show stacks)", plural::count(rest.len(), "more stack"))?;
+        writeln!(
+            out,
+            "and {} (use --show stacks to list all)",
+            plural::count(rest.len(), "more stack")
+        )?;
     }
     writeln!(out)
 }

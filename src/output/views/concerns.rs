@@ -11,7 +11,7 @@ use crate::deploy::{Inputs, make_names_relative};
 use crate::output::{self, Checked, ShownConcern, without_secrets};
 use crate::rules;
 use crate::rules::framework::assumption::Assumption;
-use crate::rules::framework::diagnostic::Diagnostic;
+use crate::rules::framework::diagnostic::{DOCKER_ERROR, Diagnostic};
 use crate::rules::framework::finding::{Finding, Origin};
 use crate::rules::framework::rule::Check;
 
@@ -43,7 +43,7 @@ pub(super) fn asides(outcome: &Judgment, sources: &Sources) -> Vec<String> {
     let silenced = report
         .unnamed_harms
         .iter()
-        .map(|it| format!("A comment ignores that {}.", located(it, sources)));
+        .map(|it| format!("Ignored by a comment: {}.", located(it, sources)));
     let pins = first_pins(outcome);
     let base = report.change.iter().filter_map(|it| it.base_note.clone());
     base.chain(silenced)
@@ -110,6 +110,15 @@ fn describe_one(concern: &Concern, finding: Diagnostic, sources: &Sources) -> Sh
     let span = finding.span;
     let (line, column) = output::place(sources, span, span.start());
 
+    let mut docker_error = None;
+    let mut caveats = Vec::new();
+    for note in concern.finding.essential_notes().map(|it| &finding.notes[it]) {
+        match note.strip_prefix(DOCKER_ERROR) {
+            Some(error) => docker_error = Some(error.to_owned()),
+            None => caveats.push(note.clone()),
+        }
+    }
+
     ShownConcern {
         rule: finding.rule,
         severity: finding.severity,
@@ -121,7 +130,11 @@ fn describe_one(concern: &Concern, finding: Diagnostic, sources: &Sources) -> Sh
         breaks: concern.sign == DeploySign::Fails,
         is_new: concern.finding.is_new,
         is_rejection: concern.finding.is_rejection(),
-        caveats: caveats(concern.finding),
+        caveats,
+        docker_error,
+        doubt: concern.finding.doubt.clone(),
+        named_services: concern.finding.named_services.clone(),
+        identities: concern.finding.identities.clone(),
         doubted_service: crate::analysis::outcome::doubted_service(concern.finding)
             .map(str::to_owned),
         stops: concern.finding.stops,
@@ -129,7 +142,7 @@ fn describe_one(concern: &Concern, finding: Diagnostic, sources: &Sources) -> Sh
         is_other_side: concern.finding.origin == Origin::OtherSide,
         is_in_diff: rules::traits(finding.rule).is_in_diff
             || rules::is_refusal(finding.rule, finding.severity),
-        is_of_removal: concern.finding.removed_service.is_some(),
+        removed_service: concern.finding.removed_service.clone(),
         harm: concern.finding.harm(),
         effects: concern.finding.effects.clone(),
         outages: concern.finding.outages.clone(),
@@ -144,12 +157,4 @@ fn is_of_placement(finding: &Diagnostic) -> bool {
     rules::traits(finding.rule).is_in_plan
         || has_check(finding, |it| matches!(it, Check::Cluster(_) | Check::Placement(_)))
             && !has_check(finding, |it| matches!(it, Check::Change(_)))
-}
-
-/// Explains why a rejection by Docker is only a warning.
-fn caveats(finding: &Finding) -> Vec<String> {
-    if !finding.is_rejection() {
-        return Vec::new();
-    }
-    finding.assumptions.iter().filter_map(|it| it.note(finding.stops)).collect()
 }

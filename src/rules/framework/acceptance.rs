@@ -3,9 +3,7 @@
 //! After the colon are the losses of a finding: versions, addresses, services, volumes or nodes, separated by spaces.
 //! They do not depend on a base, so the comment also holds against a swarm and in the editor.
 
-use indexmap::IndexSet;
 use rustc_hash::FxHashMap;
-use swarm_plan_core::plural::joined;
 use swarm_plan_core::source::{SourceId, Span};
 
 use crate::rules::framework::finding::Finding;
@@ -34,19 +32,12 @@ impl Finding {
 
 /// Returns the sentence that says how to accept a finding with this [`Finding::name_in_comment`].
 pub(crate) fn advice(name: &str) -> String {
-    format!("If this is planned, add above that line: `# swarm-plan: ignore[{name}] REASON`")
+    format!("If this is intentional, add this comment above the line: `{}`", comment(name))
 }
 
-/// Like [`advice`], for the first of the findings of a report. It also has the names for the others.
-pub(crate) fn advice_for_all<'a>(names: impl IntoIterator<Item = &'a str>) -> Option<String> {
-    let mut names = names.into_iter().collect::<IndexSet<_>>().into_iter();
-    let first = advice(names.next()?);
-
-    let others: Vec<_> = names.map(|it| format!("`{it}`")).collect();
-    if others.is_empty() {
-        return Some(first);
-    }
-    Some(format!("{first}. For a finding below, put {} in the brackets.", joined(&others, "or")))
+/// Returns the comment that accepts a finding with this [`Finding::name_in_comment`].
+pub(crate) fn comment(name: &str) -> String {
+    format!("# swarm-plan: ignore[{name}] REASON")
 }
 
 /// Returns a loss as one word that cannot end its comment. It lacks the prefix of the `stack`, because other stacks can

@@ -26,7 +26,7 @@ pub(crate) enum Assumption {
     NothingAdded,
     /// Two stacks run in the same swarm.
     SameSwarm,
-    /// A stack that nothing deploys runs next to the deployed ones.
+    /// A stack that nothing deploys runs in the same swarm as the deployed ones.
     WeakStack,
     /// A stack runs, although commands deploy most others and not this one.
     LeftOutStack,
@@ -120,8 +120,9 @@ impl Assumption {
             finding.fix = None;
         }
 
-        let note = self.note(finding.stops);
-        finding.notes.extend(note);
+        if let Some(note) = self.note(finding.stops) {
+            finding.essential_note(note);
+        }
         finding.assumptions.push(self);
     }
 
@@ -141,21 +142,21 @@ impl Assumption {
         let note = match self {
             Self::MoreNodes(assumed) => {
                 return Some(format!(
-                    "Without an inventory, swarm-plan assumes {assumed}. This applies once there are more."
+                    "Without `nodes.yml`, swarm-plan assumes {assumed}. This will matter if you add more."
                 ));
             }
             Self::Default { name, is_from_file } => {
                 let from = if *is_from_file { "the value in `.env`" } else { "the default" };
                 return Some(format!(
-                    "This assumes {from} for `{name}`. The deploy may set another value."
+                    "This assumes {from} for `{name}`. The deploy might set another value."
                 ));
             }
             Self::WholeStack { reason, .. } | Self::NotInOtherFiles(reason) => {
-                return Some(format!("The deployed stack may differ: {reason}."));
+                return Some(format!("The deployed stack might differ: {reason}."));
             }
             Self::NotRepairedBy(program) => {
                 return Some(format!(
-                    "`{}` gets the file before Docker does, and may change this.",
+                    "`{}` processes the file before Docker does, and might change this.",
                     program.escape_debug()
                 ));
             }
@@ -163,24 +164,28 @@ impl Assumption {
                 "This assumes that only one node can run it. If there are more, list them in `nodes.yml`."
             }
             Self::NoSpareNode => {
-                "This assumes that no node is spare. If one is, list the nodes in `nodes.yml`."
+                "This assumes that there is no spare node. If there is, list the nodes in `nodes.yml`."
             }
             Self::LocalDriver => {
-                "This assumes that the external volume has the `local` driver, and is no network share."
+                "This assumes that the external volume has the `local` driver, and is not a network share."
             }
             Self::SameSwarm => {
-                "In the same swarm, Docker refuses the stack that is deployed second."
+                "If both stacks use the same swarm, Docker will reject the one that is deployed second."
             }
             Self::NothingAdded => {
-                "Docker on the nodes is newer than swarm-plan knows, and may accept it."
+                "The nodes run a newer Docker version than swarm-plan knows, which might accept this."
             }
-            Self::LeftOutStack => "The commands that deploy most stacks leave one of these out.",
+            Self::LeftOutStack => {
+                "One of these stacks might be unused, because no deploy command names it."
+            }
             Self::Reachable => "The stack is for development. This applies if others can reach it.",
-            Self::WeakStack => "This assumes that the stack runs next to the deployed ones.",
-            Self::BaseRuns if stops == Stops::Deploy => {
-                "This stops the deploy if the previous version is what runs."
+            Self::WeakStack => {
+                "This assumes that the stack runs in the same swarm as the deployed ones."
             }
-            Self::BaseRuns => "This applies if the previous version is what runs.",
+            Self::BaseRuns if stops == Stops::Deploy => {
+                "The deploy will fail if the previous version is currently deployed."
+            }
+            Self::BaseRuns => "This assumes that the previous version is currently deployed.",
 
             Self::Likely
             | Self::Possible
@@ -218,6 +223,8 @@ pub(crate) fn decide(
         };
         // A team that knows what runs may make these findings errors again.
         if assumption == Assumption::BaseRuns {
+            finding.is_error_in_diff = finding.severity == Severity::Error
+                && configured(usual, Severity::Error) == Some(Severity::Error);
             usual = usual.min(limit);
         }
         assumption.apply(limit, finding);
@@ -233,6 +240,7 @@ pub(crate) fn decide(
     match configured(usual, finding.severity) {
         Some(level) if !is_hidden => {
             finding.severity = level;
+            finding.is_error_in_diff &= level == Severity::Warning;
             Decision::Shown
         }
         _ => Decision::Hidden,

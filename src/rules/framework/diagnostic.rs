@@ -71,7 +71,7 @@ pub struct Diagnostic {
     pub service: Option<String>,
     /// Related locations that explain the finding.
     pub related: Vec<Label>,
-    /// Advice on how to resolve the finding.
+    /// Advice on how to resolve the finding, with one action on each line.
     pub help: Option<String>,
     /// Additional information, such as Docker's own error message.
     pub notes: Vec<String>,
@@ -80,6 +80,18 @@ pub struct Diagnostic {
 
 /// The label for another location that has the same problem with the same cause.
 pub const ALSO_HERE: &str = "also here";
+
+/// The label of a note that quotes Docker. The released [`Diagnostic`] has no separate field for it.
+pub(crate) const DOCKER_ERROR: &str = "Docker's error: ";
+
+/// Splits help into its actions. A line break inside a code span is part of a value from the user's files.
+pub(crate) fn help_lines(help: &str) -> impl Iterator<Item = &str> {
+    let mut is_in_code = false;
+    help.split(move |character| {
+        is_in_code ^= character == '`';
+        character == '\n' && !is_in_code
+    })
+}
 
 /// A location related to a finding, with a short explanation.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -192,6 +204,11 @@ impl Diagnostic {
         self.help.as_ref().map(Sentence::of)
     }
 
+    /// Returns each action of the help.
+    pub(crate) fn help_lines(&self) -> impl Iterator<Item = &str> {
+        self.help.as_deref().into_iter().flat_map(help_lines)
+    }
+
     /// Returns additional information, such as Docker's own error message.
     pub fn remarks(&self) -> impl DoubleEndedIterator<Item = &Sentence> + Clone {
         self.notes.iter().map(Sentence::of)
@@ -209,10 +226,15 @@ impl Diagnostic {
         self
     }
 
-    /// Sets the advice on how to resolve the finding.
+    /// Sets the advice on how to resolve the finding. Put each action on its own line.
     pub fn help(&mut self, text: impl Into<String>) -> &mut Self {
         self.help = Some(text.into());
         self
+    }
+
+    /// Adds a note that quotes Docker's error. Compact reports keep this note.
+    pub(crate) fn docker_error(&mut self, error: impl fmt::Display) -> &mut Self {
+        self.note(format!("{DOCKER_ERROR}{error}"))
     }
 
     /// Adds a note.

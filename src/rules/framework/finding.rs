@@ -6,9 +6,10 @@ use swarm_plan_core::source::Sources;
 
 use crate::models::calls::route::RouteFault;
 use crate::models::subject::Subject;
+use crate::rules::ChangeDoubt;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::copies::{Copies, InFile};
-use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::diagnostic::{DOCKER_ERROR, Diagnostic, Severity};
 use crate::rules::framework::identity::Identity;
 use crate::rules::framework::rule::{Harm, Stops};
 use crate::rules::framework::shared_cause::SharedCause;
@@ -57,6 +58,14 @@ pub(crate) struct Finding {
     pub is_accepted: bool,
     /// Whether a change has put its secret in the place of one that a baseline accepts.
     pub is_other_secret: bool,
+    /// Whether it is a warning only because the hook cannot know which version is deployed.
+    pub is_error_in_diff: bool,
+    /// The services that its message names, by their keys in the stack file.
+    pub named_services: Vec<String>,
+    /// The notes that were added with [`Self::essential_note`].
+    pub(super) pinned_notes: Vec<String>,
+    /// Why the effect of a change is unknown, if that is what it reports.
+    pub doubt: ChangeDoubt,
     /// How a report lists it; `None` if a copy in another stack stands for it.
     pub listing: Option<Listing>,
 }
@@ -111,8 +120,27 @@ impl Finding {
             is_new: false,
             is_accepted: false,
             is_other_secret: false,
+            is_error_in_diff: false,
+            named_services: Vec::new(),
+            pinned_notes: Vec::new(),
+            doubt: ChangeDoubt::default(),
             listing: None,
         }
+    }
+
+    /// Adds a note that compact reports keep, such as an assumption.
+    pub(crate) fn essential_note(&mut self, text: String) {
+        self.notes.push(text.clone());
+        self.pinned_notes.push(text);
+    }
+
+    /// Returns the indexes of the notes that compact reports keep, including Docker's error. Unlike the texts, the
+    /// indexes stay the same when secrets are masked.
+    pub(crate) fn essential_notes(&self) -> impl Iterator<Item = usize> {
+        (0..self.notes.len()).filter(|index| {
+            let note = &self.notes[*index];
+            note.starts_with(DOCKER_ERROR) || self.pinned_notes.contains(note)
+        })
     }
 
     /// Says whether a change adds it, which can raise its level.

@@ -6,6 +6,7 @@ use swarm_plan_core::stack::nodes::Holds;
 use crate::models::calls::Call;
 use crate::models::calls::route::RouteFault;
 use crate::models::subject::Subject;
+use crate::rules::ChangeDoubt;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity, Spot};
 use crate::rules::framework::finding::Origin;
@@ -25,6 +26,7 @@ pub(super) struct Facts {
     pub(super) removed_service: Option<String>,
     pub(super) shared_cause: Option<SharedCause>,
     pub(super) losses: Vec<String>,
+    pub(super) doubt: ChangeDoubt,
 }
 
 /// A finding that is not reported yet.
@@ -118,6 +120,12 @@ impl<'f> Draft<'f, '_> {
     /// Names what the change gives up, such as a version or an address, so that a comment can accept only that.
     pub(crate) fn giving_up(mut self, losses: impl IntoIterator<Item = impl ToString>) -> Self {
         self.facts.losses.extend(losses.into_iter().map(|it| it.to_string()));
+        self
+    }
+
+    /// Says why the effect of a change is unknown.
+    pub(crate) fn with_doubt(mut self, doubt: ChangeDoubt) -> Self {
+        self.facts.doubt = doubt;
         self
     }
 

@@ -29,6 +29,7 @@ use swarm_plan_core::stack::{File, Search, Service, Stack};
 
 use crate::deployers::command::SwarmSelection;
 use crate::models::calls::{Call, Calls};
+use crate::models::reach::known_name;
 use crate::models::subject::step;
 use crate::rules::framework::assumption::decide;
 use crate::rules::framework::change::ChangeFacts;
@@ -38,7 +39,7 @@ use crate::rules::framework::edit::Site;
 use crate::rules::framework::finding::{Finding, Origin};
 use crate::rules::framework::found::{Found, MOST};
 use crate::rules::framework::rule::draft::Facts;
-use crate::rules::framework::rule::refusal::docker_note;
+use crate::rules::framework::rule::refusal::add_docker_notes;
 use crate::rules::framework::suppression::Directive;
 use swarm_plan_core::stack::fact::Fact;
 
@@ -350,14 +351,16 @@ impl<'a> Findings<'a> {
         finding.removed_service = facts.removed_service;
         finding.shared_cause = facts.shared_cause;
         finding.losses = facts.losses;
+        finding.doubt = facts.doubt;
+        finding.named_services = self.services_named_in(finding.message());
         finding.origin = facts.origin.unwrap_or(self.origin);
         finding.service = self.service.map(str::to_owned);
 
         if let Some(Fact::ExternalMissing { name, .. }) = self.problem.map(|it| &it.fact) {
             finding.values = step(0, name);
         }
-        if let Some(note) = self.problem.and_then(docker_note) {
-            finding.note(note);
+        if let Some(problem) = self.problem {
+            add_docker_notes(problem, &mut finding);
         }
 
         let diagnostic = self.out.push(finding);
@@ -365,6 +368,20 @@ impl<'a> Findings<'a> {
             diagnostic.related(via, "used here");
         }
         diagnostic
+    }
+
+    /// Returns the keys of the services that a message quotes, either as `db` or as `shop_db`.
+    fn services_named_in(&self, message: &Sentence) -> Vec<String> {
+        // Findings beyond the limit of the rule are only counted.
+        let Some(stack) = self.stack().filter(|_| !self.is_full) else { return Vec::new() };
+        let is_service = |name: &&str| stack.services.iter().any(|it| it.name.value == *name);
+
+        let names = message.pieces().skip(1).step_by(2).filter_map(|name| {
+            Some(name)
+                .filter(is_service)
+                .or_else(|| name.strip_prefix(known_name(stack)?)?.strip_prefix('_'))
+        });
+        names.map(str::to_owned).collect()
     }
 
     /// Returns the root node of each file for which [`Self::top`] has one.

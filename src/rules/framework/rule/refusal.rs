@@ -1,4 +1,4 @@
-//! Builds the note that quotes Docker's own error in a finding.
+//! Builds the notes for a finding that Docker rejects.
 
 use swarm_plan_core::sentence::Sentence;
 use swarm_plan_core::stack::fact::Fact;
@@ -6,35 +6,31 @@ use swarm_plan_core::stack::problem::{Problem, Step};
 use swarm_plan_core::stack::refused::Refused;
 use swarm_plan_core::value::release::Release;
 
-/// Returns a one-line note with the effect of a problem on the deploy and Docker's error, or `None`
-/// if Docker does not refuse it.
-pub(super) fn docker_note(problem: &Problem) -> Option<Sentence> {
-    let refusal = problem.refusal.as_ref()?;
-    // The message names the release only if it is not the newest.
-    let newest = refusal.release == Release::V29;
-    let stops = if newest {
-        "The deploy stops here.".to_owned()
+use crate::rules::framework::diagnostic::Diagnostic;
+
+/// Adds the effect of a problem on the deploy, and Docker's error. Does nothing if Docker accepts it.
+pub(super) fn add_docker_notes(problem: &Problem, finding: &mut Diagnostic) {
+    let Some(refusal) = &problem.refusal else { return };
+    // The note names the release only if it is not the newest.
+    let release = refusal.release;
+    let (docker, deploy) = if release == Release::V29 {
+        ("Docker".to_owned(), "The deploy".to_owned())
     } else {
-        format!("With Docker {}, the deploy stops here.", refusal.release)
+        (format!("Docker {release}"), format!("With Docker {release}, the deploy"))
     };
 
-    let effect = match refusal.step {
-        Step::Name => "Docker refuses the name.".to_owned(),
-        Step::Read | Step::File(..) | Step::Image if newest => {
-            "Docker refuses the file.".to_owned()
-        }
-        Step::Read | Step::File(..) | Step::Image => {
-            format!("Docker {} refuses the file.", refusal.release)
-        }
-        Step::Networks => format!("{stops} Nothing is created yet."),
+    finding.note(match refusal.step {
+        Step::Name => "Docker will reject the name.".to_owned(),
+        Step::Read | Step::File(..) | Step::Image => format!("{docker} will reject the file."),
+        Step::Networks => format!("{deploy} will fail before it creates anything."),
         Step::Secrets | Step::Configs | Step::Services => {
-            format!("{stops} It creates the networks, but no service.")
+            format!("{deploy} will create the networks, then fail before any service.")
         }
-        Step::Manager => format!("{stops} Other parts of the stack can already be deployed."),
-    };
-
-    let error = error(problem).map(|it| format!(" Docker's error: {it}"));
-    Some((effect + &error.unwrap_or_default()).into())
+        Step::Manager => format!("{deploy} will fail, and might leave the stack partly updated."),
+    });
+    if let Some(error) = error(problem) {
+        finding.docker_error(error);
+    }
 }
 
 /// Returns Docker's error, or `None` if it might repeat a secret: an interpolated value, a line of

@@ -1,15 +1,12 @@
-//! The `Next:` section of a report: suggested commands that can be pasted into a shell.
+//! The commands that `check` suggests below its verdict. They can be pasted into a shell.
 
 use std::collections::BTreeSet;
-use std::io;
 
 use swarm_plan_core::plural;
-use termcolor::WriteColor;
 
 use crate::deployers::command::Command;
 use crate::output::human::files;
-use crate::output::style::Style;
-use crate::output::{Again, CheckExtras, CheckView, Checked, escaped};
+use crate::output::{Again, CheckExtras, CheckView, Checked};
 use crate::repository::discovery::Evidence;
 use crate::rules::framework::diagnostic::{Diagnostic, Safety, Severity};
 use crate::rules::{self, id};
@@ -17,25 +14,19 @@ use crate::rules::{self, id};
 /// From this number of errors on, a report offers a way to leave the old ones for later.
 const MANY_ERRORS: usize = 3;
 
-/// A command, and what it is for.
-pub(super) struct Suggestion {
-    command: String,
-    purpose: String,
-}
-
-/// Returns the commands that help with a report, the most useful first. `by_cause` says that the report is a summary.
+/// Returns a sentence for each command that helps with a report, the most useful first.
 pub(super) fn suggestions(
     report: CheckView,
     extras: Option<CheckExtras>,
-    by_cause: bool,
-) -> Vec<Suggestion> {
+    is_shortened: bool,
+) -> Vec<String> {
     let findings = || report.stacks.iter().flat_map(|it| it.diagnostics);
     let worst = findings().map(|it| it.severity).max().filter(|it| *it >= report.least);
     let (Some(again), Some(worst)) = (report.again, worst) else { return Vec::new() };
 
     let mut commands = Vec::new();
     let mut offer = |command: String, purpose: &str| {
-        commands.push(Suggestion { command, purpose: purpose.to_owned() });
+        commands.push(format!("Run `{command}` {purpose}."));
     };
 
     // A second command could not read standard input again.
@@ -43,65 +34,46 @@ pub(super) fn suggestions(
     if !reads_stdin {
         if let Some(files) = compose_project(report) {
             let command = Command::local("swarm-plan convert").arguments(files).to_string();
-            offer(escaped(&command).into_owned(), "write a stack file for Swarm");
+            offer(command, "to write a stack file for Swarm");
         }
 
         let shown = findings().filter(|it| report.show.info || it.severity >= report.least);
         let (safe, to_review) = fixable(shown);
         let narrowed = for_fixes(again, report, extras);
         if safe > 0 {
-            offer(narrowed.with(&["--fix"]), &format!("fix {}", plural::count(safe, "finding")));
+            offer(narrowed.with(&["--fix"]), &format!("to fix {}", plural::count(safe, "problem")));
         }
 
         let errors = findings().filter(|it| it.severity == Severity::Error).count();
         if errors >= MANY_ERRORS && again.is_of_whole_repository() {
-            offer(again.with(&["--new"]), "report only what you add to the last commit");
+            offer(again.with(&["--new"]), "to see only problems added since the last commit");
         }
 
-        if by_cause && report.stacks.len() == 1 {
-            offer(again.with(&["--show", "all"]), "show every finding");
-        } else if by_cause && let Some(file) = worst_stack(report) {
+        if is_shortened
+            && report.stacks.len() > 1
+            && let Some(file) = worst_stack(report)
+        {
             let one = Again { paths: vec![file], ..again.clone() };
-            offer(one.with(&[]), "show the findings of one stack");
+            offer(one.with(&[]), "to see the details for one stack");
         }
 
         if to_review > 0 {
-            let purpose =
-                format!("fix {}; needs review", plural::count(safe + to_review, "finding"));
+            let purpose = format!(
+                "to fix {}, then review the changes",
+                plural::count(safe + to_review, "problem")
+            );
             offer(narrowed.with(&["--fix", "--unsafe-fixes"]), &purpose);
         }
     }
 
-    if let Some(first) =
-        findings().find(|it| it.severity == worst && rules::find(it.rule).is_some())
+    // The hook would repeat this tip at every commit.
+    if extras.is_none_or(|it| it.novelty.is_none())
+        && let Some(first) =
+            findings().find(|it| it.severity == worst && rules::find(it.rule).is_some())
     {
-        offer(format!("swarm-plan rules {}", first.rule), "explain a rule");
+        offer(format!("swarm-plan rules {}", first.rule), "for an explanation");
     }
     commands
-}
-
-/// Writes the first command, or all of them in the full report. Each takes one line, so that it can be copied.
-pub(super) fn write(
-    report: CheckView,
-    commands: &[Suggestion],
-    out: &mut dyn WriteColor,
-) -> io::Result<()> {
-    const LEAD: &str = "Next: ";
-    let count = if report.whole { commands.len() } else { 1 };
-    for (index, Suggestion { command, purpose }) in commands.iter().take(count).enumerate() {
-        if index == 0 {
-            write!(out, "\n{LEAD}{command}")?;
-        } else {
-            write!(out, "{}{command}", " ".repeat(LEAD.len()))?;
-        }
-
-        let purpose = format!("  {purpose}");
-        if LEAD.len() + command.chars().count() + purpose.len() <= report.width {
-            Style::Dim.write(&purpose, out)?;
-        }
-        writeln!(out)?;
-    }
-    Ok(())
 }
 
 /// The hook gets every file of a commit. Returns its command with only the files of the stacks that have a fix, if
@@ -184,6 +156,6 @@ impl Again {
     fn with(&self, more: &[&str]) -> String {
         // The options already select the swarm.
         let command = Command::local("swarm-plan check").words(more).words(&self.options);
-        escaped(&command.arguments(&self.paths).to_string()).into_owned()
+        command.arguments(&self.paths).to_string()
     }
 }

@@ -1,0 +1,41 @@
+//! Formats a finding as Markdown, with the same sentences as in a terminal.
+
+use crate::output::Sign;
+use crate::output::finding::{FindingBlock, RemarkLine};
+use crate::output::links::Links;
+use crate::output::markdown::{code, plain, with_code};
+use crate::rules::framework::diagnostic::Severity;
+
+impl FindingBlock {
+    /// Returns the finding as a list item.
+    pub(in crate::output) fn markdown_item(&self, links: Links) -> String {
+        let status = if self.severity == Severity::Error { Sign::Fails } else { Sign::Risk };
+        let mut parts = vec![format!("- {} {}", status.emoji(), with_code(&self.message))];
+        parts.extend(self.markdown_details(links));
+        parts.join("<br>") + "\n"
+    }
+
+    /// Returns the lines below the message.
+    pub(in crate::output) fn markdown_details(&self, links: Links) -> Vec<String> {
+        let locations =
+            self.list_locations(|it| links.to(&it.path, it.line, code(&it.to_string())));
+        let rule = self.rule.map(code).unwrap_or_default();
+        let origin = format!("{locations}{} {rule}", plain(&self.context()));
+
+        let mut parts = vec![origin.trim().to_owned()];
+        parts.retain(|it| !it.is_empty());
+        parts.extend(self.remarks().iter().map(RemarkLine::markdown));
+        parts
+    }
+}
+
+impl RemarkLine {
+    /// Returns the remark as one line of Markdown, which also fits in a table cell.
+    pub(in crate::output) fn markdown(&self) -> String {
+        let (initial, rest) = self.label.split_at(1);
+        let mut parts =
+            vec![format!("{}{rest}: {}", initial.to_uppercase(), with_code(&self.text))];
+        parts.extend(self.commands.iter().map(|it| code(it)));
+        parts.join("<br>")
+    }
+}

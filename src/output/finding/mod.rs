@@ -1,0 +1,225 @@
+//! The layout of a finding in every report: severity and message, location and rule ID, excerpt, notes and help.
+//!
+//! Each command converts its findings to [`FindingBlock`]s. The full form has a [`Snippet`] of the source. The compact
+//! form omits it, and names the service instead.
+
+mod grouping;
+mod markdown;
+mod snippet;
+mod terminal;
+
+pub(crate) use grouping::{drop_repeated_notes, fold, fold_by};
+pub(super) use grouping::{other_occurrences, repetitions};
+pub(super) use snippet::Snippet;
+
+use indexmap::{IndexMap, IndexSet};
+use swarm_plan_core::plural::plural;
+use swarm_plan_core::source::{Sources, Span};
+
+use crate::output::place;
+use crate::output::text::shortened;
+use crate::rules::framework::acceptance;
+use crate::rules::framework::diagnostic::{Severity, help_lines};
+
+/// With more locations than this, only the first [`MAX_LOCATIONS_PER_FILE`] of each file are listed.
+const MAX_LOCATIONS: usize = 20;
+const MAX_LOCATIONS_PER_FILE: usize = 3;
+
+/// The maximum number of services or stacks that follow the locations.
+const MAX_NAMES: usize = 10;
+
+/// One finding, or several with the same message, ready to be printed. Its texts are masked, but not escaped.
+#[derive(Clone, Debug)]
+pub(crate) struct FindingBlock {
+    pub severity: Severity,
+    pub message: String,
+    pub rule: Option<&'static str>,
+    pub locations: Vec<FindingLocation>,
+    /// The number of further locations, which are only counted.
+    pub omitted_locations: usize,
+    /// The services that have the problem.
+    pub services: Vec<String>,
+    /// The services that the message already names.
+    pub named_services: Vec<String>,
+    /// The labels of the stacks that have the problem.
+    pub stacks: Vec<String>,
+    /// Whether the stacks are listed after the locations.
+    pub shows_stacks: bool,
+    /// Whether to point out that the problem existed before the change.
+    pub is_existing: bool,
+    /// The fingerprint of a conflict between stacks, which is the same on each side.
+    pub conflict: Option<String>,
+    pub notes: Vec<String>,
+    /// Notes that are printed even if an earlier finding has them too.
+    pub pinned_notes: Vec<String>,
+    pub help: Vec<HelpLine>,
+    pub ignore_comments: Vec<IgnoreHint>,
+}
+
+/// A position in a file. Lines and columns start at 1.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(crate) struct FindingLocation {
+    pub path: String,
+    pub line: usize,
+    pub column: usize,
+}
+
+/// One action that helps to resolve a finding.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct HelpLine {
+    pub text: String,
+    /// Each is printed on its own line and never wrapped, so that it can be copied.
+    pub commands: Vec<String>,
+}
+
+/// The ignore comment that marks a finding as intentional.
+#[derive(Clone, Debug)]
+pub(crate) struct IgnoreHint {
+    /// The comment goes above this location.
+    pub location: FindingLocation,
+    /// The text between the brackets, such as `image-major-jump: 17`.
+    pub name: String,
+}
+
+/// A note or a help line, in any format.
+pub(crate) struct RemarkLine {
+    /// `note` or `help`.
+    pub label: &'static str,
+    /// Ends with a colon if commands follow.
+    pub text: String,
+    pub commands: Vec<String>,
+}
+
+impl FindingLocation {
+    /// Returns the location at which a span starts.
+    pub(crate) fn of(sources: &Sources, span: Span) -> Self {
+        let (line, column) = place(sources, span, span.start());
+        Self { path: sources.get(span.source).name.clone(), line, column }
+    }
+}
+
+impl std::fmt::Display for FindingLocation {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(f, "{}:{}:{}", self.path, self.line, self.column)
+    }
+}
+
+impl HelpLine {
+    /// Creates a help line without commands.
+    pub(crate) fn new(text: impl Into<String>) -> Self {
+        Self::with_commands(text, Vec::new())
+    }
+
+    /// Creates a help line that introduces commands.
+    pub(crate) fn with_commands(text: impl Into<String>, commands: Vec<String>) -> Self {
+        Self { text: text.into(), commands }
+    }
+
+    /// Returns a line for each action in the help of a rule.
+    pub(crate) fn split(help: &str) -> Vec<Self> {
+        help_lines(help).map(Self::new).collect()
+    }
+
+    fn into_remark(self) -> RemarkLine {
+        let text = match self.text {
+            text if self.commands.is_empty() => text,
+            text if text.is_empty() => "run:".to_owned(),
+            text => text + ":",
+        };
+        RemarkLine { label: "help", text, commands: self.commands }
+    }
+}
+
+impl FindingBlock {
+    /// Creates a block that has only a message.
+    pub(crate) fn new(severity: Severity, message: impl Into<String>) -> Self {
+        Self {
+            severity,
+            message: message.into(),
+            rule: None,
+            locations: Vec::new(),
+            omitted_locations: 0,
+            services: Vec::new(),
+            named_services: Vec::new(),
+            stacks: Vec::new(),
+            shows_stacks: false,
+            is_existing: false,
+            conflict: None,
+            notes: Vec::new(),
+            pinned_notes: Vec::new(),
+            help: Vec::new(),
+            ignore_comments: Vec::new(),
+        }
+    }
+
+    /// Returns the first line, such as `error: MESSAGE`.
+    pub(crate) fn title(&self) -> String {
+        format!("{}: {}", self.severity, self.message)
+    }
+
+    /// Lists the locations, if there are any.
+    pub(crate) fn location_text(&self) -> Option<String> {
+        (!self.locations.is_empty()).then(|| self.list_locations(ToString::to_string))
+    }
+
+    /// Returns what follows the locations in the compact form, such as ` (service db) (existing problem)`.
+    pub(crate) fn context(&self) -> String {
+        let list = |noun, names: &[String]| {
+            format!(" ({} {})", plural(names.len(), noun), shortened(names, MAX_NAMES, "and"))
+        };
+
+        let mut context = String::new();
+        if self.services.iter().any(|it| !self.named_services.contains(it)) {
+            context += &list("service", &self.services);
+        }
+        if self.shows_stacks && !self.stacks.is_empty() {
+            context += &list("stack", &self.stacks);
+        }
+        if self.is_existing {
+            context += " (existing problem)";
+        }
+        context
+    }
+
+    /// Returns the notes, then the help, then the ignore comments.
+    pub(crate) fn remarks(&self) -> Vec<RemarkLine> {
+        let notes = self.notes.iter().chain(&self.pinned_notes);
+        let notes =
+            notes.map(|it| RemarkLine { label: "note", text: it.clone(), commands: Vec::new() });
+        let help = self.help.iter().cloned().chain(self.ignore_help());
+        notes.chain(help.map(HelpLine::into_remark)).collect()
+    }
+
+    /// Returns a help line for each source line that needs ignore comments.
+    fn ignore_help(&self) -> impl Iterator<Item = HelpLine> {
+        let mut by_line: IndexMap<_, IndexSet<String>> = IndexMap::new();
+        for IgnoreHint { location, name } in &self.ignore_comments {
+            by_line
+                .entry((&location.path, location.line))
+                .or_default()
+                .insert(acceptance::comment(name));
+        }
+
+        by_line.into_iter().map(|((path, line), comments)| {
+            let is_only_file = self.locations.iter().all(|it| it.path == *path);
+            let target =
+                if is_only_file { format!("line {line}") } else { format!("{path}:{line}") };
+            let these = if comments.len() == 1 { "this comment" } else { "these comments" };
+            let text = format!("if this is intentional, add {these} above {target}");
+            HelpLine::with_commands(text, comments.into_iter().collect())
+        })
+    }
+
+    /// Lists the locations with commas. A long list is shortened, but still names every file.
+    fn list_locations(&self, format: impl Fn(&FindingLocation) -> String) -> String {
+        let locations = &self.locations;
+        let per_file =
+            if locations.len() <= MAX_LOCATIONS { MAX_LOCATIONS } else { MAX_LOCATIONS_PER_FILE };
+        let by_file = locations.chunk_by(|left, right| left.path == right.path);
+        let shown: Vec<_> = by_file.flat_map(|it| it.iter().take(per_file)).map(format).collect();
+        match locations.len() - shown.len() + self.omitted_locations {
+            0 => shown.join(", "),
+            more => format!("{} and {more} more", shown.join(", ")),
+        }
+    }
+}

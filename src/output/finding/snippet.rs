@@ -1,0 +1,190 @@
+//! Prints the source lines of a finding, with its spans underlined.
+
+use std::collections::BTreeMap;
+use std::io;
+use std::ops::Range;
+use std::path::Path;
+
+use codespan_reporting::diagnostic::{self as codespan, LabelStyle};
+use codespan_reporting::files;
+use codespan_reporting::term::{Chars, Config, Renderer, Styles, StylesWriter};
+use swarm_plan_core::plural::count;
+use swarm_plan_core::source::{SourceId, Span};
+use termcolor::{Buffer, WriteColor};
+use unicode_width::{UnicodeWidthChar, UnicodeWidthStr};
+
+use crate::output::excerpt::{self, Line};
+use crate::output::finding::FindingLocation;
+use crate::output::finding::terminal::{FindingFrame, MIN_MARGIN, border_color, severity_color};
+use crate::output::text::{prose_width, wrapped};
+use crate::output::{CheckView, Checked, escaped};
+use crate::rules::framework::diagnostic::{ALSO_HERE, Diagnostic, Label};
+
+/// The maximum number of related spans that are underlined.
+const MAX_RELATED: usize = 3;
+
+/// The maximum width of a source line, even on a wider terminal.
+const MAX_SOURCE_WIDTH: usize = 160;
+
+/// The locations and source lines in the full form of a finding.
+pub(in crate::output) struct Snippet<'a> {
+    pub(super) frame: FindingFrame,
+    /// The directory that paths are relative to.
+    folder: &'a Path,
+    stack: &'a Checked<'a>,
+    finding: &'a Diagnostic,
+    /// The span of the finding, followed by those of the `labels`.
+    spans: Vec<Span>,
+    labels: Vec<&'a Label>,
+    /// The lines about locations whose source is not shown.
+    omitted: Vec<String>,
+}
+
+impl<'a> Snippet<'a> {
+    /// Selects the spans to show. `other_occurrences` lists the lines that have the same problem.
+    pub(in crate::output) fn new(
+        report: CheckView<'a>,
+        stack: &'a Checked<'a>,
+        finding: &'a Diagnostic,
+        other_occurrences: Option<String>,
+    ) -> Self {
+        let mut related = finding.related.iter().filter(|it| it.text() != ALSO_HERE);
+        let labels: Vec<&Label> = related.by_ref().take(MAX_RELATED).collect();
+        let rest = related.count();
+        let mut omitted = Vec::from_iter(other_occurrences.map(|it| format!("also in {it}")));
+        if rest > 0 {
+            omitted.push(format!("and {}", count(rest, "more location")));
+        }
+
+        let spans: Vec<Span> =
+            std::iter::once(finding.span).chain(labels.iter().map(|it| it.span)).collect();
+        // The margin has room for the highest line number.
+        let numbers = spans.iter().map(|it| stack.sources.get(it.source).line_of(it.start()) + 1);
+        let margin = numbers.max().unwrap_or_default().to_string().len().max(MIN_MARGIN);
+
+        let frame = FindingFrame { margin, width: report.width };
+        Self { frame, folder: report.folder, stack, finding, spans, labels, omitted }
+    }
+
+    /// Writes the location and the source lines for each file.
+    pub(super) fn write(&self, out: &mut dyn WriteColor) -> io::Result<()> {
+        for (file, lines) in self.excerpts() {
+            let (span, rule) = if file == self.finding.span.source {
+                (self.finding.span, Some(self.finding.rule))
+            } else {
+                // Another file is introduced by the location of its first span.
+                let (span_index, _) = lines[0].places[0];
+                (self.spans[span_index], None)
+            };
+            let location = FindingLocation::of(self.stack.sources, span);
+            self.frame.file_header(&location, rule, self.folder, out)?;
+            lines.iter().try_for_each(|it| self.line(it, out))?;
+        }
+        self.omitted.iter().try_for_each(|it| self.frame.bullet("", it, out))
+    }
+
+    /// Returns the source lines of the spans by file, beginning with the file of the first span.
+    fn excerpts(&self) -> Vec<(SourceId, Vec<Line>)> {
+        let Self { stack, spans, .. } = self;
+        let mut by_file: BTreeMap<(bool, SourceId), Vec<usize>> = BTreeMap::new();
+        for (at, span) in spans.iter().enumerate() {
+            by_file.entry((span.source != spans[0].source, span.source)).or_default().push(at);
+        }
+
+        let most =
+            self.frame.width.saturating_sub(self.frame.margin + 3).clamp(20, MAX_SOURCE_WIDTH);
+        let files = by_file.into_iter().map(|((_, id), here)| {
+            let places: Vec<_> = here.into_iter().map(|at| (at, spans[at])).collect();
+            let hidden = &stack.hidden.spans;
+            let hidden = &hidden[..hidden.partition_point(|it| it.source <= id)];
+            let hidden = &hidden[hidden.partition_point(|it| it.source < id)..];
+            (id, excerpt::lines(stack.sources.get(id), &places, hidden, most))
+        });
+        files.collect()
+    }
+
+    /// Renders a source line with the underlines of `labels`.
+    fn draw(
+        &self,
+        line: &Line,
+        labels: &[(LabelStyle, Range<usize>, &str)],
+        out: &dyn WriteColor,
+    ) -> io::Result<String> {
+        let Line { number, text, .. } = line;
+        let severity = codespan::Severity::Error;
+        self.render(out, |renderer| {
+            renderer.render_snippet_source(
+                self.frame.margin,
+                *number,
+                text,
+                severity,
+                labels,
+                0,
+                &[],
+            )
+        })
+    }
+
+    /// Writes a source line, and below it one row for each underlined span.
+    fn line(&self, line: &Line, out: &mut dyn WriteColor) -> io::Result<()> {
+        let FindingFrame { margin, width } = self.frame;
+        let gutter = margin + " | ".len();
+
+        // The renderer would put all spans in one row, and color the source. Color codes inside a
+        // word would keep the output filter from recognizing a secret.
+        let source = self.draw(line, &[], out)?;
+        writeln!(out, "{}", source.trim_end())?;
+
+        for (index, range) in &line.places {
+            // Span 0 is the finding itself. The others belong to its labels.
+            let (style, label) = match index.checked_sub(1) {
+                None => (LabelStyle::Primary, String::new()),
+                Some(index) => (LabelStyle::Secondary, escaped(self.labels[index].text()).into()),
+            };
+
+            let end_column = gutter + line.text[..range.end].width();
+            let fits = end_column + 1 + label.chars().count() <= width;
+            let inline = if fits { label.as_str() } else { "" };
+            let rows = self.draw(line, &[(style, visible(&line.text, range), inline)], out)?;
+            let (_source, underline) = rows.split_once('\n').unwrap_or_default();
+            write!(out, "{underline}")?;
+
+            if !fits {
+                for row in wrapped("", &label, prose_width(width) - gutter).lines() {
+                    writeln!(out, "{:margin$} | {row}", "")?;
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// Returns the rows that `draw` renders, with ANSI colors if `out` can show them.
+    fn render(
+        &self,
+        out: &dyn WriteColor,
+        draw: impl FnOnce(&mut Renderer) -> Result<(), files::Error>,
+    ) -> io::Result<String> {
+        let styles = Styles {
+            // Every severity is drawn as an error, in its own color.
+            primary_label_error: severity_color(self.finding.severity),
+            secondary_label: border_color(),
+            line_number: border_color(),
+            source_border: border_color(),
+            ..Styles::no_color()
+        };
+        let config = Config { chars: Chars::ascii(), ..Config::default() };
+
+        let is_ansi = out.supports_color() && !out.is_synchronous();
+        let mut buffer = if is_ansi { Buffer::ansi() } else { Buffer::no_color() };
+        let mut writer = StylesWriter::new(&mut buffer, &styles);
+        draw(&mut Renderer::new(&mut writer, &config)).map_err(io::Error::other)?;
+        String::from_utf8(buffer.into_inner()).map_err(io::Error::other)
+    }
+}
+
+/// Extends a byte range of `text` so that its underline is at least one column wide.
+fn visible(text: &str, range: &Range<usize>) -> Range<usize> {
+    let rest = &text[range.start..];
+    let first = rest.find(|it: char| it.width() > Some(0)).unwrap_or(rest.len());
+    range.start..range.end.max(range.start + first + 1)
+}

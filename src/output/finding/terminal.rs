@@ -1,0 +1,198 @@
+//! Prints a finding in a terminal.
+
+use std::io;
+use std::path::Path;
+
+use termcolor::{Color, ColorSpec, WriteColor};
+
+use crate::output::finding::{FindingBlock, FindingLocation, RemarkLine, Snippet};
+use crate::output::style::Style;
+use crate::output::text::{MAX_PROSE_WIDTH, prose_width, wrap_to};
+use crate::output::uri::encoded;
+use crate::output::{Sign, escaped};
+use crate::rules;
+use crate::rules::framework::diagnostic::Severity;
+
+/// The minimum width of the line numbers.
+pub(super) const MIN_MARGIN: usize = 2;
+
+impl FindingBlock {
+    /// Writes the compact form. A `width` of `usize::MAX` turns wrapping off.
+    pub(crate) fn write(&self, width: usize, out: &mut dyn WriteColor) -> io::Result<()> {
+        self.write_title(width, out)?;
+        self.write_details(width, out)
+    }
+
+    /// Writes the compact form as the first lines of a report, after the status and the `label` of the stack.
+    pub(crate) fn write_as_verdict(
+        &self,
+        status: Sign,
+        label: Option<&str>,
+        width: usize,
+        out: &mut dyn WriteColor,
+    ) -> io::Result<()> {
+        let text = label.map(|it| format!("{it}: ")).unwrap_or_default() + &self.title();
+        status.write(out)?;
+        write!(out, " ")?;
+        Style::Strong.write_line(&wrap_to(&escaped(&text), 2, 2, prose_width(width)), out)?;
+        self.write_details(width, out)
+    }
+
+    /// Writes the lines of the compact form that follow the message.
+    pub(crate) fn write_details(&self, width: usize, out: &mut dyn WriteColor) -> io::Result<()> {
+        let frame = FindingFrame { margin: MIN_MARGIN, width };
+        if let Some(locations) = self.location_text() {
+            // A list can be very long, so it is wrapped in a pipe too.
+            let width = if self.locations.len() > 1 { width.min(MAX_PROSE_WIDTH) } else { width };
+            FindingFrame { width, ..frame }.locations(
+                &(locations + &self.context()),
+                self.rule,
+                out,
+            )?;
+        } else if let Some(rule) = self.rule {
+            frame.locations(&(rule.to_owned() + &self.context()), None, out)?;
+        }
+        self.remarks().iter().try_for_each(|it| frame.remark(it, out))
+    }
+
+    /// Writes the full form.
+    pub(in crate::output) fn write_with(
+        &self,
+        snippet: &Snippet,
+        out: &mut dyn WriteColor,
+    ) -> io::Result<()> {
+        let frame = snippet.frame;
+        self.write_title(frame.width, out)?;
+        snippet.write(out)?;
+        self.remarks().iter().try_for_each(|it| frame.remark(it, out))
+    }
+
+    fn write_title(&self, width: usize, out: &mut dyn WriteColor) -> io::Result<()> {
+        let indent = self.severity.word().len() + ": ".len();
+        let message = wrap_to(&escaped(&self.message), indent, indent, prose_width(width));
+
+        out.set_color(&severity_color(self.severity))?;
+        write!(out, "{}", self.severity)?;
+        Style::Strong.write_line(&format!(": {message}"), out)
+    }
+}
+
+/// The dimensions that all lines of one finding share.
+#[derive(Clone, Copy)]
+pub(super) struct FindingFrame {
+    /// The width of the line numbers.
+    pub margin: usize,
+    /// The width of the terminal.
+    pub width: usize,
+}
+
+impl FindingFrame {
+    /// The number of columns before a location.
+    fn location_indent(self) -> usize {
+        self.margin + "--> ".len()
+    }
+
+    /// Writes the location line of the compact form.
+    fn locations(self, text: &str, rule: Option<&str>, out: &mut dyn WriteColor) -> io::Result<()> {
+        let indent = self.location_indent();
+        let text = wrap_to(&escaped(text), indent, indent, self.width);
+        let last_line = text.lines().next_back().unwrap_or_default().trim_start();
+
+        self.border("-->", out)?;
+        Style::Dim.write(&text, out)?;
+        self.end_location(last_line, rule, out)
+    }
+
+    /// Writes the line above an excerpt. Only the first file has the `rule`. Paths are relative to `folder`.
+    pub(super) fn file_header(
+        self,
+        location: &FindingLocation,
+        rule: Option<&str>,
+        folder: &Path,
+        out: &mut dyn WriteColor,
+    ) -> io::Result<()> {
+        let FindingLocation { path, line, column } = location;
+        let mut name = escaped(path).into_owned();
+        if out.supports_hyperlinks()
+            && let Some(absolute) = folder.join(path).to_str()
+        {
+            name = hyperlink(&format!("file://{}", encoded(absolute)), &name);
+        }
+
+        self.border(if rule.is_some() { "-->" } else { ":::" }, out)?;
+        Style::Dim.write(&format!("{name}:{line}:{column}"), out)?;
+        self.end_location(&escaped(&location.to_string()), rule, out)
+    }
+
+    /// Ends the line with the rule ID. It moves to the next line if it does not fit after the `location`.
+    fn end_location(
+        self,
+        location: &str,
+        rule: Option<&str>,
+        out: &mut dyn WriteColor,
+    ) -> io::Result<()> {
+        let Some(id) = rule else { return writeln!(out) };
+        let indent = self.location_indent();
+        let fits = indent + location.chars().count() + 2 + id.len() <= self.width;
+        let gap = if fits { "  ".to_owned() } else { format!("\n{:indent$}", "") };
+
+        let entry = if out.supports_hyperlinks() { rules::find(id) } else { None };
+        let id = entry.map_or_else(|| escaped(id).into_owned(), |it| hyperlink(&it.address(), id));
+        Style::Dim.write_line(&(gap + &id), out)
+    }
+
+    fn remark(self, remark: &RemarkLine, out: &mut dyn WriteColor) -> io::Result<()> {
+        let prefix = format!("{}: ", remark.label);
+        self.bullet(&prefix, &remark.text, out)?;
+
+        let indent = self.bullet_indent(&prefix);
+        remark.commands.iter().try_for_each(|it| writeln!(out, "{:indent$}{}", "", escaped(it)))
+    }
+
+    /// Writes a line that starts with `=`. The `prefix` is `note: `, `help: ` or empty.
+    pub(super) fn bullet(
+        self,
+        prefix: &str,
+        text: &str,
+        out: &mut dyn WriteColor,
+    ) -> io::Result<()> {
+        let indent = self.bullet_indent(prefix);
+        self.border(" =", out)?;
+        writeln!(
+            out,
+            "{prefix}{}",
+            wrap_to(&escaped(text), indent, indent, prose_width(self.width))
+        )
+    }
+
+    fn bullet_indent(self, prefix: &str) -> usize {
+        self.margin + " = ".len() + prefix.len()
+    }
+
+    /// Writes a symbol to the right of the line numbers.
+    fn border(self, symbol: &str, out: &mut dyn WriteColor) -> io::Result<()> {
+        out.set_color(&border_color())?;
+        write!(out, "{:1$}{symbol} ", "", self.margin)?;
+        out.reset()
+    }
+}
+
+/// The color of the severity and of the primary underline.
+pub(super) fn severity_color(severity: Severity) -> ColorSpec {
+    let color = match severity {
+        Severity::Error => Color::Red,
+        Severity::Warning => Color::Yellow,
+        Severity::Info | Severity::Hint => Color::Cyan,
+    };
+    ColorSpec::new().set_fg(Some(color)).set_bold(true).clone()
+}
+
+/// The color of the line numbers and the symbols next to them.
+pub(super) fn border_color() -> ColorSpec {
+    ColorSpec::new().set_fg(Some(Color::Blue)).clone()
+}
+
+/// Returns `text` as an OSC 8 terminal hyperlink.
+fn hyperlink(url: &str, text: &str) -> String {
+    format!("\u{1b}]8;;{url}\u{1b}\\{text}\u{1b}]8;;\u{1b}\\")
+}

@@ -1,0 +1,14 @@
+# A long report shows the help once for each rule with errors, including the rules whose findings it only counts.
+. "$LIB/lib.sh"
+for name in a b c d e f g h i j k; do
+put $name/stack.yml <<END
+services:
+  web:
+    image: example/$name:1.0
+    environment: {DB_PASSWORD: Kx9-vTq27Lm$name}
+    deploy: {replica: 2}
+END
+done
+run check; exits 1
+says 'help: did you mean `replicas`'; lacks 'did you mean.*did you mean'
+says 'SECURITY.*\(11 findings\).*secret-in-environment = help:'; lacks Kx9
