@@ -234,6 +234,9 @@ impl<'a> Trial<'a, '_> {
 
         explain_and_decide(&mut findings, stack, sources, levels);
         join_by_cause(&mut findings, stack_name, change.as_deref());
+        if let Some(origins) = prepared.context.variable_origins {
+            super::value_origin::add_notes(&mut findings, stack, sources, origins);
+        }
         let Suppressed { all: silenced, unnamed_harms } =
             self.apply_comments(&mut findings, &unparsed, &uncertainty);
 

@@ -31,6 +31,7 @@ pub(crate) mod swarm;
 pub(crate) mod tally;
 mod tool_findings;
 mod unparsed;
+pub(crate) mod value_origin;
 pub(crate) mod waiting;
 
 pub(crate) use contents::Contents;

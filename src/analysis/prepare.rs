@@ -3,7 +3,6 @@
 use std::borrow::Cow;
 use std::cell::OnceCell;
 use std::collections::BTreeSet;
-use std::path::PathBuf;
 use std::sync::{Arc, LazyLock, Mutex, OnceLock};
 
 use swarm_plan_core::cluster::Cluster;
@@ -24,6 +23,7 @@ use crate::analysis::inventory::Inventory;
 use crate::analysis::manual_changes::History;
 use crate::analysis::problems::{drop_consequences, is_independent_of_variables};
 use crate::analysis::swarm::{Member, StackInSwarm};
+use crate::analysis::value_origin::VariableOrigins;
 use crate::analysis::{Request, adapt, clearance, defaults};
 use crate::deployers::command::SwarmSelection;
 use crate::deployers::{Flags, Method};
@@ -51,8 +51,8 @@ pub(crate) struct Context<'a> {
     pub method: &'a Method,
     /// The swarm that suggested commands reach. `None` is the default swarm.
     pub swarm: Option<&'a Arc<SwarmSelection>>,
-    /// The env files that the deploy loads, and those that the user names.
-    pub env_files: [&'a [PathBuf]; 2],
+    /// Where the variables are set, if the deploy can have env files.
+    pub variable_origins: Option<&'a dyn VariableOrigins>,
     pub flags: Flags,
     pub contents: Contents<'a>,
     /// The stack, if it has been loaded from the same sources. Preparing takes it.
@@ -145,9 +145,9 @@ fn find_secrets(stack: &mut Stack, sources: &mut Sources, context: &Context) {
     let Request { environment, disk, .. } = context.request;
     stack.exposures = exposure::find(stack, sources, disk);
 
+    let env_files = context.variable_origins.into_iter().flat_map(VariableOrigins::env_files);
     #[expect(clippy::disallowed_methods, reason = "these paths are as the user sees them")]
-    let paths =
-        context.env_files.into_iter().flatten().filter_map(|it| std::path::absolute(it).ok());
+    let paths = env_files.filter_map(|it| std::path::absolute(it).ok());
     let paths: BTreeSet<_> = paths.map(|it| clean(&it)).collect();
     for path in &paths {
         let found = exposure::in_loaded_file(path, stack, environment, sources, disk);
@@ -311,7 +311,7 @@ impl<'a> Context<'a> {
             shared_paths: &NO_PATHS,
             method: &DOCKER,
             swarm: None,
-            env_files: [&[]; 2],
+            variable_origins: None,
             flags: Flags::DOCKER,
             contents: Contents::IfCompared,
             earlier: SpecFacts::NONE,

@@ -118,7 +118,7 @@ impl Inputs {
             shared_paths: &deploy.shared_paths,
             method: &deploy.method,
             swarm: deploy.swarm(),
-            env_files: [&deploy.sourced, &deploy.env_files],
+            variable_origins: Some(self),
             flags: deploy.flags(),
             contents: Contents::IfCompared,
             earlier: swarm_plan_core::swarm::facts::SpecFacts::NONE,

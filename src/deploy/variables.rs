@@ -15,6 +15,7 @@ use swarm_plan_core::yaml;
 
 use crate::analysis::not_checked::GivenUp;
 use crate::analysis::settings::Rendering;
+use crate::analysis::value_origin::{EnvFileLocation, VariableOrigins};
 use crate::deploy::Inputs;
 use crate::deploy::{Error, StackDeploy, Workspace, relative};
 use crate::deployers::loaded::{LoadedFile, Syntax};
@@ -190,23 +191,58 @@ impl Inputs {
             return Vec::new();
         }
 
-        let mut lines = BTreeMap::new();
-        for path in self.deploy.all_env_files() {
-            let text = script_text(path, self.tree()).unwrap_or_default();
-            for assignment in shell_file::as_meant(&text).assignments {
-                lines.insert(assignment.name, (path, assignment.line));
-            }
-        }
+        let locations = self.env_file_locations();
+        let located = changed.into_iter().filter_map(|used| {
+            let EnvFileLocation { file, line } = locations.get(&used.name)?.clone();
+            Some(ChangedVariable { used_at: used.span, file, line })
+        });
+        located.collect()
+    }
 
-        let mut located = Vec::new();
-        for used in changed {
-            let is_set_by_script = self.deploy.method.variables.contains_key(&used.name);
-            if !is_set_by_script && let Some(&(path, line)) = lines.get(&used.name) {
-                let file = self.shown_path(path.clone());
-                located.push(ChangedVariable { used_at: used.span, file, line });
+    /// Returns the assignments of an env file in order, without those that the user's shell overrides.
+    fn assignments_in(&self, path: &Path) -> Vec<(String, EnvFileLocation)> {
+        let text = script_text(path, self.tree()).unwrap_or_default();
+        let is_of_compose = self.deploy.method.pipeline.is_some();
+        let parsed =
+            if is_of_compose { env_file::parse(&text) } else { shell_file::as_meant(&text) };
+        let values = parsed.values(|name, earlier| earlier.or(self.environment.get(name)).cloned());
+
+        let shell = of_process();
+        let file = self.shown_path(path.to_owned());
+        let mut assignments = Vec::new();
+        for (assignment, value) in values {
+            let used = self.environment.get(&assignment.name);
+            let is_overridden = used != Some(&value) && used == shell.get(&assignment.name);
+            if !is_overridden {
+                let location = EnvFileLocation { file: file.clone(), line: assignment.line };
+                assignments.push((assignment.name.clone(), location));
             }
         }
-        located
+        assignments
+    }
+}
+
+impl VariableOrigins for Inputs {
+    fn env_files(&self) -> Vec<&PathBuf> {
+        self.deploy.all_env_files().collect()
+    }
+
+    /// Applies the same precedence as [`merged`].
+    fn env_file_locations(&self) -> BTreeMap<String, EnvFileLocation> {
+        let deploy = &self.deploy;
+        let mut locations = BTreeMap::new();
+        for path in ignored_env_files(deploy, self.tree()).iter().chain(&deploy.sourced) {
+            locations.extend(self.assignments_in(path));
+        }
+        for file in &deploy.method.loaded.files {
+            let assignments = self.assignments_in(&deploy.root.join(&file.path)).into_iter();
+            locations.extend(assignments.filter(|(name, _)| comes_from(file, name, deploy)));
+        }
+        locations.retain(|name, _| !deploy.method.variables.contains_key(name));
+        for path in &deploy.env_files {
+            locations.extend(self.assignments_in(path));
+        }
+        locations
     }
 }
 
@@ -323,7 +359,7 @@ impl Reader<'_> {
                 .iter()
                 .find(|it| is_of_compose || may_set_variables(&text[it.range.clone()]));
             let reason = if is_of_compose {
-                "Compose refuses this line"
+                "Compose rejects this line"
             } else {
                 "only lines with `NAME=value` are read"
             };
@@ -380,14 +416,14 @@ impl Reader<'_> {
             };
 
             if let Some(line) = file.unread_line {
-                report(line, "this command may set any variable");
+                report(line, "this command might set any variable");
             }
 
             if let Some(lost) = lost_to_encoding(file, &path, &*self.workspace.files) {
                 if lost.is_empty() {
                     report(
                         1,
-                        "a shell takes its byte order mark for a command; save it as plain UTF-8",
+                        "a shell treats its byte order mark as a command; save it as plain UTF-8",
                     );
                 }
                 let is_lost = |name: &String| lost.contains(name) && comes_from(file, name, deploy);

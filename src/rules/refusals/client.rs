@@ -104,13 +104,15 @@ pub(super) fn word(reporter: &mut ProblemReporter) {
                 interpolation::expression(span, expression, found)
             }),
         Fact::RequiredVariable { name, .. } => {
-            reporter.emit_with(&table::REQUIRED_VARIABLE_MISSING, |_| Words {
+            reporter.emit_with(&table::REQUIRED_VARIABLE_MISSING, |found| Words {
                 subject: Some(Subject::named(name)),
-                ..required(name)
+                ..required(name, found)
             });
         }
         Fact::Cast { wanted, empty, variable, .. } => {
-            reporter.emit_with(&table::VARIABLE_TYPE, |_| wrong_variable(variable, wanted, *empty));
+            reporter.emit_with(&table::VARIABLE_TYPE, |found| {
+                wrong_variable(variable, wanted, *empty, found)
+            });
         }
         Fact::Value { text, reason } => misread(reporter, text, reason),
         Fact::OutOfRange { number, .. } => {
@@ -119,7 +121,7 @@ pub(super) fn word(reporter: &mut ProblemReporter) {
         Fact::Undecodable { found: what, .. } => reporter.emit_with(&table::WRONG_TYPE, |_| {
             words(
                 format!("Docker cannot use {} as the value of this key", types::named(what)),
-                "put the value in quotes, or write a whole number",
+                "put the value in quotes, or write an integer",
             )
         }),
 
@@ -193,7 +195,7 @@ pub(super) fn word(reporter: &mut ProblemReporter) {
                 let patch = found.site(span).and_then(|it| it.remove());
                 words(
                     format!(
-                        "Docker refuses `replicas` together with {}",
+                        "Docker rejects `replicas` together with {}",
                         code(&format!("mode: {mode}"))
                     ),
                     "remove `replicas`, or use `mode: replicated`",
@@ -253,7 +255,7 @@ fn file_size(reporter: &mut ProblemReporter, object: Object, size: u64) {
 
 fn empty_file(object: Object) -> Words {
     let word = object.word();
-    let message = format!("the {word} file is empty, and Swarm refuses an empty {word}");
+    let message = format!("the {word} file is empty, and Swarm rejects an empty {word}");
     let help = match object {
         Object::Config => "add content, at least a line break",
         _ => "write the secret into the file and keep that out of Git, or remove the secret",
@@ -298,14 +300,27 @@ fn second_merge_key(first: Span, second: Span, found: &Findings) -> Words {
 }
 
 /// Describes a variable whose value is not of the `wanted` type.
-fn wrong_variable(variable: &str, wanted: impl Display, is_empty: bool) -> Words {
+fn wrong_variable(variable: &str, wanted: impl Display, is_empty: bool, found: &Findings) -> Words {
     let name = code(variable);
     let message = if is_empty {
         format!("{name} is empty or not set, but Docker needs {wanted}")
     } else {
         format!("the value of {name} is not {wanted}")
     };
-    words(message, set_or_default(variable))
+    let help = if is_set(variable, found) {
+        format!("change the value of {name} to {wanted}")
+    } else if is_empty {
+        set_or_default(variable)
+    } else {
+        format!("change the expression or its default so that the result is {wanted}")
+    };
+    words(message, help)
+}
+
+/// Whether the deploy sets a variable. If so, exporting it would not help, because the deploy overwrites the value.
+fn is_set(variable: &str, found: &Findings) -> bool {
+    let mut uses = found.stack().into_iter().flat_map(|it| &it.variables);
+    uses.any(|it| it.name == variable && it.is_set)
 }
 
 fn out_of_range(number: &str) -> Words {
@@ -332,8 +347,8 @@ fn same_target(object: Object, name: &str) -> Words {
     words(
         format!("a second {} has the same target as {}", object.word(), code(name)),
         Action::EditContent(object).advise(
-            "keep one of them, or use different targets; to replace that of an earlier stack \
-             file, override its top-level `file`",
+            "keep one of them, or use different targets\n\
+             to replace one from an earlier stack file, override its top-level `file`",
         ),
     )
 }
@@ -456,7 +471,12 @@ fn in_quotes(span: Span, found: &Findings) -> Option<Patch> {
 
 /// Describes a required variable that is not set. Docker's own error already has the message from
 /// the file.
-fn required(name: &str) -> Words {
+fn required(name: &str, found: &Findings) -> Words {
+    if is_set(name, found) {
+        let name = code(name);
+        return words(format!("required variable {name} is empty"), format!("give {name} a value"));
+    }
+
     words(
         format!("required variable {} is not set", code(name)),
         format!("run {} before the deploy", advice(&format!("export {name}=VALUE"))),
