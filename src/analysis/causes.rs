@@ -35,7 +35,7 @@ pub(super) fn join_port_ranges(findings: &mut Vec<Finding>) {
         let mut first = others.remove(0);
         if !others.is_empty() {
             first.add_effect(format!(
-                "the same goes for {} of this range",
+                "this also applies to {} of this range",
                 count(others.len(), "more port")
             ));
         }

@@ -160,7 +160,7 @@ impl Runner<'_> {
         if self.prepared.context.is_inventory_half_read {
             for finding in found.listed.iter_mut().skip(before) {
                 finding.assumptions.push(Assumption::Likely);
-                finding.note("This rests on the part of the inventory that was understood.");
+                finding.note("This is based only on the part of the inventory that could be read.");
             }
         }
     }

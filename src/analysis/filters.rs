@@ -45,7 +45,7 @@ pub(super) fn explain_merges(findings: &mut Vec<Finding>, stack: &Stack, sources
 
         if findings.iter().any(is_of_syntax) {
             findings.retain(|it| it.span.source != source);
-            let message = "the file has a conflict of an unfinished merge";
+            let message = "the file has an unresolved merge conflict";
             let mut found = Diagnostic::new(rules::id::YAML_SYNTAX, Severity::Error, span, message);
             found.help(
                 "keep one version, and remove the lines with `<<<<<<<`, `=======` and `>>>>>>>`",

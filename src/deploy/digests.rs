@@ -42,18 +42,19 @@ fn reason(
     }
 
     Some(match (old.digest, new.digest) {
-        (None, Some(_)) => "the service runs without a digest, and the deploy adds it",
+        (None, Some(_)) => "the service runs without a digest, and the deploy will add one",
         (Some(old), Some(new)) if old.text != new.text => "the tag now points to another image",
         (Some(_), None) if drops_digest => match found.access {
             _ if found.is_unreachable => {
-                "the manager cannot reach the registry, so the deploy removes the digest, and nodes \
-                 may not find the image; `--resolve-image changed` avoids this"
+                "the manager cannot reach the registry, so the deploy will remove the digest, \
+                 and nodes might not find the image; `--resolve-image changed` avoids this"
             }
             Access::Missing => {
-                "the registry no longer has the tag, so the deploy removes the digest"
+                "the registry no longer has the tag, so the deploy will remove the digest"
             }
             _ => {
-                "the image is private, so a deploy without `--with-registry-auth` removes its digest"
+                "the image is private, so a deploy without `--with-registry-auth` will remove \
+                 its digest"
             }
         },
         _ => return None,

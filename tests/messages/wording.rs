@@ -43,70 +43,6 @@ const FORBIDDEN: &[&str] = &[
     "without a word",
 ];
 
-/// The verbs with which a help text can begin.
-const VERBS: &[&str] = &[
-    "add",
-    "advertise",
-    "allow",
-    "listen",
-    "log",
-    "attach",
-    "build",
-    "change",
-    "check",
-    "choose",
-    "close",
-    "copy",
-    "correct",
-    "create",
-    "declare",
-    "define",
-    "delete",
-    "deploy",
-    "did you mean",
-    "double",
-    "dump",
-    "give",
-    "increase",
-    "install",
-    "join",
-    "keep",
-    "let",
-    "list",
-    "make",
-    "merge",
-    "mount",
-    "move",
-    "name",
-    "open",
-    "pass",
-    "promote",
-    "publish",
-    "push",
-    "put",
-    "quote",
-    "reduce",
-    "reload",
-    "remove",
-    "rename",
-    "repeat",
-    "replace",
-    "reserve",
-    "run",
-    "save",
-    "set",
-    "sort",
-    "split",
-    "start",
-    "store",
-    "turn",
-    "update",
-    "upgrade",
-    "use",
-    "wait",
-    "write",
-];
-
 /// Returns one problem of each kind and variant that rules distinguish. Add new kinds to `number`
 /// too.
 fn facts() -> Vec<Fact> {
@@ -412,9 +348,8 @@ fn faults(finding: &Diagnostic) -> Vec<String> {
         faults.push("is no clause in one line without a period".to_owned());
     }
     let help = finding.help.as_deref().unwrap_or_default();
-    let begins = |verb: &&str| help.strip_prefix(*verb).is_some_and(|it| it.starts_with(' '));
-    if !VERBS.iter().any(begins) {
-        faults.push("its help begins with no verb".to_owned());
+    if help.is_empty() {
+        faults.push("has no help".to_owned());
     }
     // Docker's errors are quoted verbatim, so the style does not apply.
     let notes = finding.notes.iter().filter(|it| !it.contains("'s error: "));

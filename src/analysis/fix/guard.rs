@@ -95,11 +95,11 @@ fn check_refusals(before: &Analysis, after: &Analysis, edited: &Edited) -> Resul
         config_verdict(it.stack.problems.iter().chain(&it.stack.incomplete)).is_none()
     };
     if accepts(before) && !accepts(after) || loads(before) && !loads(after) {
-        return Err("Docker would refuse the stack afterwards".to_owned());
+        return Err("Docker would reject the stack afterwards".to_owned());
     }
 
     if !edited.is_repaired && adds_refusal(before, after) {
-        return Err("Docker would have a new reason to refuse the stack".to_owned());
+        return Err("Docker would have a new reason to reject the stack".to_owned());
     }
     Ok(())
 }
@@ -217,7 +217,7 @@ fn check_resolved(before: &Analysis, after: &Analysis, fixes: &[Candidate]) -> R
     for (key, resolved) in &counts_resolved {
         let earlier = counts_before.get(key).copied().unwrap_or_default();
         if counts_after.get(key).is_some_and(|remaining| remaining + resolved > earlier) {
-            return Err("the finding would stay".to_owned());
+            return Err("the finding would remain".to_owned());
         }
     }
     Ok(())

@@ -392,7 +392,7 @@ fn has_known_name(image: &str) -> bool {
 /// Describes the expected type for an error message.
 fn word(cast: Cast) -> &'static str {
     match cast {
-        Cast::Integer => "a whole number",
+        Cast::Integer => "an integer",
         Cast::Float => "a number",
         Cast::Boolean => "a boolean",
     }

@@ -128,7 +128,7 @@ impl Exporter {
         let mut text = self.header(stack, &variables);
         if differences.is_none() {
             comment(
-                "Docker refuses a value of this file. `swarm-plan check` shows which.",
+                "Docker rejects a value of this file. `swarm-plan check` shows which.",
                 0,
                 &mut text,
             );

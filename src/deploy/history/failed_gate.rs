@@ -82,7 +82,9 @@ fn repeated_warnings(timeline: &mut VersionTimeline) -> Vec<Finding> {
                 warning.help("revert that change, unless it is already deployed");
             } else {
                 warning.help(format!(
-                    "revert that change, or if it is already deployed, add `# swarm-plan: ignore[{}] REASON` above this line",
+                    "revert that change\n\
+                     or, if it is already deployed, add `# swarm-plan: ignore[{}] REASON` \
+                     above this line",
                     finding.name_in_comment()
                 ));
             }

@@ -119,7 +119,7 @@ impl UncertainBase {
     fn add_warning(&mut self, finding: &Finding, condition: &str) {
         if !self.warnings.iter().any(|it| it.is_at_place_of(finding)) {
             let mut warning = conditional_warning(finding, condition);
-            warning.help("compare with what runs: `swarm-plan diff --live`");
+            warning.help("run `swarm-plan diff --live` to compare with what is running");
             self.warnings.push(warning);
         }
     }

@@ -201,7 +201,7 @@ impl Reader<'_> {
         }
 
         let help = if line.contains("{{") {
-            "write the value itself; only files of routes are templates"
+            "write the value itself; only dynamic configuration files are templates"
         } else {
             help
         };

@@ -58,7 +58,7 @@ fn expectation(kind: Type) -> &'static str {
         Type::Text => "text",
         Type::List => "a list, with commas between its items",
         Type::Boolean => "`true` or `false`",
-        Type::Integer => "a whole number without a unit",
+        Type::Integer => "an integer without a unit",
         Type::Number => "a number",
         Type::Duration => "a duration such as `30s`, `5m` or `24h`",
     }
@@ -328,10 +328,11 @@ impl Decoder {
 
         let checked = shown(self.version.last_checked());
         fault.message = format!("Traefik {checked} has no option {}", code(&node.name));
-        fault.effect =
-            Effect::Other("A Traefik that does not know a key refuses all that come with it.");
+        fault.effect = Effect::Other(
+            "If Traefik does not know a key, it rejects all the keys that come with it.",
+        );
         fault
-            .help("check the key in the manual of your version of Traefik")
+            .help("check the key in the documentation for your version of Traefik")
             .unless_added_in(self.version, Certainty::Possible)
     }
 
@@ -390,6 +391,6 @@ impl Decoder {
 pub(super) fn only_in_files(node: &Node) -> Fault {
     let message = format!("Traefik ignores {} in labels", code(&node.name));
     Fault::new(Topic::Label, Effect::Other(""), &node.name_at, message)
-        .help("define it in a file of routes, and refer to it as `NAME@file`")
+        .help("define it in a dynamic configuration file, and refer to it as `NAME@file`")
         .only(Certainty::Possible)
 }

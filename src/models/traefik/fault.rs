@@ -56,6 +56,8 @@ pub(crate) enum Effect {
 pub(crate) struct Fault {
     pub topic: Topic,
     pub at: Location,
+    /// Baselines identify a problem in one of Traefik's files by a hash of this text. To reword such a message, set
+    /// `subject` to [`Subject::named`] of the released text.
     pub message: String,
     pub effect: Effect,
     pub certainty: Certainty,

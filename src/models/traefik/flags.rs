@@ -118,7 +118,7 @@ impl Written {
             (Some(true), None) => {
                 let effect = match after {
                     [] => Effect::DoesNotStart,
-                    _ => Effect::Other("Traefik takes the next option for the value."),
+                    _ => Effect::Other("Traefik treats the next option as the value."),
                 };
                 let message = format!("Traefik needs a value for {}", code(flag));
                 self.faults

@@ -23,7 +23,8 @@ fn unreplaced(node: &Node) -> Option<&str> {
 pub(super) fn check(node: &Node, effect: Effect) -> Option<Fault> {
     let form = if unreplaced(node)?.contains("${") { "${…}" } else { "{{ … }}" };
     let message = format!("Traefik does not replace `{form}` in {}", code(&node.name));
-    let help = "write the value itself; only a file of routes can read a variable, with `{{ env \"NAME\" }}`";
+    let help = "write the value itself; only a dynamic configuration file can read a variable, with \
+         `{{ env \"NAME\" }}`";
     Some(Fault::new(Topic::Value, effect, &node.value_at, message).help(help))
 }
 

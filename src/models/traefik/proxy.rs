@@ -283,9 +283,10 @@ impl Proxy {
             if ROUTES.iter().any(|it| node.is(it)) {
                 if !self.may_load_itself_as_routes(tree) {
                     self.faults.push(fault.help(if tree.has("providers.file") {
-                        "move it to the routes that `providers.file` names"
+                        "move it to the dynamic configuration that `providers.file` names"
                     } else {
-                        "move it to a file of routes, mount that, and name it in `providers.file`"
+                        "move it to a dynamic configuration file, mount that, and set it in \
+                         `providers.file`"
                     }));
                 }
             } else if let Some(meant) = nearest(&node.name, known.iter().copied()) {
@@ -390,7 +391,7 @@ impl Proxy {
             }
             Content::Absent if self.shows_all_files_of(option) => {
                 let message = format!("Traefik's container has no file {}", code(&path));
-                let effect = Effect::Other("Traefik starts without its routes.");
+                let effect = Effect::Other("Traefik will start without its routes.");
                 let fault = Fault::new(Topic::Reference, effect, &option.value_at, message);
                 self.faults.push(fault.help("mount the file there, or correct the path"));
             }

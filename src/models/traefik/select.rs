@@ -128,7 +128,8 @@ pub(super) fn check(entry: &Entry, view: &View) -> Option<Fault> {
     let fault = |note| Fault::new(Topic::NotRead, Effect::Other(note), at, message);
     match entry.selection {
         Selection::NotEnabled => Some(fault("Traefik has `exposedByDefault=false`.").help(
-            "add `traefik.enable=false` to keep it so, or the label `traefik.enable=true` to publish its routes",
+            "add the label `traefik.enable=true` to publish its routes\n\
+             or add `traefik.enable=false` if it should not be published",
         )),
         Selection::Excluded => {
             let constraints = advice(view.provider()?.child("constraints")?.written());

@@ -123,7 +123,7 @@ fn same_rule(own: &Router, other: &Router, is_second: bool) -> Option<Fault> {
     };
 
     let message = format!("{holder} also defines a router with the same rule");
-    let effect = Effect::Other("Traefik gives the requests to only one of them.");
+    let effect = Effect::Other("Traefik will send the requests to only one of them.");
     let fault = Fault::new(Topic::Conflict, effect, own.definition.object.at(), message);
     Some(fault.help("give each service its own host or path"))
 }
@@ -138,7 +138,7 @@ fn outranked(own: &Router, other: &Router) -> Option<Fault> {
     let winner = code(other.definition.object.name());
     let loser = code(own.definition.object.name());
     let message = format!("Traefik gives all requests of the router {loser} to {winner}");
-    let effect = Effect::Other("Without a `priority`, that of a router is the length of its rule.");
+    let effect = Effect::Other("By default, the priority of a router is the length of its rule.");
     let fault = Fault::new(Topic::Conflict, effect, own.definition.object.at(), message)
         .help(format!("give {loser} a `priority` above {}", other.rank()));
     Some(fault.only_if(own.priority.is_some() || other.priority.is_none(), Certainty::Possible))
@@ -169,5 +169,5 @@ fn takes_all_ports(Definition { object, entry }: Definition, view: &View) -> Opt
         object.at(),
         message,
     );
-    Some(fault.help("name its own entry point in `entrypoints`").of(&entry.service))
+    Some(fault.help("specify its own entry point in `entrypoints`").of(&entry.service))
 }

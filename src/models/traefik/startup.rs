@@ -193,7 +193,7 @@ fn missing_address(point: &EntryPoint, proxy: &Proxy) -> Option<Fault> {
     }
 
     let message = format!("Traefik's entry point {} has no address", code(point.name));
-    let effect = Effect::Other("It listens on a random port.");
+    let effect = Effect::Other("It will listen on a random port.");
     let fault = Fault::new(Topic::EntryPoint, effect, &options.name_at, message);
     Some(fault.help("set its `address`, or use the name of another entry point"))
 }

@@ -12,7 +12,7 @@ use crate::models::traefik::proxy::Proxy;
 use crate::models::traefik::resolve::{INTERNAL, MAX_VISITED, Reference, references};
 use crate::models::traefik::startup::EntryPoint;
 use crate::models::traefik::view::{Definition, Level, Link, OfContainer, View};
-use crate::models::words::{code, listed, nearest};
+use crate::models::words::{code, listed, nearest, together};
 
 /// Checks the names in a definition, or in the options of the proxy.
 pub(super) struct Resolver<'a> {
@@ -56,13 +56,13 @@ impl Resolver<'_> {
 
         let effect = match self.user {
             Some(_) if items.iter().any(|it| exists(it)) => {
-                Effect::Other("The router listens only on its other entry points.")
+                Effect::Other("The router will listen only on its other entry points.")
             }
             Some(_) => Effect::DisablesRouter,
             None if is_redirection => {
-                Effect::Other("Requests get 404 in place of the redirection.")
+                Effect::Other("Requests will get 404 instead of the redirect.")
             }
-            None => Effect::Other("Traefik starts, but does not answer these requests."),
+            None => Effect::Other("Traefik will start, but will not answer these requests."),
         };
         let only_choice = match (&items[..], &points.usable[..]) {
             ([_], [only]) => Some(*only),
@@ -81,7 +81,8 @@ impl Resolver<'_> {
 
             let near = nearest(name, points.usable.iter().copied());
             let help = points.help(name, near.is_some());
-            fault.meant(name, near.or(only_choice)).help(help).only(Certainty::ForThisProxy)
+            let meant = near.or(only_choice).or_else(|| points.synonym(name));
+            fault.meant(name, meant).help(help).only(Certainty::ForThisProxy)
         };
         items.iter().filter(|it| !exists(it)).map(fault).collect()
     }
@@ -160,7 +161,7 @@ impl Resolver<'_> {
         if reference.section != Section::Services {
             let is_own =
                 ["default", "dashboard_", "redirect-"].iter().any(|it| name.starts_with(it));
-            return (!is_own).then(|| fault.help("name the provider that defines it"));
+            return (!is_own).then(|| fault.help("specify the provider that defines it"));
         }
 
         let Some((_, option)) = INTERNAL.iter().find(|(own, _)| *own == name) else {
@@ -170,7 +171,7 @@ impl Resolver<'_> {
 
         let option = (*option)?;
         let proxy = self.view.proxy()?;
-        let help = format!("give Traefik {}", proxy.option(option, ""));
+        let help = format!("configure Traefik with {}", proxy.option(option, ""));
         (!proxy.is_open && !proxy.options.has(option))
             .then(|| fault.help(help).only(Certainty::ForThisProxy))
     }
@@ -187,10 +188,10 @@ impl Resolver<'_> {
         }
 
         let help = if proxy.options.has("providers.file") {
-            "define it in Traefik's files of routes".to_owned()
+            "define it in Traefik's dynamic configuration".to_owned()
         } else {
             format!(
-                "define it in a file, and give Traefik {}",
+                "define it in a file, and configure Traefik with {}",
                 proxy.option("providers.file.filename", "PATH")
             )
         };
@@ -227,7 +228,7 @@ impl Resolver<'_> {
             ("docker" | "swarm", Some(own)) => {
                 format!("write {}", code(&format!("{}@{own}", reference.bare_name())))
             }
-            _ => "after `@`, name a provider that Traefik's options turn on".to_owned(),
+            _ => "after `@`, specify a provider that is enabled in Traefik".to_owned(),
         };
         Some(fault.help(help).only(Certainty::ForThisProxy))
     }
@@ -238,9 +239,10 @@ impl Resolver<'_> {
         let name = reference.bare_name();
         let protocol = self.protocol();
         if !Section::OF_LABELS.contains(&section) {
-            return Some(
-                fault.help("labels cannot define it; use a file of routes, and write `NAME@file`"),
-            );
+            return Some(fault.help(
+                "define it in a dynamic configuration file, and write `NAME@file`; labels \
+                     cannot define it",
+            ));
         }
 
         // A view of services does not have the labels of containers.
@@ -368,6 +370,13 @@ impl<'a> EntryPointNames<'a> {
         self.all.iter().any(|it| it.name == name)
     }
 
+    /// Returns the entry point that has the other customary name for the same purpose.
+    fn synonym(&self, name: &str) -> Option<&'a str> {
+        const SYNONYMS: [[&str; 2]; 2] = [["http", "web"], ["https", "websecure"]];
+        let names = SYNONYMS.into_iter().find(|it| it.contains(&name))?;
+        self.usable.iter().copied().find(|it| names.contains(it))
+    }
+
     /// Says why a name is not usable.
     fn message(&self, name: &str) -> String {
         if name.is_empty() {
@@ -389,14 +398,18 @@ impl<'a> EntryPointNames<'a> {
 
         let usable = listed(self.usable.iter().copied());
         if is_misspelled || !is_plain_name(name) || self.is_defined(name) {
-            return format!("use an entry point that its options define: {usable}");
+            return format!("use an entry point that Traefik has: {usable}");
         }
 
         // Another entry point can be public, or lack TLS.
+        let choice = self.synonym(name).map_or_else(|| "one for the same clients".to_owned(), code);
         let option = self.proxy.option(&format!("entryPoints.{name}.address"), address);
-        let tls = if self.is_udp { "" } else { ", without TLS unless you set that" };
+        let tls = if self.is_udp { "" } else { ", without TLS unless you configure it" };
         format!(
-            "give Traefik {option} and publish that port, which opens every router that names it or no entry point{tls}; or use an entry point for the same clients: {usable}"
+            "Traefik has {}; use {choice}\n\
+             or add {option} and publish that port; this will expose every router that names it \
+             or has no `entrypoints`{tls}",
+            together(self.usable.iter().copied())
         )
     }
 }
@@ -421,7 +434,7 @@ fn certificate_resolver(node: &Node, proxy: &Proxy) -> Option<Fault> {
         ),
         _ => format!("use a resolver that Traefik's options define: {}", listed(names)),
     };
-    let effect = Effect::Other("Traefik serves its self-signed default certificate instead.");
+    let effect = Effect::Other("Traefik will serve its self-signed default certificate instead.");
     let message = format!("Traefik has no certificate resolver {}", code(name));
     Some(Fault::new(Topic::Reference, effect, &node.value_at, message).help(help))
 }

@@ -13,7 +13,7 @@ use crate::models::traefik::proxy::Proxy;
 use crate::models::traefik::startup::Address;
 use crate::models::words::{code, listed, together};
 
-const FAILS: Effect = Effect::Other("The router exists, but its requests fail.");
+const FAILS: Effect = Effect::Other("The router exists, but its requests will fail.");
 
 /// Whether a text is an IP address, or a range in CIDR notation.
 pub(super) fn is_range(text: &str) -> bool {
@@ -269,5 +269,5 @@ fn check_plugin(plugin: &Node, proxy: &Proxy) -> Option<Fault> {
     let message = format!("Traefik has no plugin {}", code(&plugin.name));
     let fault = Fault::new(Topic::Reference, Effect::DisablesRouter, &plugin.name_at, message);
     let option = proxy.option("experimental.plugins.NAME.moduleName", "MODULE");
-    Some(fault.help(format!("give Traefik {option}")).only(Certainty::ForThisProxy))
+    Some(fault.help(format!("configure Traefik with {option}")).only(Certainty::ForThisProxy))
 }

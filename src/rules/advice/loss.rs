@@ -106,37 +106,43 @@ impl Loss {
 }
 
 impl fmt::Display for Loss {
+    #[expect(clippy::too_many_lines, reason = "a table with one sentence for each variant")]
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let names = |names: &[String]| together(names.iter().map(String::as_str));
         let text: &str = match self {
             Self::DownUntilDeploy(service) => {
-                &format!("{} is down until the deploy", code(service))
+                &format!("{} will be down until the deploy", code(service))
             }
             Self::Mode => {
-                "to change its `mode`, a deployed service has to be removed, and is down \
+                "to change its `mode`, a deployed service has to be removed, and will be down \
                  until the deploy"
             }
             Self::StopsFirst { service, is_down } => &format!(
                 "{service} {} meanwhile, because its rollback is stop-first",
-                if *is_down { "is down" } else { "has fewer tasks" }
+                if *is_down { "will be down" } else { "will have fewer tasks" }
             ),
 
             Self::Name(Object::Network) => {
-                "a network that is already deployed needs a new name for that, in every stack and Traefik option that uses it"
+                "a network that is already deployed needs a new name for this change, in every \
+                 stack and Traefik option that uses it"
             }
-            Self::Name(object) => {
-                &format!("a {} that is already deployed needs a new name for that", object.word())
-            }
+            Self::Name(object) => &format!(
+                "a {} that is already deployed needs a new name for this change",
+                object.word()
+            ),
             Self::NeedsRestart => "a deploy does not reload a mounted file, so restart the service",
-            Self::Orphan => "a service that leaves the file keeps running until you remove it",
+            Self::Orphan => {
+                "a service that is removed from the stack file keeps running until you remove \
+                 it from the swarm"
+            }
             Self::Stack => "removing a stack stops all its services, and keeps their volumes",
-            Self::PortUntilDeploy => "it is closed until then",
-            Self::Tasks(services) => &format!("that leaves no node for {}", names(services)),
+            Self::PortUntilDeploy => "the port will be closed until then",
+            Self::Tasks(services) => &format!("that will leave no node for {}", names(services)),
             Self::DataOnNode(storage) => {
                 &format!("if that moves the service, copy the data in {} first", path(storage))
             }
             Self::DataOfUnpinned(storage) => &format!(
-                "first pin it to the node that has {}, or it can start without its data",
+                "first pin it to the node that has {}, or it might start without its data",
                 path(storage)
             ),
             Self::DataOfReplicas => {
@@ -145,48 +151,60 @@ impl fmt::Display for Loss {
             Self::DataInTask(service) => {
                 &format!("save the data of {} first, because it is not on a volume", code(service))
             }
-            Self::FilesOfTask => "it starts empty, so first copy the data out of a running task",
-            Self::FilesOfMount => "the new place starts empty, so copy the data first",
+            Self::FilesOfTask => {
+                "the volume will start empty, so first copy the data out of a running task"
+            }
+            Self::FilesOfMount => "the new location will start empty, so copy the data first",
             Self::Callers(services) if services.is_empty() => {
-                "without the port, clients outside the swarm are cut off, and only services on its networks can connect"
+                "without the port, clients outside the swarm will be cut off, and only \
+                 services on its networks can connect"
             }
             Self::Callers(services) => &format!(
-                "closing the port cuts off {} and all clients outside the swarm, so change their address first",
+                "closing the port will cut off {} and all clients outside the swarm, so change \
+                 their address first",
                 names(services)
             ),
-            Self::CallersOfName(services) => &format!("that cuts off {}", names(services)),
-            Self::AnonymousClients => "give it to the clients first, or they are refused",
+            Self::CallersOfName(services) => &format!("that will cut off {}", names(services)),
+            Self::AnonymousClients => {
+                "give the credentials to the clients first, or they will be rejected"
+            }
             Self::Needs(all) => &format!("the service then also needs {}", all.join(" and ")),
-            Self::DownInUpdate => "with `stop-first`, its only task is down during each update",
+            Self::DownInUpdate => {
+                "with `stop-first`, its only task will be down during each update"
+            }
             Self::PartsOfStack => {
-                "that container lacks the networks, volumes and routes of the stack"
+                "that container will not have the networks, volumes and routes of the stack"
             }
             Self::SharedAnchor(key) => &format!(
-                "copy `{key}` to this service, because an edit of the anchor changes all its users"
+                "copy `{key}` to this service, because editing the anchor changes every \
+                 service that uses it"
             ),
             Self::Routes(all) => {
-                &format!("that takes down the {} {}", plural(all.len(), "route"), names(all))
+                &format!("that will take down the {} {}", plural(all.len(), "route"), names(all))
             }
             Self::Dependents { callers, routes } => {
                 &format!("affects {}", dependents::describe(callers, routes, 1))
             }
-            Self::Address(port) => &format!("on another node, port {port} has another address"),
+            Self::Address(port) => {
+                &format!("on another node, port {port} will have a different IP address")
+            }
             Self::Quorum { left, managers } => &format!(
                 "no quorum during the reboot ({left} of {}): tasks on other nodes keep running, but \
                  Swarm replaces none and accepts no command",
                 count(*managers, "manager")
             ),
             Self::DefaultNetwork => {
-                "a service that gets `networks` leaves `default`, unless you list that too"
+                "also list `default` under `networks`, or the service will leave that network"
             }
-            Self::AllTasks => "that replaces all its tasks at once",
+            Self::AllTasks => "that will replace all its tasks at the same time",
             Self::TasksOfNode => {
-                "an update stops the tasks of a node, so see `swarm-plan plan --maintenance` first"
+                "updating Docker stops the tasks on the node, so see `swarm-plan plan \
+                 --maintenance` first"
             }
-            Self::TasksForGood(1) => "1 task does not return",
-            Self::TasksForGood(tasks) => &format!("{tasks} tasks do not return"),
+            Self::TasksForGood(1) => "1 task will not return",
+            Self::TasksForGood(tasks) => &format!("{tasks} tasks will not return"),
             Self::DataOnDrained { node, places } => &format!(
-                "the data in {} stays on {node}{}: add a constraint for that node first",
+                "the data in {} will stay on {node}{}: add a constraint for that node first",
                 names(places),
                 if self.outlasts_drain() { "" } else { ", unless the nodes share it" }
             ),

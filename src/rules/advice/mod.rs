@@ -239,6 +239,11 @@ impl Action<'_> {
     }
 }
 
+/// Returns the words that explain the placeholder which a command has instead of an inferred stack name.
+pub(crate) fn stack_placeholder_hint(guessed_stack: Option<&str>) -> &'static str {
+    if guessed_stack.is_some() { " (replace STACK with the stack name)" } else { "" }
+}
+
 /// Returns the advice for a service whose tasks have failed for good, so that no deploy of the same spec starts them.
 pub(crate) fn try_again(swarm: &SwarmSelection, spec: &ServiceSpec) -> String {
     // Docker's own waiting takes the end of a migration for a failure.

@@ -1,4 +1,4 @@
-//! Docker refuses the output of `docker compose config`.
+//! Docker rejects the output of `docker compose config`.
 //!
 //! ## Why
 //!
@@ -43,7 +43,7 @@ use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits
 
 pub(crate) const RULE: Rule = Rule {
     id: "compose-output-refused",
-    summary: "Docker refuses the output of `docker compose config`",
+    summary: "Docker rejects the output of `docker compose config`",
     group: Group::Compose,
     severity: Severity::Error,
     preset: Preset::Default,
@@ -60,7 +60,7 @@ fn check(stack: &Stack, found: &mut Findings) {
         let finding = found
             .draft()
             .assuming_if(output.likelihood == Likelihood::Likely, Assumption::Likely)
-            .report(output.span, format!("Compose prints {form}, which Docker refuses"));
+            .report(output.span, format!("Compose prints {form}, which Docker will reject"));
         finding
             .help(help)
             .note("The deploy passes the output of `docker compose config` to Docker.");
@@ -73,9 +73,11 @@ fn check(stack: &Stack, found: &mut Findings) {
         found
             .draft()
             .assuming(Assumption::Possible)
-            .report(output.span, "cannot tell whether Docker accepts the output of Compose")
+            .report(output.span, "Docker might reject the output of `docker compose config`")
             .help("check the real output by piping it to `swarm-plan check -`")
-            .note("The version of Compose or the effect of a filter is not known.");
+            .note(
+                "swarm-plan cannot tell which version of Compose runs, or what a filter changes.",
+            );
     }
 }
 

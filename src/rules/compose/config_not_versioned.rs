@@ -88,9 +88,10 @@ fn check_name(object: &Named<FileObject>, hash: Option<&str>, stack: &Stack, fou
     let name = object.value.name.as_ref().filter(|it| !it.value.is_empty());
     let shown = code(&object.name.value);
     let (at, message) = match name {
-        None => {
-            (object.name.place, format!("the next deploy stops if the content of {shown} changes"))
-        }
+        None => (
+            object.name.place,
+            format!("the next deploy will fail if the content of {shown} changes"),
+        ),
         Some(name) if is_stale(name, &object.name.value, hash) => {
             (name.place, format!("the name of {shown} contains the hash of its old content"))
         }
@@ -102,7 +103,7 @@ fn check_name(object: &Named<FileObject>, hash: Option<&str>, stack: &Stack, fou
         .report(at, message)
         .note("Swarm cannot change the content of a config or secret.")
         .help(format!(
-            "use a new name for each content, such as {}",
+            "use a new name whenever the content changes, such as {}",
             advice(&format!("name: {}-${{VERSION}}", object.name.value))
         ))
         .fix(Patch::safe(patch, "add a hash of the content to the name"));

@@ -70,6 +70,6 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
 
         let message =
             format!("Docker mounts the config at {}, because it has no `target`", code(&path));
-        found.report(source, message).help("add `target` with the path that the program reads");
+        found.report(source, message).help("add `target` with the path that the application reads");
     }
 }

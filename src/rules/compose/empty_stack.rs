@@ -62,7 +62,7 @@ fn check(stack: &Stack, found: &mut Findings) {
     found
         .report(
             Span::new(file.source, start, start),
-            "the stack has no services, so a deploy does nothing",
+            "the stack has no services, so a deploy will do nothing",
         )
         .help("declare the services under `services`");
 }

@@ -57,7 +57,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
             continue;
         }
 
-        let message = format!("nodes reject the task: {} is not an IP address", code(address));
+        let message = format!("nodes will reject the task: {} is not an IP address", code(address));
         found.report(written, message).help(format!(
             "write the IP address of {}, or `{HOST_GATEWAY}` for the node",
             code(&host.name)

@@ -1,4 +1,4 @@
-//! Logging driver refuses an option.
+//! Logging driver rejects an option.
 //!
 //! ## Why
 //!
@@ -55,7 +55,7 @@ use crate::rules::shared::engines::{closed_list, described, running};
 
 pub(crate) const RULE: Rule = Rule {
     id: "log-option-refused",
-    summary: "logging driver refuses an option",
+    summary: "logging driver rejects an option",
     group: Group::Compose,
     severity: Severity::Error,
     preset: Preset::Default,
@@ -204,7 +204,7 @@ fn check_driver(name: &Text, options: &[Named<Text>], stack: &Stack, found: &mut
             has_unknown = true;
         } else if let Some(expected) = expected_value(&option.name.value, &option.value, driver) {
             let message = format!(
-                "the `{}` driver refuses the value of {}",
+                "the `{}` driver rejects the value of {}",
                 driver.name,
                 code(&option.name.value)
             );
@@ -256,9 +256,9 @@ fn check_versions(service: &Named<Service>, deployment: &Deployment, found: &mut
             .report(&option.name, message)
             .help(help);
         if lacking.len() == nodes.len() {
-            finding.note("The nodes reject every task of the service.");
+            finding.note("The nodes will reject every task of the service.");
         } else {
-            finding.note("That node rejects the tasks that it gets.");
+            finding.note("That node will reject the tasks that are assigned to it.");
         }
     }
 }
@@ -282,10 +282,10 @@ fn check_conflicts(options: &[Named<Text>], stack: &Stack, found: &mut Findings)
         };
 
         let message =
-            format!("the driver refuses {} together with {other}", code(&entry.name.value));
+            format!("the driver rejects {} together with {other}", code(&entry.name.value));
         found
             .report(&entry.name, message)
-            .note("The nodes reject every task of the service.")
+            .note("The nodes will reject every task of the service.")
             .help("remove the option");
     }
 }
@@ -304,7 +304,7 @@ fn report_unknown(
         .draft()
         .assuming(doubt)
         .report(name, format!("the `{}` driver has no option {}", driver.name, code(&name.value)))
-        .note("The nodes reject every task of the service.")
+        .note("The nodes will reject every task of the service.")
         .help(near.map_or_else(others, guess))
         .fix(Patch::risky(patch, change_to(near)));
 }
@@ -373,7 +373,7 @@ fn check_together(name: &Text, options: &[Named<Text>], driver: &Driver, found: 
             .draft()
             .assuming(Assumption::Likely)
             .report(at, format!("the `{}` driver needs {what}", driver.name))
-            .note("The nodes reject every task, unless their `daemon.json` sets the option.")
+            .note("The nodes will reject every task, unless their `daemon.json` sets the option.")
             .help(help);
     };
 

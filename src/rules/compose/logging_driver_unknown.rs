@@ -102,6 +102,6 @@ fn check_removed(service: &Named<Service>, deployment: &Deployment, found: &mut 
         .draft()
         .assuming(Assumption::Likely)
         .report(driver, format!("{} has no logging driver `{name}`", described(node)))
-        .note("No task starts on that node, unless it has a plugin of this name.")
+        .note("No task will start on that node, unless it has a plugin of this name.")
         .help("use another driver, such as `syslog`");
 }

@@ -1,4 +1,4 @@
-//! File belongs to another program.
+//! File belongs to another application.
 //!
 //! ## Why
 //!
@@ -33,7 +33,7 @@ use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits
 
 pub(crate) const RULE: Rule = Rule {
     id: "not-a-stack-file",
-    summary: "file belongs to another program",
+    summary: "file belongs to another application",
     group: Group::Compose,
     severity: Severity::Info,
     preset: Preset::Default,
@@ -69,6 +69,6 @@ fn check(stack: &Stack, found: &mut Findings) {
         let Some(entry) = keys.first().and_then(|it| map.entry(it)) else { continue };
         found
             .report(entry.key.span, format!("the file seems to belong to {program}, not to Docker"))
-            .help("pass the stack file, or exclude this file in the settings");
+            .help("pass the stack file\nor exclude this file in the settings");
     }
 }

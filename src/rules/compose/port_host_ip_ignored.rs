@@ -66,6 +66,7 @@ fn check(problem: &Problem, found: &mut Findings) {
         |port| Action::ClosePort(port, found).advise(format!("remove the port, or {firewall}")),
     );
 
-    let message = format!("Swarm ignores {} and publishes the port on every node", code(address));
+    let message =
+        format!("Swarm ignores {} and will publish the port on every node", code(address));
     found.report(problem, message).help(help);
 }

@@ -80,7 +80,7 @@ fn check(stack: &Stack, found: &mut Findings) {
 
         let patch = found.site(node.span()).and_then(|it| it.replace(&plain));
         let place = quoted(text).map_or(node.span(), |it| node.place.part(it.start, it.end));
-        let message = format!("the quotes are a part of the value of {}", code(name));
+        let message = format!("the quotes are part of the value of {}", code(name));
         found
             .report(Place { span: place, ..node.place }, message)
             .help(format!("remove the quotes{whole}{cost}"))

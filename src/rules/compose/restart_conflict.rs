@@ -92,7 +92,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         .report(key, message)
         .related(policy.place.span, "Docker uses this policy")
         .help(if condition == "any" {
-            "remove `restart`, or set `condition` if the service is meant to end"
+            "remove `restart`\nor set `condition` if the service is meant to end"
         } else {
             "remove `restart`"
         })

@@ -76,10 +76,8 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         let of_node = OF_NODE.iter().any(|prefix| name.starts_with(prefix));
         if of_node && !name.starts_with("fs.mqueue.") && !OWN.contains(&name.as_str()) {
             let patch = found.site(sysctl.name.span()).and_then(|it| it.remove());
-            let message = format!(
-                "no task can start, because {} is a setting of the whole node",
-                code(&name)
-            );
+            let message =
+                format!("no task can start, because {} applies to the whole node", code(&name));
             found
                 .report(sysctl.name.place, message)
                 .help(format!("set {} on each node, in `/etc/sysctl.d`", code(&name)))

@@ -73,7 +73,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
 
         found
             .report(variable.place, format!("{subject} has no name"))
-            .note("The nodes reject every task of the service.")
+            .note("The nodes will reject every task of the service.")
             .help("write the name before `=`, or remove the item");
     }
 }

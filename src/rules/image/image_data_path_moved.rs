@@ -1,4 +1,4 @@
-//! Image refuses a volume at the old data path.
+//! Image rejects a volume at the old data path.
 //!
 //! ## Why
 //!
@@ -52,7 +52,7 @@ use crate::rules::shared::built::unchanged_copy;
 
 pub(crate) const RULE: Rule = Rule {
     id: "image-data-path-moved",
-    summary: "image refuses a volume at the old data path",
+    summary: "image rejects a volume at the old data path",
     group: Group::Image,
     severity: Severity::Error,
     preset: Preset::Default,
@@ -70,14 +70,18 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         let name = service.image.as_ref().map_or("", |it| repository(&it.value));
         let version = known.major().unwrap_or(18);
         let at = code(target_path);
-        let message = format!("PostgreSQL {version} does not start with a volume at {at}");
+        let message = format!("PostgreSQL {version} will not start with a volume at {at}");
 
         let finding = found.draft().assuming(unchanged_copy(service)).report(target, message);
         if known.major().is_none() {
             let name = code(name);
             finding.note(format!("{name} without a version is PostgreSQL 18 or newer."));
         }
-        finding.help(format!("use the version of the data; mount the volume at {} only if it is empty, or after you migrate it", code(path)));
+        finding.help(format!(
+            "use the version that wrote the data\n\
+             or mount the volume at {} only if it is empty, or after you migrate it",
+            code(path)
+        ));
     }
 }
 

@@ -92,15 +92,18 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let finding = match &image.tag {
         None => found
             .report(written, format!("{shown} has no tag, so Docker uses {}", with("latest")))
-            .note("Each deploy can start a different version.")
-            .help(format!("add the version that runs now: {}", with("VERSION"))),
+            .note("Each deploy might start a different version.")
+            .help(format!("add the version that is currently running: {}", with("VERSION"))),
         Some(tag) if tag.text == "latest" => found
             .report(
                 written.place.part(tag.range.start, tag.range.end),
-                format!("{shown} can be a different version after each deploy"),
+                format!("{shown} might be a different version after each deploy"),
             )
-            .note("A new major version can arrive although the file did not change.")
-            .help(format!("replace `latest` with the version that runs now: {}", with("VERSION"))),
+            .note("You might get a new major version without changing the file.")
+            .help(format!(
+                "replace `latest` with the version that is currently running: {}",
+                with("VERSION")
+            )),
         Some(_) => return,
     };
 

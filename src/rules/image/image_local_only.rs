@@ -60,7 +60,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some((written, image)) = reference(service) else { return };
     if stays_on_old_build(service, written, stack) {
         found
-            .report(written, format!("the deploy builds {} again, but {} keeps the old image", code(written), named(service)))
+            .report(written, format!("the deploy rebuilds {}, but {} will keep the old image", code(written), named(service)))
             .note("An image that is not pushed has no digest, so with the same tag the service does not change.")
             .help("use a new tag for each build, such as the commit, or push the image to a registry");
         return;

@@ -144,10 +144,10 @@ fn report<'f>(
 ) -> &'f mut Diagnostic {
     let Jump { from: was, to: is, skipped } = jump;
     let product = known.title();
-    let message = format!("{product} {is} does not start with the data of {product} {was}");
+    let message = format!("{product} {is} will not start with data from {product} {was}");
     let help = match skipped {
         Some(step) => format!("deploy {product} {step} first, and let it upgrade the data"),
-        None => "dump the data with the old version, and load it into a new volume".to_owned(),
+        None => "dump the data with the old version, then restore it into a new volume".to_owned(),
     };
 
     // The comment of an earlier upgrade to this version must not accept the way back to it.

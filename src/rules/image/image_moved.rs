@@ -79,7 +79,7 @@ fn check_renamed(written: &Text, image: &Image, found: &mut Findings) {
     found
         .draft()
         .mild_unless_added()
-        .report(written, format!("{} gets no more updates", code(name)))
+        .report(written, format!("{} no longer receives updates", code(name)))
         .help(format!("use a version of {}", code(successor)))
         .fix(Patch::risky(patch, format!("use {}", code(successor))));
 }

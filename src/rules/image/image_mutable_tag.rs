@@ -67,8 +67,10 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let is_major = tag.text.bytes().all(|it| it.is_ascii_digit()) && tag.text.len() <= 2;
 
     if !has_version || is_major {
-        let message =
-            format!("{} is a different image after the next release", code(&written.value));
+        let message = format!(
+            "{} will point to a different image after the next release",
+            code(&written.value)
+        );
         found
             .report(written.place.part(tag.range.start, tag.range.end), message)
             .help("use a tag with the minor version, or add a digest");

@@ -79,7 +79,9 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         .draft()
         .assuming_if(may_exist, Assumption::Likely)
         .report(written, format!("the registry has no image {name} {version}"));
-    finding
-        .note("The deploy succeeds, but the nodes cannot pull the image, so no new task starts.");
-    finding.help("correct the name or the tag, or push the image before the deploy");
+    finding.note(
+        "The deploy will succeed, but the nodes cannot pull the image, so no new task will \
+             start.",
+    );
+    finding.help("correct the name or the tag\nor push the image before the deploy");
 }

@@ -114,7 +114,10 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
     });
 
     if is_avoided {
-        finding.note("The tasks stay pending. An update stops the old task first, and never ends.");
+        finding.note(
+            "The tasks will stay pending. An update will stop the old task first, and never \
+             finish.",
+        );
     } else {
         finding.note(
             "Swarm does not learn the platform of this image. Its tasks fail on such a node, unless \

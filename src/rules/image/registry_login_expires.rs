@@ -1,4 +1,4 @@
-//! Deploy gives the nodes a registry login that expires.
+//! Deploy gives the nodes registry credentials that expire.
 //!
 //! ## Why
 //!
@@ -49,7 +49,7 @@ use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits
 
 pub(crate) const RULE: Rule = Rule {
     id: "registry-login-expires",
-    summary: "deploy gives the nodes a registry login that expires",
+    summary: "deploy gives the nodes registry credentials that expire",
     group: Group::Image,
     severity: Severity::Warning,
     preset: Preset::Default,
@@ -78,8 +78,8 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         .given(moves)
         .report_known_part(image, format!("the nodes pull this image with {}", password(expiry)))
         .note(
-            "Swarm never renews the login of `--with-registry-auth`. A node that gets a task later \
-             cannot pull a private image.",
+            "Swarm never renews the credentials from `--with-registry-auth`. A node that gets \
+             a task later cannot pull a private image.",
         )
         .help(help(expiry));
 }
@@ -126,9 +126,9 @@ fn is_of_gitlab(token: &str) -> bool {
 fn password(expiry: &Expiry) -> String {
     match expiry {
         Expiry::JobToken(name) => format!("{}, which expires when the job ends", code(name)),
-        Expiry::Ecr => "a password of ECR, which expires after 12h".to_owned(),
-        Expiry::Google => "an access token of Google, which expires after 1h".to_owned(),
-        Expiry::Azure => "an access token of Azure, which expires after 3h".to_owned(),
+        Expiry::Ecr => "an ECR password, which expires after 12h".to_owned(),
+        Expiry::Google => "a Google access token, which expires after 1h".to_owned(),
+        Expiry::Azure => "an Azure access token, which expires after 3h".to_owned(),
     }
 }
 

@@ -1,4 +1,4 @@
-//! Deploy does not give the nodes the registry login.
+//! Deploy does not give the nodes the registry credentials.
 //!
 //! ## Why
 //!
@@ -47,7 +47,7 @@ use crate::rules::image::registry_login_needed::PUBLIC;
 
 pub(crate) const RULE: Rule = Rule {
     id: "registry-login-not-forwarded",
-    summary: "deploy does not give the nodes the registry login",
+    summary: "deploy does not give the nodes the registry credentials",
     group: Group::Image,
     severity: Severity::Warning,
     preset: Preset::Default,
@@ -68,20 +68,25 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let name = || code(&image.familiar_name());
     let lacks_flag = deploy.with_registry_auth == Some(false);
     let (message, is_likely) = match stack.images.facts(service).map(|it| it.access) {
-        Some(Access::Private) => {
-            (format!("{} is private, so nodes can pull it only with a login", name()), lacks_flag)
-        }
+        Some(Access::Private) => (
+            format!("{} is private, so nodes can pull it only with credentials", name()),
+            lacks_flag,
+        ),
         // A name without a slash cannot be a private image. `image-local-only` reports such names.
         Some(Access::Denied) if written.value.contains('/') && !stack.images.is_built(service) => (
-            format!("{} is private or does not exist, so nodes need a login to pull it", name()),
+            format!(
+                "{} is private or does not exist, so nodes need credentials to pull it",
+                name()
+            ),
             lacks_flag,
         ),
         None | Some(Access::Unknown)
             if lacks_flag && may_need_script_login(service, image, stack) =>
         {
             let registry = code(&image.domain);
-            let message =
-                format!("the deploy logs in to {registry}, but the nodes do not get the login");
+            let message = format!(
+                "the deploy logs in to {registry}, but the nodes will not get the credentials"
+            );
             // With a known tag, the lookup might have found the image to be public.
             let was_skipped = stack.is_unknown(written.span()) && !deploy.images.is_empty();
             (message, !was_skipped && !PUBLIC.contains(&image.domain.as_str()))

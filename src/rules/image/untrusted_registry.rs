@@ -68,5 +68,5 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let registry = name.split('/').next().unwrap_or_default();
     found
         .report(image, format!("the settings do not allow images from {}", code(registry)))
-        .help("use an image from an allowed registry, or add this registry to `allow`");
+        .help("use an image from an allowed registry\nor add this registry to `allow`");
 }

@@ -74,7 +74,7 @@ fn check(deployment: &Deployment, found: &mut Findings) {
         let who =
             if has_all { format!("all {total}") } else { format!("{} of {total}", managers.len()) };
         let message = format!(
-            "{who} managers are {} {}, so they lose their quorum if it fails",
+            "{who} managers are {} {}, so they will lose their quorum if it fails",
             domain.phrase(),
             code(name)
         );

@@ -60,6 +60,6 @@ fn check(deployment: &Deployment, found: &mut Findings) {
     let verb = if here == 1 { "is" } else { "are" };
     found
         .report(away.state.place, format!("only {here} of {all} managers {verb} reachable"))
-        .note(format!("The quorum is {}. Swarm refuses every deploy.", quorum.needed()))
+        .note(format!("The quorum is {}. Swarm will reject every deploy.", quorum.needed()))
         .help("start the managers that are down");
 }

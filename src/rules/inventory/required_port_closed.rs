@@ -196,7 +196,7 @@ fn report_published(
     let severity = if closed.is_ingress { Severity::Info } else { Severity::Warning };
     let finding = found.draft().milder_if(!closed.is_everywhere, severity).report(at, message);
     finding.service = Some(service.name.value.clone());
-    finding.help("open the port to only the clients that need it, or do not publish it");
+    finding.help("open the port to only the clients that need it\nor do not publish it");
 
     if closed.nodes.iter().flat_map(|node| &node.firewall).any(|firewall| firewall.opens(ports)) {
         finding.note("The port is open only to nodes of the swarm.");

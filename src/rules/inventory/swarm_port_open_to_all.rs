@@ -45,6 +45,7 @@ use swarm_plan_core::value::constraint::{Address, Role};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
+use crate::rules::framework::shared_cause::SharedCause;
 use crate::rules::shared::inventory_facts::data_path_port;
 
 pub(crate) const RULE: Rule = Rule {
@@ -63,12 +64,12 @@ fn check(deployment: &Deployment, found: &mut Findings) {
     for node in &deployment.cluster.nodes {
         let Some(firewall) = &node.firewall else { continue };
         if firewall.default.value == Policy::Allow {
-            let message = "the firewall allows everything, including the ports of the swarm";
+            let message = "the firewall allows everything, including the Swarm ports";
             found
                 .draft()
                 .assuming(Assumption::Likely)
                 .report(&firewall.default, message)
-                .help("use `default: deny` and list the allowed ports, or remove `firewall`");
+                .help("use `default: deny` and list the allowed ports\nor remove `firewall`");
             continue;
         }
 
@@ -101,9 +102,17 @@ fn check_public_rule(rule: &Allow, inner: &[Ports], found: &mut Findings) {
         let docker_api = Ports::Of(Transport::Tcp, 2375..=2375);
         let doubt =
             if ports.value.covers(&docker_api) { Assumption::Likely } else { Assumption::Possible };
-        found
-            .draft()
-            .assuming_if(lacks_source, doubt)
+        let is_only_unknown = lacks_source && doubt == Assumption::Possible;
+        let mut draft = found.draft().assuming_if(lacks_source, doubt);
+        if is_only_unknown {
+            // An inventory that uses `open_ports` has this for every port of every node.
+            draft = draft.caused_by(SharedCause {
+                key: String::new(),
+                affected: list,
+                message: |_| "the inventory does not say who can reach the Swarm ports".to_owned(),
+            });
+        }
+        draft
             .report(ports, message)
             .help("allow only the nodes, with `{from: cluster, ports: [PORT]}`");
     }

@@ -150,8 +150,8 @@ fn report_calls(
     let host = code(&calls[0].host);
     let reached = together(shown.iter().map(String::as_str));
     let message = match &target.passed_over {
-        Some(own) => format!("{host} leads to {reached}, not to {}", code(&own.full_name())),
-        None => format!("{host} is the name of {reached}, so calls reach any of them"),
+        Some(own) => format!("{host} resolves to {reached}, not to {}", code(&own.full_name())),
+        None => format!("{host} is the name of {reached}, so requests might reach any of them"),
     };
 
     let is_shared_by_stacks = !is_in_one_stack && target.passed_over.is_none();
@@ -306,7 +306,7 @@ fn report_shared_name(
             .about(claim(name, target))
             .on_other_side()
             .report(written, message)
-            .note(format!("{source} calls this name, and reaches any of them."))
+            .note(format!("{source} calls this name, and might reach any of them."))
             .at_least(Severity::Warning)
     } else {
         let subject = Subject::shared(format!("{name} on {network}"), stacks);

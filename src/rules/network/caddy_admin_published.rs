@@ -76,9 +76,9 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some(port) = ports.find(|it| it.transport() == "tcp") else { return };
     let help = Action::ClosePort(port, found).advise("remove the port");
     found
-        .report(published_at(port), "everyone who can reach a node can use the admin API of Caddy")
+        .report(published_at(port), "anyone who can reach a node can use Caddy's admin API")
         .related(place.span, "the API listens on all addresses")
-        .note("The API has no login, and replaces the whole configuration on request.")
+        .note("The API has no authentication, and any request can replace the whole configuration.")
         .help(help);
 }
 

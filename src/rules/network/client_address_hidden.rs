@@ -61,7 +61,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let routed = service.ports.iter().find(|it| !Field::of(&it.mode).may_be(|it| it == "host"));
     if let Some(port) = routed {
         let message =
-            format!("{} does not see the addresses of its clients", code(&service.name.value));
+            format!("{} will not see the IP addresses of its clients", code(&service.name.value));
         found
             .report(port.place, message)
             .note("It sees an address of the routing mesh instead.")

@@ -85,13 +85,13 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         // A server with its own certificate is meant for clients outside the swarm.
         let has_tls = command_line(service).any(|it| it.contains("--tls") || it.contains("ssl=on"));
         let help = Action::ClosePort(port, found).advise("remove the port");
-        let message = format!("everyone who can reach {node} can connect to {}", product.speaks);
+        let message = format!("anyone who can reach {node} can connect to {}", product.speaks);
         found
             .draft()
             .milder_if(has_tls, Severity::Info)
             .mild_unless_added_if(stack.unknown.is_undeployed)
             .report(place, message)
-            .note("Docker opens published ports before `ufw` and `firewalld` can block them.")
+            .note("Published ports bypass `ufw` and `firewalld` rules.")
             .help(help);
     }
 }

@@ -85,9 +85,9 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         };
 
         let finding = found.report_call(call, message);
-        finding.help("use a socket proxy, or mount `/var/run/docker.sock`");
+        finding.help("use a socket proxy\nor mount `/var/run/docker.sock`");
         if proxy_of(service, stack).is_some_and(|it| is_endpoint(call, it)) {
-            finding.note("Traefik finds no services, and their addresses answer 404.");
+            finding.note("Traefik will find no services, and their routes will return 404.");
             finding.at_least(Severity::Error);
         }
     }

@@ -61,10 +61,10 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         if is_true(&network.external) && name.value == "host" {
             let message =
                 format!("every port that {} opens is open on its node", code(&service.name.value));
-            found
-                .report(attached.name.place, message)
-                .help("replace the network with ports in `mode: host`, unless the program needs broadcasts, \
-                     mDNS or the interfaces of the node");
+            found.report(attached.name.place, message).help(
+                "replace the network with ports in `mode: host`, unless the application \
+                     needs broadcasts, mDNS or the interfaces of the node",
+            );
         }
     }
 }

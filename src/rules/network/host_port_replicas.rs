@@ -78,6 +78,6 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
                 ),
             )
             .help(Action::RunOne(service, stack).advise("run 1 replica, or allow more nodes"))
-            .note("Docker's message: no suitable node (host-mode port already in use on 1 node)");
+            .docker_error("no suitable node (host-mode port already in use on 1 node)");
     }
 }

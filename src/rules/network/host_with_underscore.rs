@@ -1,4 +1,4 @@
-//! Program refuses a host name with an underscore.
+//! Application rejects a host name with an underscore.
 //!
 //! ## Why
 //!
@@ -48,7 +48,7 @@ use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits
 
 pub(crate) const RULE: Rule = Rule {
     id: "host-with-underscore",
-    summary: "program refuses a host name with an underscore",
+    summary: "application rejects a host name with an underscore",
     group: Group::Network,
     severity: Severity::Warning,
     preset: Preset::Default,
@@ -75,7 +75,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         let name = named(refuser);
         let host = code(&call.host);
         found
-            .report(call, format!("{name} refuses the host {host}, because it has an underscore"))
+            .report(call, format!("{name} will reject the host {host}, because it has an underscore"))
             .help("use a network alias without `_`, or the short name of the service if no other stack on the network has it");
     }
 }

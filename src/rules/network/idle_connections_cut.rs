@@ -60,8 +60,10 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
             || service.command.iter().flatten().any(|it| it.value.contains("keepalive"));
 
     if keeps_connections && !is_direct && !sends_keepalives {
-        let message =
-            format!("connections to {} break after 15m without traffic", code(&service.name.value));
+        let message = format!(
+            "connections to {} will break after 15m without traffic",
+            code(&service.name.value)
+        );
         found
             .report(head(service), message)
             .help("set `net.ipv4.tcp_keepalive_time` to less than 900 under `sysctls`");

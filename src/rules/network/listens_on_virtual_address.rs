@@ -1,4 +1,4 @@
-//! Program listens on the virtual address of its service.
+//! Application listens on the virtual address of its service.
 //!
 //! ## Why
 //!
@@ -45,7 +45,7 @@ use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits
 
 pub(crate) const RULE: Rule = Rule {
     id: "listens-on-virtual-address",
-    summary: "program listens on the virtual address of its service",
+    summary: "application listens on the virtual address of its service",
     group: Group::Network,
     severity: Severity::Warning,
     preset: Preset::Default,
@@ -66,7 +66,8 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         {
             let name = named(service);
             let host = code(&call.host);
-            let message = format!("{name} cannot listen on {host}, which is its virtual address");
+            let message =
+                format!("{name} cannot listen on {host}, which is its virtual IP address");
             found
                 .report(call, message)
                 .help(format!("listen on `0.0.0.0`, or set `hostname` to {host}"));

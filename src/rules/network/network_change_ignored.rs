@@ -41,6 +41,7 @@
 //!
 //! docker/cli, `cli/command/stack`, which creates the networks. Reported in moby/moby#37901.
 
+use indexmap::IndexSet;
 use swarm_plan_core::plan::diff::{Diff, Object, Outcome};
 
 use crate::models::words::{code, together};
@@ -64,10 +65,16 @@ fn check(diff: &Diff, _: &Deployment, found: &mut Findings) {
         diff.changes().filter(|it| it.object == Object::Network && it.outcome == Outcome::Ignored)
     {
         let Some(span) = change.span else { continue };
-        let names = together(change.fields.iter().map(|it| &*it.name));
-        let message = format!("Docker keeps the old {names} of the network {}", code(&change.name));
+        // An edited subnet is two fields: `ipam.config OLD` is removed, and `ipam.config NEW` is added.
+        let keys: IndexSet<&str> =
+            change.fields.iter().filter_map(|it| it.name.split(' ').next()).collect();
+        let names = together(keys);
+        let message = format!(
+            "Docker will ignore the change to {names} of the existing network {}",
+            code(&change.name)
+        );
         found.report(span, message).help(
-            "use a new name for the network in each stack that joins it; its services restart",
+            "use a new name for the network in each stack that joins it; its services will restart",
         );
     }
 }

@@ -85,9 +85,7 @@ fn report(driver: &Text, found: &mut Findings) {
             Action::EditNetwork
                 .advise(format!("remove `driver: {}`; the default is `overlay`", driver.value)),
         )
-        .note(
-            "Docker refuses the service. Docker's error: only networks scoped to the \
-                     swarm can be used",
-        )
+        .note("Docker will reject the service.")
+        .docker_error("only networks scoped to the swarm can be used")
         .fix(Patch::risky(patch, "remove `driver`"));
 }

@@ -103,7 +103,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let name = named(service);
     if let Some((port, number)) = service.ports.iter().find_map(|it| Some((it, host_port(it)?))) {
         let message =
-            format!("port {number} stays closed, because {name} has only internal networks");
+            format!("port {number} will stay closed, because {name} has only internal networks");
         found.report(published_at(port), message).help(HELP);
     } else if let Some(call) = found.calls_of(service).iter().find(|it| needs_gateway(it, service))
     {

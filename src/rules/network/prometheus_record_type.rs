@@ -81,7 +81,7 @@ fn check(stack: &Stack, found: &mut Findings) {
             let caller = code(&call.caller.service);
             let host = code(&call.host);
             found
-                .report_call(call, format!("{caller} finds no targets under {host}"))
+                .report_call(call, format!("{caller} will find no targets under {host}"))
                 .note("It asks for SRV records, and Docker has none.")
                 .help(for_call(
                     call,

@@ -58,7 +58,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         }
 
         let target = port.target.as_ref().map_or(0, |it| it.value);
-        let message = format!("Swarm chooses a published port for port {target} (30000-32767)");
+        let message = format!("Swarm will choose a published port for port {target} (30000-32767)");
         found.report(port.place, message).help(format!(
             "write `PORT:{target}` with a free port, or with the one that its clients use now"
         ));

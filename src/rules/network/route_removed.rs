@@ -1,4 +1,4 @@
-//! Address that Traefik serves goes away.
+//! Traefik route will no longer be reachable.
 //!
 //! ## Why
 //!
@@ -61,7 +61,7 @@ use crate::rules::shared::traefik::outage::{subject, unexplained};
 
 pub(crate) const RULE: Rule = Rule {
     id: "route-removed",
-    summary: "address that Traefik serves goes away",
+    summary: "Traefik route will no longer be reachable",
     group: Group::Network,
     severity: Severity::Warning,
     preset: Preset::Default,
@@ -79,18 +79,16 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         let Some(span) = first.span(diff, stack) else { continue };
 
         let is_certain = routes.iter().any(|it| it.certain);
-        let verb = match (is_certain, routes.len()) {
-            (false, _) => "may go",
-            (true, 1) => "goes",
-            (true, _) => "go",
-        };
+        let verb = if is_certain { "will" } else { "might" };
 
         let key = first.key_in(diff.name);
         let removed =
             key.filter(|it| stack.service(it).is_none()).map(|it| format!("{}_{it}", diff.name));
         let (how, help) = describe(first, removed.as_deref(), is_certain);
-        let message =
-            format!("{} {verb} away{how}", subject(routes.iter().map(|it| it.name.as_str())));
+        let message = format!(
+            "{} {verb} no longer be reachable{how}",
+            subject(routes.iter().map(|it| it.name.as_str()))
+        );
 
         let draft = found
             .draft()
@@ -121,19 +119,19 @@ fn describe(
         (Some(port), _) => (format!(" on port {port}"), "keep the entry point on the router"),
         _ if !is_certain => (
             String::new(),
-            "make sure that Traefik reads the labels, as with `traefik.enable=true`",
+            "make sure that Traefik reads the labels, for example with `traefik.enable=true`",
         ),
         _ if !change.new_services.is_empty() => (
             format!(
-                "; requests reach {} instead",
+                "; requests will reach {} instead",
                 together(change.new_services.iter().map(String::as_str))
             ),
-            "keep a router for the old address",
+            "keep a router for the old URL",
         ),
         (None, Some(name)) => (
-            format!(" with {}", together([name])),
-            "keep the service, or route the address to another",
+            format!(" without {}", together([name])),
+            "keep the service\nor route the URL to another service",
         ),
-        (None, None) => (String::new(), "keep serving the old address, or redirect it"),
+        (None, None) => (String::new(), "keep serving the old URL, or redirect it"),
     }
 }

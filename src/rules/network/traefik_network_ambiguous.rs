@@ -106,8 +106,8 @@ fn check(stack: &Stack, found: &mut Findings) {
             .report(first.name_at.place, message);
         finding.service = Some(service.name.value.clone());
         finding.note(
-            "If it chooses a network that it is not on itself, requests fail with `504 Gateway \
-             Timeout`.",
+            "If it chooses a network that it is not on itself, requests will fail with `504 \
+             Gateway Timeout`.",
         );
         finding.help(add_network_label(service, labels, stack));
     }

@@ -85,7 +85,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         let (message, help) = match server.protocol(number) {
             Some(Protocol::Native) => (
                 format!("Traefik sends HTTP to {target}, which speaks {}", server.speaks),
-                "remove the router, or use a TCP router: `traefik.tcp.routers.NAME`".to_owned(),
+                "remove the router\nor use a TCP router: `traefik.tcp.routers.NAME`".to_owned(),
             ),
             Some(Protocol::Https) if is_plain && is_default => (
                 format!("Traefik sends plain HTTP to {target}, which speaks only TLS"),

@@ -91,7 +91,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 }
 
 fn report_no_scheme(proxy: &Proxy, endpoint: &Node, found: &mut Findings) {
-    let message = "Traefik finds no services, because its `endpoint` has no scheme";
+    let message = "Traefik will find no services, because its `endpoint` has no scheme";
     let place = endpoint.value_at.narrowed(found);
     let draft = found.draft().stopping(Stops::Nothing);
     let finding = draft.assuming_if(!proxy.is_known(), Assumption::Likely).report(place, message);
@@ -122,7 +122,7 @@ fn check_socket(
     let finding = found
         .draft()
         .assuming_if(proxy.is_doubtful, Assumption::Likely)
-        .report(place, "Traefik finds no services, because it cannot connect to Docker");
+        .report(place, "Traefik will find no services, because it cannot connect to Docker");
 
     let option = proxy.form.name(&format!("providers.{}.endpoint", provider.name));
     written.explain(finding).help(if socket == SOCKET {
@@ -198,7 +198,7 @@ fn check_socket_proxy(proxy: &Proxy, endpoint: &Node, stack: &Stack, found: &mut
         .draft()
         .stopping(Stops::Nothing)
         .assuming_if(is_doubtful, Assumption::Likely)
-        .report(place, format!("Traefik finds no services, because {name} denies {denied}"));
+        .report(place, format!("Traefik will find no services, because {name} denies {denied}"));
     endpoint
         .value_at
         .explain(finding)

@@ -72,8 +72,11 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let lacks_flag = is_built_in && proxy.form == Form::Flag && !may_get_ping(&command, service);
 
     let (reason, help) = if needs_ping && !proxy.options.has("ping") {
-        let also = if lacks_flag { ", and add `--ping` to the health check" } else { "" };
-        ("the option `ping` is off", format!("give Traefik {}{also}", proxy.option("ping", "")))
+        let also = if lacks_flag { "\nalso add `--ping` to the health check" } else { "" };
+        (
+            "the option `ping` is off",
+            format!("configure Traefik with {}{also}", proxy.option("ping", "")),
+        )
     } else if lacks_flag {
         (
             "it does not get the flags of the service",
@@ -91,7 +94,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     found
         .draft()
         .assuming_if(!is_certain || !proxy.is_known(), Assumption::Likely)
-        .report(place, format!("the health check of Traefik always fails, because {reason}"))
+        .report(place, format!("Traefik's health check will always fail, because {reason}"))
         .help(help);
 }
 

@@ -97,7 +97,7 @@ fn check_proxy(proxy: &Proxy, stack: &Stack, found: &mut Findings) {
         }
         // Without a port, it is probably behind another proxy, which the labels are for.
         (None, Some(first)) if is_certain && proxy.starts() && !proxy.service.ports.is_empty() => {
-            (first, "Traefik has no provider for Swarm, and ignores `deploy.labels`")
+            (first, "Traefik has no Swarm provider, and ignores `deploy.labels`")
         }
         _ => return,
     };
@@ -153,7 +153,7 @@ fn help(proxy: &Proxy) -> String {
         Some(3..) if proxy.container_provider().is_some() => {
             format!("replace {docker} with {swarm}")
         }
-        Some(_) => format!("give Traefik {option}"),
-        None => format!("give Traefik {option} (Traefik 2: {mode})"),
+        Some(_) => format!("configure Traefik with {option}"),
+        None => format!("configure Traefik with {option} (Traefik 2: {mode})"),
     }
 }

@@ -101,7 +101,8 @@ fn check(stack: &Stack, found: &mut Findings) {
 fn why_tasks_are_hidden(call: &Call, target: &Target) -> Option<&'static str> {
     Some(match target.answer {
         Answer::VirtualAddress => {
-            "The name is one virtual address, and each new connection goes to the next task."
+            "The name resolves to one virtual IP address, and each new connection goes to the \
+             next task."
         }
         Answer::Tasks if call.balancing != Balancing::Any && !follows_tasks(call) => {
             if call.source == Source::Config(Program::Nginx) {
@@ -126,10 +127,10 @@ fn harm(call: &Call, name: &str, service: &Named<Service>) -> Option<String> {
     };
 
     Some(match call.balancing {
-        Balancing::Scrape => format!("{caller} mixes the metrics of the tasks of {host}"),
+        Balancing::Scrape => format!("{caller} will mix the metrics of the tasks of {host}"),
         Balancing::Sticky => format!("{caller} cannot keep a client on one task of {host}"),
         Balancing::Any if is_of_agent() => {
-            format!("{caller} gets the answers of changing nodes from {host}")
+            format!("{caller} will get answers from a different node each time it calls {host}")
         }
         Balancing::Any => return None,
     })

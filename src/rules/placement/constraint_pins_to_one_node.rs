@@ -61,7 +61,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         let names_node = matches!(parsed.constraint.key, Key::Id | Key::Hostname);
         if names_node && parsed.constraint.operator == Operator::Equal {
             let message = format!(
-                "{} stays down if its node fails, because no other node can run it",
+                "{} will stay down if its node fails, because no other node can run it",
                 code(&service.name.value)
             );
             found

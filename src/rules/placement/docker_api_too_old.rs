@@ -1,4 +1,4 @@
-//! Program requests a version of the API that Docker refuses.
+//! Application requests a version of the API that Docker rejects.
 //!
 //! ## Why
 //!
@@ -60,7 +60,7 @@ use crate::rules::shared::inventory_facts::managers;
 
 pub(crate) const RULE: Rule = Rule {
     id: "docker-api-too-old",
-    summary: "program requests a version of the API that Docker refuses",
+    summary: "application requests a version of the API that Docker rejects",
     group: Group::Placement,
     severity: Severity::Warning,
     preset: Preset::Default,
@@ -129,7 +129,7 @@ impl Request {
     ) {
         let version = self.version;
         let message = format!(
-            "{} requests version {version} of the API, which {refuser} refuses",
+            "{} requests version {version} of the API, which {refuser} rejects",
             named(service)
         );
         found

@@ -90,8 +90,7 @@ fn check_preferences(service: &Named<Service>, deployment: &Deployment, found: &
         let node = code(&node.name);
         let version = code(version);
         let message = format!(
-            "manager {node} has Docker {version}, which can hang when it chooses a node \
-             for {}",
+            "manager {node} has Docker {version}, which might hang when it chooses a node for {}",
             code(&service.name.value)
         );
         found

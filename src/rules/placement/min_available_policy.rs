@@ -97,7 +97,7 @@ fn report(plan: &Plan, deployment: &Deployment, found: &mut Findings) {
         let name = code(&service.name.value);
         let when = occasion(breach, plan);
         let message = format!(
-            "{name} has only {}{when}, but `min-available` is {wanted}",
+            "{name} will have only {}{when}, but `min-available` is {wanted}",
             count(*least, "running task")
         );
         found.report(replicas.unwrap_or(service.name.place), message).help(help(service, breach));
@@ -124,7 +124,7 @@ fn help(service: &Service, breach: &Breach) -> &'static str {
         Breach::Update { .. } if can_start_first => {
             "set `order: start-first` in `update_config` and `rollback_config`"
         }
-        Breach::Update { .. } => "reduce `update_config.parallelism`, or run tasks on more nodes",
+        Breach::Update { .. } => "reduce `update_config.parallelism`\nor run tasks on more nodes",
         _ if may_be_global(service) => "allow more nodes",
         _ => "run more replicas, and allow enough nodes for them",
     }

@@ -95,9 +95,12 @@ fn report(plan: &Plan, deployment: &Deployment, found: &mut Findings) {
             found
                 .report(
                     head(service),
-                    format!("if {node} fails or is drained, a task of {} stays pending", code(key)),
+                    format!(
+                        "if {node} fails or is drained, a task of {} will stay pending",
+                        code(key)
+                    ),
                 )
-                .note(format!("Docker's message: {message}"))
+                .docker_error(message)
                 .help("reserve less, or add a node");
         }
     }

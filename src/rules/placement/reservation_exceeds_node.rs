@@ -74,5 +74,5 @@ fn check(service: &Named<Service>, deployment: &Deployment, found: &mut Findings
     );
     found
         .report(oversized.place.unwrap_or(service.name.place), message)
-        .help("reserve less, or let the service run on a larger node");
+        .help("reserve less\nor let the service run on a larger node");
 }

@@ -60,11 +60,11 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     if replicas(service) == Some(1) && routed && !stateful {
         let replicas = service.deploy.as_ref().and_then(|it| it.replicas.as_ref());
         let message = format!(
-            "if its node fails, {} is down until Swarm starts a new task",
+            "if its node fails, {} will be down until Swarm starts a new task",
             code(&service.name.value)
         );
         found
             .report(replicas.map_or_else(|| head(service), |it| it.place), message)
-            .help("run 2 replicas, if the program supports it");
+            .help("run 2 replicas, if the application supports it");
     }
 }

@@ -85,8 +85,9 @@ fn check(deployment: &Deployment, found: &mut Findings) {
             (network.used() + network.surge, " during an update")
         };
 
+        let addresses = if size == 1 { "address" } else { "addresses" };
         let message = format!(
-            "network {} has {size} addresses, but needs {wanted}{when}",
+            "network {} has {size} {addresses}, but needs {wanted}{when}",
             code(&network.name)
         );
         let finding = found
@@ -94,15 +95,12 @@ fn check(deployment: &Deployment, found: &mut Findings) {
             .milder_if(!network.is_exhausted(), Severity::of(Cause::AddressesInUpdate))
             .report(place, message);
         finding.note(format!(
-            "It needs 1 address for each of {}, {} and {}.",
+            "It needs 1 IP address for each of {}, {} and {}.",
             count(network.tasks, "task"),
             count(network.services_with_address, "service"),
             count(network.nodes, "node")
         ));
-        finding.help(
-            Action::EditNetwork
-                .advise("use `endpoint_mode: dnsrr` for some services, or a larger subnet"),
-        );
+        finding.help(Action::EditNetwork.advise("use a larger subnet"));
     }
 }
 

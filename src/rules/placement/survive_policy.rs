@@ -104,10 +104,10 @@ fn report(plan: &Plan, deployment: &Deployment, found: &mut Findings) {
             finding.service = Some(service.name.value.clone());
             finding.note(format!("The setting `survive` contains {}.", code(policy)));
             if let Some(message) = moved.outcome.message() {
-                finding.note(format!("Docker's message: {message}"));
+                finding.docker_error(message);
             }
             finding.help(format!(
-                "let the task run on another node, or remove {} from `survive`",
+                "let the task run on another node\nor remove {} from `survive`",
                 code(policy)
             ));
         }
@@ -118,10 +118,10 @@ fn report(plan: &Plan, deployment: &Deployment, found: &mut Findings) {
 fn harm(moved: &Move) -> Option<&'static str> {
     Some(match &moved.outcome {
         Outcome::To(_) if moved.left_behind.is_empty() => return None,
-        Outcome::To(_) => "starts without its data",
+        Outcome::To(_) => "will start without its data",
         Outcome::Pending(..) => "stays pending",
-        Outcome::NoQuorum => "is not replaced, because the managers have no quorum",
-        Outcome::NotMoved | Outcome::NotRestarted => "is not replaced",
+        Outcome::NoQuorum => "will not be replaced, because the managers have no quorum",
+        Outcome::NotMoved | Outcome::NotRestarted => "will not be replaced",
         Outcome::Gone => return None,
     })
 }

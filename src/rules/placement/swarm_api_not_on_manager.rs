@@ -106,7 +106,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let constraint = New::List(vec![New::text("node.role == manager")]);
     let patch = site.and_then(|it| it.insert(&["deploy", "placement", "constraints"], constraint));
     let message =
-        format!("{} works only on a manager, but Swarm can start it on a worker", code(name));
+        format!("{} works only on a manager, but Swarm might start it on a worker", code(name));
     found
         .given(has_worker)
         .report(head(service), message)

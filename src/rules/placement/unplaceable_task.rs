@@ -146,7 +146,7 @@ fn report(
 
     let sentence = scheduled.tasks.iter().find_map(|it| scheduled.sentence_of(it));
     let sentence = sentence.unwrap_or_else(|| "no suitable node".into());
-    finding.note(format!("Docker's message: {sentence}")).help(blame.help);
+    finding.docker_error(sentence).help(blame.help);
 }
 
 /// Says how many tasks of a service are pending.
@@ -157,9 +157,9 @@ fn pending_tasks(service: &Named<Service>, scheduled: &Scheduled) -> String {
 
     let name = code(&service.name.value);
     match (pending, all) {
-        (_, 1) => format!("the task of {name} is pending"),
-        (1, _) => format!("1 of {all} tasks of {name} is pending"),
-        _ => format!("{pending} of {all} tasks of {name} are pending"),
+        (_, 1) => format!("the task of {name} will stay pending"),
+        (1, _) => format!("1 of {all} tasks of {name} will stay pending"),
+        _ => format!("{pending} of {all} tasks of {name} will stay pending"),
     }
 }
 

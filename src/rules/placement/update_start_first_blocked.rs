@@ -70,6 +70,6 @@ fn check(deployment: &Deployment, found: &mut Findings) {
         (DeadEndKind::StartFirstHostPort, "the old tasks use the port that it needs"),
         (DeadEndKind::StartFirstNoRoom, "no node can run 1 more task"),
     ];
-    let help = "use `order: stop-first`, or keep resources free for 1 more task";
+    let help = "use `order: stop-first`\nor keep resources free for 1 more task";
     report_blocked(is_meant, deployment, &causes, help, found);
 }

@@ -93,11 +93,11 @@ fn report(
     );
     finding.service = Some(service.name.value.clone());
     finding.help(Action::StopFirst(order.place, service).advise(help)).fix(fix).note(
-        "`start-first` starts a new task before it stops an old one. Swarm waits forever and does \
-         not roll back.",
+        "`start-first` starts a new task before it stops an old one. Swarm will wait forever \
+         and will not roll back.",
     );
     if !end.sentence().is_empty() {
-        finding.note(format!("Docker's message: {}", end.sentence()));
+        finding.docker_error(end.sentence());
     }
 }
 

@@ -127,11 +127,13 @@ fn check_closed_port(
     let draft = found.draft().giving_up([published]).about(Subject::named(&published.to_string()));
     let finding = draft
         .of_removed(service.is_none().then_some(name))
-        .report(span, format!("port {published} of {} closes, but {usage}", code(name)));
+        .report(span, format!("port {published} of {} will close, but {usage}", code(name)));
     finding.service = service.map(|it| it.name.value.clone());
     finding.help(match purpose {
-        Purpose::Logs | Purpose::Image => "keep the port; the Engine is on no overlay network",
-        Purpose::Call => "keep the port, or call the service by its name on a common network",
+        Purpose::Logs | Purpose::Image => {
+            "keep the port; the Docker daemon cannot use overlay networks"
+        }
+        Purpose::Call => "keep the port\nor call the service by its name on a common network",
     });
 }
 

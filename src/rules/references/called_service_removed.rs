@@ -124,7 +124,9 @@ fn check_lost_names(diff: &Diff, stack: &Stack, found: &mut Findings) {
         };
 
         if loss.runs_on {
-            finding.note("Without `--prune`, the old service answers until someone removes it.");
+            finding.note(
+                "Without `--prune`, the old service will keep responding until someone removes it.",
+            );
         }
         finding.help(loss.help);
     }
@@ -152,7 +154,7 @@ fn check_stopped(diff: &Diff, stack: &Stack, found: &mut Findings) {
 
         let name = code(key);
         let caller = code(&call.caller.full_name());
-        let message = format!("{name} stops, but {caller} still calls it{}", origin(call));
+        let message = format!("{name} will stop, but {caller} still calls it{}", origin(call));
         let finding = found
             .draft()
             .giving_up([&spec.name])
@@ -213,7 +215,7 @@ impl Loss {
             |it: &Remark| matches!(it, Remark::RenamedFrom { old, .. } if old == name.service);
         if let Some(new) = changes().find(|it| it.remarks.iter().any(is_renamed)) {
             let clause = format!("{service} is renamed to {}", code(&new.name));
-            let help = "use the new name, or add the old one to the `aliases` of the service";
+            let help = "use the new name\nor add the old one to the `aliases` of the service";
             return Some(Self { clause, help, span: new.span, runs_on });
         }
 
@@ -222,7 +224,7 @@ impl Loss {
         else {
             let is_deleted =
                 changes().any(|it| it.name == name.service && it.outcome == Outcome::Delete);
-            let fate = if runs_on { "has left the file" } else { "is removed" };
+            let fate = if runs_on { "was removed from the stack file" } else { "will be removed" };
             let clause = format!("{service} {fate}");
             let help = "change the caller, or keep the service";
             return (runs_on || is_deleted).then_some(Self { clause, help, span: None, runs_on });
@@ -231,9 +233,9 @@ impl Loss {
         let stays_on_network =
             spec.task_template.networks.iter().any(|it| it.target == name.network);
         let (clause, help) = if stays_on_network {
-            (format!("{service} loses that name"), "change the caller, or keep the name")
+            (format!("{service} will lose that name"), "change the caller, or keep the name")
         } else {
-            let clause = format!("{service} leaves {}", code(name.network));
+            let clause = format!("{service} will leave {}", code(name.network));
             (clause, "keep both services on a common network")
         };
         Some(Self { clause, help, span: stack.service(key).map(|it| it.name.span()), runs_on })

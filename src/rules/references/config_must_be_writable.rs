@@ -1,4 +1,4 @@
-//! Program writes into its config.
+//! Application writes into its config.
 //!
 //! ## Why
 //!
@@ -50,7 +50,7 @@ use crate::rules::shared::built::unchanged_copy;
 
 pub(crate) const RULE: Rule = Rule {
     id: "config-must-be-writable",
-    summary: "program writes into its config",
+    summary: "application writes into its config",
     group: Group::References,
     severity: Severity::Error,
     preset: Preset::Default,
@@ -76,13 +76,13 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     for (reference, target) in configs.chain(secrets) {
         if command.words.iter().any(|it| it.text == target) {
             let message =
-                format!("the program cannot write {}, so it does not start", path(&target));
+                format!("the application cannot write {}, so it will not start", path(&target));
             found
                 .draft()
                 .assuming(unchanged_copy(service))
                 .report(reference.place, message)
                 .note("Docker mounts configs and secrets read-only.")
-                .help("copy the file to a directory such as `/tmp` before the program starts");
+                .help("copy the file to a directory such as `/tmp` before the application starts");
         }
     }
 }

@@ -234,8 +234,7 @@ fn report<'f>(
         Unread::Command => format!("add the path to the command: {}", path(target)),
         // The image would run any file with this ending, and stop if that fails.
         Unread::End(".sh") => {
-            "give a script the ending of its language, such as `.sh`; mount other files elsewhere"
-                .to_owned()
+            "give a script a file extension such as `.sh`; mount other files elsewhere".to_owned()
         }
         Unread::End(end) => format!("use a name that ends in `{end}`"),
     };

@@ -83,17 +83,17 @@ fn check(_: &Diff, deployment: &Deployment, found: &mut Findings) {
             LostInput::File(file) | LostInput::RequiredFile(file) => (
                 file,
                 format!("the deploy needs {}, which is missing", path(file)),
-                "restore the file, or change what names it",
+                "restore the file, or update the reference to it",
             ),
             LostInput::Untracked(file) => (
                 file,
                 format!("the deploy needs the untracked file {}", path(file)),
-                "add it with `git add`, or ignore it if it is secret",
+                "add it with `git add`\nor ignore it if it is secret",
             ),
             LostInput::Command(script) => (
                 script,
                 format!("{} no longer deploys {}", path(script), code(deployment.name)),
-                "restore the command, or list the stack under `[[stacks]]`",
+                "restore the command\nor list the stack under `[[stacks]]`",
             ),
         };
         let Some(span) = mention(file, stack).or_else(|| services_key(stack)) else { continue };
@@ -114,7 +114,7 @@ fn check(_: &Diff, deployment: &Deployment, found: &mut Findings) {
         let message = format!("the deploy no longer sets {}", together(variables));
         found
             .report_known_part(first.place, message)
-            .help("set it again, or list it under `given` in the settings");
+            .help("set it again\nor list it under `given` in the settings");
     }
 }
 

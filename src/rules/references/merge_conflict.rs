@@ -61,7 +61,7 @@ fn check(stack: &Stack, found: &mut Findings) {
 
     for marker in &stack.surroundings.conflicts {
         found
-            .report_known_part(*marker, "the file has a conflict of an unfinished merge")
+            .report_known_part(*marker, "the file has an unresolved merge conflict")
             .help(help.clone());
     }
 }

@@ -74,6 +74,6 @@ fn check(problem: &Problem, found: &mut Findings) {
     finding
         .note("If the service has already run with this name, copy the data that it has written.")
         .help(did_you_mean(name, known.iter().map(String::as_str)).unwrap_or_else(|| {
-            "create the volume on the nodes and add it to the inventory, or correct the name".into()
+            "create the volume on the nodes and add it to the inventory\nor correct the name".into()
         }));
 }

@@ -88,7 +88,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         reported.push(&call.host);
 
         let message = format!(
-            "{} resolves {} only once, and loses it when its tasks are replaced",
+            "{} resolves {} only once, and will lose it when its tasks are replaced",
             named(service),
             code(&call.host)
         );
@@ -98,7 +98,10 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             .draft()
             .milder_if(reloads, Severity::Info)
             .report_call(call, message)
-            .note("The name gives the addresses of tasks. After an update, nginx answers 502 until it is reloaded.")
+            .note(
+                "The name resolves to the IP addresses of tasks. After an update, nginx will \
+                 return 502 until it is reloaded.",
+            )
             .help(for_call(call, stack, help(call, target, stack)));
     }
 }

@@ -100,7 +100,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         let name = named(service);
         if let Some((source, target)) = of_node(service, wanted) {
             let message =
-                format!("{} is a path of the node, which {name} does not see", path(wanted));
+                format!("{} is a path on the node, which {name} does not see", path(wanted));
             found
                 .report(written, message)
                 .related(source.span(), "the mount")

@@ -77,13 +77,13 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             continue;
         }
 
-        let message = format!("the container cannot run {} with CR LF line ends", path(&target));
-        found
-            .report(file, message)
-            .note("The line ends are those of Windows. Linux uses LF.")
-            .help(Action::EditConfig.advise(
-                "save the file with LF line ends, and add `*.sh text eol=lf` to `.gitattributes`",
-            ));
+        let message = format!("the container cannot run {} with CRLF line endings", path(&target));
+        found.report(file, message).note("The file has Windows line endings. Linux uses LF.").help(
+            Action::EditConfig.advise(
+                "save the file with LF line endings, and add `*.sh text eol=lf` to \
+                 `.gitattributes`",
+            ),
+        );
     }
 }
 

@@ -58,7 +58,9 @@ pub(crate) const RULE: Rule = Rule {
 pub(crate) const TRAITS: Traits =
     Traits { suggests_spelling: true, needs_all_files: true, ..Traits::BREAKS };
 
-const HELP: &str = "deploy that service with this stack, write the name of another, or remove the address if nothing should answer";
+const HELP: &str = "deploy that service with this stack\n\
+     or use the name of another service\n\
+     or remove the hostname if it is not needed";
 
 fn check(stack: &Stack, found: &mut Findings) {
     for call in found.calls().iter().filter(|it| it.resolution == Resolution::Missing) {

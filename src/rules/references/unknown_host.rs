@@ -94,7 +94,8 @@ fn check(stack: &Stack, found: &mut Findings) {
             .help(for_call(
                 call,
                 stack,
-                "use the name of a service or the full name of a machine, or remove the address if nothing should answer",
+                "use a service name or a fully qualified hostname, or remove the hostname if \
+                 it is not needed",
             ));
     }
 }

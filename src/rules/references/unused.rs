@@ -78,7 +78,7 @@ fn report_one(object: Object, name: &Text, is_external: bool, stack: &Stack, fou
         .milder_if(stack.unknown.variables, Severity::Info)
         .report(name.place, format!("no service uses the {word} {shown}"));
     finding.note(note);
-    finding.help(format!("remove {shown}{also}{unless}, or add it to the service that needs it"));
+    finding.help(format!("remove {shown}{also}{unless}\nor add it to the service that needs it"));
     finding.fix(Patch::risky(patch, format!("remove the {word}")));
 }
 

@@ -127,7 +127,7 @@ pub(super) fn undeclared(
         guess(meant)
     } else {
         let shared = if object == Object::Network {
-            "; one of another stack needs `external: true`"
+            "\nif another stack creates it, declare it with `external: true`"
         } else {
             ""
         };
@@ -184,7 +184,7 @@ pub(super) fn size(object: Object, size: u64) -> Option<Words> {
         size.div_ceil(1000)
     );
     let note =
-        "Swarm refuses a config of 1024 KB or more, and up to Docker 20.10.14 one of 512 KB.";
+        "Swarm rejects a config of 1024 KB or more, and up to Docker 20.10.14 one of 512 KB.";
     Some(words(message, help()).note(note).mild(true))
 }
 

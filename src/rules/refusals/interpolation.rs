@@ -12,7 +12,7 @@ use crate::rules::shared::dollars::{Hash, doubled};
 pub(super) fn expression(span: Span, expression: &str, found: &Findings) -> Words {
     if let Some(hash) = Hash::around(span, found) {
         let patch = doubled(hash.span, found);
-        let message = "Docker reads `$` in a password hash as a variable, and refuses the result";
+        let message = "Docker reads `$` in a password hash as a variable, and rejects the result";
         return words(message, hash.help())
             .at(hash.span)
             .fix(Patch::risky(patch, "double the dollar signs"));
@@ -47,7 +47,8 @@ fn meant_as_variable(dollar: Span, expression: &str, found: &Findings) -> Option
     }
 
     if rest.starts_with('+') || rest.starts_with(":+") {
-        let help = "write its result, or set it in a new variable; only Compose has this form";
+        let help = "write the resulting value\n\
+             or set it in a new variable; only Compose supports this syntax";
         return Some(words(wording(expression), help));
     }
 

@@ -58,7 +58,7 @@ fn moved(site: &Site, key: &str) -> Option<Fix> {
 /// fallback.
 pub(super) fn forbidden(span: Span, key: &str, advice: &str, found: &Findings) -> Words {
     let fix = found.site(span).and_then(|it| moved(&it, key));
-    words(format!("Docker refuses {} in a stack file", code(key)), instead(key).unwrap_or(advice))
+    words(format!("Docker rejects {} in a stack file", code(key)), instead(key).unwrap_or(advice))
         .fix(fix)
 }
 
@@ -67,9 +67,9 @@ fn instead(key: &str) -> Option<&'static str> {
         "mem_limit" => "use `deploy.resources.limits.memory`",
         "memswap_limit" => "remove `memswap_limit`; Swarm has no limit for swap",
         "cpu_quota" => "use `deploy.resources.limits.cpus`",
-        "cpu_shares" => "remove `cpu_shares`, or use `deploy.resources.limits.cpus`",
+        "cpu_shares" => "remove `cpu_shares`\nor use `deploy.resources.limits.cpus`",
         "cpuset" => "remove `cpuset`; Swarm cannot assign a task to specific CPUs",
-        "extends" => "repeat the keys, or share them with an anchor and `<<: *NAME`",
+        "extends" => "repeat the keys\nor share them with an anchor and `<<: *NAME`",
         "volume_driver" => "set `driver` of the volume under the top-level `volumes`",
         "volumes_from" => "declare the volume at the top level, and mount it in both services",
         _ => return None,
@@ -196,7 +196,7 @@ pub(super) fn no_image(problem: &Problem, found: &Findings) -> Option<Words> {
 
     Some(words(
         message,
-        "add `image`; if another file of the stack has it, pass both files with `-c`",
+        "add `image`\nor, if another file of the stack has it, pass both files with `-c`",
     ))
 }
 

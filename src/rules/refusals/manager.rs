@@ -32,7 +32,7 @@ pub(super) fn word(reporter: &mut ProblemReporter, reason: &Refused, other: Opti
             reporter.emit_with(&table::SERVICE_NAME_TOO_LONG, |_| {
                 let name = code(problem.service.as_deref().unwrap_or_default());
                 words(
-                    format!("the service name {name} is too long after the name of the stack"),
+                    format!("the service name {name} is too long with the stack name as a prefix"),
                     "use at most 63 characters for both names together",
                 )
             });
@@ -56,7 +56,7 @@ pub(super) fn word(reporter: &mut ProblemReporter, reason: &Refused, other: Opti
         Refused::MeshPortWithDnsrr => reporter.emit(
             &table::DNSRR_WITH_INGRESS_PORT,
             "`endpoint_mode: dnsrr` does not work with a port in the routing mesh",
-            "publish the port with `mode: host`, or remove `endpoint_mode`",
+            "publish the port with `mode: host`\nor remove `endpoint_mode`",
         ),
         Refused::PortTaken { port, .. } => reporter.emit_with(&table::PORT_CONFLICT, |_| {
             words(
@@ -83,7 +83,7 @@ pub(super) fn word(reporter: &mut ProblemReporter, reason: &Refused, other: Opti
         Refused::Negative(_) => {
             reporter.emit(
                 &table::NUMBER_OUT_OF_RANGE,
-                "Swarm refuses a negative value",
+                "Swarm rejects a negative value",
                 "write 0 or a larger number",
             );
         }
@@ -158,7 +158,7 @@ fn invalid_stack_name(reporter: &mut ProblemReporter, stack: &Stack) {
     reporter.emit_with(&table::SERVICE_NAME_INVALID, |_| {
         let name = code(&stack.surroundings.stack_name);
         words(
-            format!("Swarm refuses the services and networks of a stack called {name}"),
+            format!("Swarm rejects the services and networks of a stack called {name}"),
             "use only letters, digits, `-` and `_` in the name of the stack",
         )
     });
@@ -180,7 +180,7 @@ fn service_name(problem: &Problem) -> Words {
     let service = problem.service.as_deref().unwrap_or_default();
     let fits = |c: char| c.is_ascii_alphanumeric() || c == '-' || c == '_';
     let message = if service.chars().all(fits) && !service.ends_with(['-', '_']) {
-        format!("{} is not a valid service name after the name of the stack", code(service))
+        format!("{} is not a valid service name with the stack name as a prefix", code(service))
     } else {
         format!("{} is not a valid service name", code(service))
     };
@@ -190,7 +190,7 @@ fn service_name(problem: &Problem) -> Words {
 fn object_name(written: &str, object: Object, fault: NameFault) -> Words {
     let name = code(written.trim_matches(['"', '\'']));
     let what = match fault {
-        NameFault::TooLong => "is too long after the name of the stack",
+        NameFault::TooLong => "is too long with the stack name as a prefix",
         NameFault::Missing | NameFault::Characters => "is not valid",
     };
     let allowed = match object {
@@ -218,7 +218,7 @@ fn duplicate_port(span: Span, first: Option<&Other>, found: &Findings) -> Words 
 
     words(
         "the service publishes the same port twice",
-        "remove one of the ports, or publish a different one",
+        "remove one of the ports\nor publish a different one",
     )
     .fix(Patch::safe(patch, "remove the second port"))
 }
@@ -261,7 +261,7 @@ fn describe_constraint(text: &str, reason: &Reason) -> Words {
     let help = if is_resource(text) {
         RESERVE.to_owned()
     } else if has(["&&", " and ", ", node."]) {
-        "write each condition as an item of its own".to_owned()
+        "write each condition as a separate item".to_owned()
     } else if matches!(reason, Reason::Operator)
         && let Some(meant) = meant(text)
     {
@@ -321,7 +321,7 @@ fn template(fault: &TemplateFault) -> Words {
             }
             Misuse::UndefinedTemplate => ("calls an undefined template", PLACEHOLDERS),
         };
-        return words(format!("Swarm refuses a template placeholder that {what}"), help);
+        return words(format!("Swarm rejects a template placeholder that {what}"), help);
     }
 
     match &fault.kind {

@@ -12,7 +12,7 @@ pub(super) fn article(it: Type) -> &'static str {
     match it {
         Type::Text => "a string",
         Type::Number => "a number",
-        Type::Integer => "a whole number",
+        Type::Integer => "an integer",
         Type::Bool => "`true` or `false`",
         Type::Mapping => "a mapping",
         Type::List => "a list",
@@ -35,7 +35,7 @@ pub(super) fn named(go: &str) -> &str {
     match go {
         "time" | "time.Time" => "a date",
         "nil" | "null" => "an empty value",
-        "float64" | "float" => "a number with a fraction",
+        "float64" | "float" => "a decimal number",
         "int" | "int64" | "uint64" => "a number",
         "bool" => "a boolean",
         "string" => "a string",

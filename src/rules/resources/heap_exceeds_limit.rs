@@ -101,7 +101,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
 fn report(at: &Text, size: Option<i64>, limit: &Spanned<i64>, found: &mut Findings) {
     let Some(size) = size.filter(|it| *it >= limit.value) else { return };
     let message = if size == limit.value {
-        format!("the heap or cache can use the whole memory limit of {}", memory(size))
+        format!("the heap or cache might use the whole memory limit of {}", memory(size))
     } else {
         format!(
             "the heap or cache can use {}, but the memory limit is {}",
@@ -112,9 +112,13 @@ fn report(at: &Text, size: Option<i64>, limit: &Spanned<i64>, found: &mut Findin
 
     found
         .report(at, message)
-        .note("When the container reaches the limit, the kernel kills the program.")
+        .note("When the container reaches the limit, the kernel kills the process.")
         .related(limit.span(), "the limit")
-        .help(format!("increase the memory limit to about {}, or reduce the heap or cache and its initial size", memory(size.saturating_add(size / 2))));
+        .help(format!(
+            "increase the memory limit to about {}\n\
+             or reduce the heap or cache and its initial size",
+            memory(size.saturating_add(size / 2))
+        ));
 }
 
 fn is_size_option(word: &str) -> bool {

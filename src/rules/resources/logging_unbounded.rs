@@ -60,10 +60,10 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     if matches!(driver, "" | "json-file") && !rotates {
         let at = logging.map_or_else(|| head(service), |it| it.place);
         let message =
-            format!("the log of {} can fill the disk of its node", code(&service.name.value));
+            format!("the log of {} might fill the disk of its node", code(&service.name.value));
         found.report(at, message).help(
-            "add `logging: {options: {max-size: 10m}}`, or set `log-opts` in `daemon.json` on \
-                 each node",
+            "add `logging: {options: {max-size: 10m}}`\n\
+             or set `log-opts` in `daemon.json` on each node",
         );
     }
 }

@@ -55,7 +55,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let Field::Known(memory) = service.memory_limit() else { return };
     if (MANAGER..LEAST_MEMORY).contains(&memory.value) && !may_be_on_windows(service) {
         found
-            .report(memory, "nodes reject a memory limit of less than 6 MiB")
+            .report(memory, "nodes will reject a memory limit of less than 6 MiB")
             .help("write a larger limit, such as `16M`");
     }
 }

@@ -84,7 +84,7 @@ fn check(stack: &Stack, found: &mut Findings) {
 /// Reports that a service has no memory limit.
 pub(super) fn report<'f>(service: &Named<Service>, found: &'f mut Findings) -> &'f mut Diagnostic {
     let message = format!(
-        "{} has no memory limit and can use all memory of its node",
+        "{} has no memory limit and might use all memory of its node",
         code(&service.name.value)
     );
     found

@@ -57,7 +57,10 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
 
     let name = code(&service.name.value);
     found
-        .report(head(service), format!("Swarm can place {name} on a node that has no free memory"))
+        .report(
+            head(service),
+            format!("Swarm might place {name} on a node that has no free memory"),
+        )
         .note("Swarm compares reservations, not the memory that is in use.")
         .help(format!(
             "add `deploy.resources.reservations.memory` with the usual memory use of {name}"

@@ -57,7 +57,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
             format!("{} can start an unlimited number of processes", code(&service.name.value));
         found
             .report(head(service), message)
-            .note("If it does, no other program on the node can start a process.")
+            .note("If it does, no other application on the node can start a process.")
             .help("add `deploy.resources.limits.pids: 200`");
     }
 }

@@ -19,7 +19,7 @@
 //!
 //! ## Fix
 //!
-//! Reserve the limit or less:
+//! Increase the limit, or reserve less:
 //!
 //! ```yaml good
 //! services:
@@ -78,7 +78,7 @@ fn check_memory(service: &Named<Service>, found: &mut Findings) {
         .report(reservation, message)
         .related(limit.span(), "the limit")
         .note(waste_note(&name, &memory(reservation.value - limit.value)))
-        .help(format!("reserve {most} or less"));
+        .help(help(&reserved, &most));
 }
 
 fn check_cpus(service: &Named<Service>, found: &mut Findings) {
@@ -97,7 +97,11 @@ fn check_cpus(service: &Named<Service>, found: &mut Findings) {
         .report(reservation, format!("{name} reserves {reserved}, but its limit is {most}"))
         .related(limit.span(), "the limit")
         .note(waste_note(&name, &cpus_named(reserved_nanos - limit_nanos)))
-        .help(format!("reserve {most} or less"));
+        .help(help(&reserved, &most));
+}
+
+fn help(reservation: &str, limit: &str) -> String {
+    format!("increase the limit to at least {reservation}\nor reserve {limit} or less")
 }
 
 fn waste_note(name: &str, excess: &str) -> String {

@@ -63,7 +63,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
             );
             found
                 .report(limit.name.place, message)
-                .note("Linux refuses these values, so no task starts.")
+                .note("Linux rejects these values, so no task will start.")
                 .help("use a soft limit that is not higher than the hard limit");
         }
     }

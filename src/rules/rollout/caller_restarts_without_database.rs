@@ -123,7 +123,8 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
 
         let name = named(caller);
         let database = named(database.service);
-        let message = format!("{name} restarts while {database} is down; if it exits then, {harm}");
+        let message =
+            format!("{name} will restart while {database} is down; if it exits then, {harm}");
         let finding = found.report(&caller.name, message);
         finding.service = Some(caller.name.value.clone());
         finding.help(format!("deploy {database} first; {SEE_STEPS}"));
@@ -153,10 +154,10 @@ fn lasting_harm(restart: &Restart, stack: &Stack) -> Option<&'static str> {
     let keeps_old_task = has_more_rounds || waits_for_health;
 
     if !goes_on && rolls_back(service) {
-        Some("Swarm rolls it back")
+        Some("Swarm will roll it back")
     } else if !goes_on && keeps_old_task {
-        Some("its update pauses halfway")
+        Some("its update will pause halfway")
     } else {
-        service.restart_condition().is(|it| it == "none").then_some("Swarm does not start it again")
+        service.restart_condition().is(|it| it == "none").then_some("Swarm will not start it again")
     }
 }

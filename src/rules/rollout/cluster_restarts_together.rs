@@ -75,7 +75,7 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
 
         let names = listed(down.iter().map(|it| it.name.value.as_str()));
         let message = format!(
-            "{names} are down at the same time: {} of the {} members of a cluster",
+            "{names} will be down at the same time: {} of the {} members of a cluster",
             down.len(),
             members.len()
         );

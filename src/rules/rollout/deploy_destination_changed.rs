@@ -64,12 +64,12 @@ fn check(_: &Diff, deployment: &Deployment, found: &mut Findings) {
 
     let [old, new] = [&moved.old, &moved.new]
         .map(|it| it.as_deref().map_or_else(|| "the default swarm".to_owned(), code));
-    let doubt = if moved.is_certain { "" } else { ", which may be another swarm" };
+    let doubt = if moved.is_certain { "" } else { ", which might be another swarm" };
     let message = format!("{} now deploys to {new} instead of {old}{doubt}", path(&moved.script));
     found
         .draft()
         .giving_up([moved.new.as_deref().unwrap_or("default")])
         .report(span, message)
-        .note("The services keep running in the old swarm, and their data stays there.")
-        .help("copy the data to the new swarm first, or keep the destination");
+        .note("The services will keep running in the old swarm, and their data stays there.")
+        .help("copy the data to the new swarm first\nor keep the destination");
 }

@@ -106,7 +106,7 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
             )),
         );
         if up > 0 {
-            finding.note("That command also restarts the tasks that run.");
+            finding.note("That command also restarts the running tasks.");
         }
     }
 }
@@ -116,20 +116,21 @@ fn describe(name: &str, task: &RunningTask, all_slots_run: bool) -> (String, &'s
     if all_slots_run {
         (
             format!(
-                "the update of {name} hangs, and a deploy that keeps its pending task can leave it pending"
+                "the update of {name} is stuck, and its task might stay pending after this deploy"
             ),
             "after a deploy in which the tasks fit",
         )
     } else if task.may_be_forgotten() {
         (
             format!(
-                "Swarm has probably forgotten the pending task of {name}, and a deploy does not start it"
+                "Swarm has probably forgotten the pending task of {name}, and a deploy will \
+                 not start it"
             ),
             "once a node can take it",
         )
     } else {
         (
-            format!("{name} has a pending task, which Swarm can forget after a deploy"),
+            format!("{name} has a pending task, which Swarm might forget after a deploy"),
             "let it start first; otherwise, once a node can take it",
         )
     }

@@ -81,8 +81,10 @@ fn check(stack: &Stack, found: &mut Findings) {
         }
 
         let recipe = JobRecipe::new(service, found);
-        let message =
-            format!("the deploy with `--detach=false` hangs or fails when {} ends", named(service));
+        let message = format!(
+            "the deploy with `--detach=false` will hang or fail when {} exits",
+            named(service)
+        );
         let finding = found.report(&service.name, message);
         finding.service = Some(service.name.value.clone());
         recipe.add_to(finding);

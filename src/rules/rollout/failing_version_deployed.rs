@@ -103,7 +103,8 @@ fn check(diff: &Diff, _: &Deployment, found: &mut Findings) {
 
         let name = code(&change.name);
         let message = format!(
-            "this version of {name} has failed, and deploying it again stops an old task that still serves"
+            "this version of {name} has failed, and redeploying it will stop an old task that \
+             still works"
         );
         let finding = found
             .draft()
@@ -122,7 +123,7 @@ fn check(diff: &Diff, _: &Deployment, found: &mut Findings) {
 }
 
 fn help(diff: &Diff, service: &str) -> String {
-    let help = "deploy a fix, or the files of the version that serves";
+    let help = "deploy a fix, or the last working version";
     let good = diff.running.services.get(service).and_then(|it| it.versions().last_good());
 
     match good.and_then(|it| it.container_spec.image.split('@').next()) {

@@ -78,7 +78,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         (check.start_interval, written, "use a shorter `start_interval`, such as `5s`")
     } else {
         let written = in_file.and_then(|it| it.interval.as_ref());
-        let help = "add `start_period: 2m` to `healthcheck`, or set a shorter `interval`";
+        let help = "add `start_period: 2m` to `healthcheck`\nor set a shorter `interval`";
         (check.interval, written, help)
     };
     if wait <= MAX_WAIT {
@@ -87,7 +87,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 
     let wait = time_written(wait);
     let message = format!(
-        "a new task of {} gets no traffic until its first health check, after {wait}",
+        "a new task of {} will get no traffic until its first health check, after {wait}",
         named(service)
     );
     let finding = found.report(written.map_or_else(|| head(service), |it| it.place), message);

@@ -73,7 +73,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
                 "the health check uses port {port}, which {} does not publish",
                 code(&service.name.value)
             );
-            found.report(call, message).help("use the port that the program listens on");
+            found.report(call, message).help("use the port that the application listens on");
         }
     }
 }

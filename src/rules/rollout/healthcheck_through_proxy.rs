@@ -90,7 +90,10 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let message = format!("{subject} requests {}, the public name of this service", code(host));
     found
         .report(command.place_of(host), message)
-        .note("The proxy sends no traffic to a task before it is healthy, so the first task fails.")
+        .note(
+            "The proxy sends no traffic to a task before it is healthy, so the first task will \
+             fail.",
+        )
         .help("use `127.0.0.1` and the port of the container in the `test` of `healthcheck`");
 }
 

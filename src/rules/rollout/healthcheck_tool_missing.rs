@@ -1,4 +1,4 @@
-//! Health check runs a program that is not in the image.
+//! Health check runs a command that is not in the image.
 //!
 //! ## Why
 //!
@@ -47,7 +47,7 @@ use crate::rules::shared::health::HealthCommand;
 
 pub(crate) const RULE: Rule = Rule {
     id: "healthcheck-tool-missing",
-    summary: "health check runs a program that is not in the image",
+    summary: "health check runs a command that is not in the image",
     group: Group::Rollout,
     severity: Severity::Warning,
     preset: Preset::Default,
@@ -90,9 +90,9 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         found.report(command.place_of(program), message)
     };
     finding.help(if is_built {
-        "install it in the last stage of the Dockerfile, or use a program that is in the image"
+        "install it in the last stage of the Dockerfile\nor use a command that is in the image"
     } else {
-        "use a program that is in the image, or a different image"
+        "use a command that is in the image, or a different image"
     });
 }
 

@@ -85,8 +85,8 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         .report(order, message)
         .help(Action::StopFirst(order.place, service).advise("use `order: stop-first`"))
         .note(
-            "`start-first` starts a new task before it stops the old one. Swarm waits forever and \
-             does not roll back.",
+            "`start-first` starts a new task before it stops the old one. Swarm will wait \
+             forever and will not roll back.",
         )
         .fix(Patch::safe(patch, "use `stop-first`"));
 }

@@ -89,8 +89,8 @@ fn check(diff: &Diff, _: &Deployment, found: &mut Findings) {
             )
         } else if change.service_notes.contains(&ServiceNote::WithoutDigest) {
             (
-                format!("{name} restarts, and loses its digest"),
-                "let the deploy look the image up, or use `--resolve-image changed`".to_owned(),
+                format!("{name} will restart, and will no longer be pinned to a digest"),
+                "let the deploy look the image up\nor use `--resolve-image changed`".to_owned(),
             )
         } else {
             continue;

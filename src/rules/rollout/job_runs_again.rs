@@ -58,7 +58,7 @@ pub(crate) const TRAITS: Traits = Traits { is_in_diff: true, ..Traits::STOPS_NOT
 fn check(diff: &Diff, _: &Deployment, found: &mut Findings) {
     for change in diff.changes().filter(|it| it.remarks.contains(&Remark::RunsAgain)) {
         let Some(span) = change.span else { continue };
-        let message = format!("this deploy runs the job {} again", code(&change.name));
+        let message = format!("this deploy will run the job {} again", code(&change.name));
         let finding = found.report(span, message);
         finding.service.clone_from(&change.key);
         finding.help(

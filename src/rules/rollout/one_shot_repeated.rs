@@ -80,13 +80,14 @@ fn check_repeated(service: &Named<Service>, is_awaited: bool, found: &mut Findin
     let patch = if recipe.is_none() { never_restart(service, found) } else { None };
 
     let message =
-        format!("Swarm restarts {} each time it ends, even after it succeeds", named(service));
+        format!("Swarm will restart {} each time it exits, even after it succeeds", named(service));
     let finding = found.report(place, message);
     finding.service = Some(service.name.value.clone());
     if never.is_some() {
         finding.note("Docker sends no policy for `restart: \"no\"`, so the default applies.");
     } else if evidence.is_none() {
-        finding.note("Another service awaits its end with `service_completed_successfully`.");
+        finding
+            .note("Another service waits for it to finish with `service_completed_successfully`.");
     }
 
     if let Some(recipe) = recipe {

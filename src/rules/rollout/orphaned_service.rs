@@ -43,7 +43,7 @@ use swarm_plan_core::source::Span;
 use crate::deployers::command::{Command, SwarmSelection};
 use crate::models::services::{guessed_stack, services_key};
 use crate::models::words::code;
-use crate::rules::advice::Action;
+use crate::rules::advice::{Action, stack_placeholder_hint};
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 
@@ -66,15 +66,21 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         let renamed = diff.changes().find(|change| change.remarks.iter().any(names_it));
         let Some(span) = renamed.and_then(|it| it.span).or(top) else { continue };
         let message = match renamed {
-            Some(new) => format!("{} keeps running next to {}", code(&left.name), code(&new.name)),
-            None => format!("{} left the file, but keeps running", code(&left.name)),
+            Some(new) => {
+                format!("{} will keep running next to {}", code(&left.name), code(&new.name))
+            }
+            None => format!(
+                "{} was removed from the stack file but will keep running",
+                code(&left.name)
+            ),
         };
         let Some(service) = diff.running.services.get(&left.name) else { continue };
 
         let guessed = guessed_stack(diff, deployment.stack);
         let help = Action::Remove(&service.spec, deployment.all).advise(format!(
-            "run `{}`",
-            Command::remove_service(&found.swarm(), &left.name, guessed)
+            "run `{}`{}",
+            Command::remove_service(&found.swarm(), &left.name, guessed),
+            stack_placeholder_hint(guessed)
         ));
         found
             .draft()
@@ -89,11 +95,12 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
 /// deploy may have its name, so that it must not be removed.
 pub(crate) fn of_stack(name: &str, swarm: Option<&SwarmSelection>, action: &Action) -> Diagnostic {
     let doubt = if swarm.is_some() { "" } else { " if it was deployed" };
-    let message = format!("no file deploys {} any more, but it keeps running{doubt}", code(name));
+    let message =
+        format!("no file deploys {} any more, but it will keep running{doubt}", code(name));
     let mut finding = Diagnostic::new(RULE.id, RULE.severity, Span::default(), message);
     finding.help(match swarm.map(|it| Command::docker(it, "stack rm").argument(name)) {
         Some(removal) => action.advise(format!("run `{removal}`")),
-        None => "check under which name it runs".to_owned(),
+        None => "check which name the stack is running under".to_owned(),
     });
     finding
 }

@@ -113,7 +113,7 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
 
         let flag = if deploy.never_resolves { "never" } else { "changed" };
         let message = format!(
-            "this deploy removes the platform filter of {}, so its tasks can go to {}",
+            "this deploy will remove the platform filter of {}, so its tasks might run on {}",
             code(&new.name),
             together(names)
         );

@@ -66,14 +66,14 @@ fn changes_tasks(change: &Change) -> bool {
 
 /// Returns the full names of the services that `caller` depends on, also through others.
 fn called_services(caller: &str, found: &Findings) -> BTreeSet<String> {
-    let mut called = BTreeSet::new();
+    let mut reached = BTreeSet::new();
     let mut pending = vec![caller.to_owned()];
     while let Some(name) = pending.pop() {
         let calls = found.calls().iter().filter(|it| it.caller.full_name() == name);
         let targets = calls.filter_map(|it| Some(it.target()?.service.full_name()));
-        pending.extend(targets.filter(|it| called.insert(it.clone())));
+        pending.extend(targets.filter(|it| reached.insert(it.clone())));
     }
-    called
+    reached
 }
 
 /// Whether a changed service does not exist yet, is down, or gets other networks or aliases.

@@ -65,7 +65,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     if votes && many && !is_checked(service, stack) && !Field::of(delay).may_be(|it| *it != 0) {
         let at = delay.map_or_else(|| head(service), |it| it.place);
         let message = format!(
-            "an update can stop the majority of the {} members at the same time",
+            "an update might stop the majority of the {} members at the same time",
             code(&service.name.value)
         );
         found

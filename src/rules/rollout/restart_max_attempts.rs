@@ -95,8 +95,10 @@ fn report<'f>(
 ) -> &'f mut Diagnostic {
     let restarts = if most.value == 1 { "restart" } else { "restarts" };
     let name = code(&service.name.value);
-    let message =
-        format!("after {} {restarts}, Swarm never starts this task of {name} again", most.value);
+    let message = format!(
+        "after {} {restarts}, Swarm will never start this task of {name} again",
+        most.value
+    );
 
     let site = found.site(most.span()).and_then(|it| it.up());
     // Docker refuses an empty `restart_policy`.
@@ -108,7 +110,7 @@ fn report<'f>(
     let finding = found.draft().mild_unless_added_if(is_mild).report(most, message);
     finding.service = Some(service.name.value.clone());
     finding.fix(Patch::risky(patch, "count only the restarts of the last 2m"));
-    finding.help(format!("remove `{key}`, or add `window: 2m` to count only recent restarts"));
+    finding.help(format!("remove `{key}`\nor add `window: 2m` to count only recent restarts"));
     finding.note(if mode(service) == "global" {
         "Swarm counts all restarts since the service was last changed."
     } else {

@@ -59,10 +59,10 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     if condition.value == "none" && !service.ports.is_empty() && !may_be_job(service) {
         let patch = found.site(condition.place.span).and_then(|it| it.replace("any"));
         let message =
-            format!("Swarm does not replace a task of {} that ends", code(&service.name.value));
+            format!("Swarm will not replace a task of {} that exits", code(&service.name.value));
         found
             .report(condition, message)
-            .note("If a task crashes, or its node fails or is drained, the task stays down.")
+            .note("If a task crashes, or its node fails or is drained, the task will stay down.")
             .help("use `condition: any`, which is the default")
             .fix(Patch::risky(patch, "use `any`"));
     }

@@ -63,7 +63,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         let order_of = ["rollback_config", "order"];
         let patch = deploy.and_then(|it| it.insert(&order_of, New::text("start-first")));
         let message =
-            format!("a rollback of {} does not use `start-first`", code(&service.name.value));
+            format!("a rollback of {} will not use `start-first`", code(&service.name.value));
         found
             .report(order, message)
             .note(

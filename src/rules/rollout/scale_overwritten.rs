@@ -85,8 +85,10 @@ fn check(diff: &Diff, _: &Deployment, found: &mut Findings) {
             };
             let old = number(&field.old);
             let new = number(&field.new);
-            let message =
-                format!("this deploy changes {} from {old} to {new} replicas", code(&change.name));
+            let message = format!(
+                "this deploy will change {} from {old} to {new} replicas",
+                code(&change.name)
+            );
             let finding = found.report(span, message);
             finding.service.clone_from(&change.key);
             finding.note(why).help(format!("write `replicas: {old}` to keep the current number"));

@@ -63,7 +63,8 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     // RedBeat takes a lock, so only one of its processes sends tasks.
     let has_lock = words.iter().any(|it| it.to_ascii_lowercase().contains("redbeat"));
     if !has_lock && arguments.any(|it| matches!(it.as_str(), "beat" | "--beat" | "-B")) {
-        let message = format!("{} sends each scheduled task {} times", named(service), count.value);
+        let message =
+            format!("{} will send each scheduled task {} times", named(service), count.value);
         found.report(count, message).help("run `celery beat` as a separate service with 1 replica");
     }
 }

@@ -83,7 +83,7 @@ fn check_program(service: &Named<Service>, stack: &Stack, found: &mut Findings) 
         && !service.disables_healthcheck().may_be(|it| *it);
     let trigger = if is_checked { "after it fails its health check" } else { "if it exits with 0" };
     let note = if stops_cleanly(service) {
-        "Its program exits with 0 when it is stopped, which does not count as a failure."
+        "Its process exits with 0 when it is stopped, which does not count as a failure."
     } else {
         "Many servers exit with 0 when they are stopped, which does not count as a failure."
     };
@@ -94,7 +94,7 @@ fn check_program(service: &Named<Service>, stack: &Stack, found: &mut Findings) 
     found
         .draft()
         .milder_if(!is_checked, Severity::Info)
-        .report(written, format!("{} can stay down {trigger}", named(service)))
+        .report(written, format!("{} might stay down {trigger}", named(service)))
         .note(note)
         .help(Action::RestartAlways(written.place).advise(format!("{USE_ANY}{restart}")))
         .fix(Patch::risky(patch, "use `any`"));
@@ -121,9 +121,9 @@ fn check_tasks(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         let swarm = found.swarm();
         let finding = found.report(&service.name, message);
         finding.service.clone_from(&change.key);
-        finding.note("Swarm takes such a task for complete, and this deploy does not replace it.");
+        finding.note("Swarm considers such a task complete, and this deploy will not replace it.");
         finding.help(Action::Restart(Workload::of(service, deployment.stack)).advise(format!(
-            "run `{}`, and {USE_ANY}",
+            "{USE_ANY}\nrun `{}` to start it again",
             Command::restart_service(&swarm, &change.name)
         )));
     }

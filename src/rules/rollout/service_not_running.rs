@@ -1,4 +1,4 @@
-//! Service does not run, and this deploy does not repair it.
+//! Service does not run, and this deploy does not fix it.
 //!
 //! ## Why
 //!
@@ -65,7 +65,7 @@ use crate::rules::rollout::prospect::{IF_FIXED, Prospect};
 
 pub(crate) const RULE: Rule = Rule {
     id: "service-not-running",
-    summary: "service does not run, and this deploy does not repair it",
+    summary: "service does not run, and this deploy does not fix it",
     group: Group::Rollout,
     severity: Severity::Warning,
     preset: Preset::Default,
@@ -130,7 +130,7 @@ fn of_new_tasks(change: &Change, found: &Findings) -> Option<Trouble> {
     };
     // `watch` only explains the current version, and this one may have been replaced.
     let tasks = Command::docker(&found.swarm(), "service ps --no-trunc").argument(&change.name);
-    let help = format!("run `{tasks}` to see why; {IF_FIXED}");
+    let help = format!("run `{tasks}` to see why\n{IF_FIXED}");
     Some(Trouble { message, help, is_retried: true })
 }
 
@@ -151,9 +151,9 @@ fn of_kept_tasks(change: &Change, diff: &Diff, found: &Findings) -> Option<Troub
     let name = code(&change.name);
     let message = match running {
         _ if is_up_for_now => format!("the tasks of {name} keep crashing"),
-        0 if is_given_up => format!("{name} has failed, and a deploy does not run it again"),
-        0 => format!("no task of {name} runs now"),
-        _ => format!("{name} runs only {running} of {} now", count(desired, "task")),
+        0 if is_given_up => format!("{name} has failed, and a deploy will not run it again"),
+        0 => format!("no task of {name} is running"),
+        _ => format!("{name} is running only {running} of {}", count(desired, "task")),
     };
     let help = if is_given_up {
         try_again(&found.swarm(), &service.spec)

@@ -1,4 +1,4 @@
-//! Shell might not forward the stop signal to the program.
+//! Shell might not forward the stop signal to the application.
 //!
 //! ## Why
 //!
@@ -41,7 +41,7 @@ use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits
 
 pub(crate) const RULE: Rule = Rule {
     id: "shell-as-first-process",
-    summary: "shell might not forward the stop signal to the program",
+    summary: "shell might not forward the stop signal to the application",
     group: Group::Rollout,
     severity: Severity::Info,
     preset: Preset::All,
@@ -59,7 +59,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         commands(service).commands.iter().any(|it| it.replaces_shell && !it.words.is_empty());
     if !is_replaced && !is_true(&service.init) && !may_be_job(service) {
         found
-            .report(script.place, "the shell might not forward the stop signal to the program")
-            .help("write `exec` before the command, or add `init: true`");
+            .report(script.place, "the shell might not forward the stop signal to the application")
+            .help("write `exec` before the command\nor add `init: true`");
     }
 }

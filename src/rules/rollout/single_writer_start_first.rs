@@ -58,7 +58,7 @@ use crate::models::mounts::{
 };
 use crate::models::services::{self, guessed_stack, has_unknown_variable, replicas, start_first};
 use crate::models::words::code;
-use crate::rules::advice::Action;
+use crate::rules::advice::{Action, stack_placeholder_hint};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
@@ -91,13 +91,14 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 
     let patch = found.site(order.place.span).and_then(|it| it.replace("stop-first"));
     let message =
-        format!("an update runs 2 copies of {} on the same data", code(&service.name.value));
+        format!("an update will run 2 copies of {} on the same data", code(&service.name.value));
     found
         .draft()
         .assuming_if(database.is_none() || is_built(service, stack), Assumption::Likely)
         .report(order, message)
         .note(
-            "`start-first` starts the new task before the old one stops. This can damage the data.",
+            "`start-first` starts the new task before the old one stops. This might damage the \
+             data.",
         )
         .help(Action::StopFirst(order.place, service).advise("use `order: stop-first`"))
         .fix(Patch::safe(patch, "use `stop-first`"));
@@ -176,20 +177,24 @@ fn report_shared(
     let volume = code(source);
 
     let removal = Action::RemoveOrphan { spec: old, others: deployment.all, diff, found };
+    let guessed = guessed_stack(diff, deployment.stack);
     let help = removal.advise(format!(
-        "run `{}` before the deploy",
-        Command::remove_service(&found.swarm(), &old.name, guessed_stack(diff, deployment.stack))
+        "run `{}` before the deploy{}",
+        Command::remove_service(&found.swarm(), &old.name, guessed),
+        stack_placeholder_hint(guessed)
     ));
 
     let is_certain = !is_built(service, deployment.stack)
         && constraints(old) == constraints(new)
         && has_one_node(service, deployment);
-    let message =
-        format!("{} keeps running, so it and {name} both write to {volume}", code(&old.name));
+    let message = format!(
+        "{} will keep running, so it and {name} will both write to {volume}",
+        code(&old.name)
+    );
     let finding = found.draft().assuming_if(!is_certain, Assumption::Likely).report(place, message);
     finding.service = Some(service.name.value.clone());
     finding
-        .note("On the same node, the new service does not start, or the data is damaged.")
+        .note("On the same node, the new service will fail to start or will damage the data.")
         .help(help);
 }
 

@@ -73,8 +73,14 @@ fn check_downtime(diff: &Diff, _: &Deployment, found: &mut Findings) {
     found
         .draft()
         .of_every_restart_if(is_old)
-        .report(span, format!("`docker stack rm` stops all tasks first, and takes {names} down"))
-        .help("deploy over the running stack; an edited config or secret then needs a new name");
+        .report(
+            span,
+            format!("`docker stack rm` will stop all tasks first, which takes {names} down"),
+        )
+        .help(
+            "deploy without removing the stack first; an edited config or secret then needs a \
+             new name",
+        );
 }
 
 fn check(stack: &Stack, found: &mut Findings) {
@@ -89,9 +95,13 @@ fn check(stack: &Stack, found: &mut Findings) {
         .advise("after the removal, wait until `docker network ls` no longer lists its networks");
     // Only the removal lets a config or a secret keep its name when its file changes.
     let has_files = stack.configs.iter().chain(&stack.secrets).any(|it| it.file.is_some());
-    let help = if has_files { wait } else { format!("deploy over the running stack; or, {wait}") };
+    let help = if has_files {
+        wait
+    } else {
+        format!("deploy without removing the stack first\nor, {wait}")
+    };
     found
-        .report(&service.name, format!("the deploy can fail, because `docker stack rm` at {place} does not wait"))
+        .report(&service.name, format!("the deploy might fail, because `docker stack rm` at {place} does not wait"))
         .note("The networks disappear a moment later, and the deploy then stops with `network not found`.")
         .help(help);
 }

@@ -66,7 +66,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         return;
     }
     let message = format!(
-        "Docker kills {} 10s after the stop signal, even while it writes data",
+        "Docker will kill {} 10s after the stop signal, even while it writes data",
         code(&service.name.value)
     );
     found

@@ -58,11 +58,11 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let stateful = known(service).is_some_and(|it| it.product.single_writer);
     if single && routed && !stateful && service.volumes.iter().all(|it| is_true(&it.read_only)) {
         let message = format!(
-            "{} is down during each update, because it has only 1 replica",
+            "{} will be down during each update, because it has only 1 replica",
             code(&service.name.value)
         );
         found.report(head(service), message).help(
-            "set `order: start-first` in `update_config` and `rollback_config`, or run 2 replicas",
+            "set `order: start-first` in `update_config` and `rollback_config`\nor run 2 replicas",
         );
     }
 }

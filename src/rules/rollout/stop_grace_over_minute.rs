@@ -70,7 +70,7 @@ fn check(service: &Named<Service>, _stack: &Stack, found: &mut Findings) {
 
     let name = code(&service.name.value);
     let message = format!(
-        "Swarm starts a new task of {name} after 1m, even if the old one is still stopping"
+        "Swarm will start a new task of {name} after 1m, even if the old one is still stopping"
     );
     let writes = service.volumes.iter().any(writes_data);
 

@@ -75,7 +75,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let update = found.site(action.span()).and_then(|it| it.up());
     let patch = update.and_then(|it| it.insert(&["monitor"], New::text("1m")));
     found
-        .report(action, "Swarm does not roll back if the new version crashes after more than 5s")
+        .report(action, "Swarm will not roll back if the new version crashes after more than 5s")
         .help("add `monitor: 1m`, or a `healthcheck`")
         .fix(Patch::risky(patch, "add `monitor: 1m`"));
 }

@@ -60,7 +60,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         let site = found.site(update.place.span);
         let patch = site.and_then(|it| it.insert(&["failure_action"], New::text("rollback")));
         let message =
-            format!("Swarm does not roll back a failed update of {}", code(&service.name.value));
+            format!("Swarm will not roll back a failed update of {}", code(&service.name.value));
         found
             .report(update.place, message)
             .note("It pauses the update: some tasks run the new version, and others the old one.")

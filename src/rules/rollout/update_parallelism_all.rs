@@ -71,7 +71,8 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let Field::Known(at_once) = service.update_parallelism() else { return };
     if !may_start_first(service) && (at_once.value == 0 || at_once.value >= count) {
         let name = code(&service.name.value);
-        let message = format!("an update stops all {count} replicas of {name} at the same time");
+        let message =
+            format!("an update will take all {count} replicas of {name} down at the same time");
         let patch = found.site(at_once.span()).and_then(|it| it.write("1"));
         let finding = found.report(at_once, message);
         finding.service = Some(service.name.value.clone());

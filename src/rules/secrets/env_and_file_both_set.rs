@@ -81,7 +81,7 @@ fn set_variables(service: &Service) -> impl Iterator<Item = &Variable> {
 fn report(service: &Named<Service>, variable: &Variable, file: &Variable, found: &mut Findings) {
     let name = code(&variable.name.value);
     let file_name = code(&file.name.value);
-    let message = format!("the container does not start with both {name} and {file_name}");
+    let message = format!("the container will not start with both {name} and {file_name}");
     let patch = fixes::variable(found, service, &variable.name.value).and_then(|it| it.remove());
 
     found

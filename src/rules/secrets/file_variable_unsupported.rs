@@ -110,12 +110,12 @@ fn report(
 ) {
     let name = variable.name.as_str();
     let stops = row.name.is_none() && row.both == Both::Fails;
-    let what = if stops { "does not start with" } else { "ignores" };
+    let what = if stops { "will not start with" } else { "ignores" };
 
     let help = match &row.name {
         Some(known) => format!("rename the variable to {}", code(known)),
-        None => "replace the variable with a setting in a config file of the program, and \
-                 store that file as a Docker secret"
+        None => "replace the variable with a setting in the application's config file, and store \
+             that file as a Docker secret"
             .to_owned(),
     };
     let patch = row.name.as_ref().and_then(|known| rename_variable(found, service, name, known));

@@ -14,10 +14,12 @@ use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::rule::Findings;
 
 /// The help message for images whose support for secrets is unknown.
-pub(super) const GENERAL: &str = "create a Docker secret, and read it from `/run/secrets/NAME` as `swarm-plan rules secret-in-environment` shows";
+pub(super) const GENERAL: &str = "create a Docker secret, and read it from `/run/secrets/NAME` (see `swarm-plan rules \
+     secret-in-environment`)";
 
 /// The cost of replacing a secret that has leaked.
-pub(super) const NEW_VALUE: &str = "change it also where it is checked or has encrypted data";
+pub(super) const NEW_VALUE: &str =
+    "also change it wherever it is checked or was used to encrypt data";
 
 /// Reports a leak and returns the finding, so that the caller can add help. Returns `None` if the
 /// settings allow the leak's name.
@@ -148,20 +150,19 @@ fn readers(exposure: &Exposure) -> &'static str {
     let is_hash = matches!(exposure.leak.kind, LeakKind::Hash { .. });
     match exposure.section {
         Section::Label if is_hash => {
-            "Everyone who can list services can read the hash and try to guess the password \
-             offline."
+            "Anyone who can list services can read the hash and try to guess the password offline."
         }
-        Section::Label => "Everyone who can list services can read it.",
+        Section::Label => "Anyone who can list services can read it.",
         Section::Environment | Section::Extension | Section::EnvFile => {
-            "Everyone who can run `docker service inspect` can read it."
+            "Anyone who can run `docker service inspect` can read it."
         }
         Section::Command | Section::Healthcheck => {
             "`docker service inspect` shows it, and so does the process list of the node."
         }
         Section::BuildArg => "The history of the image shows it.",
-        Section::DriverOption => "Everyone who can run `docker inspect` can read it.",
-        Section::Config => "Everyone who can run `docker config inspect` can read it.",
-        Section::Comment | Section::Other => "Everyone who can read the file can read it.",
+        Section::DriverOption => "Anyone who can run `docker inspect` can read it.",
+        Section::Config => "Anyone who can run `docker config inspect` can read it.",
+        Section::Comment | Section::Other => "Anyone who can read the file can read it.",
     }
 }
 
@@ -173,20 +174,21 @@ pub(super) fn variable_help(exposure: &Exposure, stack: &Stack) -> String {
     if name.ends_with("_FILE") {
         let value = advice(&secret_reference(image, name, "NAME"));
         return format!(
-            "create a Docker secret, list it under `secrets`, and set {} to {value}; it takes a file",
+            "create a Docker secret, and list it under `secrets`\n\
+             set {} to {value}; it takes a file",
             code(name)
         );
     }
 
     let help = match file_variable(image, name).map(|it| it.name) {
         Some(Some(file)) => format!(
-            "create a Docker secret, list it under `secrets`, and replace {} with {}",
+            "create a Docker secret, and list it under `secrets`\nreplace {} with {}",
             code(name),
             advice(&format!("{file}: {}", secret_reference(image, &file, &name.to_lowercase()))),
         ),
         Some(None) => format!(
-            "create a Docker secret, and set {} from it as `swarm-plan rules secret-in-environment` shows; \
-             {} cannot read a file",
+            "create a Docker secret, and set {} from it (see `swarm-plan rules \
+             secret-in-environment`); {} cannot read a file",
             code(name),
             code(image),
         ),

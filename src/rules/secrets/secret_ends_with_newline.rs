@@ -1,4 +1,4 @@
-//! Program reads the final newline as a part of a secret.
+//! Application reads the final newline as a part of a secret.
 //!
 //! ## Why
 //!
@@ -59,7 +59,7 @@ use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits
 
 pub(crate) const RULE: Rule = Rule {
     id: "secret-ends-with-newline",
-    summary: "program reads the final newline as a part of a secret",
+    summary: "application reads the final newline as a part of a secret",
     group: Group::Secrets,
     severity: Severity::Warning,
     preset: Preset::Default,
@@ -87,7 +87,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             let name = named(service);
             let key = code(key);
             found
-                .report(reference.place, format!("{name} reads the final newline as a part of the secret {key}"))
+                .report(reference.place, format!("{name} reads the final newline as part of the secret {key}"))
                 .help(Action::EditContent(Object::Secret).advise("write the file without a newline, such as with `printf '%s' \"$VALUE\" > FILE`"));
         }
     }

@@ -72,14 +72,16 @@ fn check(stack: &Stack, found: &mut Findings) {
         if stack.beside.tracked.contains(&file.value) {
             let path = as_typed(&file.value, stack, found.sources());
             let message = format!(
-                "everyone who has the Git repository can read the secret {}",
+                "anyone who has the Git repository can read the secret {}",
                 code(&secret.name.value)
             );
             found
                 .report(file, message)
                 .note("The history of the repository keeps the old secret.")
                 .help(format!(
-                    "create a secret with a new value and a new name, declare it with that `name` and `external: true` instead of `file`, and run {}; {NEW_VALUE}",
+                    "create a secret with a new value and a new name; {NEW_VALUE}\n\
+                     declare it with that `name` and `external: true` instead of `file`\n\
+                     run {}",
                     advice(&format!("git rm --cached {}", argument(&path)))
                 ));
         }

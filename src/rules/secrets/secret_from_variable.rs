@@ -75,7 +75,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 fn report(service: &Service, variable: &Variable, found: &mut Findings) {
     let name = variable.name.as_str();
     let message =
-        format!("`docker service inspect` shows the value of {} in plain text", code(name));
+        format!("`docker service inspect` will show the value of {} in plain text", code(name));
     let create = Command::docker(&found.swarm(), "secret create NAME -");
 
     // The finding holds for any value, so it is at the name.

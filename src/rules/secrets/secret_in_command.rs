@@ -58,7 +58,7 @@ fn check(exposure: &Exposure, stack: &Stack, found: &mut Findings) {
     }
     if let Some(finding) = report(exposure, stack, found) {
         finding.help(concat!(
-            "create a Docker secret, list it under `secrets`, and replace `command` with ",
+            "create a Docker secret, and list it under `secrets`\nreplace `command` with ",
             r#"`entrypoint: [sh, -c, 'exec ENTRYPOINT ARGUMENTS "$$(cat /run/secrets/NAME)"']`; "#,
             "`docker image inspect` shows the entrypoint"
         ));

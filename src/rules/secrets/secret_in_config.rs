@@ -65,6 +65,11 @@ fn check(exposure: &Exposure, stack: &Stack, found: &mut Findings) {
         return;
     }
     if let Some(finding) = report(exposure, stack, found) {
-        finding.help(format!("replace the config with an external Docker secret that has its absolute path as `target` and a new password, and keep its file out of Git; {NEW_VALUE}"));
+        finding.help(format!(
+            "replace the config with an external Docker secret that has its absolute path as \
+             `target`\n\
+             keep its file out of Git\n\
+             use a new password; {NEW_VALUE}"
+        ));
     }
 }

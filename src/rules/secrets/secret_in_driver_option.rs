@@ -77,7 +77,7 @@ fn check(exposure: &Exposure, stack: &Stack, found: &mut Findings) {
     let mut of_volumes = stack.volumes.iter().filter_map(|it| it.driver_opts.as_deref());
     finding.help(match of_volumes.find(|it| has_secret(it)) {
         Some(options) if options.iter().any(|it| it.value.value == "cifs") => Action::EditVolume.advise(
-            "mount the share on each node, as `swarm-plan rules secret-in-driver-option` shows",
+            "mount the share on each node (see `swarm-plan rules secret-in-driver-option`)",
         ),
         _ => "use a variable to keep the secret out of the repository, or configure the driver on each node".to_owned(),
     });

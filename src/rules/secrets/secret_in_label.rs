@@ -64,7 +64,7 @@ fn check(exposure: &Exposure, stack: &Stack, found: &mut Findings) {
         finding.help(if name.ends_with(".basicauth.users") {
             "use `basicauth.usersfile`, and give Traefik that file as a Docker secret"
         } else {
-            "keep the secret in a file, if the program can read it from there"
+            "keep the secret in a file, if the application can read it from there"
         });
     }
 }

@@ -131,10 +131,11 @@ fn report_other_image(
 ) {
     let file = code(file);
     let what = kind_of_value(name);
-    let message = format!("{} is set to a path, which most programs use as the {what}", code(name));
+    let message =
+        format!("{} is set to a path, which most applications use as the {what}", code(name));
 
     found.draft().assuming(doubt).report(value, message).help(format!(
-        "use {file} if the image supports it, or read the file in an entrypoint script"
+        "use {file} if the image supports it\nor read the file in an entrypoint script"
     ));
 }
 

@@ -139,9 +139,9 @@ fn report<'f>(
     let owner = id_or_root(file.uid.as_ref());
 
     let help = if user.is_number {
-        format!("add `uid: \"{name}\"`, or use a mode such as `0444`")
+        format!("add `uid: \"{name}\"`\nor use a mode such as `0444`")
     } else {
-        "add `uid` with the number of this user, or use a mode such as `0444`".to_owned()
+        "add `uid` with the number of this user\nor use a mode such as `0444`".to_owned()
     };
     let patch = if user.is_number && file.uid.is_none() && mode.value & OWNER_READS != 0 {
         let uid = New::Inline(format!("\"{name}\""));

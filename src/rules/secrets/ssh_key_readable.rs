@@ -1,4 +1,4 @@
-//! SSH refuses a private key that others can read.
+//! SSH rejects a private key that others can read.
 //!
 //! ## Why
 //!
@@ -47,7 +47,7 @@ use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits
 
 pub(crate) const RULE: Rule = Rule {
     id: "ssh-key-readable",
-    summary: "SSH refuses a private key that others can read",
+    summary: "SSH rejects a private key that others can read",
     group: Group::Secrets,
     severity: Severity::Warning,
     preset: Preset::Default,
@@ -70,7 +70,8 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
             .is_none_or(|it| !it.place.is_unset() && it.value & NOT_OWNER != 0);
         if is_open && is_private_key(&path, service) && is_owner(reference, &path, service) {
             let name = code(text(reference.source.as_ref()));
-            let message = format!("SSH refuses the private key {name}, because others can read it");
+            let message =
+                format!("SSH will reject the private key {name}, because others can read it");
             found.report(reference.place, message).help("set `mode: 0400` for it");
         }
     }

@@ -1,4 +1,4 @@
-//! Program accepts any certificate.
+//! Application accepts any certificate.
 //!
 //! ## Why
 //!
@@ -49,7 +49,7 @@ use crate::rules::shared::texts;
 
 pub(crate) const RULE: Rule = Rule {
     id: "certificates-unchecked",
-    summary: "program accepts any certificate",
+    summary: "application accepts any certificate",
     group: Group::Security,
     severity: Severity::Info,
     preset: Preset::Default,
@@ -79,6 +79,9 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 
 fn report(at: Place, setting: &str, found: &mut Findings) {
     found
-        .report(at, format!("the program accepts any certificate because of {}", code(setting)))
-        .help("make the program trust the certificates of its servers, or its connections fail when you remove the setting");
+        .report(at, format!("the application accepts any certificate because of {}", code(setting)))
+        .help(
+            "make the application trust the certificates of its servers, or its connections \
+             will fail when you remove the setting",
+        );
 }

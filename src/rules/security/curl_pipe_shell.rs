@@ -64,7 +64,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         {
             let message =
                 format!("{} downloads a script and runs it at each start", named(service));
-            found.report(script, message).help("install the program in the image instead");
+            found.report(script, message).help("install the software in the image instead");
             return;
         }
     }

@@ -74,7 +74,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
                 finding.help(format!("add only the capabilities that {service} needs"));
                 finding.at_least(Severity::Warning);
             } else {
-                finding.help("remove it, unless the manual of the image asks for it");
+                finding.help("remove it, unless the image's documentation requires it");
             }
         }
     }

@@ -84,7 +84,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         let help = Action::ClosePort(port, found)
             .advise("remove the port, or set a password from a Docker secret");
         let message = format!(
-            "everyone who can reach a node can read and delete the data of {}",
+            "anyone who can reach a node can read and delete the data of {}",
             known.product.speaks
         );
         found

@@ -62,7 +62,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
 
         let help = Action::ClosePort(port, found).advise("remove the port");
         found
-            .report(place, "port 2375 opens the Docker API to everyone who can reach a node")
+            .report(place, "port 2375 opens the Docker API to anyone who can reach a node")
             .note(
                 "The API does not ask for a password. Full access to it is root access to the \
                  node.",

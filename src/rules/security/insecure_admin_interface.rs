@@ -45,7 +45,7 @@ use swarm_plan_core::stack::field::Field;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::services::{has_unknown_option, image, named, published_at};
-use crate::models::traefik::{Section, arguments, labels_of, options, proxy_of};
+use crate::models::traefik::{Section, arguments, labels_of, options, proxy_of, table};
 use crate::models::words::code;
 use crate::rules::advice::Action;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
@@ -57,16 +57,16 @@ const ON: &[&str] = &["1", "on", "true", "yes"];
 
 /// Variables that disable authentication, as `(name, insecure values, effect)`.
 const VARIABLES: &[(&str, &[&str], &str)] = &[
-    ("ALLOW_ANONYMOUS_LOGIN", ON, "lets everyone log in without a password"),
+    ("ALLOW_ANONYMOUS_LOGIN", ON, "lets anyone log in without a password"),
     ("ALLOW_EMPTY_PASSWORD", ON, "allows an empty password"),
-    ("DISABLE_SECURITY_PLUGIN", ON, "turns off the login"),
-    ("GF_AUTH_ANONYMOUS_ORG_ROLE", &["admin"], "makes visitors without a login administrators"),
+    ("DISABLE_SECURITY_PLUGIN", ON, "disables authentication"),
+    ("GF_AUTH_ANONYMOUS_ORG_ROLE", &["admin"], "makes anonymous visitors administrators"),
     ("MARIADB_ALLOW_EMPTY_ROOT_PASSWORD", ON, "lets `root` log in without a password"),
     ("MYSQL_ALLOW_EMPTY_PASSWORD", ON, "lets `root` log in without a password"),
-    ("NEO4J_AUTH", &["none"], "turns off the login"),
-    ("POSTGRES_HOST_AUTH_METHOD", &["trust"], "lets everyone connect without a password"),
-    ("plugins.security.disabled", ON, "turns off the login"),
-    ("xpack.security.enabled", &["false"], "turns off the login"),
+    ("NEO4J_AUTH", &["none"], "disables authentication"),
+    ("POSTGRES_HOST_AUTH_METHOD", &["trust"], "lets anyone connect without a password"),
+    ("plugins.security.disabled", ON, "disables authentication"),
+    ("xpack.security.enabled", &["false"], "disables authentication"),
 ];
 
 /// Variables that set the address of an unauthenticated API, each with the API's ports.
@@ -141,7 +141,7 @@ fn check_apis(service: &Named<Service>, found: &mut Findings) {
             let help = Action::ClosePort(published, found)
                 .advise(format!("remove port {port} from `ports`"));
             found
-                .report(address, format!("everyone can use the admin API on port {port}"))
+                .report(address, format!("anyone can use the admin API on port {port}"))
                 .help(help)
                 .at_least(Severity::Error);
         }
@@ -168,7 +168,7 @@ fn check_options(service: &Named<Service>, stack: &Stack, found: &mut Findings) 
         let (what, help) = if is_dashboard {
             ("opens the Traefik dashboard without a password", dashboard_help(service, stack))
         } else if name == "no-auth" {
-            ("turns off the login", format!("remove {setting}, and set a password"))
+            ("disables authentication", format!("remove {setting}, and set a password"))
         } else if let Some(opened) = opening(service, name) {
             (
                 opened.effect.as_str(),
@@ -194,20 +194,35 @@ fn check_options(service: &Named<Service>, stack: &Stack, found: &mut Findings) 
 fn dashboard_help(service: &Named<Service>, stack: &Stack) -> String {
     let form = proxy_of(service, stack).map(|it| it.form).unwrap_or_default();
     let mut help = format!(
-        "replace {} with {}, and its port with a router to `api@internal` that has \
-         `basicauth.usersfile`, whose file is a Docker secret",
+        "replace {} with {}\n",
         form.name("api.insecure"),
-        form.option("api.dashboard", "true"),
+        form.option("api.dashboard", "true")
+    );
+    if let Some(router) = dashboard_router(service, stack) {
+        return format!(
+            "{help}open the dashboard through the existing router {router}, which should require \
+             authentication"
+        );
+    }
+    help.push_str(
+        "replace its port with a router to `api@internal`\n\
+         protect that router with `basicauth.usersfile`, whose file is a Docker secret",
     );
 
     // Traefik drops the labels of a service without a port, even if no router uses it.
     if labels_of(service, stack).is_none_or(|it| it.balancers().next().is_none()) {
         help.push_str(
-            "; a router in labels also needs `traefik.enable=true` and \
+            "\nif the router is in labels, also add `traefik.enable=true` and \
              `traefik.http.services.dashboard.loadbalancer.server.port=8080`",
         );
     }
     help
+}
+
+/// Returns the quoted name of a router that already serves the dashboard.
+fn dashboard_router(service: &Named<Service>, stack: &Stack) -> Option<String> {
+    let mut routers = table(stack).view_of(&service.name)?.routers().map(|it| it.object.node);
+    routers.find(|it| it.text_at("service") == Some("api@internal")).map(|it| code(&it.name))
 }
 
 /// Returns the ports of the container that the variables and options of this rule open.
@@ -262,14 +277,14 @@ fn check_published_page(service: &Named<Service>, _: &Stack, found: &mut Finding
     let reads_node = false;
     let is_metrics = is_node_agent(&image.value, reads_node) || has_role(image, Role::Metrics);
     let help = Action::ClosePort(port, found)
-        .advise("remove the port, or set up a login for all its clients");
+        .advise("remove the port, or require authentication for all its clients");
     let message =
-        format!("everyone who can reach a node can use {} without a login", named(service));
+        format!("anyone who can reach a node can use {} without authentication", named(service));
     found
         .draft()
         .milder_if(is_metrics, Severity::Info)
         .report(published_at(port), message)
-        .note("Docker opens published ports before `ufw` and `firewalld` can block them.")
+        .note("Published ports bypass `ufw` and `firewalld` rules.")
         .help(help);
 }
 

@@ -1,4 +1,4 @@
-//! Service has Linux capabilities that few programs need.
+//! Service has Linux capabilities that few applications need.
 //!
 //! ## Why
 //!
@@ -41,7 +41,7 @@ use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits
 
 pub(crate) const RULE: Rule = Rule {
     id: "no-cap-drop",
-    summary: "service has Linux capabilities that few programs need",
+    summary: "service has Linux capabilities that few applications need",
     group: Group::Security,
     severity: Severity::Info,
     preset: Preset::Pedantic,
@@ -80,7 +80,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         Some(count) => format!("{count} Linux capabilities"),
         None => "all Linux capabilities".to_owned(),
     };
-    let message = format!("{} has {count}, and most programs need none", named(service));
+    let message = format!("{} has {count}, and most applications need none", named(service));
     found
         .report(head(service), message)
         .help("add `cap_drop: [ALL]`, and add the needed ones with `cap_add`");

@@ -53,6 +53,6 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         let message = format!("{} can change the files of its own image", named(service));
         found
             .report(head(service), message)
-            .help("add `read_only: true`, and mount a `tmpfs` where the program must write");
+            .help("add `read_only: true`, and mount a `tmpfs` where the application must write");
     }
 }

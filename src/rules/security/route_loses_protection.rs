@@ -1,4 +1,4 @@
-//! Address loses its login, its filter or TLS.
+//! Route loses its authentication, IP filter or TLS.
 //!
 //! ## Why
 //!
@@ -67,7 +67,7 @@ use crate::rules::shared::traefik::outage::{subject, unexplained};
 
 pub(crate) const RULE: Rule = Rule {
     id: "route-loses-protection",
-    summary: "address loses its login, its filter or TLS",
+    summary: "route loses its authentication, IP filter or TLS",
     group: Group::Security,
     severity: Severity::Warning,
     preset: Preset::Default,
@@ -100,7 +100,7 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         finding.service = first.key_in(diff.name).map(str::to_owned);
         finding.help(match first.change {
             RouteEvent::LosesTls => "keep `tls` on the router or on its entry point",
-            _ if first.is_at_new_address() => "give the new router the middleware for the login",
+            _ if first.is_at_new_address() => "add the authentication middleware to the new router",
             _ => "keep the middleware on the router, or replace it in the same deploy",
         });
     }
@@ -111,25 +111,25 @@ fn message(routes: &[&RouteChange]) -> String {
     let first = routes[0];
     let names: IndexSet<&str> = routes.iter().map(|it| it.name.as_str()).collect();
     if first.is_at_new_address() {
-        let loses = if first.certain { "loses" } else { "may lose" };
+        let verb = if first.certain { "will" } else { "might" };
         let service = code(&first.route.target);
         return format!(
-            "{service} {loses} its login: the new route for {} has none",
+            "{service} {verb} lose its authentication: the new route for {} has none",
             subject(names)
         );
     }
 
-    let (verb, its) = if names.len() == 1 { ("loses", "its") } else { ("lose", "their") };
+    let its = if names.len() == 1 { "its" } else { "their" };
     let lost = routes.iter().map(|route| match route.change {
-        RouteEvent::LosesLogin => format!("{its} login"),
-        RouteEvent::LosesAddressFilter => format!("{its} filter for client addresses"),
+        RouteEvent::LosesLogin => format!("{its} authentication"),
+        RouteEvent::LosesAddressFilter => format!("{its} IP address filter"),
         _ => "TLS".to_owned(),
     });
     let lost = joined(&Vec::from_iter(lost.collect::<IndexSet<_>>()), "and");
 
     if first.certain {
-        format!("{} {verb} {lost}", subject(names))
+        format!("{} will lose {lost}", subject(names))
     } else {
-        format!("{} may lose {lost}", subject(names))
+        format!("{} might lose {lost}", subject(names))
     }
 }

@@ -1,4 +1,4 @@
-//! Traefik makes a page without a login public.
+//! Traefik exposes a page without authentication.
 //!
 //! ## Why
 //!
@@ -63,7 +63,7 @@ use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits
 
 pub(crate) const RULE: Rule = Rule {
     id: "routed-without-login",
-    summary: "Traefik makes a page without a login public",
+    summary: "Traefik exposes a page without authentication",
     group: Group::Security,
     severity: Severity::Info,
     preset: Preset::Default,
@@ -129,9 +129,13 @@ fn check_router(router: Definition, service: &Named<Service>, view: &View, found
     }
 
     let finding =
-        found.report(rule.value_at.place, format!("everyone can use {page} without a login"));
+        found.report(rule.value_at.place, format!("anyone can use {page} without authentication"));
     finding.service = Some(service.name.value.clone());
-    finding.help("give the router a middleware such as `basicauth.usersfile`, and give Traefik that file as a Docker secret; programs that call this address then need the login too");
+    finding.help(
+        "add a middleware such as `basicauth.usersfile` to the router; clients of this route \
+         will then need credentials\n\
+         give Traefik that file as a Docker secret",
+    );
     if !may_be_private(router, view) {
         finding.at_least(Severity::Warning);
     }
@@ -142,7 +146,7 @@ fn open_page(router: Definition, service: &Named<Service>, view: &View) -> Optio
     let has_api = view.proxy().is_none_or(|it| it.is_open || it.options.has("api"));
     match router.object.node.text_at("service") {
         Some("api@internal" | "dashboard@internal") if has_api => {
-            Some("the dashboard of Traefik".to_owned())
+            Some("the Traefik dashboard".to_owned())
         }
         Some(target) if target.contains('@') => None,
         _ => has_no_login(service).then(|| code(&service.name)),

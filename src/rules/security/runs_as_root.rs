@@ -58,7 +58,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     if matches!(user.split(':').next(), Some("root" | "0")) {
         found
             .report(place, format!("{} runs as root", named(service)))
-            .note("An attacker who can run code in the program is root in the container.")
+            .note("An attacker who can run code in the application is root in the container.")
             .help("use another user that the image supports, such as `user: \"1000\"`");
     }
 }

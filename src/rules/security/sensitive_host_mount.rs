@@ -106,7 +106,10 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             found
                 .report(source, message)
                 .note("An attacker in the container can get root access to the node.")
-                .help("make the mount read-only, or mount only the files that the service has to write");
+                .help(
+                    "make the mount read-only\n\
+                     or mount only the files that the service has to write",
+                );
         }
     }
 }

@@ -63,8 +63,9 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         found
             .report(value, "with `POST` every service that reaches this proxy can change the swarm")
             .help(
-                "remove `POST` if its clients only read; otherwise keep all other services off its networks, \
-                 and add `# swarm-plan: ignore[socket-proxy-writes] REASON`",
+                "remove `POST` if its clients only read\n\
+                 otherwise keep all other services off its networks, and add `# swarm-plan: \
+                 ignore[socket-proxy-writes] REASON`",
             );
     }
 }

@@ -16,7 +16,7 @@ pub(crate) fn second_is_refused<'f>(
     let assumption = (!is_same_swarm).then_some(Assumption::SameSwarm);
     let finding = found.draft().about(subject).assuming(assumption).report(at, message);
     if is_same_swarm {
-        finding.note("Docker refuses the stack that is deployed second.");
+        finding.note("Docker will reject the stack that is deployed second.");
     }
     finding
 }

@@ -48,7 +48,8 @@ impl Hash {
     /// Returns advice that shows only the prefix, because the rest of the hash is secret.
     pub(crate) fn help(&self) -> String {
         let file = if self.is_of_traefik {
-            "use `basicauth.usersfile`, and give Traefik that file as a Docker secret; until then, "
+            "use `basicauth.usersfile`, and give Traefik that file as a Docker secret\n\
+             until then, "
         } else {
             ""
         };

@@ -74,7 +74,8 @@ pub(crate) fn more_managers(count: usize, deployment: &Deployment) -> String {
     match promotion {
         Some(promotion) if knows_all => promotion,
         _ => format!(
-            "add {}; a worker that becomes one stops its tasks with `node.role == worker`",
+            "add {}; a worker that becomes a manager will stop its tasks with `node.role == \
+             worker`",
             plural::count(count, "new manager")
         ),
     }

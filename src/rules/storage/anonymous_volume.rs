@@ -86,7 +86,7 @@ fn check_image(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         let finding = found
             .draft()
             .assuming_if(parent.is_none(), Assumption::Possible)
-            .report(place, format!("each new task starts with an empty {}", code(path)));
+            .report(place, format!("each new task will start with an empty {}", code(path)));
         finding.help(
             Action::AddVolume(service, stack)
                 .advise(format!("mount a named volume at {}", code(path))),
@@ -128,7 +128,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         }
 
         found
-            .report(mount.place, format!("each new task starts with an empty {}", code(target)))
+            .report(mount.place, format!("each new task will start with an empty {}", code(target)))
             .note("The mount has no volume name, so Docker creates a new volume for each task.")
             .help(help(service, target, stack));
     }

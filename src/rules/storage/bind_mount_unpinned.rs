@@ -106,11 +106,11 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         found
             .given(moves)
             .report_known_part(source, message)
-            .note("Swarm does not create or copy it. Without it, the node rejects the task.")
+            .note("Swarm does not create or copy it. Without it, the node will reject the task.")
             .note("If all nodes mount it, list it under `shared-paths` in `nodes.yml`.")
             .help(format!(
-                "give the nodes that have it a label, and require that with a constraint such as \
-                 `node.labels.{} == true`",
+                "add a label to the nodes that have it\n\
+                 require that label with a constraint such as `node.labels.{} == true`",
                 service.name.value
             ));
     }

@@ -78,7 +78,7 @@ fn own(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             .argument(name);
 
         let message =
-            format!("Docker does not create the cluster volume {}", code(&volume.name.value));
+            format!("Docker will not create the cluster volume {}", code(&volume.name.value));
         found
             .report(mount.place, message)
             .related(volume.name.span(), "declared here")
@@ -98,7 +98,8 @@ fn external(service: &Named<Service>, deployment: &Deployment, found: &mut Findi
             continue;
         }
 
-        let message = format!("each node creates an empty volume instead of using {}", code(name));
+        let message =
+            format!("each node will create an empty volume instead of using {}", code(name));
         found
             .report(mount.place, message)
             .note("This is a cluster volume. Only a mount of the type `cluster` can use it.")

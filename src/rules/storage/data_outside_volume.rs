@@ -85,7 +85,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
 
 fn report_without_volumes(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let message = format!(
-        "the data of {} is not on a volume, so each new task starts without it",
+        "the data of {} is not on a volume, so each new task will start without it",
         named(service)
     );
     found.report(head(service), message).help(
@@ -148,7 +148,7 @@ fn check_directories(
     let at = mount_above(service, path).map_or_else(|| head(service), |it| it.place);
     let places: Vec<_> = lost.iter().map(|it| code(it)).collect();
     let message =
-        format!("{} is not on a volume, so each new task starts without the data", code(path));
+        format!("{} is not on a volume, so each new task will start without the data", code(path));
     found.draft().assuming_if(may_need_no_data, Assumption::Possible).report(at, message).help(
         Action::AddVolume(service, stack)
             .advise(format!("mount a named volume at {}", places.join(", and one at "))),

@@ -70,10 +70,11 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         let Some(target) = mount.target.as_ref().filter(|it| holds(&it.value, data)) else {
             continue;
         };
-        let message = format!("the data in {} is lost when the task stops", code(&target.value));
+        let message =
+            format!("the data in {} will be lost when the task stops", code(&target.value));
         found
             .report(target, message)
-            .note("A `tmpfs` is memory of the node. It is empty at each start.")
+            .note("A `tmpfs` is stored in the node's memory. It is empty at each start.")
             .help(Action::AddVolume(service, stack).advise("use a volume on disk"));
     }
 }

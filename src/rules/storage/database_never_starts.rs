@@ -87,10 +87,10 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let product = known.title();
     let secret = variable.trim_end_matches("_FILE").to_ascii_lowercase();
     found
-        .report(head(service), format!("{product} does not start without a password"))
+        .report(head(service), format!("{product} will not start without a password"))
         .note(
-            "The image needs it to create the data directory. Swarm restarts the container \
-                 again and again.",
+            "The image needs it to create the data directory. Swarm will keep restarting the \
+             container.",
         )
         .help(format!(
             "add a Docker secret to the service, and set {}",

@@ -67,8 +67,9 @@ const ALLOWED: &[&str] = &[
 ];
 
 /// The advice for services that need a device.
-pub(crate) const INSTEAD: &str = "remove the device if the program works without it, use `generic_resources` \
-    for an NVIDIA GPU, or use `docker run --device`";
+pub(crate) const INSTEAD: &str = "remove the device if the application works without it\n\
+     or use `generic_resources` for an NVIDIA GPU\n\
+     or use `docker run --device`";
 
 pub(crate) const RULE: Rule = Rule {
     id: "device-as-bind",

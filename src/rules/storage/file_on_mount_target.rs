@@ -102,9 +102,9 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             .related(target.span(), "the mount")
             .help("set `target` to the full path of a file, which can be inside the mount");
         if may_be_file {
-            finding.note("If the source of the mount is a directory, every task fails.");
+            finding.note("If the source of the mount is a directory, every task will fail.");
         } else {
-            finding.note("Every task fails with \"not a directory\".");
+            finding.note("Every task will fail with \"not a directory\".");
         }
     }
 }
@@ -126,6 +126,6 @@ fn check_read_only(service: &Named<Service>, stack: &Stack, found: &mut Findings
             .assuming(Assumption::Likely)
             .report(inner.place, format!("Docker cannot create {target} inside a read-only mount"))
             .related(outer.place.span, "the read-only mount, whose source lacks this path")
-            .help("create the path in the source of the outer mount, or use another target");
+            .help("create the path in the source of the outer mount\nor use another target");
     }
 }

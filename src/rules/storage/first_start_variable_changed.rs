@@ -1,4 +1,4 @@
-//! Program reads a changed variable only at its first start.
+//! Application reads a changed variable only at its first start.
 //!
 //! ## Why
 //!
@@ -74,7 +74,7 @@ use crate::rules::shared::built::known_or_base;
 
 pub(crate) const RULE: Rule = Rule {
     id: "first-start-variable-changed",
-    summary: "program reads a changed variable only at its first start",
+    summary: "application reads a changed variable only at its first start",
     group: Group::Storage,
     severity: Severity::Warning,
     preset: Preset::Default,
@@ -108,14 +108,14 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
             let Some(span) = changed_variable(name, service, change, old, new) else { continue };
 
             let message = format!(
-                "{} keeps the old value of {}, because {} reads it only at its first start",
+                "{} will keep the old value of {}, because {} reads it only at its first start",
                 named(service),
                 code(name),
                 known.title()
             );
             let finding = found.report(span, message);
             finding.service = Some(service.name.value.clone());
-            finding.help("make the same change in the running program before you deploy");
+            finding.help("make the same change in the running application before you deploy");
         }
     }
 }

@@ -81,7 +81,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     let Some((volume, assumption)) = volume_left_behind(service, data, stack) else { return };
 
     let message = format!(
-        "if {} starts on another node, its volume {} is empty there",
+        "if {} starts on another node, its volume {} will be empty there",
         named(service),
         code(&volume.value)
     );
@@ -125,7 +125,9 @@ fn volume_left_behind<'a>(
 pub(super) fn single_node_choice(stack: &Stack) -> &'static str {
     match stack.surroundings.nodes.are_several() {
         Holds::WithMoreNodes(_) => {
-            "; if there is only one node, list it in `nodes.yml` instead; with more, other local mounts need the same care"
+            "\n\
+             or, if there is only one node, list it in `nodes.yml`; with more nodes, other \
+             local mounts have the same problem"
         }
         Holds::No | Holds::Yes => "",
     }

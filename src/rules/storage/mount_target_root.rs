@@ -62,7 +62,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
             continue;
         }
         found
-            .report(target, "nodes reject the task because the target of this mount is `/`")
+            .report(target, "nodes will reject the task because the target of this mount is `/`")
             .help("add the directory in the container, such as `:/data`");
     }
 }

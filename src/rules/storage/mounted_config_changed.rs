@@ -100,7 +100,7 @@ fn check(_: &Diff, deployment: &Deployment, found: &mut Findings) {
         let finding =
             found.report_known_part(service.key("volumes").unwrap_or(service.name.place), message);
         finding.service = Some(key.clone());
-        finding.help("reload the service after the deploy, or use a config with a new name");
+        finding.help("reload the service after the deploy\nor use a config with a new name");
     }
 }
 

@@ -183,13 +183,13 @@ fn check_credentials_file(options: &Text, volume: &str, found: &mut Findings) {
         return;
     }
 
-    let message = format!("no node can mount the volume {volume} with a file of credentials");
+    let message = format!("no node can mount the volume {volume} with a credentials file");
     found
         .report(options, message)
-        .note("Only the program `mount.cifs` reads that file, and Docker does not run it.")
+        .note("Only `mount.cifs` reads that file, and Docker does not run it.")
         .help(Action::EditVolume.advise(
-            "use `username=USER,password=${PASSWORD}`, or mount the share on each node, as \
-             `swarm-plan rules secret-in-driver-option` shows",
+            "use `username=USER,password=${PASSWORD}`, or mount the share on each node (see \
+             `swarm-plan rules secret-in-driver-option`)",
         ));
 }
 

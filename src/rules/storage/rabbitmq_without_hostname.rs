@@ -76,7 +76,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     let site = found.site(service.name.span());
     let patch = site.and_then(|it| it.insert(&["hostname"], New::text(&service.name.value)));
     let message = format!(
-        "{} starts without its data after each update, because it has no `hostname`",
+        "{} will start without its data after each update, because it has no `hostname`",
         named(service)
     );
     found
@@ -85,6 +85,10 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
             "RabbitMQ names its data directory after the host name, and each new container has a \
              new one.",
         )
-        .help(format!("add {}; that starts empty once more, unless you write the host name of the running task", advice(&format!("hostname: {}", service.name.value))))
+        .help(format!(
+            "add {}; it will start empty once more, unless you use the hostname of the running \
+             task",
+            advice(&format!("hostname: {}", service.name.value))
+        ))
         .fix(Patch::risky(patch, "set `hostname`"));
 }

@@ -101,7 +101,7 @@ fn report(
 ) {
     // The deploy can run on another machine than this check, so the absolute path is unknown.
     let message = format!(
-        "{} is a path of the machine that deploys, which every node must have",
+        "{} is a path on the machine that deploys, but every node must have it",
         path(source_part(found.text(source.span())))
     );
 

@@ -106,11 +106,9 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             "Swarm spreads connections over all replicas, so a client finds its data only \
              sometimes.",
         )
-        .help(
-            Action::RunOne(service, stack).advise(
-                "set up a cluster as the manual of the database describes, or run 1 replica",
-            ),
-        );
+        .help(Action::RunOne(service, stack).advise(
+            "set up a cluster as the database's documentation describes, or run 1 replica",
+        ));
 }
 
 /// Returns the protocol of a product that stores data for its clients.

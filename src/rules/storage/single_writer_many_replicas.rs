@@ -104,15 +104,17 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
         (Action::ReplaceMount.advise("give each member its own data directory"), None)
     };
 
-    let message =
-        format!("{count} replicas of {} write to the same data directory{shared}", named(service));
+    let message = format!(
+        "{count} replicas of {} will write to the same data directory{shared}",
+        named(service)
+    );
     let finding = found
         .draft()
         .assuming_if(!is_sure, Assumption::Likely)
         .report(written_count.map_or(mount.place, |it| it.place), message);
     finding
         .related(mount.place.span, "the data directory")
-        .note("The second replica does not start, or it damages the data.")
+        .note("The second replica will fail to start or will damage the data.")
         .help(help)
         .fix(fix);
 }

@@ -78,7 +78,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
             let message = format!("the SQLite database of {} is on {file_system}", named(service));
             found
                 .report(mount.place, message)
-                .note("File locks are not reliable there, so the database can become corrupt.")
+                .note("File locks are not reliable there, so the database might become corrupt.")
                 .help(
                     Action::ReplaceMount.advise(
                         "use a local volume with a new name and a placement constraint, or a database server",

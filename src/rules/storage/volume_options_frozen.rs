@@ -86,7 +86,7 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
             if reported.insert(&source.value) {
                 let name = code(&source.value);
                 let message =
-                    format!("nodes that already have the volume {name} keep its old options");
+                    format!("nodes that already have the volume {name} will keep its old options");
                 found.report(volume.name.place, message).help(
                     Action::RecreateVolume(mount, deployment.stack)
                         .advise("keep the old options, or give the volume a new name"),

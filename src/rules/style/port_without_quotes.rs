@@ -66,7 +66,7 @@ fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         let patch = (!needs_escapes).then(|| Patch::raw(port.place.span, format!("\"{written}\"")));
         found
             .report(port.place, format!("the port {} is not in quotes", code(written)))
-            .note("Some programs read a port such as `22:22` as a number.")
+            .note("Some YAML parsers read a port such as `22:22` as a number.")
             .help("put the port in quotes")
             .fix(Patch::safe(patch, "put the port in quotes").map(Fix::without_effect));
     }

@@ -56,7 +56,7 @@ fn check(directive: &Directive, found: &mut Findings) {
         }
         Malformed::NotAtTop => (
             "`ignore-file` has no effect below the first key",
-            "move the comment to the top of the file, or use `ignore[…]` for the next block",
+            "move the comment to the top of the file\nor use `ignore[…]` for the next block",
         ),
     };
     let patch = if malformed == Malformed::Verb { verb(directive, found) } else { None };

@@ -65,7 +65,10 @@ fn check(directive: &Directive, found: &mut Findings) {
 
         let message = match name.standing {
             Standing::Powerless => {
-                format!("a comment cannot turn off {}: Docker refuses the deploy", code(&name.id))
+                format!(
+                    "a comment cannot turn off {}: Docker will reject the deploy",
+                    code(&name.id)
+                )
             }
             _ => format!("there is no finding of {} to ignore here", code(&name.id)),
         };

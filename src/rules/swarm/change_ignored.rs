@@ -79,7 +79,7 @@ fn check(diff: &Diff, _: &Deployment, found: &mut Findings) {
         let kind = change.object.word();
         let keys = together(fields.iter().map(|it| it.name.as_str()));
         let message =
-            format!("Docker ignores the change of {keys} in the {kind} {}", code(&change.name));
+            format!("Docker will ignore the change to {keys} in the {kind} {}", code(&change.name));
         let finding = found.report(span, message);
         if change.object == Object::Service {
             finding.help("undo the edit, because it has no effect").service.clone_from(&change.key);

@@ -43,7 +43,7 @@ use swarm_plan_core::swarm::spec::ServiceSpec;
 use crate::deployers::command::{Command, SwarmSelection};
 use crate::models::services::guessed_stack;
 use crate::models::words::code;
-use crate::rules::advice::Action;
+use crate::rules::advice::{Action, stack_placeholder_hint};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 
@@ -78,7 +78,7 @@ fn listed(deployment: &Deployment, found: &mut Findings) {
         let finding = found.report(at, text);
         finding.service = Some(service.name.value.clone());
         finding.help(help(&swarm, spec, None));
-        finding.note(format!("Docker says: {message}"));
+        finding.docker_error(message);
     }
 }
 
@@ -102,14 +102,15 @@ fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
         finding.service.clone_from(&change.key);
         finding.help(help(&swarm, spec, guessed_stack(diff, deployment.stack)));
         if let Some(error) = change.message() {
-            finding.note(format!("Docker's error: {error}"));
+            finding.docker_error(error);
         }
     }
 }
 
 fn help(swarm: &SwarmSelection, spec: &ServiceSpec, guessed_stack: Option<&str>) -> String {
     Action::Recreate(spec).advise(format!(
-        "run `{}` first",
-        Command::remove_service(swarm, &spec.name, guessed_stack)
+        "run `{}` first{}",
+        Command::remove_service(swarm, &spec.name, guessed_stack),
+        stack_placeholder_hint(guessed_stack)
     ))
 }

@@ -70,7 +70,7 @@ fn check(stack: &Stack, found: &mut Findings) {
     };
     let message = format!("{names} set only in `.env`, which `docker stack deploy` does not read");
     found.report(Place { span: first.span, ..first.place }, message).help(
-        "run `set -a; . ./.env; set +a` before the deploy; for this check, use `--env-file \
-             .env`",
+        "run `set -a; . ./.env; set +a` before the deploy\n\
+         pass `--env-file .env` to swarm-plan to check with these values",
     );
 }

@@ -70,8 +70,8 @@ fn check_carriage_returns(service: &Service, found: &mut Findings) {
         if is_filled_in && value.value.contains('\r') && !value.value.contains('\n') {
             let name = code(&variable.name.value);
             found
-                .report(value, format!("a carriage return is a part of the value of {name}"))
-                .help("save the env file that the deploy sources with LF line ends");
+                .report(value, format!("a carriage return is part of the value of {name}"))
+                .help("save the env file that the deploy sources with LF line endings");
         }
     }
 }
@@ -89,15 +89,15 @@ fn check_env_files(service: &Service, found: &mut Findings) {
         if let Some(used) = used(&value.value, &names) {
             found
                 .report(value, format!("Docker does not replace {} in {}", code(used), code(name)))
-                .help("write the value itself, or set the variable under `environment`");
+                .help("write the value itself\nor set the variable under `environment`");
         } else if inside(&value.value).is_some_and(|it| !it.is_empty()) {
             found
-                .report(value, format!("the quotes are a part of the value of {}", code(name)))
+                .report(value, format!("the quotes are part of the value of {}", code(name)))
                 .help("remove the quotes");
         } else if has_comment(&value.value) {
             found
-                .report(value, format!("the comment is a part of the value of {}", code(name)))
-                .help("move the comment to a line of its own");
+                .report(value, format!("the comment is part of the value of {}", code(name)))
+                .help("move the comment to a separate line");
         }
     }
 }

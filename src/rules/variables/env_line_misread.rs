@@ -119,14 +119,14 @@ fn describe(line: &MisreadLine) -> (String, &'static str) {
             "remove the spaces around the `=`",
         ),
         Misreading::Operator(sign) => {
-            (format!("the shell takes the `{sign}` in the value of {name} for an operator"), QUOTE)
+            (format!("the shell treats the `{sign}` in the value of {name} as an operator"), QUOTE)
         }
         Misreading::Syntax => (
             format!("the shell cannot parse the value of {name}, and loses the lines after it too"),
             QUOTE,
         ),
         Misreading::Dollar => (
-            format!("the shell takes a `$` in the value of {name} for a variable"),
+            format!("the shell treats a `$` in the value of {name} as a variable"),
             "put the value in single quotes",
         ),
         Misreading::QuotesRemoved => (
@@ -141,7 +141,7 @@ fn describe(line: &MisreadLine) -> (String, &'static str) {
             (format!("the deploy cuts the value of {name} at its first space"), SOURCE)
         }
         Misreading::QuotesKept => (
-            format!("the deploy keeps the quotes as a part of the value of {name}"),
+            format!("the deploy keeps the quotes as part of the value of {name}"),
             "remove the quotes",
         ),
         Misreading::NotExpanded => {

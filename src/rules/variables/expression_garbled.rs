@@ -82,7 +82,7 @@ fn check(stack: &Stack, found: &mut Findings) {
             code(&format!("{{{name}…}}"))
         );
         found.report(span, message).help(
-            "set the whole value before the deploy, or write `$$` for a shell in the container",
+            "set the whole value before the deploy\nor write `$$` for a shell in the container",
         );
     });
 }

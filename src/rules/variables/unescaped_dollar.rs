@@ -91,7 +91,7 @@ fn report_variable(variable: &VariableUse, found: &mut Findings) {
     );
     found
         .report(variable.span, message)
-        .note("The variable is not set for the deploy, so Docker uses an empty string.")
+        .note("The variable is not set for the deploy, so Docker will use an empty string.")
         .help(format!("double the dollar sign: {}", code(&format!("$${}", variable.name))))
         .fix(Patch::risky(patch, "double the dollar sign"));
 }
@@ -111,7 +111,7 @@ fn report_secret(span: Span, hash: Option<Hash>, stack: &Stack, found: &mut Find
             rest.chars().count()
         ),
         Err(_) => {
-            "Docker takes `?` to mean that a variable is required, and refuses the file.".to_owned()
+            "Docker takes `?` to mean that a variable is required, and rejects the file.".to_owned()
         }
     };
 

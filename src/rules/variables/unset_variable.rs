@@ -121,11 +121,10 @@ fn report(name: &str, uses: &[&VariableUse], stack: &Stack, found: &mut Findings
         .milder_if(docker.is_none(), Severity::Warning)
         .report(place, format!("variable {} is not set and has no default", code(name)));
     match docker {
-        Some(docker) => finding.note(format!(
-            "Docker uses an empty string instead, and then refuses the result. Docker's error: {}",
-            docker.in_one_line().shortened()
-        )),
-        None => finding.note("Docker uses an empty string instead. It prints no error."),
+        Some(docker) => finding
+            .note("Docker will use an empty string instead, and then reject the result.")
+            .docker_error(docker.in_one_line().shortened()),
+        None => finding.note("Docker will use an empty string instead, without printing an error."),
     };
     finding.note(GIVEN).help(help).fix(Patch::risky(patch, change_to(meant)));
 

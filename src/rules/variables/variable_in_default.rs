@@ -72,7 +72,10 @@ fn check_variable(variable: &VariableUse, text: &str, place: Place, found: &mut 
     let finding = found
         .report(span, format!("Docker does not replace the variable in the default of {name}"));
     if variable.argument.contains("${") {
-        finding.note(format!("If {name} is set, Docker adds a stray `}}` to its value, so a repair changes what is deployed."));
+        finding.note(format!(
+            "If {name} is set, Docker adds a stray `}}` to its value, so fixing this changes \
+             what is deployed."
+        ));
     }
     finding.help(format!(
         "set the whole value before the deploy, and write only {}",

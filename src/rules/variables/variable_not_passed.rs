@@ -100,7 +100,7 @@ fn not_exported(lost: &LostVariable, used: &VariableUse, found: &mut Findings) {
         .caused_by(cause)
         .report(Place { span: used.span, ..used.place }, message)
         .note(consequence(lost))
-        .help("add `export`, or run `set -a` before the assignment or `source`");
+        .help("add `export`\nor run `set -a` before the assignment or `source`");
 }
 
 fn dropped_by_sudo(dropped: &[(&LostVariable, &VariableUse)], found: &mut Findings) {

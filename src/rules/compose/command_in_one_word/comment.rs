@@ -26,7 +26,7 @@ pub(super) fn check(stack: &Stack, found: &mut Findings) {
                     node.place.part(at, text.len()),
                     "Docker ignores everything after `#` in this command",
                 )
-                .help("put the word with `#` in quotes, or write the command as a list");
+                .help("put the word with `#` in quotes\nor write the command as a list");
         }
     });
 }

@@ -29,7 +29,7 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         found
             .report(word, format!("Docker reads the list item {} as one word", code(&word.value)))
             .note("Docker does not split the items of a list.")
-            .help("write one item for each word, or write the command without brackets")
+            .help("write one item for each word\nor write the command without brackets")
             .fix(Patch::risky(patch, "write the command without brackets"));
     }
 }

@@ -32,11 +32,11 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
                     place,
                     "Docker removes `\\\\`, so the shell reads each line as a separate command",
                 )
-                .help("write the whole script as one list item, or put the command on one line");
+                .help("write the whole script as one list item\nor put the command on one line");
         } else if let Some(word) = syntax_without_shell(entrypoint, words) {
             let sign = if word.value.contains("$(") { "$(…)" } else { word.value.as_str() };
             let message = format!(
-                "Docker passes {} to the program, because no shell reads the command",
+                "Docker passes {} to the application, because no shell reads the command",
                 code(sign)
             );
             found

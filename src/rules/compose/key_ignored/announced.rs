@@ -130,7 +130,8 @@ fn instead(key: &str, value: &Node) -> Option<&'static str> {
             "remove `cgroup_parent`; `daemon.json` can set it, but only for all containers of a node"
         }
         "container_name" => {
-            "remove `container_name`; if other services call this name, add it to the `aliases` of a network"
+            "remove `container_name`\n\
+             if other services call this name, add it to the `aliases` of a network"
         }
 
         "domainname" => "write the full name in `hostname`",
@@ -155,8 +156,10 @@ fn network_mode(mode: &str) -> &'static str {
              so calls by name fail"
         }
         "service" | "container" => {
-            "tasks cannot share the network of another container, so this traffic does not pass \
-             through it; use it as a proxy, or run both programs in one image"
+            "tasks cannot share the network of another container, so this traffic does not \
+             pass through it\n\
+             use that service as a proxy\n\
+             or run both applications in one image"
         }
         "none" => {
             "to block outside traffic, attach the service only to a network with `internal: true`"

@@ -40,7 +40,7 @@ pub(super) fn check(problem: &Problem, found: &mut Findings) {
     let help = match key.as_str() {
         "depends_on" if !is_default => {
             format!(
-                "remove `depends_on`; let {name} retry until the services that it needs are ready"
+                "remove `depends_on`\nmake {name} retry until the services that it needs are ready"
             )
         }
         "tmpfs" if !is_default => tmpfs_help(problem, found),
@@ -61,7 +61,7 @@ fn tmpfs_help(problem: &Problem, found: &Findings) -> String {
         .seen(problem.span)
         .is_some_and(|it| it.as_written().replace("noexec", "").contains("exec"));
     let limit = if runs_programs {
-        "; drop the paths with `exec`, because such a mount runs no programs"
+        "; drop the paths with `exec`, because such a mount does not allow executables"
     } else {
         ""
     };

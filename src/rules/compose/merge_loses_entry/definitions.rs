@@ -34,7 +34,7 @@ fn check_section(section: &str, earlier_file: &Node, later_file: &Node, found: &
                 "A definition in a later file replaces the whole definition of the \
                          earlier one.",
             )
-            .help(format!("define {name} in only one file, or repeat the missing keys"));
+            .help(format!("define {name} in only one file\nor repeat the missing keys"));
     }
 }
 

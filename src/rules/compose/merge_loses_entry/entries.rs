@@ -38,7 +38,7 @@ fn ports(service: &Service, earlier: &Node, later: &Node, found: &mut Findings) 
         let port = written.trim_matches(['"', '\'']);
         if let Some(instead) = replacing_port(service, port) {
             found
-                .report(*lost, format!("Docker does not publish the port {}", code(port)))
+                .report(*lost, format!("Docker will not publish the port {}", code(port)))
                 .related(instead.place.span, "Docker publishes this port instead")
                 .note("When Docker merges files, it keeps only 1 port for each published number.")
                 .help("write all ports of the service in one file");
@@ -78,7 +78,7 @@ fn mounts(service: &Service, theirs: &Node, ours: &Node, found: &mut Findings) {
                 all.iter().find(|it| kept.contains(&it.span()) && source(it) == source(lost));
             if let Some(twin) = twin.filter(|it| target(it) != target(lost)) {
                 found
-                    .report(lost.place, format!("Docker does not mount {}", code(target(lost))))
+                    .report(lost.place, format!("Docker will not mount {}", code(target(lost))))
                     .related(twin.span(), "Docker uses this mount instead")
                     .note(
                         "When Docker merges files, it keeps only 1 mount of each secret or config.",

@@ -16,7 +16,7 @@ pub(super) fn check(problem: &Problem, found: &mut Findings) {
             "remove the second path in the container; Docker uses only the first one".into()
         }
         "z" | "Z" => {
-            format!("remove {}; if the nodes use SELinux, label the directory there", code(option))
+            format!("remove {}\nif the nodes use SELinux, label the directory there", code(option))
                 .into()
         }
         _ => did_you_mean(option, KNOWN.iter().copied())

@@ -26,7 +26,7 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Finding
         let exposed = together(exposed.iter().map(String::as_str));
         found
             .report(label, format!("Traefik uses port {port}, but the image exposes {exposed}"))
-            .help("use the port on which the program listens, or add this one to `EXPOSE`");
+            .help("use the port on which the application listens\nor add this one to `EXPOSE`");
     }
 }
 

@@ -27,7 +27,9 @@ fn stock<'a>(service: &'a Service, stack: &Stack) -> Option<Known<'a>> {
 
 fn advice(program: &Program) -> String {
     let usual = program.ports.first().map_or(0, |it| it.number);
-    format!("use the port on which the program listens inside its container, by default {usual}")
+    format!(
+        "use the port on which the application listens inside its container, by default {usual}"
+    )
 }
 
 /// Checks the routes and the published ports of a service.
@@ -118,10 +120,10 @@ pub(super) fn check_dashboard(service: &Named<Service>, stack: &Stack, found: &m
         found
             .report(target.place, message)
             .note(format!(
-                "It does so only with {}, which has no login.",
+                "It does so only with {}, which has no authentication.",
                 proxy.form.name("api.insecure")
             ))
-            .help("use a router for `api@internal` with a login instead of this port")
+            .help("replace this port with a router to `api@internal` that requires authentication")
             .at_least(Severity::Warning);
     }
 }

@@ -140,10 +140,10 @@ fn report(proxy: Peer, filter: &Filter, port: &Port, found: &mut Findings) {
     let name = named(proxy.service());
     let message = match filter.matches {
         Matches::Everyone => {
-            format!("behind the routing mesh, the address filter of {name} matches every client")
+            format!("behind the routing mesh, the IP address filter of {name} matches every client")
         }
         Matches::Nobody => {
-            format!("behind the routing mesh, the address filter of {name} matches no client")
+            format!("behind the routing mesh, the IP address filter of {name} matches no client")
         }
     };
 

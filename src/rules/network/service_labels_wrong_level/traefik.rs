@@ -40,16 +40,17 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Finding
                 first.name.place,
                 "Traefik ignores labels under `labels`; it reads `deploy.labels`",
             )
-            .note("Requests to this service get `404 page not found`.")
+            .note("Requests to this service will get `404 page not found`.")
             .help(format!("move the Traefik labels to `deploy.labels`{port}"))
             .fix(Patch::risky(patch, "move the labels to `deploy.labels`"));
         if is_outage(service, &labels, stack) {
             finding.at_least(Severity::Error);
         }
     } else if deployed.is_none() {
-        let message = "if Traefik reads the swarm, it ignores `labels` and needs `deploy.labels`";
+        let message =
+            "if Traefik uses the Swarm provider, it ignores `labels` and needs `deploy.labels`";
         let help = format!(
-            "move the Traefik labels to `deploy.labels` if Traefik uses its provider for Swarm{port}"
+            "move the Traefik labels to `deploy.labels` if Traefik uses the Swarm provider{port}"
         );
         found
             .draft()
@@ -90,7 +91,7 @@ fn port_advice(service: &Service, labels: &Labels) -> &'static str {
     if has_port || labels.router().is_none() {
         ""
     } else {
-        ", and add `traefik.http.services.NAME.loadbalancer.server.port=PORT`"
+        "\nalso add `traefik.http.services.NAME.loadbalancer.server.port=PORT`"
     }
 }
 

@@ -36,10 +36,10 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Finding
         format!("each instance of {} requests its own certificates", code(&service.name.value));
     found
         .report(texts::word(option, found), message)
-        .note("Let's Encrypt can reach the wrong instance. Then the request fails.")
+        .note("Let's Encrypt might reach the wrong instance, which makes the challenge fail.")
         .help(
             Action::RunOne(service, stack)
-                .advise("use a different program to renew the certificates, or run 1 replica"),
+                .advise("use a different tool to renew the certificates, or run 1 replica"),
         );
 }
 

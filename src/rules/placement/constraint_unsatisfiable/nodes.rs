@@ -89,7 +89,7 @@ fn report(
 
     if let Some(node) = culprit.unavailable.first() {
         let name = code(node);
-        finding.help(format!("make {name} available again, or correct the constraint"));
+        finding.help(format!("make {name} available again\nor correct the constraint"));
     } else if let Some(spelling) = meant {
         finding.help(guess(spelling)).fix(Patch::risky(patch, change_to(meant)));
     } else {
@@ -111,7 +111,7 @@ fn add_notes(finding: &mut Diagnostic, service: &Service, culprit: &Culprit) {
     if may_be_global(service) {
         finding.note("A global service then has no tasks.");
     } else {
-        finding.note("The deploy succeeds, but the tasks stay pending.");
+        finding.note("The deploy will succeed, but the tasks will stay pending.");
     }
 
     if !culprit.unavailable.is_empty() {
@@ -172,9 +172,9 @@ fn advice(swarm: &SwarmSelection, parsed: &ParsedConstraint, service: &Workload)
             let update =
                 label_command(swarm, &[(name.clone(), parsed.constraint.value.text.clone())]);
             let node = service.node_with_data().map(|it| format!(" for {it}")).unwrap_or_default();
-            format!("run `{update} NODE`{node}, or correct the constraint")
+            format!("run `{update} NODE`{node}\nor correct the constraint")
         }
-        _ => "correct the constraint, or add a node that matches it".to_owned(),
+        _ => "correct the constraint\nor add a node that matches it".to_owned(),
     }
 }
 

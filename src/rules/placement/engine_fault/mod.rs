@@ -1,4 +1,4 @@
-//! Docker on a node has a known fault that affects the stack.
+//! Docker on a node has a known bug that affects the stack.
 //!
 //! ## Why
 //!
@@ -76,14 +76,14 @@ use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{
     Check, Deployment, Findings, Group, Preset, Rule, Stops, Traits,
 };
-use crate::rules::placement::engine_fault::table::{FAULTS, Fault, Feature};
+use crate::rules::placement::engine_fault::table::{EngineRemedy, FAULTS, Fault, Feature};
 use crate::rules::placement::placing::{eligible, ready_nodes};
 use crate::rules::shared::engines::{described, running};
 use crate::rules::shared::inventory_facts::managers;
 
 pub(crate) const RULE: Rule = Rule {
     id: "engine-fault",
-    summary: "Docker on a node has a known fault that affects the stack",
+    summary: "Docker on a node has a known bug that affects the stack",
     group: Group::Placement,
     severity: Severity::Warning,
     preset: Preset::Default,
@@ -132,10 +132,9 @@ fn report(fault: &Fault, place: Place, nodes: &Nodes, peer: &str, found: &mut Fi
         finding.note(format!("This is also true for {others}."));
     }
 
-    let help = if fault.help.starts_with("update") {
-        Action::UpdateDocker.advise(fault.help)
-    } else {
-        fault.help.to_owned()
+    let help = match fault.remedy {
+        EngineRemedy::UpdateDocker(help) => Action::UpdateDocker.advise(help),
+        EngineRemedy::EditStack(help) => help.to_owned(),
     };
     finding.note(format!("Source: {}.", fault.source)).help(help);
 }

@@ -26,6 +26,13 @@ pub(super) enum Feature {
     NetworkName(&'static str),
 }
 
+/// How to avoid a bug in the Engine. Each variant holds the help.
+#[derive(Clone, Copy)]
+pub(super) enum EngineRemedy {
+    UpdateDocker(&'static str),
+    EditStack(&'static str),
+}
+
 pub(super) struct Fault {
     pub(super) versions: &'static [RangeInclusive<Version>],
     pub(super) feature: Feature,
@@ -33,7 +40,7 @@ pub(super) struct Fault {
     pub(super) severity: Severity,
     /// The predicate of a sentence whose subject is the Engine.
     pub(super) effect: &'static str,
-    pub(super) help: &'static str,
+    pub(super) remedy: EngineRemedy,
     pub(super) source: &'static str,
 }
 
@@ -47,7 +54,7 @@ pub(super) const FAULTS: &[Fault] = &[
         feature: Feature::MixedEncryption,
         severity: Severity::Warning,
         effect: "cannot use an encrypted network",
-        help: "update the nodes with this fault to Docker 29.2.1 or newer",
+        remedy: EngineRemedy::UpdateDocker("update the affected nodes to Docker 29.2.1 or newer"),
         source: "moby/moby#51798",
     },
     Fault {
@@ -55,23 +62,27 @@ pub(super) const FAULTS: &[Fault] = &[
         feature: Feature::RoutingMesh,
         severity: Severity::Warning,
         effect: "cuts open connections to this port when a task stops",
-        help: "update Docker to 29.1.5 or newer, so that `stop_grace_period` applies again",
+        remedy: EngineRemedy::UpdateDocker(
+            "update Docker to 29.1.5 or newer, so that `stop_grace_period` applies again",
+        ),
         source: "moby/moby, commit 9ec65542a0",
     },
     Fault {
         versions: &[Version(29, 6, 0)..=Version(29, 6, 2)],
         feature: Feature::ImageWithoutLogin,
         severity: Severity::Warning,
-        effect: "can reject a task whose image it has but cannot pull",
-        help: "update Docker to 29.7 or newer, or push the image and deploy with `--with-registry-auth`",
+        effect: "might reject a task whose image it has but cannot pull",
+        remedy: EngineRemedy::UpdateDocker(
+            "update Docker to 29.7 or newer, or push the image and deploy with `--with-registry-auth`",
+        ),
         source: "moby/moby, commit 898a7d799e",
     },
     Fault {
         versions: &[Version(28, 2, 2)..=Version(28, 2, 2)],
         feature: Feature::Overlay,
         severity: Severity::Info,
-        effect: "can lose the connection to services on other nodes",
-        help: "update Docker to 28.3 or newer",
+        effect: "might lose the connection to services on other nodes",
+        remedy: EngineRemedy::UpdateDocker("update Docker to 28.3 or newer"),
         source: "moby/moby#50129",
     },
     Fault {
@@ -79,8 +90,8 @@ pub(super) const FAULTS: &[Fault] = &[
         versions: &[Version(29, 6, 2)..=Version(29, 7, 2)],
         feature: Feature::Overlay,
         severity: Severity::Info,
-        effect: "can forget service names after a short outage of a node",
-        help: "update Docker to 29.8 or newer",
+        effect: "might forget service names after a short outage of a node",
+        remedy: EngineRemedy::UpdateDocker("update Docker to 29.8 or newer"),
         source: "moby/moby#53141",
     },
     Fault {
@@ -88,7 +99,9 @@ pub(super) const FAULTS: &[Fault] = &[
         feature: Feature::CallThroughOwnNode,
         severity: Severity::Warning,
         effect: "does not let its own tasks reach this port of the routing mesh",
-        help: "update Docker to 29.10 or newer, or call the service by its name",
+        remedy: EngineRemedy::UpdateDocker(
+            "update Docker to 29.10 or newer, or call the service by its name",
+        ),
         source: "moby/moby#53713",
     },
     Fault {
@@ -96,15 +109,17 @@ pub(super) const FAULTS: &[Fault] = &[
         feature: Feature::CallThroughOwnNode,
         severity: Severity::Info,
         effect: "blocks calls of its tasks to this port of the routing mesh if the node runs ufw",
-        help: "update Docker to 29.10 or newer, or call the service by its name",
+        remedy: EngineRemedy::UpdateDocker(
+            "update Docker to 29.10 or newer, or call the service by its name",
+        ),
         source: "moby/moby#54006",
     },
     Fault {
         versions: &[Version(29, 8, 0)..=Version(u32::MAX, 0, 0)],
         feature: Feature::NetworkName("container"),
         severity: Severity::Warning,
-        effect: "refuses to create a network with the name `container`",
-        help: "choose another name",
+        effect: "will reject a network with the name `container`",
+        remedy: EngineRemedy::EditStack("choose another name"),
         source: "moby/moby#51973",
     },
     Fault {
@@ -112,7 +127,7 @@ pub(super) const FAULTS: &[Fault] = &[
         feature: Feature::Encryption,
         severity: Severity::Info,
         effect: "lets users of a node forge traffic in an encrypted network",
-        help: "update Docker to 29.9.3 or newer",
+        remedy: EngineRemedy::UpdateDocker("update Docker to 29.9.3 or newer"),
         source: "CVE-2026-92542",
     },
     Fault {
@@ -123,8 +138,8 @@ pub(super) const FAULTS: &[Fault] = &[
         ],
         feature: Feature::Encryption,
         severity: Severity::Info,
-        effect: "can lose the firewall rules of an encrypted network if the node runs firewalld",
-        help: "update Docker to 29.9.3 or newer",
+        effect: "might lose the firewall rules of an encrypted network if the node runs firewalld",
+        remedy: EngineRemedy::UpdateDocker("update Docker to 29.9.3 or newer"),
         source: "CVE-2026-115538",
     },
     // The release notes do not say since when this one exists.
@@ -132,8 +147,8 @@ pub(super) const FAULTS: &[Fault] = &[
         versions: &[Version(29, 8, 0)..=Version(29, 8, u32::MAX)],
         feature: Feature::Encryption,
         severity: Severity::Info,
-        effect: "can send packets of an encrypted network in plain text after an error",
-        help: "update Docker to 29.9.3 or newer",
+        effect: "might send packets of an encrypted network in plain text after an error",
+        remedy: EngineRemedy::UpdateDocker("update Docker to 29.9.3 or newer"),
         source: "moby/moby#53420",
     },
 ];

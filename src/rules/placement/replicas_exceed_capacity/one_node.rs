@@ -16,10 +16,9 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     if most.value > 0 && count > most.value && has_one_node(service) {
         let waiting = count - most.value;
         let name = code(&service.name.value);
-        let stay = if waiting == 1 { "stays" } else { "stay" };
+
         let message = format!(
-            "{waiting} of {count} replicas of {name} {stay} pending: 1 node can run only \
-             {}",
+            "{waiting} of {count} replicas of {name} will stay pending: 1 node can run only {}",
             most.value
         );
         found

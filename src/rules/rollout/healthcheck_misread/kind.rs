@@ -30,7 +30,7 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
     found
         .draft()
         .milder(Severity::Warning)
-        .report(first, format!("the health check of {} never runs", code(&service.name.value)))
+        .report(first, format!("the health check of {} will never run", code(&service.name.value)))
         .note("Docker ignores a `test` list that starts with neither `CMD` nor `CMD-SHELL`.")
         .help(format!("start the list with `{kind}`"))
         .fix(Patch::risky(patch, format!("start the list with `{kind}`")));

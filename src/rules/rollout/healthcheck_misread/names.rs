@@ -77,8 +77,10 @@ fn check_names(service: &Named<Service>, stack: &Stack, found: &mut Findings) ->
 const NAMES_NOTE: &str = "Docker publishes the name of a task only after its health check passes.";
 
 fn report_own_name(call: &Call, found: &mut Findings) {
-    let message =
-        format!("this health check always fails, because it uses the name {}", code(&call.host));
+    let message = format!(
+        "this health check will always fail, because it uses the name {}",
+        code(&call.host)
+    );
     // Only the program knows whether it connects to a plain word.
     let may_be_word = call.scheme.is_empty() || call.source == Source::ImageHealthCheck;
     found

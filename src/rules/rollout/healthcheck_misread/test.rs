@@ -60,9 +60,9 @@ const NO_PROGRAM: &str = "add a command, or write `disable: true`";
 
 fn report_no_command(kind: &Text, found: &mut Findings) {
     let message = if kind.value == "CMD" {
-        "the first health check crashes the Docker daemon of the node"
+        "the first health check will crash the Docker daemon of the node"
     } else {
-        "every health check fails, because there is no command"
+        "every health check will fail, because there is no command"
     };
     found.report(kind, message).help(NO_PROGRAM);
 }
@@ -74,14 +74,17 @@ fn check_line(test: &Text, found: &mut Findings) {
 
     if test.value == "NONE" {
         found
-            .report(test, "every health check fails, because the shell runs `NONE` as a command")
+            .report(
+                test,
+                "every health check will fail, because the shell runs `NONE` as a command",
+            )
             .help(NO_PROGRAM);
     } else if let Some((kind, rest)) = line.split_once(' ')
         && is_kind(kind)
     {
         let patch = found.site(test.span()).and_then(|it| it.replace(rest.trim()));
         found
-            .report(test, format!("the shell tries to run {} as a program", code(kind)))
+            .report(test, format!("the shell tries to run {} as a command", code(kind)))
             .help(format!("remove {}; a string always runs in a shell", code(kind)))
             .fix(Patch::risky(patch, format!("remove {}", code(kind))));
     } else if let Some(list) = line.strip_prefix('[').and_then(|it| it.strip_suffix(']'))
@@ -117,7 +120,7 @@ fn check_script(kind: &Text, script: &Text, arguments: &[Text], found: &mut Find
     let may_work = !matches!(script.value.as_str(), "curl" | "wget");
     let finding = found.draft().assuming_if(may_work, Assumption::Likely).report(kind, message);
     finding
-        .help("replace `CMD-SHELL` with `CMD`, or write the whole command as one string")
+        .help("replace `CMD-SHELL` with `CMD`\nor write the whole command as one string")
         .fix(fix);
 }
 
@@ -132,10 +135,10 @@ fn check_program(kind: &Text, program: &Text, arguments: &[Text], found: &mut Fi
         found
             .report(
                 program,
-                "every health check fails, because Docker reads the whole command as a program \
-                 name",
+                "every health check will fail, because Docker reads the whole command as an \
+                 executable name",
             )
-            .help("replace `CMD` with `CMD-SHELL`, or write one item for each word")
+            .help("replace `CMD` with `CMD-SHELL`\nor write one item for each word")
             .fix(Patch::risky(patch, "replace `CMD` with `CMD-SHELL`"));
         return;
     }

@@ -21,11 +21,13 @@ use crate::rules::shared::texts;
 impl Effect {
     fn note(self) -> &'static str {
         match self {
-            Self::DoesNotStart => "Traefik does not start.",
-            Self::DropsAll => "Traefik drops every service, and their addresses answer 404.",
-            Self::DropsService => "Traefik drops the service, and its addresses answer 404.",
-            Self::DropsFile => "Traefik loads nothing from this file.",
-            Self::DisablesRouter => "Traefik disables the router, and its addresses answer 404.",
+            Self::DoesNotStart => "Traefik will not start.",
+            Self::DropsAll => "Traefik will drop every service, and their routes will return 404.",
+            Self::DropsService => "Traefik will drop the service, and its routes will return 404.",
+            Self::DropsFile => "Traefik will load nothing from this file.",
+            Self::DisablesRouter => {
+                "Traefik will disable the router, and its routes will return 404."
+            }
             Self::Other(note) => note,
         }
     }
@@ -89,9 +91,17 @@ impl Fault {
         let has_proxy = table(stack).proxies().next().is_some();
         match self.effect {
             Effect::Other("") => {}
-            Effect::DropsService | Effect::DisablesRouter if !has_proxy => {
-                let start = "If Traefik reads these labels, it";
-                finding.note(self.effect.note().replacen("Traefik", start, 1));
+            Effect::DropsService if !has_proxy => {
+                finding.note(
+                    "If Traefik reads these labels, it will drop the service, and its routes will \
+                     return 404.",
+                );
+            }
+            Effect::DisablesRouter if !has_proxy => {
+                finding.note(
+                    "If Traefik reads these labels, it will disable the router, and its routes \
+                     will return 404.",
+                );
             }
             effect => _ = finding.note(self.note.as_deref().unwrap_or(effect.note())),
         }

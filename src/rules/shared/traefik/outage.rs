@@ -81,7 +81,10 @@ impl Finding {
                 && route.route.owner.as_ref().is_some_and(|it| self.is_about(stack, it))
             {
                 route.is_explained = true;
-                self.add_effect(format!("{} loses its login", subject([route.name.as_str()])));
+                self.add_effect(format!(
+                    "{} will lose its authentication",
+                    subject([route.name.as_str()])
+                ));
             }
         }
     }
@@ -112,7 +115,7 @@ impl Finding {
         addresses.dedup();
         if !addresses.is_empty() {
             self.note(format!(
-                "This takes {} down.",
+                "This will take {} down.",
                 together(addresses.iter().map(String::as_str))
             ));
             self.outages = addresses;

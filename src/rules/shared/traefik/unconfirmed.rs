@@ -219,13 +219,16 @@ fn check(
 fn unconfirmed_fault(name: &Name, first: &NewUse, meant: Option<&str>) -> Fault {
     let text = name.text.as_str();
     let (noun, effect) = match name.kind {
-        Kind::EntryPoint => ("entry point", "If it does not, requests for this router get 404."),
-        Kind::Middleware => {
-            ("middleware", "If it does not, it disables the router, whose addresses answer 404.")
+        Kind::EntryPoint => {
+            ("entry point", "If it does not, requests for this router will get 404.")
         }
+        Kind::Middleware => (
+            "middleware",
+            "If it does not, it will disable the router, whose routes will return 404.",
+        ),
         Kind::Resolver => (
             "certificate resolver",
-            "If it does not, it serves its self-signed default certificate.",
+            "If it does not, it will serve its self-signed default certificate.",
         ),
     };
     let message =

@@ -43,7 +43,7 @@ pub(super) fn by_constraint(
         return false;
     }
 
-    let verb = if excludes { "starts" } else { "might start" };
+    let verb = if excludes { "will start" } else { "might start" };
     let message = format!(
         "{} {verb} on another node without its data: the {kind} {} stays where it is",
         code(&service.name.value),

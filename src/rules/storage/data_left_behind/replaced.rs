@@ -70,7 +70,7 @@ pub(super) fn check(
         let (message, help) = match (reverted, &loss.destination) {
             (Some(RevertedMove::NeverUsed), _) => continue,
             (Some(_), Some(destination)) => describe_return(&subject, &loss.storage, destination),
-            _ => (format!("{subject} starts without its data{}", loss.reason), loss.help),
+            _ => (format!("{subject} will start without its data{}", loss.reason), loss.help),
         };
 
         let undoes_last_deploy =
@@ -179,7 +179,7 @@ fn lost_mount<'a>(before: &Mount, after: Option<&'a Mount>) -> Loss<'a> {
         destination: after.map(|it| it.source.clone()).filter(|it| !it.is_empty()),
         reason,
         help: format!(
-            "keep {source}, or copy the data before the deploy if the destination is empty"
+            "keep {source}\nor copy the data before the deploy if the destination is empty"
         ),
     }
 }
@@ -213,7 +213,8 @@ fn moved_directory<'a>(old: &ServiceSpec, new: &'a ServiceSpec) -> Option<Loss<'
                 path(&old),
                 path(new.as_deref().unwrap_or(is.path))
             ),
-            "keep its directory and the target of its mount, or copy the data before the deploy if the destination is empty"
+            "keep its directory and the target of its mount\n\
+             or copy the data before the deploy if the destination is empty"
                 .to_owned(),
         ),
     };

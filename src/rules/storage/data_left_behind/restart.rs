@@ -85,7 +85,7 @@ fn check(
         .report(
             written.map_or(service.name.place, |it| it.place),
             format!(
-                "this {} can move {} to another node, where its volume {} is empty",
+                "this {} might move {} to another node, where its volume {} is empty",
                 if old.name == new.name { "restart" } else { "deploy" },
                 named(service),
                 code(&volume.source)
@@ -126,7 +126,7 @@ fn advise_pin(
     let hosts: Vec<&str> =
         homes.iter().map(|it| cluster.nodes[*it].hostname.value.as_str()).collect();
     if is_real && old.name != new.name && !hosts.is_empty() {
-        finding.note(format!("The data of {} stays on {}.", code(&old.name), hosts.join(", ")));
+        finding.note(format!("The data of {} will stay on {}.", code(&old.name), hosts.join(", ")));
     }
 
     finding.help(match hosts[..] {

@@ -59,7 +59,7 @@ pub(super) fn to_earlier_node(
     let there = code(&name(target));
     let now = code(&name(&current.node));
     let message = format!(
-        "{} returns to {there}, where it ran before: both that node and {now} have a volume {}",
+        "{} will return to {there}, where it ran before: both that node and {now} have a volume {}",
         named(service),
         code(&volume.source)
     );

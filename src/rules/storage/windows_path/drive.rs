@@ -27,13 +27,13 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, found: &mut Finding
         let stops = if is_on_linux { Stops::Tasks } else { Stops::Nothing };
         let finding = found.draft().stopping(stops).report(mount.place, message);
         if is_on_linux {
-            finding.note("A Linux node rejects each task, because that path is not absolute.");
+            finding.note("A Linux node will reject each task, because that path is not absolute.");
         }
 
         if let Some(volume) = declared {
             finding
                 .related(volume.name.span(), "this volume is not mounted")
-                .help("give the volume a longer name, or use the long form of the mount")
+                .help("give the volume a longer name\nor use the long form of the mount")
                 .at_least(Severity::Error);
         } else {
             finding.help("give the volume a longer name, and add it to the top-level `volumes`");

@@ -20,7 +20,7 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         if starts_with_drive(&source.value) && !starts_with_drive(target) {
             found
                 .report(source, format!("no Linux node has the path {}", code(&source.value)))
-                .note("A Linux node rejects each task.")
+                .note("A Linux node will reject each task.")
                 .help("write a path that the nodes have, such as `/srv/data`");
         }
     }

@@ -82,7 +82,7 @@ fn report(
     let is_orphan = name.starts_with(&format!("{}_", deployment.name));
     finding.help(if is_orphan && deployment.stack.unknown.namesake.is_none() {
         Action::Remove(&other.spec, deployment.all).advise(format!(
-            "run `{}` before the deploy, if that service has left the stack",
+            "run `{}` before the deploy, if that service was removed from the stack file",
             Command::remove_service(&swarm, name, None)
         ))
     } else {

@@ -158,8 +158,8 @@ fn report_refused(
     finding.help("publish a different port in the stack that does not run yet");
 
     let how = if user.port.is_host { "a host-published port" } else { "an ingress port" };
-    finding.note(format!(
-        "Docker's error: port '{number}' is already in use by service '{name}' (ID) as {how}"
+    finding.docker_error(format!(
+        "port '{number}' is already in use by service '{name}' (ID) as {how}"
     ));
 }
 
@@ -200,6 +200,7 @@ fn report_pending(
         .report(port.at, format!("{name} of {file} needs port {number} of the same nodes"));
     finding.service = Some(service.name.value.clone());
     finding
-        .note("Some tasks stay pending. Docker's message: host-mode port already in use")
-        .help("publish a different port in one of the stacks, or run them on different nodes");
+        .note("Some tasks will stay pending.")
+        .docker_error("host-mode port already in use")
+        .help("publish a different port in one of the stacks\nor run them on different nodes");
 }

@@ -34,10 +34,13 @@ pub(super) fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) 
             .assuming_if(change.may_fail(), Assumption::Likely)
             .report(span, message);
         finding.service.clone_from(&change.key);
-        finding.help("publish a different port, or free the port in an earlier deploy");
-        let word = if change.may_fail() { "Docker's possible error" } else { "Docker's error" };
+        finding.help("publish a different port\nor free the port in an earlier deploy");
+
         if let Some(error) = change.message() {
-            finding.note(format!("{word}: {error}"));
+            if change.may_fail() {
+                finding.note("The deploy might fail, depending on the order of the updates.");
+            }
+            finding.docker_error(error);
         }
     }
 }

@@ -16,7 +16,7 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, found: &mut Findings) {
         // In an env file, an empty value is a blank for the user to fill in.
         if is_empty && variable.env_file.is_none() {
             let message = format!(
-                "{} gets the value of the shell, because its own value is empty",
+                "{} will get its value from the shell, because its own value is empty",
                 code(name)
             );
             found.report(variable.place, message).help(format!(
