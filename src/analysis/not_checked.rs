@@ -70,22 +70,21 @@ impl Kind {
     /// Returns advice on how to make the check.
     pub(crate) fn remedy(self) -> &'static str {
         match self {
-            Self::ExternalNetworks => "use --live, or `networks` in nodes.yml",
-            Self::ExternalSecrets => "use --live, or `secrets` in nodes.yml",
-            Self::ExternalConfigs => "use --live, or `configs` in nodes.yml",
-            Self::Placement => "use --live, or `swarm-plan nodes export`",
-            Self::RunningState | Self::EarlierValues => "use --live",
-            Self::HiddenObjects => "use the key of an administrator",
+            Self::ExternalNetworks => "use --live, or list it under `networks` in nodes.yml",
+            Self::ExternalSecrets => "use --live, or list it under `secrets` in nodes.yml",
+            Self::ExternalConfigs => "use --live, or list it under `configs` in nodes.yml",
+            Self::Placement | Self::RunningState | Self::EarlierValues => "use --live",
+            Self::HiddenObjects => "use an administrator's API key",
             Self::ImageLookups => "remove the cause, or use --images=false",
             Self::PruneSwitch => "add --prune or --prune=false",
             Self::PullSwitch => "add --resolve-image",
-            Self::Images => "add --images",
-            Self::PartialStack => "list all its files under `[[stacks]]`",
-            Self::Files => "run with --strict where you deploy",
-            Self::StackName => "add -s NAME, or list the stack under `[[stacks]]`",
-            Self::SkippedFiles => "pass the file if deployed; see `check -v`",
-            Self::Variables => "use --env-file, or `given` in settings",
-            Self::AssumedNodes => "list your nodes in nodes.yml; see `swarm-plan init`",
+            Self::Images => "use --images",
+            Self::PartialStack => "list all its files under `[[stacks]]` in swarm-plan.toml",
+            Self::Files => "use --strict on the machine that deploys",
+            Self::StackName => "use -s NAME to set the real name",
+            Self::SkippedFiles => "if you deploy this file, pass it as an argument",
+            Self::Variables => "use --env-file",
+            Self::AssumedNodes => "list your nodes in nodes.yml",
             Self::RefusedStacks => "see `swarm-plan check`",
             Self::ConfigCalls => "check the host or the syntax there",
             Self::ChangedFiles => "check by hand which services need it",
@@ -106,7 +105,7 @@ impl Kind {
         )
     }
 
-    /// Whether nearly every report has this gap, so that it deserves no line of its own.
+    /// Whether nearly every report has this gap, so that a report about a change omits it.
     pub(crate) fn is_usual(self) -> bool {
         matches!(self, Self::Images | Self::StackName | Self::AssumedNodes)
     }
@@ -118,8 +117,23 @@ pub(crate) struct Gap {
     /// Whether it is unlikely to hide a failure, as a file for development is. These sort last.
     pub is_minor: bool,
     pub name: String,
-    /// The cause, if the kind does not imply it. Advice can follow after `; `.
-    pub reason: Option<String>,
+    /// Why it was not checked, if the kind does not imply that.
+    pub cause: Option<String>,
+    /// How to check it, if the remedy for its kind does not apply.
+    pub remedy: Option<&'static str>,
+}
+
+impl Gap {
+    /// Creates a gap that has its own cause.
+    pub(crate) fn new(name: String, cause: &str, remedy: Option<&'static str>) -> Self {
+        Self { is_minor: false, name, cause: Some(cause.to_owned()), remedy }
+    }
+
+    /// Returns the cause, followed by the remedy if there is one.
+    pub(crate) fn reason(&self) -> Option<String> {
+        let cause = self.cause.as_ref()?;
+        Some(self.remedy.map_or_else(|| cause.clone(), |remedy| format!("{cause}; {remedy}")))
+    }
 }
 
 /// A part of a file that its reader does not follow.
@@ -134,19 +148,19 @@ pub(crate) struct GivenUp {
 impl From<GivenUp> for Gap {
     fn from(GivenUp { path, line, reason }: GivenUp) -> Self {
         let name = line.map_or_else(|| path.clone(), |line| format!("{path}:{line}"));
-        Self { is_minor: false, name, reason: Some(reason.to_owned()) }
+        Self::new(name, reason, None)
     }
 }
 
 impl<T: Into<String>> From<T> for Gap {
     fn from(name: T) -> Self {
-        Self { is_minor: false, name: name.into(), reason: None }
+        Self { is_minor: false, name: name.into(), cause: None, remedy: None }
     }
 }
 
 impl Serialize for Gap {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        match &self.reason {
+        match self.reason() {
             None => serializer.serialize_str(&self.name),
             Some(reason) => serializer.collect_str(&format_args!("{} ({reason})", self.name)),
         }

@@ -128,7 +128,7 @@ pub(crate) fn failures(stack: &Stack, sources: &Sources) -> Vec<Gap> {
         let span = service.image.as_ref()?.span();
         let written = sources.get(span.source).text.get(span.range())?;
         let name = written.trim().trim_matches(['"', '\'']);
-        Some(Gap { reason: Some(problem.clone()), ..name.into() })
+        Some(Gap::new(name.to_owned(), problem, None))
     });
     failures.collect()
 }

@@ -59,9 +59,10 @@ impl Inputs {
         if let (Some(SkippedInventory::Foreign(path)), None) =
             (&self.deploy.skipped_nodes, &self.cluster)
         {
-            let reason = "skipped as another program's file; see `swarm-plan nodes check`";
+            let cause = "skipped as another tool's file";
+            let remedy = Some("see `swarm-plan nodes check`");
             let path = path.display().to_string();
-            gaps.add(Kind::UnreadParts, [GivenUp { path, line: None, reason }]);
+            gaps.add(Kind::UnreadParts, [Gap::new(path, cause, remedy)]);
         }
     }
 
@@ -88,17 +89,19 @@ impl Inputs {
             let files = self.files.iter().map(|id| sources.get(*id));
             let templates =
                 files.filter(|file| stack.unknown.marks.iter().any(|it| file.text.contains(it)));
-            let reason = "its placeholders are unknown; check the rendered file with -c";
+            let cause = "its placeholders are unknown";
+            let remedy = Some("check the rendered file with -c");
             gaps.add(
                 Kind::UnreadParts,
-                templates.map(|it| GivenUp { path: it.name.clone(), line: None, reason }),
+                templates.map(|it| Gap::new(it.name.clone(), cause, remedy)),
             );
         }
 
         if let Some(program) = &self.deploy.rendering.rewritten_by {
             let path = format!("what {program} changes");
-            let reason = "it is never run; check its result with -c";
-            gaps.add(Kind::UnreadParts, [GivenUp { path, line: None, reason }]);
+            let cause = "swarm-plan does not run it";
+            let remedy = Some("check its result with -c");
+            gaps.add(Kind::UnreadParts, [Gap::new(path, cause, remedy)]);
         }
 
         gaps.add(Kind::Files, stack.files_elsewhere.iter().map(|it| self.shown_path(it.into())));

@@ -98,12 +98,8 @@ impl Drift {
         let differs: Vec<&StackDrift> = differs.collect();
 
         let all = count(self.stacks.len(), "stack");
-        let clause = not_checked::clause(&extras.not_checked);
         if differs.is_empty() && troubles.is_empty() {
-            page.verdict(
-                Sign::Works,
-                &format!("{all}: the swarm runs what the files say{clause}"),
-            )?;
+            page.verdict(Sign::Works, &format!("{all}: the swarm matches the stack files"))?;
             return self.limits(extras, page);
         }
 
@@ -112,7 +108,7 @@ impl Drift {
             0 => format!("{all}: no differences from the files, but the swarm needs attention"),
             number => format!("{number} of {all} {verb} from the files"),
         };
-        page.verdict(extras.sign.max(outcome::DeploySign::Risk).into(), &(verdict + &clause))?;
+        page.verdict(extras.sign.max(outcome::DeploySign::Risk).into(), &verdict)?;
         self.limits(extras, page)?;
 
         page.blank()?;
@@ -126,7 +122,7 @@ impl Drift {
         let next = Command::reading_swarm(&extras.swarm, "diff --live")
             .with_same_inputs()
             .option("-s", &first.name);
-        page.command(0, &format!("Next: {next}"))
+        page.command(0, &format!("For details, run: {next}"))
     }
 
     /// Writes what could not be compared.
@@ -136,7 +132,7 @@ impl Drift {
             page.line(
                 0,
                 &format!(
-                    "The content of {names} cannot be compared: Swarm does not show a secret."
+                    "The content of {names} cannot be compared, because Swarm does not reveal secrets."
                 ),
             )?;
         }
@@ -148,11 +144,13 @@ fn lines(swarm: &SwarmSelection, stack: &StackDrift) -> Vec<(String, String)> {
     let text = match &stack.state {
         Drifted::No => return Vec::new(),
         Drifted::Refused => format!(
-            "Docker refuses the files; see `{}`",
+            "Docker will reject the files; see `{}`",
             Command::swarm_plan(swarm, "check").with_same_inputs()
         ),
         Drifted::NotDeployed(files) => format!("is not deployed ({})", few(files)),
-        Drifted::NoFile(services) => format!("runs, but no file has it ({})", few(services)),
+        Drifted::NoFile(services) => {
+            format!("is running, but has no stack file ({})", few(services))
+        }
         Drifted::Services(them) => {
             return them.iter().map(|it| (it.name.clone(), service(it))).collect();
         }
@@ -168,7 +166,9 @@ fn service(service: &ServiceDrift) -> String {
     match &service.origin {
         Origin::Unknown => keys,
         Origin::Revision { id, day } => format!("{keys}: runs revision {id} of {day}"),
-        Origin::ByHand => format!("{keys}: changed by hand, as no revision has this"),
-        Origin::NotIn(count) => format!("{keys}: none of the last {count} revisions has this"),
+        Origin::ByHand => format!("{keys}: changed by hand, as no revision has this value"),
+        Origin::NotIn(count) => {
+            format!("{keys}: none of the last {count} revisions has this value")
+        }
     }
 }

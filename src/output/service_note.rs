@@ -8,14 +8,13 @@ use crate::output::text::few;
 /// Returns a note as a sentence, or `None` if another part of its row says the same.
 pub(super) fn sentence(note: &ServiceNote) -> Option<String> {
     let tasks = |number: u64, verb: &str| {
-        let ending = if number == 1 { "s" } else { "" };
-        (number > 0).then(|| format!("{} {verb}{ending}", count(number, "task")))
+        (number > 0).then(|| format!("{} will {verb}", count(number, "task")))
     };
 
     let text = match note {
         ServiceNote::RemovedFirst | ServiceNote::WithoutDigest => return None,
         ServiceNote::Unpinned => {
-            "Without the digest, tasks restart if the tag points to another image.".to_owned()
+            "Without the digest, tasks will restart if the tag points to another image.".to_owned()
         }
         ServiceNote::GlobalTasks { started, stopped } => {
             let parts: Vec<String> =
@@ -23,10 +22,11 @@ pub(super) fn sentence(note: &ServiceNote) -> Option<String> {
             format!("With the new constraints, {}.", parts.join(" and "))
         }
         ServiceNote::GlobalTasksUnknown => {
-            "Tasks start and stop on the nodes that the new constraints add and remove.".to_owned()
+            "Tasks will start and stop on the nodes that the new constraints add and remove."
+                .to_owned()
         }
         ServiceNote::NoNode => {
-            "No available node matches its constraints, so no task runs.".to_owned()
+            "No available node matches its constraints, so no task will run.".to_owned()
         }
         ServiceNote::RolledBack => {
             "Its last update was rolled back. Check that this is not the same version.".to_owned()

@@ -68,6 +68,7 @@ pub use covered::COVERED;
 pub use entry::Entry;
 pub use former::{GONE, current, is_gone};
 pub use list::ALL;
+pub(crate) use network::traefik_network_unshared::cut_off_from_traefik;
 pub use part::{is_of_absence, is_part};
 pub(crate) use placement::placing::eligible;
 pub(crate) use placement::swarm_api_not_on_manager::needs_manager;
@@ -77,7 +78,9 @@ pub(crate) use refusals::causes::{is_typo, may_need_compose, needs_compose};
 pub(crate) use refusals::is_compose_key;
 pub(crate) use refusals::is_compose_only;
 pub use refusals::is_refusal;
-pub(crate) use rollout::change_effect_unknown::{is_doubt, join_doubts, of_file as unknown_effect};
+pub(crate) use rollout::change_effect_unknown::{
+    ChangeDoubt, is_doubt, join_doubts, of_file as unknown_effect,
+};
 pub(crate) use rollout::orphaned_service::of_stack as orphaned_stack;
 pub(crate) use secrets::secret_path_as_value::depends_on_source_code;
 pub(crate) use security::insecure_admin_interface::admin_ports;
@@ -86,11 +89,19 @@ pub(crate) use storage::mounted_config_changed::{MountedFile, Uptake};
 /// The IDs of the rules that code outside of the rules treats in a special way.
 pub(crate) mod id {
     use crate::rules::{
-        compose, inventory, network, refusals, rollout, secrets, security, storage, suppressions,
-        swarm, variables,
+        compose, inventory, network, placement, refusals, rollout, secrets, security, storage,
+        suppressions, swarm, variables,
     };
 
     pub(crate) const CHANGE_EFFECT_UNKNOWN: &str = rollout::change_effect_unknown::RULE.id;
+    pub(crate) const MISSING_EXTERNAL_OBJECTS: [&str; 3] = [
+        refusals::MISSING_EXTERNAL_CONFIG.rule.id,
+        refusals::MISSING_EXTERNAL_NETWORK.rule.id,
+        refusals::MISSING_EXTERNAL_SECRET.rule.id,
+    ];
+    pub(crate) const REQUIRED_PORT_CLOSED: &str = inventory::required_port_closed::RULE.id;
+    pub(crate) const PLACEMENT_ORDER_DEPENDENT: &str =
+        placement::placement_order_dependent::RULE.id;
     pub(crate) const COMPOSE_ONLY_KEY: &str = refusals::COMPOSE_ONLY_KEY.rule.id;
     pub(crate) const LOCAL_VOLUME_UNPINNED: &str = storage::local_volume_unpinned::RULE.id;
     pub(crate) const COMPOSE_OUTPUT_REFUSED: &str = compose::compose_output_refused::RULE.id;

@@ -29,13 +29,17 @@ pub(super) fn report(left_out: &[SkippedFile]) {
 pub(in crate::cli) fn not_checked(left_out: &[SkippedFile]) -> NotChecked {
     let skipped = left_out.iter().filter(|it| it.reason != Reason::Excluded);
     let mut gaps = NotChecked::default();
-    let gap = |file: &SkippedFile| Gap {
-        is_minor: is_minor(file),
-        name: file.path.clone(),
-        reason: Some(describe_reason(file).into_owned()),
-    };
     gaps.add(Kind::SkippedFiles, skipped.map(gap));
     gaps
+}
+
+fn gap(file: &SkippedFile) -> Gap {
+    let remedy = match file.reason {
+        _ if file.is_unlisted => Some("add it to `stacks` or `exclude`"),
+        Reason::Template => Some("run `swarm-plan init` to list your stacks"),
+        _ => None,
+    };
+    Gap { is_minor: is_minor(file), ..Gap::new(file.path.clone(), &describe_reason(file), remedy) }
 }
 
 /// Whether a skipped file is unlikely to be deployed to a swarm.
@@ -88,14 +92,17 @@ pub(super) fn no_stacks_message(
 
     let given_up = projects.given_up(&projects.here.clone()).unwrap_or_default();
     let unfollowed: Vec<_> = given_up.iter().flat_map(|(_, gaps)| gaps).collect();
-    for Gap { name, reason, .. } in unfollowed.iter().take(MAX_LISTED_FILES) {
-        let reason = reason.as_deref().unwrap_or_default();
-        let _ = write!(text, "\n  not checked: {}: {reason}", escaped(name));
+    for gap in unfollowed.iter().take(MAX_LISTED_FILES) {
+        let reason = gap.reason().unwrap_or_default();
+        let _ = write!(text, "\n  not checked: {}: {reason}", escaped(&gap.name));
     }
 
     if !unfollowed.is_empty() {
-        text.push_str("\nTo list your stacks: swarm-plan init");
-    } else if left_out.iter().any(|it| it.reason == Reason::NoSign && !it.is_unlisted) {
+        text.push_str("\nRun `swarm-plan init` to list your stacks.");
+    } else if left_out
+        .iter()
+        .any(|it| matches!(it.reason, Reason::NoSign | Reason::Development) && !it.is_unlisted)
+    {
         text.push_str("\n`swarm-plan convert` writes a stack file for a Compose project.");
     }
 
@@ -122,24 +129,28 @@ fn stacks_elsewhere(projects: &mut Projects) -> Option<String> {
 }
 
 fn describe_skipped(file: &SkippedFile) -> String {
-    format!("not checked: {}: {}", escaped(&file.path), escaped(&describe_reason(file)))
+    format!(
+        "not checked: {}: {}",
+        escaped(&file.path),
+        escaped(&gap(file).reason().unwrap_or_default())
+    )
 }
 
 fn describe_reason(file: &SkippedFile) -> Cow<'static, str> {
     Cow::Borrowed(match &file.reason {
-        _ if file.is_unlisted => "not listed; add it to `stacks` or `exclude`",
-        Reason::Development => "it is for Compose; see `swarm-plan convert --help`",
-        Reason::Sample if is_retired(&file.path) => "its path shows that it is retired",
-        Reason::NoServices => "it has no `services`",
-        Reason::NoSign => "no command names it, and it has no key that only Swarm reads",
-        Reason::Sample => "its path shows that it is a sample, a test or a copy",
-        Reason::Template => "it is a template; list it with `swarm-plan init`",
-        Reason::Override => "it only adds to another file, and no command names both",
+        _ if file.is_unlisted => "not listed in swarm-plan.toml",
+        Reason::Development => "written for Docker Compose",
+        Reason::Sample if is_retired(&file.path) => "the path suggests a retired stack",
+        Reason::NoServices => "no `services` section",
+        Reason::NoSign => "not used by any deploy command, and no Swarm-specific keys",
+        Reason::Sample => "the path suggests a sample, a test or a copy",
+        Reason::Template => "written as a template",
+        Reason::Override => "an override file, but no deploy command shows its base file",
         Reason::MadeBase(base) => {
-            return format!("it is deployed together with {base}, which only the deploy has")
+            return format!("deployed together with {base}, which exists only at deploy time")
                 .into();
         }
-        Reason::Excluded => "the settings exclude it",
-        Reason::Unreadable => "it has a mistake and cannot be read",
+        Reason::Excluded => "excluded in swarm-plan.toml",
+        Reason::Unreadable => "cannot be parsed",
     })
 }

@@ -160,7 +160,7 @@ fn differences(outcome: &Reviewed, extras: &mut DriftExtras) -> Differences {
     add_image_troubles(outcome, &mut differences, extras);
     add_ended_servers(outcome, extras);
     for name in drift::undeclared(diff) {
-        extras.troubles.push((name, "runs, but is not in the stack file".to_owned()));
+        extras.troubles.push((name, "is running, but is not in the stack file".to_owned()));
     }
 
     let is_in_stack = |name: &String| diff.changes().any(|it| it.name == *name);

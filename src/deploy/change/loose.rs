@@ -16,6 +16,7 @@ use crate::deploy::report::{StackReport, Stacks};
 use crate::deploy::{StackDeploy, full_path, relative};
 use crate::repository::discovery::{Inventories, Project};
 use crate::rules;
+use crate::rules::ChangeDoubt;
 use crate::rules::advice::Action;
 use crate::rules::framework::change::ScriptError;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
@@ -31,6 +32,7 @@ pub(crate) struct LooseFinding {
 /// A finding before its level is known.
 struct Draft {
     diagnostic: Diagnostic,
+    doubt: ChangeDoubt,
     /// The label of the stack that it was about, if there was one.
     stack: Option<String>,
     file: PathBuf,
@@ -79,6 +81,7 @@ impl Change {
             let diagnostic = rules::orphaned_stack(&name, swarm.as_deref(), &action);
             drafts.push(Draft {
                 diagnostic,
+                doubt: ChangeDoubt::Other,
                 stack: Some(old.label()),
                 file: file.clone(),
                 line: 1,
@@ -96,9 +99,10 @@ impl Change {
             let file = PathBuf::from(&gap.name);
             let inside = project.relative(&full_path(&file));
             let error = self.paths.reach.as_ref().and_then(|it| it.script_error(&inside));
-            let diagnostic = rules::unknown_effect(gap.name.clone(), error);
+            let (diagnostic, doubt) = rules::unknown_effect(gap.name.clone(), error);
             drafts.push(Draft {
                 diagnostic,
+                doubt,
                 stack: None,
                 file,
                 line: error.map_or(1, ScriptError::line),
@@ -133,7 +137,13 @@ impl Draft {
         if *is_certain {
             diagnostic.at_least(Severity::Error);
         }
-        Self { diagnostic, stack: stack.clone(), file: script.into(), line: *line }
+        Self {
+            diagnostic,
+            doubt: ChangeDoubt::Other,
+            stack: stack.clone(),
+            file: script.into(),
+            line: *line,
+        }
     }
 
     /// Places the finding on its line, and applies the settings and ignore comments of its file. Returns `None` if
@@ -159,6 +169,7 @@ impl Draft {
         let range = source.line_range(line);
         self.diagnostic.span = Span::new(id, range.start, range.end);
         let mut finding = finding_in_file(self.diagnostic, &sources, &deploy.levels)?;
+        finding.doubt = self.doubt;
 
         // The secrets of such a file are not located, so a report gets only the words of the deploy command.
         let (before, command) = split_command(&source.text[range]);

@@ -152,15 +152,16 @@ fn assumed_nodes(finding: &Finding, sources: &Sources) -> Option<Gap> {
     let line = source.line_of(finding.span.start()) + 1;
     let name = format!("{} at {}:{line}", finding.rule, source.name);
 
-    let reason = match &finding.service {
+    Some(match &finding.service {
         Some(service) if finding.rule == crate::rules::id::LOCAL_VOLUME_UNPINNED => {
-            let node = if assumed == "one node" { "a second node" } else { "more nodes" };
             let service = service.escape_debug();
-            format!("{assumed}; with {node}, `{service}` can start without its data")
+            let cause = format!(
+                "{assumed}; if you add a node, `{service}` might start there with an empty volume"
+            );
+            Gap::new(name, &cause, None)
         }
-        _ => assumed.to_owned(),
-    };
-    Some(Gap { is_minor: true, name, reason: Some(reason) })
+        _ => Gap { is_minor: true, ..Gap::new(name, assumed, None) },
+    })
 }
 
 /// Names the service in each finding of an exported stack, which has no file in which the user could look up a line.

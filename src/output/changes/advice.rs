@@ -9,6 +9,7 @@ use swarm_plan_core::swarm::spec::PortConfig;
 
 use crate::deployers::command::{Command, SwarmSelection};
 use crate::output::changes::Reviewed;
+use crate::output::finding::HelpLine;
 use crate::rules::advice::{Action, new_name};
 
 /// How to avoid a refusal.
@@ -20,6 +21,19 @@ pub(super) struct Advice {
 }
 
 impl Advice {
+    /// Returns it as the help of a finding.
+    pub(super) fn help(&self) -> HelpLine {
+        HelpLine::with_commands(&self.text, self.command.iter().cloned().collect())
+    }
+
+    /// Returns it as a note for a row that has no finding.
+    pub(super) fn sentence(&self) -> String {
+        match &self.command {
+            Some(command) => format!("To fix this, {}: `{command}`", self.text),
+            None => format!("To fix this, {}.", self.text),
+        }
+    }
+
     fn edit(text: String) -> Self {
         Self { text, command: None }
     }
@@ -49,9 +63,11 @@ pub(super) fn advice(
     let has = |path: &str| change.fields.iter().any(|it| it.path == path);
 
     let guessed_stack = reviewed.review.is_name_guessed.then_some(diff.name);
+    let placeholder =
+        if guessed_stack.is_some() { " (replace STACK with the stack name)" } else { "" };
     if let Some(commands) = free_ports(swarm, diff, change, guessed_stack) {
         return Some(Advice {
-            text: Action::FreePort.advise("free the port before the deploy"),
+            text: Action::FreePort.advise("free the port before the deploy") + placeholder,
             command: Some(commands),
         });
     }
@@ -62,7 +78,7 @@ pub(super) fn advice(
     }
 
     let remove = |text: String, service: &str| Advice {
-        text,
+        text: text + placeholder,
         command: Some(Command::remove_service(swarm, service, guessed_stack).into()),
     };
     match (change.object, change.outcome) {

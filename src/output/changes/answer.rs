@@ -6,15 +6,16 @@ use swarm_plan_core::plan::diff::{self, Object, Outcome};
 
 use crate::analysis::requests::Entrances;
 use crate::deployers::command::SwarmSelection;
-use crate::models::traefik::route_change::RouteChange;
+use crate::models::traefik::route_change::{RouteChange, RouteEvent};
 use crate::output::changes::document::Document;
 use crate::output::changes::edit::Edit;
-use crate::output::changes::gaps::{Gaps, assumed_values, has_changed_file};
 use crate::output::changes::problem::Problem;
 use crate::output::changes::row::{Reached, Row};
 use crate::output::changes::summary::{Effect, StackEvent};
-use crate::output::changes::{Reviewed, View, left, routes, shorten, words, written};
-use crate::output::plan::lost_managers;
+use crate::output::changes::{Reviewed, View, left, routes, shorten, totals, words, written};
+use crate::output::finding::FindingBlock;
+use crate::output::not_checked::{Gaps, assumed_values, has_changed_file};
+use crate::output::plan::{UpdateChart, lost_managers};
 use crate::output::signs::Sign;
 use crate::output::views::order::Listing;
 use crate::rules::framework::diagnostic::Severity;
@@ -46,7 +47,7 @@ pub(super) struct Content {
     /// How the updates stop losing requests.
     pub remedy: Option<String>,
     /// The updates on one time axis, for the formats that cannot draw.
-    pub timeline: Option<Listing>,
+    pub timeline: Option<UpdateChart>,
     /// The sections about the order of the updates.
     pub order: Vec<Listing>,
     /// Where the deploy stops, and what it has changed by then.
@@ -58,7 +59,12 @@ pub(super) struct Content {
     /// The names of the values from outside Git, which are taken to be the same on both sides.
     pub assumed: Vec<String>,
     pub problems: Vec<Problem>,
+    /// The problems of the plan that no finding reports.
+    pub plan_problems: Vec<FindingBlock>,
     pub effects: Vec<Effect>,
+    pub service_outcomes: Vec<Outcome>,
+    /// The number of services that are no longer in the stack file, but will keep running.
+    pub orphaned: usize,
     /// What happens to the stack as a whole.
     pub event: Option<StackEvent>,
     /// The variables with a default that the change adds or removes, while the value stays the same.
@@ -161,12 +167,11 @@ impl Content {
                 .and_then(lost_managers)
                 .map(|it| format!("Note that {it}.")),
             left: left::groups(diff, &review.swarm),
+            service_outcomes: totals::service_outcomes(reviewed),
             ..Self::summary(reviewed, mask)
         };
 
-        if review.concerns.iter().any(|it| it.is_of_removal) {
-            content.show_left_services_as_risks(diff);
-        }
+        content.add_orphaned_services(reviewed);
         content.add_changes(reviewed, document, mask);
         content.rows.extend(written::rows_of_stack(
             diff.name,
@@ -175,17 +180,20 @@ impl Content {
             mask,
         ));
         content.drop_old_rejections(reviewed);
-        content.drop_redundant_help(reviewed);
+        content.add_plan_problems(reviewed);
         content
     }
 
-    /// Gives a row to each service that is no longer in the file, but keeps running.
-    fn show_left_services_as_risks(&mut self, diff: &diff::Diff) {
-        self.left.retain(|it| it.object != Some(Object::Service));
+    /// Counts the orphaned services, and gives a row to those that no finding reports.
+    fn add_orphaned_services(&mut self, reviewed: &Reviewed) {
+        for service in reviewed.diff.left.iter().filter(|it| it.object == Object::Service) {
+            self.orphaned += 1;
 
-        for service in diff.left.iter().filter(|it| it.object == Object::Service) {
-            let effect = "the deploy does not remove it".to_owned();
-            self.rows.push(Row::new(Sign::Risk, "left", service.name.clone(), effect));
+            let mut reported = reviewed.review.concerns.iter().flat_map(|it| &it.removed_service);
+            if !reported.any(|name| *name == service.name) {
+                let effect = "not in the stack file, but will keep running".to_owned();
+                self.rows.push(Row::new(Sign::Risk, "orphaned", service.name.clone(), effect));
+            }
         }
     }
 
@@ -205,13 +213,13 @@ impl Content {
                 } else if lists_new || change.outcome != Outcome::Create {
                     let reached = Reached::of(diff, step.stage, change);
                     let row = Row::of(reviewed, change, shown, &dependents, mask);
-                    self.rows.push(Row { reached, ..row });
+                    self.add_row(Row { reached, ..row }, change, shown);
                 }
             }
         }
 
         if lists_new {
-            document.route_changes.iter().for_each(|it| self.add_route(it));
+            self.add_routes(&document.route_changes);
         }
     }
 
@@ -219,23 +227,22 @@ impl Content {
     fn drop_old_rejections(&mut self, reviewed: &Reviewed) {
         let review = reviewed.review;
         if review.old_gaps.is_some() && review.has_only_old_failures && self.is_blocked() {
-            self.rows.retain(|row| {
-                row.sign != Sign::Fails || !row.edits.is_empty() || row.fix.is_some()
-            });
+            self.rows
+                .retain(|row| row.sign != Sign::Fails || !row.edits.is_empty() || row.has_advice);
         }
     }
 
-    /// Removes the help of the findings for which the report has better help.
-    fn drop_redundant_help(&mut self, reviewed: &Reviewed) {
-        let has_fix = self.rows.iter().any(|it| it.fix.is_some());
-        for finding in self.problems.iter_mut().flat_map(|it| &mut it.finding) {
-            if reviewed.has_better_help(finding, has_fix) {
-                finding.help = None;
-            }
+    /// Lists the changed routes. A finding reports a lost one, so it is only listed next to its replacement.
+    fn add_routes(&mut self, routes: &[RouteChange]) {
+        let added = routes.iter().filter(|it| it.change == RouteEvent::Appears);
+        let with_new_route: Vec<_> = added.map(|it| &it.cause).collect();
+        for route in routes.iter().filter(|it| !it.is_loss() || with_new_route.contains(&&it.cause))
+        {
+            self.add_route(route);
         }
     }
 
-    /// Lists an address that appears or moves below the service whose edit causes that.
+    /// Lists a route below the service whose edit changes it.
     fn add_route(&mut self, route: &RouteChange) {
         let (Some(line), Some(cause)) = (routes::line(route), &route.cause) else { return };
         let name = cause.full_name();
@@ -284,7 +291,7 @@ fn remark(reviewed: &Reviewed) -> Option<&'static str> {
 
     if diff.specs.services.values().any(|it| it.mode.is_job()) {
         return Some(
-            "A deploy still runs each job again, and restarts services whose tag has a new image.",
+            "A deploy will still run each job again, and restart services whose tag has a new image.",
         );
     }
 
@@ -299,8 +306,8 @@ fn remark(reviewed: &Reviewed) -> Option<&'static str> {
         !old.id.is_empty() && !old.spec.task_template.container_spec.image.contains('@')
     });
     Some(if lacks_digest {
-        "Services without a digest still restart if the registry answers, because the deploy adds it."
+        "Services without a digest will still restart if the registry answers, because the deploy adds it."
     } else {
-        "Services still restart if the registry has a new image for the same tag."
+        "Services will still restart if the registry has a new image for the same tag."
     })
 }

@@ -1,16 +1,17 @@
 //! Groups the rows of one or more stacks under headings: one for each service, and one for a widely shared edit.
 
+use std::collections::BTreeSet;
+
 use indexmap::{IndexMap, IndexSet};
 use rustc_hash::FxHashSet;
+use swarm_plan_core::plural::plural;
 
-use crate::output::changes::advice::Advice;
 use crate::output::changes::answer::Content;
 use crate::output::changes::edit::Edit;
 use crate::output::changes::place::Places;
 use crate::output::changes::row::{Reached, Row};
 use crate::output::signs::Sign;
-use crate::output::text::few;
-use crate::rules::advice::dependents::Affected;
+use crate::output::text::{few, listed};
 
 /// The number of services from which an edit that reaches them all gets a heading of its own.
 const LEAST_SHARED: usize = 3;
@@ -22,7 +23,6 @@ pub(super) struct Block<'a> {
     pub targets: Vec<Target<'a>>,
     pub edits: Vec<(&'a Edit, Places<'a>)>,
     pub notes: Vec<String>,
-    pub fixes: Vec<&'a Advice>,
 }
 
 /// The objects on which a deploy has the same effect.
@@ -52,25 +52,29 @@ pub(super) fn of<'a>(stacks: &[&'a Content], is_shown: fn(&Row) -> bool) -> Vec<
     let homes = homes(&groups, mentions.len());
 
     let mut blocks = Vec::new();
-    let mut seen_fixes = FxHashSet::default();
     for (group_index, Group { indexes, edits }) in groups.into_iter().enumerate() {
-        // A row can be in several blocks, but only its home shows its effect and its fix.
+        // A row can be in several blocks, but only its home shows its effect.
         let mention =
             |&index: &usize| Mention { has_row: homes[index] == group_index, ..mentions[index] };
         let members: Vec<_> = indexes.iter().map(mention).collect();
         let reached = members.iter().map(|it| it.row.reached).min().unwrap_or(Reached::Yes);
-        let fixes = members.iter().filter(|it| it.has_row).flat_map(|it| &it.row.fix);
 
-        blocks.push(Block {
-            reached,
-            targets: targets(&members, reached)
-                .into_iter()
-                .chain(others(&members, &mentions))
-                .collect(),
-            edits: with_places(&edits),
-            notes: notes(&members, &edits),
-            fixes: fixes.filter(|it| seen_fixes.insert(*it)).collect(),
-        });
+        let mut targets = targets(&members, reached);
+        let mut notes = notes(&members, &edits);
+        let others = listed_elsewhere(&members, &mentions);
+        if targets.is_empty() {
+            targets.push(Target {
+                sign: Sign::Update,
+                word: "edit",
+                names: others,
+                effect: String::new(),
+                place: Places::default(),
+            });
+        } else if !others.is_empty() {
+            let subject = if edits.len() == 1 { "edit applies" } else { "edits apply" };
+            notes.insert(0, format!("The same {subject} to {}.", listed(&others)));
+        }
+        blocks.push(Block { reached, targets, edits: with_places(&edits), notes });
     }
     blocks
 }
@@ -181,14 +185,14 @@ fn sort_key(group: &Group, mentions: &[Mention]) -> impl Ord + use<> {
     (reached, stops_deploy, first_row, std::cmp::Reverse(group.indexes.len()))
 }
 
-/// Returns the effect of a row for its heading, such as `2 tasks (in staging) (not reached)`.
+/// Returns the effect of a row for its heading, such as `2 tasks (in staging) (will not be applied)`.
 fn qualified_effect(row: &Row, qualifiers: &[&str], block_reached: Reached) -> String {
     let deploys =
         if qualifiers.is_empty() { String::new() } else { format!(" (in {})", few(qualifiers)) };
     let doubt = match row.reached {
         reached if reached == block_reached => "",
-        Reached::No => " (not reached)",
-        _ => " (may not be reached)",
+        Reached::No => " (will not be applied)",
+        _ => " (might not be applied)",
     };
     format!("{}{deploys}{doubt}", row.effect).trim_start().to_owned()
 }
@@ -224,27 +228,15 @@ fn targets<'a>(mentions: &[Mention<'a>], reached: Reached) -> Vec<Target<'a>> {
     targets
 }
 
-/// Returns the heading for the objects that share the edits of a block, but have their rows in other blocks.
-fn others<'a>(block: &[Mention<'a>], all: &[Mention]) -> Option<Target<'a>> {
-    let elsewhere: IndexSet<_> =
+/// Names the objects that share the edits of a block, but have their rows in other blocks.
+fn listed_elsewhere<'a>(block: &[Mention<'a>], all: &[Mention]) -> Vec<&'a str> {
+    let names: IndexSet<_> =
         block.iter().filter(|it| !it.has_row).map(|it| it.row.name.as_str()).collect();
-    if elsewhere.is_empty() {
-        return None;
-    }
-
-    let names = if block.len() == all.len() {
+    if names.len() > 1 && block.len() == all.len() {
         vec!["all changed services"]
     } else {
-        Vec::from_iter(elsewhere)
-    };
-    let word = if block.iter().any(|it| it.has_row) { "also in" } else { "edit in" };
-    Some(Target {
-        sign: Sign::Update,
-        word,
-        names,
-        effect: String::new(),
-        place: Places::default(),
-    })
+        Vec::from_iter(names)
+    }
 }
 
 /// Returns the first copy of each edit, with the places of all.
@@ -290,9 +282,15 @@ fn notes(mentions: &[Mention], edits: &[Vec<&Edit>]) -> Vec<String> {
     let rows = || mentions.iter().filter(|it| it.has_row).map(|it| it.row);
     let callers = rows().flat_map(|it| &it.callers).map(String::as_str);
     let routes: IndexSet<_> = rows().flat_map(|it| &it.routes).cloned().collect();
-    let affected = Affected {
-        callers: callers.filter(|it| !names.contains(it)).collect(),
-        routes: Vec::from_iter(routes),
-    };
-    notes.chain(affected.sentence_about(names.len())).collect()
+    let callers: BTreeSet<_> = callers.filter(|it| !names.contains(it)).collect();
+
+    let mut users = Vec::new();
+    if !callers.is_empty() {
+        users.push(format!("Used by {}.", few(&Vec::from_iter(callers))));
+    }
+    if !routes.is_empty() {
+        let noun = plural(routes.len(), "route");
+        users.push(format!("Serves the {noun} {}.", few(&Vec::from_iter(routes))));
+    }
+    notes.chain((!users.is_empty()).then(|| users.join(" "))).collect()
 }

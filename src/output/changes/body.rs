@@ -10,9 +10,9 @@ use crate::output::changes::View;
 use crate::output::changes::answer::Content;
 use crate::output::changes::blocks::{self, Block};
 use crate::output::changes::headline::{Headline, worst_sign};
-use crate::output::changes::left;
 use crate::output::changes::problem::{self, ListedProblem};
 use crate::output::changes::row::Reached;
+use crate::output::changes::{left, totals};
 use crate::output::links::Links;
 use crate::output::signs::Sign;
 use crate::output::text::few;
@@ -24,15 +24,15 @@ pub(super) struct Body<'a> {
     /// The status of the whole comparison, including the stacks that the headline is not about.
     pub status: Sign,
     blocks: Vec<Block<'a>>,
-    /// Sentences about how the updates stop losing requests. Each deploy would get them, so they are shown on request.
-    pub remedies: IndexSet<&'a String>,
+    /// Lines of help on how the updates stop losing requests. Each deploy would get them, so they are shown on request.
+    pub remedies: IndexSet<&'a str>,
     pub stacks: Vec<&'a Content>,
     /// Sentences about where the deploys stop, the state of the swarm, and harms that leave the sign alone.
     pub halts: Vec<String>,
     /// The new ones first.
     problems: Vec<ListedProblem>,
-    /// Whether it is about more than one stack.
-    pub has_several: bool,
+    /// The sentences that count the changed services and the new findings.
+    pub totals: Vec<String>,
     /// Where the places in a comment lead.
     pub links: Links<'a>,
     pub left: IndexSet<&'a left::Group>,
@@ -40,11 +40,13 @@ pub(super) struct Body<'a> {
 }
 
 /// The sentence below a report that leaves out some details of its edits.
-pub(super) const SEE_ALL_EDITS: &str = "`diff -v` shows each edit in full.";
+pub(super) const SEE_ALL_EDITS: &str = "Use -v to see each edit in full.";
 
 /// The titles of the changes that a deploy may not reach.
-pub(super) const AFTER_HALT: [(Reached, &str); 2] =
-    [(Reached::Maybe, "These may be done before the deploy stops:"), (Reached::No, "Not reached:")];
+pub(super) const AFTER_HALT: [(Reached, &str); 2] = [
+    (Reached::Maybe, "These changes might be applied before the deploy stops:"),
+    (Reached::No, "These changes will not be applied:"),
+];
 
 impl<'a> Body<'a> {
     pub(super) fn of(stacks: &[&'a Content], view: View) -> Self {
@@ -57,8 +59,14 @@ impl<'a> Body<'a> {
         let headline = Headline::of(stacks, &problems);
         let status = worst_sign(&problems);
         let mut halts = halts(stacks);
+        let totals = totals::lines(stacks, &problems);
         if !view.shows_all() {
             halts.extend(limit_existing(&mut problems));
+            problems = problem::fold_long_runs(problems);
+        }
+        if stacks.iter().any(|it| it.label != stacks[0].label) {
+            let others = &mut problems[usize::from(headline.has_first_problem)..];
+            others.iter_mut().for_each(ListedProblem::show_stacks);
         }
         if stacks.iter().any(|it| it.is_shortened) {
             halts.push(SEE_ALL_EDITS.to_owned());
@@ -66,22 +74,22 @@ impl<'a> Body<'a> {
 
         Self {
             blocks: blocks::of(stacks, |_| true),
-            remedies: stacks.iter().flat_map(|it| &it.remedy).collect(),
+            remedies: stacks.iter().flat_map(|it| &it.remedy).flat_map(|it| it.lines()).collect(),
             stacks: stacks.to_vec(),
             halts,
             headline,
             status,
             problems,
-            has_several: stacks.iter().any(|it| it.label != stacks[0].label),
+            totals,
             links: Links::default(),
             left: stacks.iter().flat_map(|it| &it.left).collect(),
             unchanged,
         }
     }
 
-    /// Returns the problem whose text is in the headline, if there is one.
+    /// Returns the finding that serves as the headline, if there is one.
     pub(super) fn leading_problem(&self) -> Option<&ListedProblem> {
-        self.problems.first().filter(|_| self.headline.has_first_problem)
+        self.problems.first().filter(|it| it.is_added())
     }
 
     /// Returns the problems that are listed below the headline.
@@ -89,9 +97,9 @@ impl<'a> Body<'a> {
         &self.problems[usize::from(self.headline.has_first_problem)..]
     }
 
-    /// Returns the timeline of each stack, and the sections about the order of its updates.
+    /// Returns the sections about the order of the updates.
     pub(super) fn listings(&self) -> impl Iterator<Item = &Listing> {
-        self.stacks.iter().flat_map(|it| it.timeline.iter().chain(&it.order))
+        self.stacks.iter().flat_map(|it| &it.order)
     }
 
     /// Returns the blocks that the deploy reaches with this certainty.
@@ -104,7 +112,7 @@ impl<'a> Body<'a> {
 fn limit_existing(problems: &mut Vec<ListedProblem>) -> Option<String> {
     const MAX_EXISTING: usize = 2;
 
-    let end = problems.partition_point(|it| it.is_new) + MAX_EXISTING;
+    let end = problems.partition_point(ListedProblem::is_new) + MAX_EXISTING;
     // Counting a single problem would save nothing.
     let hidden = problems.len().checked_sub(end).filter(|it| *it > 1)?;
     problems.truncate(end);

@@ -1,11 +1,12 @@
 //! The form of a long report in which a service without a finding takes one line.
 
-use indexmap::IndexMap;
-use swarm_plan_core::plural::count;
+use indexmap::{IndexMap, IndexSet};
+use swarm_plan_core::plural::{NAMED, abridged, count};
 
 use crate::output::changes::answer::Content;
 use crate::output::changes::edit::Edit;
 use crate::output::changes::row::{Reached, Row};
+use crate::output::text::listed;
 
 /// The services that have the same edits, with the same effect.
 pub(super) struct BriefRow<'a> {
@@ -32,38 +33,36 @@ pub(super) fn rows<'a>(stacks: &[&'a Content], reached: Reached) -> Vec<BriefRow
 }
 
 impl BriefRow<'_> {
-    /// Returns the effect, after as much about the edits as fits in `room` columns.
+    /// Returns the edits and their effect. The values are omitted unless they fit in `room` columns.
     pub(super) fn text(&self, room: usize) -> String {
         let effect = self.first.brief.as_deref().unwrap_or_default();
-        let mut texts =
-            summaries(&self.first.edits).into_iter().map(|edits| format!("{edits}; {effect}"));
+        let edits = &self.first.edits;
+        if edits.is_empty() {
+            return effect.to_owned();
+        }
 
-        texts.find(|it| it.chars().count() <= room).unwrap_or_else(|| effect.to_owned())
+        let with = |describe: fn(&Edit) -> String| {
+            format!("{}; {effect}", edits.iter().map(describe).collect::<Vec<_>>().join(", "))
+        };
+        [with(with_value), with(with_short_value)]
+            .into_iter()
+            .find(|it| it.chars().count() <= room)
+            .unwrap_or_else(|| format!("{} changed; {effect}", changed_keys(edits)))
     }
 }
 
-/// Returns descriptions of some edits, the most detailed first.
-fn summaries(edits: &[Edit]) -> Vec<String> {
-    let Some((first, others)) = edits.split_first() else { return Vec::new() };
-    let all =
-        |describe: fn(&Edit) -> String| edits.iter().map(describe).collect::<Vec<_>>().join(", ");
-    let more =
-        if others.is_empty() { String::new() } else { format!(" and {} more", others.len()) };
-
-    vec![
-        all(with_value),
-        all(with_short_value),
-        format!("{}{more}", with_short_value(first)),
-        all(|it| it.name.clone()),
-        format!("{}{more}", first.name),
-        count(edits.len(), "edit"),
-    ]
+/// Lists the keys that some edits change, such as `image and deploy.labels`.
+fn changed_keys(edits: &[Edit]) -> String {
+    let keys: IndexSet<_> = edits.iter().filter_map(|it| it.name.split(' ').next()).collect();
+    let keys = Vec::from_iter(keys);
+    abridged(&keys, NAMED, |rest| format!(" and {}", count(rest, "other setting")))
+        .unwrap_or_else(|| listed(&keys))
 }
 
 fn with_value(edit: &Edit) -> String {
     match &edit.lines[..] {
         [only] => format!("{} {only}", edit.name),
-        _ => edit.name.clone(),
+        _ => format!("{} changed", edit.name),
     }
 }
 

@@ -9,7 +9,7 @@ function timelineSection(view, restarting, failing) {
   element.open = true;
   element.querySelector("h2").textContent = "Timeline";
   const names = restarting.filter((it) => failing.includes(it));
-  if (names.length) element.firstChild.after(make("p", { class: "note bad" }, `Not drawn, because the update fails: ${few(names)}`));
+  if (names.length) element.firstChild.after(make("p", { class: "note bad" }, `Not shown, because the update will fail: ${few(names)}`));
   return element;
 }
 
@@ -18,7 +18,7 @@ function outcomeSection(view, stops) {
   const choose = (lost) => nodes.show(lost);
   const nodes = view.plan.nodes.length ? buildNodes(view, choose) : null;
   nodes?.show(null);
-  return section({ id: "outcome", title: stops ? "If the deploy did not stop" : "After the deploy", hint: "where the tasks run, and what if a node fails" },
+  return section({ id: "outcome", title: stops ? "If the deploy did not stop" : "After the deploy", hint: "where the tasks will run, and what happens if a node fails" },
     stops ? problemsSection(view) : null, servicesSection(view, null), nodes?.element, pendingSection(view),
     failuresSection(view, (it) => { choose(it); reveal(nodes.element); }),
     placementSection(view), addressesSection(view), capacitySection(view), quorumSection(view));
@@ -26,9 +26,9 @@ function outcomeSection(view, stops) {
 
 (() => {
   const stacks = JSON.parse(document.getElementById("data").textContent);
-  for (const { plan, answer, label, stops, restarting, failing } of stacks) {
+  for (const { plan, answer, label, stops, hasOwnProblems, restarting, failing } of stacks) {
     const view = viewOf(plan, answer, null);
-    const sections = [!stops && problemsSection(view), !stops && timelineSection(view, restarting, failing), outcomeSection(view, stops)].filter(Boolean);
+    const sections = [!stops && hasOwnProblems && problemsSection(view), !stops && timelineSection(view, restarting, failing), outcomeSection(view, stops)].filter(Boolean);
     if (stacks.length > 1) for (const it of sections) it.querySelector("h2").append(`: ${label}`);
     document.getElementById("plans").append(...sections);
   }

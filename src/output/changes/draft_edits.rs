@@ -35,7 +35,7 @@ impl DraftEdits {
         let changes = diff.changes().zip(document.steps.iter().flat_map(|it| &it.changes));
         for (change, shown) in changes.filter(|(change, _)| change.object == Object::Service) {
             if change.outcome == Outcome::Delete {
-                rows.push(row(&change.name, "leaves the file"));
+                rows.push(row(&change.name, "removed from the stack file"));
             } else if diff.running.services.contains_key(&change.name) {
                 let edits: Vec<_> = shown.fields.iter().map(Edit::of).collect();
                 if !edits.is_empty() {
@@ -43,12 +43,12 @@ impl DraftEdits {
                 }
             } else if !diff.running.services.is_empty() {
                 // Without any old service, the mistake can have hidden them all.
-                rows.push(row(&change.name, "is new in the file"));
+                rows.push(row(&change.name, "added to the stack file"));
             }
         }
 
         let left = diff.left.iter().filter(|it| it.object == Object::Service);
-        rows.extend(left.map(|it| row(&it.name, "leaves the file")));
+        rows.extend(left.map(|it| row(&it.name, "removed from the stack file")));
         Self { rows }
     }
 }

@@ -33,8 +33,8 @@ impl Restart {
     pub(super) fn words(&self) -> Option<String> {
         match self {
             Self::Unknown | Self::Seamless | Self::Rolling => None,
-            Self::AlreadyDown => Some("not running now".to_owned()),
-            Self::Fails => Some("and the update fails".to_owned()),
+            Self::AlreadyDown => Some("not currently running".to_owned()),
+            Self::Fails => Some("will fail".to_owned()),
             Self::Stuck => Some("but the update cannot finish".to_owned()),
             Self::Loses(downtime) => Some(downtime.to_string()),
         }
@@ -47,8 +47,7 @@ impl Reviewed<'_> {
         if change.outcome == Outcome::Unknown
             && let Some(dependency) = words::dependency(change)
         {
-            let start = if words::may_restart(change) { "" } else { "no restart; " };
-            return format!("{start}whether it changes {dependency}");
+            return dependency;
         }
 
         let text = words::outcome(self.diff, change);
@@ -111,7 +110,7 @@ impl Reviewed<'_> {
         }
     }
 
-    pub(super) fn spec(&self, change: &diff::Change) -> Option<&ServiceSpec> {
+    pub(in crate::output) fn spec(&self, change: &diff::Change) -> Option<&ServiceSpec> {
         if change.object != Object::Service {
             return None;
         }
@@ -226,7 +225,7 @@ fn planned_update<'p>(plan: &'p Plan, service: &str) -> Option<&'p Update> {
     plan.update_of(plan.place_of(service)?).filter(|it| it.is_deploy)
 }
 
-/// Describes a simulated update, such as `4 tasks, 1 at a time, no downtime, takes ~2m45s`.
+/// Describes a simulated update, such as `4 tasks, 1 at a time, no downtime, takes about 2m45s`.
 fn simulated_update(plan: &Plan, update: &Update, entrances: &Entrances) -> String {
     let service = &plan.services[update.service];
     let running_before = update.course.initial_running;
@@ -244,27 +243,25 @@ fn simulated_update(plan: &Plan, update: &Update, entrances: &Entrances) -> Stri
     };
 
     if let Some(lost) = entrances.downtime(plan, update) {
-        return format!("{tasks}, {lost}, takes ~{} in total", time(done));
+        return format!("{tasks}, {lost}, takes about {} in total", time(done));
     }
 
     let least = update.course.min_running;
     if least >= wanted {
-        return format!("{tasks}, {}, takes ~{}", entrances.no_downtime(service.spec), time(done));
+        return format!(
+            "{tasks}, {}, takes about {}",
+            entrances.no_downtime(service.spec),
+            time(done)
+        );
     }
     let lasts = update.below(wanted).map(|it| format!(" for {}", time(it))).unwrap_or_default();
-    format!("{tasks}, {least} of {wanted} run{lasts}, takes ~{} in total", time(done))
+    format!("{tasks}, {least} of {wanted} running{lasts}, takes about {} in total", time(done))
 }
 
 /// Describes an update from its `update_config` alone, for a diff without a plan.
 fn configured_pace(spec: &ServiceSpec, tasks: Option<u64>) -> String {
     let text = at_once(parallelism(spec), tasks);
-    if !starts_first(spec) {
-        text
-    } else if tasks == Some(1) {
-        format!("{text}, the new one starts first")
-    } else {
-        format!("{text}, new ones start first")
-    }
+    if starts_first(spec) { format!("{text}, start-first") } else { text }
 }
 
 /// Whether the `update_config` stops this number of tasks before a new one starts.

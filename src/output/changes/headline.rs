@@ -6,7 +6,6 @@ use swarm_plan_core::plural::count;
 use crate::output::changes::answer::Content;
 use crate::output::changes::problem::ListedProblem;
 use crate::output::changes::summary;
-use crate::output::counted;
 use crate::output::signs::Sign;
 use crate::output::text::{either, few};
 use crate::rules::framework::diagnostic::Severity;
@@ -20,46 +19,37 @@ pub(super) struct Headline {
     pub text: String,
     /// Whether the text includes the first of the problems, so that the report must not repeat it.
     pub has_first_problem: bool,
+    /// Sentences that explain the status or the exit code.
+    pub remarks: Vec<String>,
 }
 
 impl Headline {
     /// Takes some stacks, and the list of their `problems`, in which the new ones come first.
     pub(super) fn of(stacks: &[&Content], problems: &[ListedProblem]) -> Self {
         let mut line = match problems.first() {
-            Some(first) if first.is_added() => Self::of_new_problem(first, stacks, problems),
+            Some(first) if first.is_added() => Self::of_new_problem(first, stacks),
             _ => Self::of_summary(stacks, problems),
         };
 
         if line.sign != Sign::Fails
             && let Some(level) = stacks.iter().find_map(|it| it.fails_on)
         {
-            line.text = format!("{}; fails with --fail-on {level}", line.text);
+            line.remarks.push(format!("This change fails with --fail-on {level}."));
         }
         line
     }
 
-    fn of_new_problem(
-        worst: &ListedProblem,
-        stacks: &[&Content],
-        problems: &[ListedProblem],
-    ) -> Self {
-        let mut text = worst.text.clone();
-        let others = counted(
-            problems.iter().skip(1).filter(|it| it.is_added()).map(ListedProblem::severity),
-        );
-        if !others.is_empty() {
-            text = format!("{text} (and {others})");
-        }
-
-        let mut own = stacks.iter().filter(|it| worst.labels.contains(&it.label));
+    fn of_new_problem(worst: &ListedProblem, stacks: &[&Content]) -> Self {
+        let mut own = stacks.iter().filter(|it| worst.block.stacks.contains(&it.label));
         let has_old_failure = worst.sign != Sign::Fails
             && own.any(|it| it.problems.iter().any(|problem| problem.sign == Sign::Fails));
+        let mut remarks = Vec::new();
         if has_old_failure {
-            text += "; the deploy will also fail because of an existing error";
+            remarks.push("The deploy will also fail because of an existing error.".to_owned());
         }
 
         let sign = if has_old_failure { Sign::Fails } else { worst.sign };
-        Self { sign, label: worst.label(), text, has_first_problem: true }
+        Self { sign, label: worst.label(), text: worst.title(), has_first_problem: true, remarks }
     }
 
     /// Returns the line for a change that adds no error or warning.
@@ -67,11 +57,11 @@ impl Headline {
         let stacks: Vec<_> = all.iter().copied().filter(|it| !it.is_file()).collect();
         let (blocked, deployable): (Vec<_>, Vec<_>) =
             stacks.iter().copied().partition(|it| it.is_blocked());
-        let existing: Vec<_> = problems.iter().filter(|it| !it.is_new).collect();
+        let existing: Vec<_> = problems.iter().filter(|it| !it.is_new()).collect();
         let doubt = problems.first().filter(|it| it.sign == Sign::Unknown);
 
         let mut clauses = summary::clauses(&deployable);
-        clauses.extend(doubt.map(|it| it.text.clone()));
+        clauses.extend(doubt.map(|it| it.block.message.clone()));
         if !blocked.is_empty() {
             clauses.push(still_blocked(&blocked, stacks.len()));
         } else if !existing.is_empty() {
@@ -89,6 +79,7 @@ impl Headline {
             label: (!labels.is_empty()).then(|| few(&labels)),
             text: if clauses.is_empty() { no_changes(&stacks) } else { clauses.join("; ") },
             has_first_problem: doubt.is_some(),
+            remarks: Vec::new(),
         }
     }
 
@@ -121,9 +112,9 @@ fn still_blocked(blocked: &[&Content], total: usize) -> String {
 
 /// Returns a phrase such as "an existing warning" or "3 existing problems".
 fn count_existing(problems: &[&ListedProblem]) -> String {
-    let is_warning = |problem: &&ListedProblem| problem.severity() < Severity::Error;
+    let is_warning = |problem: &&ListedProblem| problem.block.severity < Severity::Error;
     match problems {
-        [only] => format!("an existing {}", only.severity()),
+        [only] => format!("an existing {}", only.block.severity),
         _ if problems.iter().all(is_warning) => count(problems.len(), "existing warning"),
         _ => count(problems.len(), "existing problem"),
     }

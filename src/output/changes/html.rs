@@ -9,12 +9,12 @@ use termcolor::WriteColor;
 use crate::output::changes::answer::Answer;
 use crate::output::changes::blocks::{Block, Target};
 use crate::output::changes::body::{AFTER_HALT, Body};
-use crate::output::changes::gaps::Gaps;
 use crate::output::changes::headline::Headline;
 use crate::output::changes::problem::ListedProblem;
 use crate::output::changes::row::Reached;
 use crate::output::changes::{Reviewed, View, left};
 use crate::output::escaped;
+use crate::output::not_checked::Gaps;
 use crate::output::plan::{STYLE, SwarmPage, escaped_html as text};
 use crate::output::signs::Sign;
 use crate::output::style::{Style, split_at_code};
@@ -48,6 +48,7 @@ impl PlanData {
         let mut data = SwarmPage::data_of_diff(plan, &answer.swarm, &answer.entrances, &broken)?;
         data["label"] = answer.content.label.as_str().into();
         data["stops"] = answer.content.halt.is_some().into();
+        data["hasOwnProblems"] = (!answer.content.plan_problems.is_empty()).into();
         let restarting = answer.content.rows.iter().filter(|it| it.sign == Sign::Restart);
         data["restarting"] = restarting.map(|it| it.name.as_str()).collect();
         data["failing"] = broken.into_keys().collect();
@@ -144,14 +145,18 @@ fn fill(body: &Body, remark: &str, has_plan: bool, page: &mut String) -> std::fm
     writeln!(page, "</main>")
 }
 
-/// Writes the first line, with the details of the worst problem.
+/// Writes the first line, with the details of the worst problem and the totals.
 fn banner(body: &Body, remark: &str, page: &mut String) -> std::fmt::Result {
-    let Headline { sign, label, text, .. } = &body.headline;
+    let Headline { sign, label, text, remarks, .. } = &body.headline;
     writeln!(page, "<header class=\"card verdict {}\">", class(*sign))?;
     writeln!(page, "<span class=\"sign\" aria-hidden=\"true\">{}</span><div>", sign.sign())?;
     let label = label.as_ref().map(|it| shown(it) + ": ").unwrap_or_default();
     writeln!(page, "<h1>{label}<span class=\"said\">{}</span></h1>", prose(text))?;
     body.leading_problem().into_iter().try_for_each(|it| details(it, page))?;
+    remarks.iter().try_for_each(|it| writeln!(page, "<p>{}</p>", prose(it)))?;
+    if !body.totals.is_empty() {
+        writeln!(page, "<p class=\"totals\">{}</p>", prose(&body.totals.join(" ")))?;
+    }
     writeln!(page, "<p class=\"soft\">{}</p></div></header>", prose(remark))
 }
 
@@ -159,7 +164,7 @@ fn other_problems(body: &Body, page: &mut String) -> std::fmt::Result {
     for problem in body.other_problems() {
         let class = class(problem.sign);
         let sign = problem.sign.sign();
-        let text = prose(&problem.sentence(body.has_several));
+        let text = prose(&problem.title());
         writeln!(
             page,
             "<div class=\"card problem\"><b class=\"{class}\">{sign}</b><div><b>{text}</b>"
@@ -201,7 +206,7 @@ fn updates(body: &Body, has_plan: bool, page: &mut String) -> std::fmt::Result {
     }
 
     for text in &body.remedies {
-        writeln!(page, "<p class=\"card change\">{}</p>", prose(text))?;
+        writeln!(page, "<p class=\"card change\">Help: {}</p>", prose(text))?;
     }
 
     let blocks = body.blocks(Reached::Yes);
@@ -219,7 +224,7 @@ fn updates(body: &Body, has_plan: bool, page: &mut String) -> std::fmt::Result {
 /// Lists the objects that are not removed, and those that are unchanged.
 fn remaining_objects(body: &Body, page: &mut String) -> std::fmt::Result {
     if !body.left.is_empty() {
-        writeln!(page, "<h2>Not removed</h2>\n<ul class=\"card\">")?;
+        writeln!(page, "<h2>{}</h2>\n<ul class=\"card\">", left::TITLE)?;
         for group in &body.left {
             writeln!(page, "<li>{}</li>", prose(&left::sentence(group, true)))?;
         }
@@ -241,18 +246,23 @@ fn remaining_objects(body: &Body, page: &mut String) -> std::fmt::Result {
 
 /// Writes the lines below the sentence of a problem.
 fn details(problem: &ListedProblem, page: &mut String) -> std::fmt::Result {
-    if let Some(code) = problem.code() {
+    let block = &problem.block;
+    if let Some((location, rule)) = block.location_text().zip(block.rule) {
+        writeln!(page, "<p class=\"soft\">{} · {rule}</p>", shown(&(location + &block.context())))?;
+    }
+
+    for remark in block.remarks() {
         writeln!(
             page,
-            "<p class=\"soft\">{}{} · {}</p>",
-            shown(&problem.places.join(" ")),
-            problem.age(),
-            shown(&code)
+            "<p><span class=\"label\">{}:</span> {}</p>",
+            remark.label,
+            prose(&remark.text)
         )?;
+        for command in &remark.commands {
+            writeln!(page, "<p><code>{}</code></p>", shown(command))?;
+        }
     }
-    let help = problem.help.iter().map(|it| format!("Help: {it}"));
-    help.chain(problem.notes.iter().cloned())
-        .try_for_each(|it| writeln!(page, "<p>{}</p>", prose(&it)))
+    Ok(())
 }
 
 fn heading(target: &Target) -> String {
@@ -269,11 +279,7 @@ fn heading(target: &Target) -> String {
 
 fn block(block: &Block, page: &mut String) -> std::fmt::Result {
     let head = block.targets.iter().map(heading).collect::<Vec<_>>().join("<br>");
-    let fixes = block.fixes.iter().map(|fix| {
-        let command = fix.command.as_ref().map(|it| format!(": <code>{}</code>", shown(it)));
-        format!("Fix: {}{}", prose(&fix.text), command.unwrap_or_default())
-    });
-    let notes: Vec<_> = block.notes.iter().map(|it| prose(it)).chain(fixes).collect();
+    let notes: Vec<_> = block.notes.iter().map(|it| prose(it)).collect();
     if block.edits.is_empty() && notes.is_empty() {
         return writeln!(page, "<p class=\"card change\">{head}</p>");
     }
@@ -301,8 +307,8 @@ fn edits_table(block: &Block, page: &mut String) -> std::fmt::Result {
 
 fn class(sign: Sign) -> &'static str {
     match sign {
-        Sign::Fails | Sign::Remove => "bad",
-        Sign::Restart | Sign::Unknown | Sign::Risk => "doubtful",
+        Sign::Fails => "bad",
+        Sign::Remove | Sign::Restart | Sign::Unknown | Sign::Risk => "doubtful",
         Sign::Works | Sign::Create | Sign::Update => "good",
     }
 }

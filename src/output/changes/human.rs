@@ -6,14 +6,13 @@ use swarm_plan_core::plan::Plan;
 use swarm_plan_core::plural::plural;
 use termcolor::{ColorSpec, NoColor, WriteColor};
 
-use crate::output::changes::answer::Answer;
+use crate::output::changes::answer::{Answer, Content};
 use crate::output::changes::body::{AFTER_HALT, Body, SEE_ALL_EDITS};
-use crate::output::changes::problem::ListedProblem;
 use crate::output::changes::row::Reached;
 use crate::output::changes::table::Table;
 use crate::output::changes::{View, blocks, brief, left};
 use crate::output::escaped;
-use crate::output::plan::{left_out, placement, problems};
+use crate::output::plan::{left_out, placement};
 use crate::output::signs::Sign;
 use crate::output::style::Style;
 use crate::output::text::wrap_to;
@@ -27,11 +26,21 @@ pub(super) fn write(
     view: View,
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
-    body(&Body::of(&[&answer.content], view), answer.remark, view, out)?;
+    let report = Body::of(&[&answer.content], view);
+    body(&report, answer.remark, view, out)?;
     if let Some(plan) = plan {
         placement_problems(answer, plan, view, out)?;
     }
-    answer.gaps.write(view, out)
+    answer.gaps.write(view, out)?;
+    totals(&report, view, out)
+}
+
+/// Writes the totals after an empty line, if the report has any.
+pub(super) fn totals(body: &Body, view: View, out: &mut dyn WriteColor) -> io::Result<()> {
+    if !body.totals.is_empty() {
+        writeln!(out)?;
+    }
+    body.totals.iter().try_for_each(|it| writeln!(out, "{}", wrap(it, 0, 2, view)))
 }
 
 /// Writes a sign and a bold line.
@@ -50,18 +59,12 @@ fn placement_problems(
     view: View,
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
-    let has_problems =
-        !plan.pending.is_empty() || plan.order.is_some() || !plan.breaches.is_empty();
+    let has_problems = !answer.content.plan_problems.is_empty();
     if answer.content.halt.is_some() && (has_problems || view.placement) {
         writeln!(out, "\nIf the deploy did not stop:")?;
     }
 
-    if answer.content.halt.is_some() {
-        problems(&without_refusals(plan), &answer.swarm, out)?;
-    } else {
-        problems(plan, &answer.swarm, out)?;
-    }
-
+    plan_problems(&answer.content, view, out)?;
     if view.placement {
         placement(plan, &answer.entrances, out)?;
     }
@@ -71,31 +74,17 @@ fn placement_problems(
     Ok(())
 }
 
-/// Returns a plan that does not repeat what the rows of refused services say.
-fn without_refusals<'a>(plan: &Plan<'a>) -> Plan<'a> {
-    let mut plan = plan.clone();
-    for change in plan.services.iter_mut().flat_map(|it| &mut it.change) {
-        change.refused = None;
-    }
-    plan
-}
-
-/// Writes the lines below the sentence of a problem.
-fn details(problem: &ListedProblem, view: View, out: &mut dyn WriteColor) -> io::Result<()> {
-    if let Some(code) = problem.code() {
-        write!(out, "  ")?;
-        out.set_color(ColorSpec::new().set_dimmed(true))?;
-        write!(
-            out,
-            "{}",
-            wrap(&format!("{}{}  {code}", problem.places.join(" "), problem.age()), 2, 2, view)
-        )?;
-        out.reset()?;
+/// Writes the problems of a stack's plan that no finding reports.
+pub(super) fn plan_problems(
+    stack: &Content,
+    view: View,
+    out: &mut dyn WriteColor,
+) -> io::Result<()> {
+    for block in &stack.plan_problems {
         writeln!(out)?;
+        block.write(view.room(), out)?;
     }
-    let help = problem.help.iter().map(|it| format!("help: {it}"));
-    help.chain(problem.notes.iter().cloned())
-        .try_for_each(|it| writeln!(out, "  {}", wrap(&it, 2, 4, view)))
+    Ok(())
 }
 
 /// Writes the first line, a `remark` on it, and the problems.
@@ -105,14 +94,24 @@ fn findings(
     view: View,
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
-    headline(body.headline.sign, &body.headline.sentence(), view, out)?;
-    body.leading_problem().into_iter().try_for_each(|it| details(it, view, out))?;
-    remark.iter().try_for_each(|it| writeln!(out, "  {}", wrap(it, 2, 2, view)))?;
+    let line = &body.headline;
+    match body.leading_problem() {
+        Some(worst) => {
+            worst.block.write_as_verdict(line.sign, line.label.as_deref(), view.room(), out)?;
+        }
+        None => headline(line.sign, &line.sentence(), view, out)?,
+    }
+    for remark in line.remarks.iter().map(String::as_str).chain(remark) {
+        writeln!(out, "  {}", wrap(remark, 2, 2, view))?;
+    }
 
     for problem in body.other_problems() {
         writeln!(out)?;
-        headline(problem.sign, &problem.sentence(body.has_several), view, out)?;
-        details(problem, view, out)?;
+        if problem.is_doubt() {
+            headline(problem.sign, &problem.title(), view, out)?;
+        } else {
+            problem.block.write(view.room(), out)?;
+        }
     }
     Ok(())
 }
@@ -132,13 +131,16 @@ pub(super) fn body(
     findings(body, remark, view, out)?;
     edits(body, MAX_LINES.saturating_sub(taken), view, out)?;
 
+    for chart in body.stacks.iter().flat_map(|it| &it.timeline) {
+        chart.write(view.room(), out)?;
+    }
     for listing in body.listings() {
         writeln!(out, "\n{}", wrap(&listing.text, 0, 0, view))?;
         listing.lines.iter().try_for_each(|it| writeln!(out, "  {}", escaped(it)))?;
     }
 
     if !body.left.is_empty() {
-        writeln!(out, "\nNot removed:")?;
+        writeln!(out, "\n{}:", wrap(left::TITLE, 0, 0, view))?;
     }
     for group in &body.left {
         writeln!(out, "  {}", wrap(&left::sentence(group, view.unchanged), 2, 4, view))?;
@@ -205,7 +207,7 @@ fn write_tables(
     };
 
     if view.placement {
-        body.remedies.iter().for_each(|it| reached.add_note(it));
+        body.remedies.iter().for_each(|it| reached.add_note(&format!("help: {it}")));
     }
     write(None, reached, out)?;
     for halt in &body.halts {

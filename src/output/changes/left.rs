@@ -10,7 +10,7 @@ use crate::output::text::few;
 #[derive(PartialEq, Eq, Hash)]
 pub(super) struct Group {
     /// The kind of the objects, or `None` for volumes.
-    pub object: Option<Object>,
+    object: Option<Object>,
     names: Vec<String>,
     users: Option<Vec<String>>,
     /// The services whose rollback needs the objects.
@@ -19,13 +19,16 @@ pub(super) struct Group {
     unused: String,
 }
 
-/// The order in which the kinds are listed.
-const KINDS: [Object; 4] = [Object::Service, Object::Network, Object::Secret, Object::Config];
+/// The heading of the list.
+pub(super) const TITLE: &str = "No longer in the stack file, but Docker will not remove";
 
-/// Groups the objects that stay in the swarm, sorted by kind.
+/// The order in which the kinds are listed.
+const KINDS: [Object; 3] = [Object::Network, Object::Secret, Object::Config];
+
+/// Groups the objects that stay in the swarm, sorted by kind. Services get a finding or a row instead.
 pub(super) fn groups(diff: &Diff, swarm: &SwarmSelection) -> Vec<Group> {
     let mut groups: Vec<Group> = Vec::new();
-    for leftover in &diff.left {
+    for leftover in diff.left.iter().filter(|it| it.object != Object::Service) {
         let users = diff.users(leftover);
         let former_users = diff.former_users(leftover);
         let is_same = |group: &&mut Group| {
@@ -69,12 +72,11 @@ pub(super) fn sentence(group: &Group, all: bool) -> String {
     let noun = plural(group.names.len(), group.object.map_or("volume", Object::word));
     let names = if all { group.names.join(", ") } else { few(&group.names) };
     let Some(object) = group.object else {
-        let keeps = if group.names.len() == 1 { "keeps its" } else { "keep their" };
-        return format!("{noun} {names} {keeps} data on the nodes");
+        return format!("{noun} {names} (the data will stay on the nodes)");
     };
     let fate =
         fate(object, &group.names, group.users.as_deref(), &group.former_users, &group.unused);
-    format!("{noun} {names} {fate}")
+    format!("{noun} {names} ({fate})")
 }
 
 /// Explains why one object stays. The result follows the object's name.
@@ -101,20 +103,17 @@ fn fate(
     former_users: &[String],
     unused: &str,
 ) -> String {
-    let verb = |one: &'static str, more: &'static str| if names.len() == 1 { one } else { more };
-    let stays = verb("stays", "stay");
-    let it = verb("it", "them");
     if object == Object::Service {
-        return format!("{} running", verb("keeps", "keep"));
+        return "will keep running".to_owned();
     }
 
+    let it = if names.len() == 1 { "it" } else { "them" };
     match users {
         None | Some([]) if !former_users.is_empty() => {
-            format!("{stays}, and a rollback of {} needs {it}", few(former_users))
+            format!("needed to roll back {}", few(former_users))
         }
-        None | Some([]) => format!("{stays}; `{unused}` shows whether anything still needs {it}"),
-        Some([one]) => format!("{stays}, because {one} uses {it}"),
-        Some(more) => format!("{stays}, because {} use {it}", few(more)),
+        None | Some([]) => format!("`{unused}` shows whether anything still needs {it}"),
+        Some(users) => format!("still used by {}", few(users)),
     }
 }
 

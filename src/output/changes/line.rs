@@ -1,5 +1,5 @@
 //! One-line summaries of a deploy for each service, such as
-//! `restarts 3 tasks, takes ~51s: image changed`.
+//! `will restart 3 tasks, takes about 51s: image changed`.
 
 use std::cell::OnceCell;
 use std::collections::BTreeMap;
@@ -23,8 +23,9 @@ pub fn service_lines(comparison: &Comparison) -> BTreeMap<String, String> {
     // Finding the secrets is slow, so do it only when a message could contain one.
     let mask = OnceCell::new();
     let shown = |text: &str| mask.get_or_init(|| Mask::of(comparison.hidden)).text(text);
-    let docker =
-        |message: &str| format!("Docker refuses: {}", first_line(&shown(&words::docker(message))));
+    let docker = |message: &str| {
+        format!("Docker will reject the deploy: {}", first_line(&shown(&words::docker(message))))
+    };
     let stop = stop(comparison.diff).map(&docker);
 
     let entry = |change: &Change| {
@@ -72,7 +73,7 @@ impl Reviewed<'_> {
         is_told: &dyn Fn(&str) -> bool,
         shown: &dyn Fn(&str) -> String,
     ) -> Option<String> {
-        let harm = self.harm_to(change).map(|it| shown(&it.text).replace('`', ""));
+        let harm = self.harm_to(change).map(|it| shown(&it.text()).replace('`', ""));
 
         let text = if self.diff.reach(Stage::Services) == Reach::Not {
             shown(&failure(failing_object(self.diff, key)?))
@@ -86,7 +87,8 @@ impl Reviewed<'_> {
             line(change, self.plan, self.noticed(change), shown)
         };
 
-        Some(text + &harm.map(|it| format!("; {it}")).unwrap_or_default())
+        // The impact comes first, because the end of a long lens is cut off.
+        Some(harm.map(|it| it + "; ").unwrap_or_default() + &text)
     }
 
     fn service_fails(&self, change: &Change) -> bool {
@@ -119,12 +121,12 @@ fn failure(change: &Change) -> String {
     let object =
         format!("{} {}", change.object.word(), change.key.as_ref().unwrap_or(&change.name));
     match change.fields.iter().find(|it| it.outcome == Outcome::Fails) {
-        _ if change.is_port_taken => "deploy fails: a port is taken".to_owned(),
+        _ if change.is_port_taken => "deploy will fail: a port is already in use".to_owned(),
         Some(field) if change.object == Object::Service => {
-            format!("deploy fails: {} cannot change", field.name)
+            format!("deploy will fail: {} cannot change", field.name)
         }
-        Some(_) => format!("deploy fails: {object} cannot change"),
-        None => format!("deploy fails at {object}"),
+        Some(_) => format!("deploy will fail: {object} cannot change"),
+        None => format!("deploy will fail at {object}"),
     }
 }
 
@@ -152,9 +154,9 @@ fn line(
     shown: &dyn Fn(&str) -> String,
 ) -> String {
     if change.outcome == Outcome::Unknown
-        && let Some(on) = words::dependency(change)
+        && let Some(summary) = words::dependency(change)
     {
-        return format!("{}: {on}", what(change));
+        return summary;
     }
     if let Some(summary) = plan.and_then(|it| pending(it, change)) {
         return summary;
@@ -197,40 +199,42 @@ fn what(change: &Change) -> String {
         Outcome::Unknown if words::may_restart(change) => "might restart tasks".to_owned(),
         Outcome::Ignored | Outcome::InPlace | Outcome::Unknown => "no restart".to_owned(),
         Outcome::Create => match tasks {
-            Some(it) => format!("new, starts {it}"),
-            None => "new, starts 1 task on each node".to_owned(),
+            Some(it) => format!("new, will start {it}"),
+            None => "new, will start 1 task on each node".to_owned(),
         },
-        Outcome::Restart if change.remarks.contains(&Remark::RunsAgain) => "runs again".to_owned(),
+        Outcome::Restart if change.remarks.contains(&Remark::RunsAgain) => {
+            "will run again".to_owned()
+        }
         Outcome::Restart => match change.replaced() {
-            Some(some) => format!("restarts {}", count(some, "task")),
-            None => "restarts all tasks".to_owned(),
+            Some(some) => format!("will restart {}", count(some, "task")),
+            None => "will restart all tasks".to_owned(),
         },
-        Outcome::Delete => "is removed".to_owned(),
-        Outcome::Fails => "Docker refuses the service".to_owned(),
+        Outcome::Delete => "will be removed".to_owned(),
+        Outcome::Fails => "Docker will reject the service".to_owned(),
     }
 }
 
-/// Describes a change of `replicas`, such as `starts 2 more tasks, no restart`.
+/// Describes a change of `replicas`, such as `will start 2 more tasks, no restart`.
 fn scaled(change: &Change) -> Option<String> {
     let field = change.fields.iter().find(|it| it.outcome == Outcome::Scale)?;
     let number = |it: &Option<serde_json::Value>| it.as_ref()?.as_u64();
     let old = number(&field.old)?;
     let new = number(&field.new)?;
     Some(if new > old {
-        format!("starts {}, no restart", count(new - old, "more task"))
+        format!("will start {}, no restart", count(new - old, "more task"))
     } else {
-        format!("stops {}, no restart", count(old - new, "task"))
+        format!("will stop {}, no restart", count(old - new, "task"))
     })
 }
 
-/// Returns how long the update takes, such as `takes ~51s`, if this deploy causes one.
+/// Returns how long the update takes, such as `takes about 51s`, if this deploy causes one.
 fn duration(plan: &Plan, change: &Change) -> Option<String> {
     let at = place(plan, change)?;
     let update = plan.update_of(at).filter(|it| it.is_deploy)?;
     if update.never_ends() {
         return Some("cannot finish".to_owned());
     }
-    update.course.done_at.filter(|it| *it > 0).map(|it| format!("takes ~{}", time(it)))
+    update.course.done_at.filter(|it| *it > 0).map(|it| format!("takes about {}", time(it)))
 }
 
 /// Names the keys that restart tasks or might restart them, such as `image changed`.

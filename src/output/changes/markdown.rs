@@ -10,12 +10,11 @@ use crate::output::changes::blocks::{Block, Target};
 use crate::output::changes::body::{AFTER_HALT, Body};
 use crate::output::changes::headline::Headline;
 use crate::output::changes::place::{Place, Places};
-use crate::output::changes::problem::ListedProblem;
 use crate::output::changes::row::Reached;
 use crate::output::changes::{View, left};
 use crate::output::links::Links;
 use crate::output::markdown::{Comment, code, folded, plain, with_code};
-use crate::output::plan::{markdown_placement, markdown_problems};
+use crate::output::plan::markdown_placement;
 use crate::output::text::in_column;
 use crate::output::{PlanFormat, escaped};
 
@@ -32,14 +31,9 @@ pub(super) fn write(
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
     let mut comment = Comment::default();
-    comment.end_with(answer.gaps.markdown(view));
-    body(
-        &Body::of(&[&answer.content], view),
-        answer.remark,
-        &[&PlanText::of(answer, plan, view)?],
-        view,
-        &mut comment,
-    );
+    let report = Body::of(&[&answer.content], view);
+    comment.end_with(answer.gaps.markdown(view) + &totals(&report));
+    body(&report, answer.remark, &[&PlanText::of(answer, plan, view)?], view, &mut comment);
     write!(out, "{}", comment.into_text())
 }
 
@@ -51,14 +45,9 @@ fn link(markdown: String, place: Option<&Place>, links: Links) -> String {
     }
 }
 
-/// Returns the lines below the sentence of a problem.
-fn details(problem: &ListedProblem, links: Links) -> Vec<String> {
-    let place = problem.rule.map(|(level, rule)| {
-        let places = link(code(&problem.places.join(" ")), problem.first_place.as_ref(), links);
-        format!("{places}{}, {level} {}", problem.age(), code(rule))
-    });
-    let help = problem.help.iter().map(|it| format!("Help: {}", with_code(it)));
-    place.into_iter().chain(help).chain(problem.notes.iter().map(|it| with_code(it))).collect()
+/// Returns the paragraph with the totals, or an empty string.
+pub(super) fn totals(body: &Body) -> String {
+    if body.totals.is_empty() { String::new() } else { format!("\n{}\n", body.totals.join(" ")) }
 }
 
 /// Adds the report of one or more stacks without the gaps. A `remark` follows the first line.
@@ -70,10 +59,6 @@ pub(super) fn body(
     comment: &mut Comment,
 ) {
     problems(body, remark, comment);
-    for text in plans.iter().flat_map(|it| &it.problems) {
-        comment.add(text);
-    }
-
     changes(body, view, comment);
     listings(body, comment);
     remaining_objects(body, view, comment);
@@ -82,25 +67,32 @@ pub(super) fn body(
 
 /// Adds the first line with the details of the worst problem, and lists the others.
 fn problems(body: &Body, remark: Option<&str>, comment: &mut Comment) {
-    let Headline { label, text, .. } = &body.headline;
+    let Headline { label, text, remarks, .. } = &body.headline;
     let label = label.as_ref().map(|it| plain(it) + ": ").unwrap_or_default();
     comment.close(&format!("### {} {label}{}\n", body.status.emoji(), with_code(text)));
 
     let first = body
         .leading_problem()
         .into_iter()
-        .flat_map(|it| details(it, body.links))
+        .flat_map(|it| it.block.markdown_details(body.links))
+        .chain(remarks.iter().map(|it| with_code(it)))
         .chain(remark.map(str::to_owned));
     if let Some(text) = first.reduce(|all, it| format!("{all}<br>{it}")) {
         comment.add(&format!("\n{text}\n"));
     }
 
     let others = body.other_problems().iter().map(|problem| {
-        let mut lines = vec![with_code(&problem.sentence(body.has_several))];
-        lines.extend(details(problem, body.links));
+        let mut lines = vec![with_code(&problem.title())];
+        if !problem.is_doubt() {
+            lines.extend(problem.block.markdown_details(body.links));
+        }
         format!("- {} {}\n", problem.sign.emoji(), lines.join("<br>"))
     });
-    list("Also:", others, comment);
+    // A deploy that stops does not get as far as placing tasks.
+    let of_plans =
+        body.stacks.iter().filter(|it| it.halt.is_none()).flat_map(|it| &it.plan_problems);
+    let title = if body.headline.has_first_problem { "Other problems:" } else { "Problems:" };
+    list(title, others.chain(of_plans.map(|it| it.markdown_item(body.links))), comment);
 }
 
 /// Adds the tables of edits in the order in which the deploy reaches them.
@@ -109,7 +101,7 @@ fn changes(body: &Body, view: View, comment: &mut Comment) {
 
     if view.placement {
         for remedy in &body.remedies {
-            comment.add(&format!("\n{}\n", with_code(remedy)));
+            comment.add(&format!("\nHelp: {}\n", with_code(remedy)));
         }
     }
     for halt in &body.halts {
@@ -122,6 +114,9 @@ fn changes(body: &Body, view: View, comment: &mut Comment) {
 }
 
 fn listings(body: &Body, comment: &mut Comment) {
+    for chart in body.stacks.iter().flat_map(|it| &it.timeline) {
+        comment.add(&chart.markdown());
+    }
     for listing in body.listings() {
         let lines = listing.lines.iter().map(|it| format!("    {}\n", escaped(it)));
         comment.add(&format!(
@@ -135,7 +130,7 @@ fn listings(body: &Body, comment: &mut Comment) {
 /// Lists the objects that are not removed, and on request those that are unchanged.
 fn remaining_objects(body: &Body, view: View, comment: &mut Comment) {
     let left = body.left.iter().map(|it| with_code(&left::sentence(it, view.unchanged)));
-    list("Not removed:", left.map(|it| format!("- {it}\n")), comment);
+    list(&format!("{}:", left::TITLE), left.map(|it| format!("- {it}\n")), comment);
 
     if view.unchanged {
         let unchanged = body
@@ -148,7 +143,7 @@ fn remaining_objects(body: &Body, view: View, comment: &mut Comment) {
 
 /// Adds a folded section for each plan that says where the tasks run.
 fn placements(plans: &[&PlanText], comment: &mut Comment) {
-    for PlanText { stack, after, .. } in plans {
+    for PlanText { stack, after } in plans {
         let of = if plans.len() > 1 { format!(" of {stack}") } else { String::new() };
         let title = format!("After the deploy{of}");
         if after.as_ref().is_some_and(|it| !comment.add(&folded(&title, it))) {
@@ -169,8 +164,6 @@ fn list(title: &str, items: impl Iterator<Item = String>, comment: &mut Comment)
 #[derive(Default)]
 pub(super) struct PlanText {
     stack: String,
-    /// The paragraphs about what does not work.
-    problems: Vec<String>,
     /// Where the tasks run, if that changes or was asked for.
     after: Option<String>,
 }
@@ -179,11 +172,6 @@ impl PlanText {
     pub(super) fn of(answer: &Answer, plan: Option<&Plan>, view: View) -> io::Result<Self> {
         let mut text = Self { stack: answer.content.label.clone(), ..Self::default() };
         let Some(plan) = plan else { return Ok(text) };
-
-        // The deploy does not get as far as placing tasks if it stops.
-        if answer.content.halt.is_none() {
-            text.problems.push(text_of(|out| markdown_problems(plan, &answer.swarm, out))?);
-        }
 
         if view.placement {
             text.after = Some(text_of(|out| {
@@ -259,9 +247,5 @@ fn edit_lines(block: &Block, links: Links) -> Vec<String> {
     }
 
     cell.extend(block.notes.iter().map(|it| with_code(it)));
-    for fix in &block.fixes {
-        let command = fix.command.as_ref().map(|it| format!(": {}", code(it)));
-        cell.push(format!("Fix: {}{}", with_code(&fix.text), command.unwrap_or_default()));
-    }
     cell
 }

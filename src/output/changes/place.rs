@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use indexmap::IndexMap;
+use swarm_plan_core::plural::plural;
 
 use crate::output::changes::document;
 
@@ -32,14 +33,9 @@ impl<'a> Places<'a> {
         self.0.entry(file).or_default().insert(line);
     }
 
-    /// Returns a text such as `stack.yml:3,17` for each file. A file with many lines gets several.
-    pub(super) fn all(&self) -> Vec<String> {
-        let mut texts = Vec::new();
-        for (file, lines) in &self.0 {
-            let lines: Vec<_> = lines.iter().map(usize::to_string).collect();
-            texts.extend(lines.chunks(2 * MAX_NAMED).map(|it| format!("{file}:{}", it.join(","))));
-        }
-        texts
+    /// Returns a file without any lines, for a heading that has already named it.
+    pub(super) fn of_file(file: &'a str) -> Self {
+        Self(IndexMap::from([(file, BTreeSet::new())]))
     }
 
     /// Like [`Self::after`], for a text that is read by itself.
@@ -54,17 +50,19 @@ impl<'a> Places<'a> {
     }
 
     /// Names the first lines of the first file, and counts the others. What the `previous` places have said is left
-    /// out, so the result can be `:17` or nothing.
+    /// out, so the result can be `line 17` or nothing.
     pub(super) fn after(&self, previous: &Self) -> Option<String> {
         if self == previous {
             return None;
         }
 
         let (file, lines) = self.0.first()?;
-        let file = if previous.0.keys().next() == Some(file) { "" } else { file };
         let named: Vec<_> = lines.iter().take(MAX_NAMED).map(usize::to_string).collect();
         let others = self.0.values().map(BTreeSet::len).sum::<usize>() - named.len();
-        let others = if others > 0 { format!(" (+{others})") } else { String::new() };
+        let others = if others > 0 { format!(" and {others} more") } else { String::new() };
+        if previous.0.keys().next() == Some(file) {
+            return Some(format!("{} {}{others}", plural(named.len(), "line"), named.join(",")));
+        }
         Some(format!("{file}:{}{others}", named.join(",")))
     }
 }

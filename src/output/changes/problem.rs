@@ -3,51 +3,70 @@
 use std::cmp::Reverse;
 
 use indexmap::{IndexMap, IndexSet};
-use rustc_hash::{FxHashMap, FxHashSet};
 use swarm_plan_core::plan::Cause;
-use swarm_plan_core::plan::diff::{Outcome, Reach, Stage};
+use swarm_plan_core::plan::diff::{Reach, Stage};
 use swarm_plan_core::plural::count;
 
 use crate::analysis::outcome::{DeploySign, failures};
 use crate::output::changes::answer::Content;
-use crate::output::changes::place::{Place, Places};
 use crate::output::changes::{Reviewed, words};
 use crate::output::concern::ShownConcern;
+use crate::output::finding::{FindingBlock, HelpLine, drop_repeated_notes, fold_by};
 use crate::output::plan::{causes, nowhere};
 use crate::output::signs::Sign;
-use crate::output::text::{few, listed};
-use crate::rules::framework::acceptance;
+use crate::output::text::few;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Harm, Stops};
 use crate::rules::{is_refusal, join_doubts};
 use crate::secrecy::mask::Mask;
 
-/// Something that keeps a stack from getting a tick.
+/// The number of findings with the same rule and help from which they share one block.
+const LONG_RUN: usize = 4;
+
+/// Something that keeps a stack from getting a check mark.
 #[derive(Clone, Debug)]
 pub(super) struct Problem {
     pub sign: Sign,
-    /// One sentence with its subject and its effect.
-    pub text: String,
+    message: String,
+    /// What it leads to, such as `2 tasks cannot run`. The report puts this in front of the message.
+    effect: Option<String>,
     /// `None` if the deploy fails although no finding says so, because its rule is turned off.
     pub finding: Option<ShownConcern>,
+    /// The notes that the plan adds to those of the finding.
+    pub notes: Vec<String>,
+    /// Replaces the help of the finding, unless it is empty.
+    pub help: Vec<HelpLine>,
 }
 
 impl Problem {
     /// Takes a finding whose secrets are masked. `effect` is what it does to the deploy.
     pub(super) fn of(finding: ShownConcern, effect: Option<String>) -> Self {
         let outage = || {
-            let verb = if finding.outages.len() == 1 { "goes" } else { "go" };
-            let verb = if finding.breaks { verb } else { "may go" };
-            (!finding.outages.is_empty()).then(|| format!("{} {verb} down", few(&finding.outages)))
+            let verb = if finding.breaks { "will" } else { "might" };
+            (!finding.outages.is_empty())
+                .then(|| format!("{} {verb} go down", few(&finding.outages)))
         };
-        let effect = effect.or_else(outage).map(|it| it + ": ").unwrap_or_default();
-        let text = format!("{effect}{}", finding.message);
-        Self { sign: finding.sign().into(), text, finding: Some(finding) }
+        let bare = Self::without_finding(finding.sign().into(), finding.message.clone());
+        Self { effect: effect.or_else(outage), finding: Some(finding), ..bare }
+    }
+
+    /// Returns a problem that no rule reports.
+    pub(super) fn without_finding(sign: Sign, message: String) -> Self {
+        Self { sign, message, effect: None, finding: None, notes: Vec::new(), help: Vec::new() }
     }
 
     /// Returns a failure for which there is no finding.
-    pub(super) fn failure(text: String) -> Self {
-        Self { sign: Sign::Fails, text, finding: None }
+    pub(super) fn failure(message: String) -> Self {
+        Self::without_finding(Sign::Fails, message)
+    }
+
+    /// Returns the effect and the message as one sentence.
+    pub(super) fn text(&self) -> String {
+        self.after_effect(&self.message)
+    }
+
+    fn after_effect(&self, message: &str) -> String {
+        self.effect.as_ref().map_or_else(|| message.to_owned(), |it| format!("{it}: {message}"))
     }
 
     fn rank(&self) -> Rank {
@@ -58,20 +77,29 @@ impl Problem {
         }
     }
 
-    /// Returns its text without the names in which its copies differ. `label` is that of its stack.
-    fn common_text(&self, label: &str, has_several_stacks: bool) -> String {
-        let Some(finding) = &self.finding else { return self.text.clone() };
-        let text = match &finding.service {
-            Some(service) => self.text.replace(&format!("`{service}`"), ""),
-            None => self.text.clone(),
+    /// Prepares a problem of `stack` for the renderer, without its effect.
+    fn block(&self, stack: &Content) -> FindingBlock {
+        let mut block = match &self.finding {
+            Some(finding) => finding.block(),
+            None if self.sign == Sign::Fails => FindingBlock::new(Severity::Error, &self.message),
+            None => FindingBlock::new(Severity::Warning, &self.message),
         };
-
-        // What has the name of its stack in it is still the same finding in each stack that shares the file.
-        if has_several_stacks && finding.copies.conflict.is_none() {
-            let stack = label.split(' ').next().unwrap_or_default();
-            return text.replace(&format!("`{stack}_"), "`");
+        block.is_existing = !self.rank().is_new;
+        // A file that belongs to no stack has its path as its label.
+        if self.finding.as_ref().is_none_or(|it| it.path != stack.label) {
+            block.stacks = vec![stack.label.clone()];
         }
-        text
+
+        block.pinned_notes.extend_from_slice(&self.notes);
+        if self.finding.iter().any(|it| it.is_new && it.severity == Severity::Error && !it.breaks) {
+            let note =
+                "This will not stop the deploy, so `diff` fails only with `--fail-on error`.";
+            block.notes.push(note.to_owned());
+        }
+        if !self.help.is_empty() {
+            block.help.clone_from(&self.help);
+        }
+        block
     }
 }
 
@@ -91,7 +119,7 @@ impl Reviewed<'_> {
         let mut stop = self
             .diff
             .halt
-            .map(|it| format!("the deploy stops at {}", words::refused(self.diff, it)));
+            .map(|it| format!("the deploy will fail at {}", words::refused(self.diff, it)));
         let mut problems = Vec::new();
 
         // Docker creates networks, secrets and configs before it gets to a service.
@@ -101,7 +129,7 @@ impl Reviewed<'_> {
         for finding in early.into_iter().chain(late) {
             let effect = match finding.stops {
                 Stops::Deploy if finding.breaks && self.diff.halt.is_some() => {
-                    stop.take().map(|_| "the deploy stops".to_owned())
+                    stop.take().map(|_| "the deploy will fail".to_owned())
                 }
                 Stops::Deploy
                     if finding.is_rejection && is_refusal(finding.rule, Severity::Error) =>
@@ -109,7 +137,7 @@ impl Reviewed<'_> {
                     Some("Docker rejects the file as written".to_owned())
                 }
                 Stops::Deploy if !finding.breaks && self.diff.may_stop().next().is_some() => {
-                    Some("the deploy might stop".to_owned())
+                    Some("the deploy might fail".to_owned())
                 }
                 Stops::Tasks if finding.breaks && finding.is_of_placement => {
                     self.pending(finding.service.as_deref())
@@ -138,7 +166,7 @@ impl Reviewed<'_> {
         let first = *failures(plan).first()?;
         match first.cause {
             Cause::Refused => {
-                Some(format!("the deploy stops at service {}", plan.services[first.at].name))
+                Some(format!("the deploy will fail at service {}", plan.services[first.at].name))
             }
             Cause::Pending => {
                 let service = &plan.services[first.at];
@@ -155,219 +183,130 @@ impl Reviewed<'_> {
             _ => causes(plan).into_iter().next().map(|(.., text)| text),
         }
     }
-
-    /// Whether the row of an object or the plan has better advice for a finding. `has_fix` says whether a row has any.
-    pub(super) fn has_better_help(&self, finding: &ShownConcern, has_fix: bool) -> bool {
-        let stops = self.diff.changes().any(|it| it.outcome == Outcome::Fails || it.may_fail());
-        finding.is_in_diff && finding.stops == Stops::Deploy && stops && has_fix
-            || self.plan.is_some_and(|it| finding.is_in_plan(it) && !it.pending.is_empty())
-    }
 }
 
-/// Problems that differ only in their places, services and stacks.
+/// Problems that differ only in their locations, services and stacks.
 pub(super) struct ListedProblem {
     pub sign: Sign,
-    /// Whether the change introduces it.
-    pub is_new: bool,
-    /// The labels of the stacks that have it.
-    pub labels: Vec<String>,
-    pub text: String,
-    pub places: Vec<String>,
-    /// The line that a link to the places leads to.
-    pub first_place: Option<Place>,
-    /// The level and the rule.
-    pub rule: Option<(Severity, &'static str)>,
-    pub help: Option<String>,
-    /// Further sentences.
-    pub notes: Vec<String>,
+    pub block: FindingBlock,
 }
 
 impl ListedProblem {
+    /// Whether the change introduces it.
+    pub(super) fn is_new(&self) -> bool {
+        !self.block.is_existing
+    }
+
+    /// Whether it only says that a changed input was not understood.
+    pub(super) fn is_doubt(&self) -> bool {
+        self.sign == Sign::Unknown
+    }
+
     /// Whether it is an error or a warning that the change adds.
     pub(super) fn is_added(&self) -> bool {
-        self.is_new && self.sign != Sign::Unknown
+        self.is_new() && !self.is_doubt()
     }
 
-    pub(super) fn severity(&self) -> Severity {
-        self.rule.map_or(Severity::Error, |(level, _)| level)
-    }
-
-    /// Names its stacks. Returns `None` for a file that belongs to no stack, whose path starts the text.
+    /// Names its stacks. Returns `None` for a file that belongs to no stack.
     pub(super) fn label(&self) -> Option<String> {
-        let first = self.labels.first()?;
-        let is_file = self.places.first().is_some_and(|it| it.starts_with(&format!("{first}:")));
-        (!is_file).then(|| few(&self.labels))
+        (!self.block.stacks.is_empty()).then(|| few(&self.block.stacks))
     }
 
-    /// Returns its sentence, after its stacks if the report `has_several`.
-    pub(super) fn sentence(&self, has_several: bool) -> String {
-        match self.label() {
-            Some(label) if has_several => format!("{label}: {}", self.text),
-            _ => self.text.clone(),
+    /// Returns the first line of its entry in the list of problems.
+    pub(super) fn title(&self) -> String {
+        if self.is_doubt() { self.block.message.clone() } else { self.block.title() }
+    }
+
+    /// Makes it name its stacks: after its location, or in front of its message if it has no location.
+    pub(super) fn show_stacks(&mut self) {
+        if !self.block.locations.is_empty() {
+            self.block.shows_stacks = true;
+        } else if let Some(label) = self.label() {
+            self.block.message = format!("{label}: {}", self.block.message);
         }
     }
 
-    /// Returns the words that follow its location if it was there before the change.
-    pub(super) fn age(&self) -> &'static str {
-        if self.is_new { "" } else { " (existing problem)" }
+    /// Returns the message and the services that it is about, for a text that has no separate location.
+    pub(super) fn in_one_line(&self) -> String {
+        let mut block = self.block.clone();
+        block.is_existing = false;
+        format!("{}{}", block.message, block.context())
     }
-
-    /// Returns its level and its rule, such as `error[image-major-jump]`.
-    pub(super) fn code(&self) -> Option<String> {
-        self.rule.map(|(level, rule)| format!("{level}[{rule}]"))
-    }
-}
-
-/// The parts of a [`ListedProblem`] while they are collected.
-struct Alike<'a> {
-    first: &'a Problem,
-    places: Places<'a>,
-    services: IndexSet<&'a String>,
-    labels: IndexSet<&'a String>,
 }
 
 /// Returns the problems of some stacks, in this order: the new ones, one for all that was not understood, and the
-/// existing ones. Each help and each note is given once.
+/// existing ones. Each note is given once.
 pub(super) fn list(stacks: &[&Content]) -> Vec<ListedProblem> {
-    let mut groups = group_alike(stacks);
-    groups.sort_by_key(|it| Reverse(it.first.rank()));
+    let blocks = stacks.iter().flat_map(|stack| {
+        let problems = stack.problems.iter().filter(|it| it.sign != Sign::Unknown);
+        problems.map(move |problem| (problem, problem.block(stack)))
+    });
+    let mut groups = fold_by(blocks, |it| (it.sign.gravity(), it.effect.clone(), it.notes.clone()));
+    groups.sort_by_key(|(first, _)| Reverse(first.rank()));
 
-    let names = groups.iter().filter_map(|it| it.first.finding.as_ref()?.accepted_by.as_deref());
-    let mut acceptance = acceptance::advice_for_all(names);
-    let mut said = FxHashSet::default();
-    let mut listed: Vec<_> =
-        groups.into_iter().map(|it| it.listed(&mut said, &mut acceptance)).collect();
-    let first_existing = listed.partition_point(|it| it.is_new);
+    let mut listed = Vec::new();
+    for (first, mut block) in groups {
+        block.message = first.after_effect(&block.message);
+        listed.push(ListedProblem { sign: first.sign, block });
+    }
+    drop_repeated_notes(listed.iter_mut().map(|it| &mut it.block));
+
+    let first_existing = listed.partition_point(ListedProblem::is_new);
     listed.splice(first_existing..first_existing, doubts(stacks));
     listed
-}
-
-/// Groups the problems other than doubts, in the order in which they first appear.
-fn group_alike<'a>(stacks: &[&'a Content]) -> Vec<Alike<'a>> {
-    let mut groups = IndexMap::new();
-    let mut keys_of_conflicts = FxHashMap::default();
-
-    for stack in stacks {
-        for problem in stack.problems.iter().filter(|it| it.sign != Sign::Unknown) {
-            let finding = problem.finding.as_ref();
-            let Rank { sign, is_new, severity, .. } = problem.rank();
-            let text = problem.common_text(&stack.label, stacks.len() > 1);
-            let mut key = (sign.sign(), is_new, severity, finding.map(|it| it.rule), text);
-
-            // All sides of a conflict join the group of the first.
-            if let Some(conflict) = finding.and_then(|it| it.copies.conflict.as_ref()) {
-                key = keys_of_conflicts.entry(conflict).or_insert(key).clone();
-            }
-
-            groups.entry(key).or_insert_with(|| Alike::new(problem)).add(&stack.label, problem);
-        }
-    }
-    groups.into_values().collect()
 }
 
 /// Returns the one line about the changed inputs that were not understood.
 fn doubts(stacks: &[&Content]) -> Option<ListedProblem> {
     let mut labels = IndexSet::new();
-    let mut messages = Vec::new();
+    let mut doubts = Vec::new();
     for stack in stacks {
         for problem in stack.problems.iter().filter(|it| it.sign == Sign::Unknown) {
-            messages.push(problem.text.clone());
+            doubts.extend(problem.finding.iter().map(|it| (it.doubt.clone(), problem.text())));
             if !stack.is_file() {
                 labels.insert(stack.label.clone());
             }
         }
     }
 
-    Some(ListedProblem {
-        sign: Sign::Unknown,
-        is_new: true,
-        labels: labels.into_iter().collect(),
-        text: join_doubts(messages)?,
-        places: Vec::new(),
-        first_place: None,
-        rule: None,
-        help: None,
-        notes: Vec::new(),
-    })
+    let mut block = FindingBlock::new(Severity::Info, join_doubts(doubts)?);
+    block.stacks = labels.into_iter().collect();
+    Some(ListedProblem { sign: Sign::Unknown, block })
 }
 
-impl<'a> Alike<'a> {
-    fn new(first: &'a Problem) -> Self {
-        Self {
-            first,
-            places: Places::default(),
-            services: IndexSet::new(),
-            labels: IndexSet::new(),
-        }
+/// Folds many findings with the same rule and help, such as ten bad lines of an env file, into the first of them. Each
+/// of the others becomes a note with its location and its whole message.
+pub(super) fn fold_long_runs(problems: Vec<ListedProblem>) -> Vec<ListedProblem> {
+    let mut runs: IndexMap<_, Vec<_>> = IndexMap::new();
+    for (index, problem) in problems.into_iter().enumerate() {
+        let FindingBlock { rule, is_existing, stacks, help, severity, .. } = &problem.block;
+        let help: Vec<_> = help.iter().map(|it| (it.text.clone(), it.commands.clone())).collect();
+        let key = (*rule, *severity, *is_existing, problem.sign.gravity(), stacks.clone(), help);
+        runs.entry(key).or_default().push((index, problem));
     }
 
-    fn add(&mut self, label: &'a String, problem: &'a Problem) {
-        self.labels.insert(label);
-        let Some(finding) = &problem.finding else { return };
-
-        self.places.add(&finding.path, finding.line);
-        // The sentence about one side of a conflict names the other.
-        if self.first.text == problem.text || finding.copies.conflict.is_none() {
-            self.services.extend(&finding.service);
-        }
-    }
-
-    /// Returns the sentence of the first problem, followed by the services that it does not name.
-    fn text(&self) -> String {
-        let text = &self.first.text;
-        let is_named =
-            |name: &str| text.contains(&format!("`{name}`")) || text.contains(&format!("_{name}`"));
-        let others: Vec<_> =
-            self.services.iter().filter(|it| !is_named(it)).map(|it| format!("`{it}`")).collect();
-
-        match others.len() {
-            0 => text.clone(),
-            all if all == self.services.len() => format!("{text}, in {}", few(&others)),
-            _ => format!("{text}; the same goes for {}", listed(&others)),
-        }
-    }
-
-    /// Returns the one entry of the report for these problems. It leaves out the sentences that earlier entries have `said`.
-    ///
-    /// `acceptance` explains how to accept findings with a comment. The first entry to which that applies takes it.
-    fn listed(
-        self,
-        said: &mut FxHashSet<String>,
-        acceptance: &mut Option<String>,
-    ) -> ListedProblem {
-        let Problem { sign, finding, .. } = self.first;
-        let text = self.text();
-
-        let mut notes = Vec::new();
-        if let Some(finding) = finding {
-            notes.extend(finding.effects.iter().map(|it| format!("Also, {it}.")));
-            notes.extend(finding.caveats.iter().filter_map(|it| once(it.clone(), said)));
-            if finding.is_new && finding.severity == Severity::Error && !finding.breaks {
-                notes.extend(once(
-                    "This does not stop the deploy, so it fails only with `--fail-on error`."
-                        .to_owned(),
-                    said,
-                ));
-            }
-            if finding.accepted_by.is_some() {
-                notes.extend(acceptance.take());
+    let mut folded = Vec::new();
+    for ((rule, ..), mut run) in runs {
+        if rule.is_some() && run.len() >= LONG_RUN {
+            for (_, other) in run.split_off(1) {
+                absorb(&mut run[0].1.block, other);
             }
         }
-
-        ListedProblem {
-            sign: *sign,
-            is_new: self.first.rank().is_new,
-            labels: self.labels.into_iter().cloned().collect(),
-            text,
-            places: self.places.all(),
-            first_place: self.places.first(),
-            rule: finding.as_ref().map(|it| (it.severity, it.rule)),
-            help: finding.as_ref().and_then(|it| once(it.help.clone()?, said)),
-            notes,
-        }
+        folded.extend(run);
     }
+    folded.sort_by_key(|(index, _)| *index);
+    folded.into_iter().map(|(_, problem)| problem).collect()
 }
 
-fn once(sentence: String, said: &mut FxHashSet<String>) -> Option<String> {
-    said.insert(sentence.clone()).then_some(sentence)
+fn absorb(first: &mut FindingBlock, other: ListedProblem) {
+    let location = other.block.location_text().unwrap_or_default();
+    let has_other_services = other.block.services != first.services;
+    let text = if has_other_services { other.in_one_line() } else { other.block.message.clone() };
+
+    first.notes.push(format!("Also at {location}: {text}"));
+    first.notes.extend(other.block.notes);
+    if other.block.pinned_notes != first.pinned_notes {
+        first.notes.extend(other.block.pinned_notes);
+    }
+    first.ignore_comments.extend(other.block.ignore_comments);
 }

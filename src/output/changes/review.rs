@@ -154,11 +154,17 @@ impl Reviewed<'_> {
         let headline = Headline::of(&stacks, &problems);
 
         // No list of problems follows this line, so it has to name the existing problem that it refers to.
-        match problems.first() {
+        let text = match problems.first() {
+            Some(worst) if worst.is_added() => worst.in_one_line(),
             Some(existing) if !headline.has_first_problem => {
-                format!("{}: {}", headline.text, existing.text)
+                format!("{}: {}", headline.text, existing.in_one_line())
             }
             _ => headline.text,
+        };
+        if headline.remarks.is_empty() {
+            text
+        } else {
+            format!("{text}. {}", headline.remarks.join(" "))
         }
     }
 }

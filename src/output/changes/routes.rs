@@ -15,6 +15,7 @@ pub(super) fn masked(changes: &[RouteChange], mask: &Mask) -> Vec<RouteChange> {
         let address = if rule == change.route.rule { mask.text(&change.address) } else { rule };
         RouteChange {
             address,
+            name: mask.text(&change.name),
             old_services: names(&change.old_services),
             new_services: names(&change.new_services),
             ..change.clone()
@@ -23,15 +24,16 @@ pub(super) fn masked(changes: &[RouteChange], mask: &Mask) -> Vec<RouteChange> {
     changes.iter().map(masked).collect()
 }
 
-/// Describes an address that appears or moves, such as `wiki.example.org appears`. A loss is a finding.
+/// Describes a route that is added, moved or removed, such as `added: wiki.example.org`.
 pub(super) fn line(route: &RouteChange) -> Option<String> {
     let [old, new] = [&route.old_services, &route.new_services].map(|it| few(&Vec::from_iter(it)));
     match route.change {
-        RouteEvent::Moves => Some(format!("{} moves from {old} to {new}", route.address)),
+        RouteEvent::Moves => Some(format!("{} will move from {old} to {new}", route.address)),
         RouteEvent::Appears if route.cause.as_ref().is_some_and(|it| it.full_name() == new) => {
-            Some(format!("{} appears", route.address))
+            Some(format!("added: {}", route.address))
         }
-        RouteEvent::Appears => Some(format!("{} appears, and leads to {new}", route.address)),
+        RouteEvent::Appears => Some(format!("added: {}, served by {new}", route.address)),
+        RouteEvent::Goes => Some(format!("removed: {}", route.name)),
         _ => None,
     }
 }

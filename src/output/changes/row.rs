@@ -5,7 +5,6 @@ use swarm_plan_core::plan::diff::{self, Object, Outcome, Reach};
 use swarm_plan_core::plan::effect::Unit;
 use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
 
-use crate::output::changes::advice::Advice;
 use crate::output::changes::edit::{Edit, sizes};
 use crate::output::changes::place::Place;
 use crate::output::changes::{Review, Reviewed, document, words};
@@ -56,7 +55,8 @@ pub(super) struct Row {
     /// The services that call it, and the routes that lead to it, if it is down for some time.
     pub callers: Vec<String>,
     pub routes: Vec<String>,
-    pub fix: Option<Advice>,
+    /// Whether the comparison knows how to keep Docker from rejecting it.
+    pub has_advice: bool,
 }
 
 impl Row {
@@ -74,7 +74,7 @@ impl Row {
             notes: Vec::new(),
             callers: Vec::new(),
             routes: Vec::new(),
-            fix: None,
+            has_advice: false,
         }
     }
 
@@ -97,7 +97,7 @@ impl Row {
         let (sign, word) = words::sign(change);
         let mut row = Self::new(sign, word, change.name.clone(), reviewed.effect(change));
         row.edits = edits(shown, change.outcome);
-        row.fix.clone_from(&shown.advice);
+        row.has_advice = shown.advice.is_some();
         row.set_notes(&shown.told);
         row.explain_effect(reviewed, change, shown, mask);
 
@@ -174,7 +174,7 @@ impl Row {
     fn needs_attention(&self, reviewed: &Reviewed, change: &diff::Change) -> bool {
         findings_about(reviewed.review, change).next().is_some()
             || self.has_finding_at_edit(reviewed)
-            || self.fix.is_some()
+            || self.has_advice
             || matches!(self.sign, Sign::Fails | Sign::Risk)
     }
 }

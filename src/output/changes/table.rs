@@ -90,8 +90,7 @@ impl Table {
         let mut follows_details = false;
         for block in blocks {
             // Blocks that are only a heading stay together.
-            let has_details =
-                !(block.edits.is_empty() && block.notes.is_empty() && block.fixes.is_empty());
+            let has_details = !(block.edits.is_empty() && block.notes.is_empty());
             if !table.is_empty() && (follows_details || has_details) {
                 table.lines.push(Line::default());
             }
@@ -99,7 +98,9 @@ impl Table {
 
             table.add_targets(block, effects);
             table.add_edits(block);
-            table.add_notes_and_fixes(block);
+            for note in &block.notes {
+                table.add_note(note);
+            }
         }
         table
     }
@@ -176,7 +177,9 @@ impl Table {
         // The place of the first edit has the name of the file, and so may only fit in the line above.
         let last_line = self.lines.len().checked_sub(1);
         let mut free_line_above = last_line.filter(|index| self.lines[*index].place.is_none());
-        let mut last_shown_places = &Places::default();
+        // If the heading is the name of a file, the edits only need their line numbers.
+        let heading = Places::of_file(block.targets[0].names[0]);
+        let mut last_shown_places = &heading;
 
         for ((edit, places), name) in block.edits.iter().zip(names) {
             let place = places.after(last_shown_places);
@@ -195,27 +198,6 @@ impl Table {
             let lines: Vec<_> = edit.styled_lines().iter().map(|it| Line::of(it)).collect();
             let start = CellStart { beside: value_column, below: name.start + GAP };
             self.add_cell(&lines, start, place.as_deref(), free_line_above.take());
-        }
-    }
-
-    fn add_notes_and_fixes(&mut self, block: &Block) {
-        for note in &block.notes {
-            self.add_note(note);
-        }
-
-        for fix in &block.fixes {
-            let whole = format!("Fix: {fix}");
-            match &fix.command {
-                // A command is never wrapped, so that it can be copied.
-                Some(command) if EDITS + columns(&whole) > self.width => {
-                    self.add_note(&format!("Fix: {}:", fix.text));
-                    self.lines.push(Line::of(&[
-                        (Style::Plain, &" ".repeat(EDITS + GAP)),
-                        (Style::Plain, command),
-                    ]));
-                }
-                _ => self.add_note(&whole),
-            }
         }
     }
 

@@ -16,7 +16,7 @@ impl View {
     pub(super) const WIDEST: usize = 100;
 
     /// The number of columns that a line may take.
-    pub(super) fn room(self) -> usize {
+    pub(in crate::output) fn room(self) -> usize {
         self.width.map_or(usize::MAX, |it| it.min(Self::WIDEST))
     }
 
@@ -26,7 +26,7 @@ impl View {
     }
 
     /// Whether the user asks for every detail.
-    pub(super) fn shows_all(self) -> bool {
+    pub(in crate::output) fn shows_all(self) -> bool {
         self.unchanged && self.placement
     }
 }

@@ -18,11 +18,12 @@ pub(super) fn sign(change: &Change) -> (Sign, &'static str) {
         Outcome::Ignored => return (Sign::Risk, "ignored"),
         Outcome::None => Sign::Risk,
         Outcome::InPlace | Outcome::Scale => Sign::Update,
+        Outcome::Unknown if change.object == Object::Service => return (Sign::Unknown, "update"),
         Outcome::Unknown => Sign::Unknown,
         Outcome::Create => Sign::Create,
         Outcome::Restart => Sign::Restart,
         Outcome::Delete => Sign::Remove,
-        Outcome::Fails => Sign::Fails,
+        Outcome::Fails => return (Sign::Fails, "rejected"),
     };
     (sign, sign.word())
 }
@@ -60,20 +61,20 @@ pub(super) fn outcome(diff: &Diff, change: &Change) -> String {
         Outcome::Ignored if change.object == Object::Network => {
             "Docker does not update existing networks".to_owned()
         }
-        Outcome::Ignored if is_service => "Docker ignores this change".to_owned(),
+        Outcome::Ignored if is_service => "Docker will ignore this change".to_owned(),
         Outcome::Ignored => "Docker updates only the labels of secrets and configs".to_owned(),
         Outcome::InPlace | Outcome::Scale if is_service => match scaling(change) {
-            Some((1, 0)) => "its only task stops".to_owned(),
-            Some((old, 0)) => format!("all {old} tasks stop"),
+            Some((1, 0)) => "its only task will stop".to_owned(),
+            Some((old, 0)) => format!("all {old} tasks will stop"),
             _ => "no restart".to_owned(),
         },
         Outcome::Unknown if change.is_unread() => match change.object {
             Object::Secret => {
-                "Swarm does not show its content; if it changed, the deploy stops here".to_owned()
+                "Swarm does not show its content; if it changed, the deploy will fail".to_owned()
             }
-            _ => "its old content is not known; if it changed, the deploy stops here".to_owned(),
+            _ => "its old content is not known; if it changed, the deploy will fail".to_owned(),
         },
-        Outcome::Unknown if is_service => "whether tasks restart is not known".to_owned(),
+        Outcome::Unknown if is_service => "might restart".to_owned(),
         Outcome::Create if is_service => tasks.unwrap_or_else(|| "1 task on each node".to_owned()),
         Outcome::InPlace | Outcome::Scale | Outcome::Unknown | Outcome::Create => word.to_owned(),
         Outcome::Restart if change.remarks.contains(&Remark::RunsAgain) => {
@@ -83,21 +84,20 @@ pub(super) fn outcome(diff: &Diff, change: &Change) -> String {
             None => "all tasks".to_owned(),
             Some(some) => count(some, "task"),
         },
-        Outcome::Delete => tasks.map_or_else(
-            || word.to_owned(),
-            |it| format!("{it} stop{}", if change.tasks == Some(1) { "s" } else { "" }),
-        ),
+        Outcome::Delete => tasks.map_or_else(|| word.to_owned(), |it| format!("{it} will stop")),
         Outcome::Fails if diff.running.services.contains_key(&change.name) => {
-            format!("the {word} is not updated")
+            format!("the {word} will not be updated")
         }
-        Outcome::Fails => format!("the {word} is not created"),
+        Outcome::Fails => format!("the {word} will not be created"),
     }
 }
 
-/// Returns a note such as `depends on TAG`, if variables decide whether a service changes.
+/// Returns a note such as `might restart, depending on the value of TAG`, if variables decide whether a service changes.
 pub(super) fn dependency(change: &Change) -> Option<String> {
     let names: Vec<_> = change.depends_on.iter().collect();
-    (!names.is_empty()).then(|| format!("depends on {}", few(&names)))
+    let effect =
+        if may_restart(change) { "might restart" } else { "might change without a restart" };
+    (!names.is_empty()).then(|| format!("{effect}, depending on the value of {}", few(&names)))
 }
 
 /// Returns the note on a changed field, if it has one or if its effect differs from that of the
@@ -117,26 +117,26 @@ pub(super) fn field(field: &Field, whole: Outcome) -> Option<String> {
 /// Returns the sentence that explains the effect of a changed field.
 fn field_note(note: FieldNote) -> String {
     let text = match note {
-        FieldNote::ScaledByHand => "The new number of replicas undoes a `docker service scale`.",
+        FieldNote::ScaledByHand => "The new number of replicas will undo a `docker service scale`.",
         FieldNote::ReplicasUnsaid => "The file does not set `deploy.replicas`, so Docker uses 1.",
-        FieldNote::Default => "Tasks restart although the default value says the same.",
+        FieldNote::Default => "Tasks will restart, although the value is the same as the default.",
         FieldNote::VolumeKept => "An existing volume keeps its driver, options and labels.",
         FieldNote::ContainerLabel => {
             "A change under `labels` restarts tasks. A change under `deploy.labels` does not."
         }
-        FieldNote::BesidePlacement => "Only new tasks get the new ports.",
-        FieldNote::NewTasksOnly => "Running tasks stay on their nodes.",
+        FieldNote::BesidePlacement => "Only new tasks will get the new ports.",
+        FieldNote::NewTasksOnly => "Running tasks will stay on their nodes.",
         FieldNote::Moves(1) => "1 task is on a node that does not match the new constraints.",
         FieldNote::Moves(count) => {
             return format!("{count} tasks are on nodes that do not match the new constraints.");
         }
         FieldNote::MovesUnknown => {
-            "Tasks on nodes that do not match the new constraints are replaced. `--live` shows \
+            "Tasks on nodes that do not match the new constraints will be replaced. Use --live to see \
              how many."
         }
         FieldNote::NetworkKept => "Docker does not update existing networks.",
         FieldNote::ObjectKept => "Docker updates only the labels of secrets and configs.",
-        FieldNote::ContentUnknown => "If the content changed, the deploy stops here.",
+        FieldNote::ContentUnknown => "If the content changed, the deploy will fail.",
     };
     text.to_owned()
 }
@@ -151,30 +151,30 @@ pub(super) fn note(note: &Remark) -> Option<String> {
             format!("After this deploy, `docker service rollback` cannot go back to {image}.")
         }
         Remark::RenamedFrom { old, runs_on: true } => format!(
-            "This looks like {old} with a new name. Docker does not rename services: {old} keeps \
+            "This looks like {old} with a new name. Docker does not rename services: {old} will keep \
              running."
         ),
         Remark::RenamedFrom { old, runs_on: false } => format!(
-            "This looks like {old} with a new name. Docker removes {old} first, and nothing answers \
+            "This looks like {old} with a new name. Docker will remove {old} first, so it will be down \
              until the new tasks run."
         ),
-        Remark::TakenOver => "It belongs to another stack, and this one takes it over.".to_owned(),
+        Remark::TakenOver => "It belongs to another stack, and this one will take it over.".to_owned(),
         Remark::PortFreed { port, by } => format!(
             "{by} uses port {port} until a moment after this deploy updates it. Docker updates services \
-             in random order, so the deploy can stop here."
+             in random order, so the deploy might fail."
         ),
         Remark::PassedOver { field, docker } => {
             format!("`{field}` needs Docker {docker}. This swarm is older and ignores it.")
         }
         Remark::PortSwapped { port, by } => format!(
             "{by} uses port {port} and also needs a port of this service. Docker updates one of them \
-             first, and Swarm refuses that update."
+             first, and Swarm will reject that update."
         ),
-        Remark::WasPaused => "Its last update was paused. This deploy starts a new one.".to_owned(),
+        Remark::WasPaused => "Its last update was paused. This deploy will start a new one.".to_owned(),
         Remark::Resumes { tasks } => resumes(None, Some(*tasks as usize)),
         Remark::MayResume => resumes(None, None),
-        Remark::Stays { tasks: 1 } => "1 task already has this version and stays.".to_owned(),
-        Remark::Stays { tasks } => format!("{tasks} tasks already have this version and stay."),
+        Remark::Stays { tasks: 1 } => "1 task already has this version and will not restart.".to_owned(),
+        Remark::Stays { tasks } => format!("{tasks} tasks already have this version and will not restart."),
         Remark::NotRunning { running, tasks, error } => {
             service_note::missing_tasks(*running, *tasks, error.as_deref())
         }
@@ -228,8 +228,7 @@ fn changed_before(diff: &Diff, halt: Halt) -> Vec<String> {
     {
         let names = names_with(diff, &[outcome], |stage| stage < halt.stage);
         if !names.is_empty() {
-            let is = if names.len() == 1 { "is" } else { "are" };
-            lines.push(format!("{} {is} already {what}.", few(&names)));
+            lines.push(format!("{} will already be {what}.", few(&names)));
         }
     }
 
@@ -248,20 +247,16 @@ fn changed_before(diff: &Diff, halt: Halt) -> Vec<String> {
 /// Returns sentences that explain what has and has not been changed when the deploy stops.
 pub(super) fn halt(diff: &Diff, halt: Halt) -> Vec<String> {
     let changed = changed_before(diff, halt);
-    let is_before_services = halt.stage < Stage::Services;
-    let spared = match (changed.is_empty(), is_before_services) {
-        (true, true) => {
-            Some("In this stack, nothing was changed before, and no service is updated.")
-        }
-        (true, false) => Some("In this stack, nothing was changed before."),
-        (false, true) => Some("No service of this stack is updated."),
-        (false, false) => None,
-    };
+    if changed.is_empty() {
+        return vec!["The deploy will stop before it changes anything in this stack.".to_owned()];
+    }
 
-    let mut lines = vec!["The deploy stops here.".to_owned()];
-    lines.extend(changed);
-    lines.extend(spared.map(str::to_owned));
-    lines
+    let stop = if halt.stage < Stage::Services {
+        "The deploy will stop before it updates any service."
+    } else {
+        "The deploy will stop partway through."
+    };
+    [stop.to_owned()].into_iter().chain(changed).collect()
 }
 
 #[cfg(test)]

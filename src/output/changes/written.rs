@@ -29,7 +29,7 @@ pub(super) fn rows_of_stack(
         let (sign, effect) = if variables.is_empty() {
             (Sign::Unknown, "the effect is not known")
         } else {
-            (Sign::Update, "no effect while the default applies")
+            (Sign::Update, "no effect unless the variable is set")
         };
 
         let row = rows

@@ -42,7 +42,7 @@
 //! docker stack deploy -c stack.yml shop
 //! ```
 //!
-//! The report has the sign `?`, which fails nothing unless you raise the severity of this rule.
+//! The report has the status `?`, which fails nothing unless you raise the severity of this rule.
 //!
 //! ## Source
 //!
@@ -52,6 +52,7 @@ use std::collections::BTreeSet;
 
 use indexmap::IndexSet;
 use swarm_plan_core::plan::diff::{Change, Diff, Field, Outcome, Remark};
+use swarm_plan_core::plural::count;
 use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::Stack;
 
@@ -77,12 +78,7 @@ pub(crate) const TRAITS: Traits = Traits { is_of_repository: true, ..Traits::STO
 
 const BY_HAND: &str = "check by hand which services need it";
 
-/// The ends of the messages about one changed file, and about several.
-const HAS_CHANGED: &str = " has changed, and was not checked";
-const HAVE_CHANGED: &str = " have changed, and were not checked";
-const HAS_SYNTAX_ERROR: &str = " has a syntax error in line ";
-
-/// The most files, and the most other reasons, that the line of a `?` names.
+/// The most reasons that the line of a `?` names, besides the changed files.
 const MAX_NAMED: usize = 3;
 
 fn check(diff: &Diff, deployment: &Deployment, found: &mut Findings) {
@@ -111,6 +107,7 @@ fn check_inputs(diff: &Diff, stack: &Stack, top: Span, found: &mut Findings) {
     if let [first, ..] = &change.unfollowed[..] {
         let draft = found.draft().about(Subject::named(first));
         draft
+            .with_doubt(ChangeDoubt::UncheckedFiles(change.unfollowed.clone()))
             .report_known_part(
                 mention(first, stack).unwrap_or(top),
                 has_changed(&change.unfollowed),
@@ -124,7 +121,7 @@ fn check_inputs(diff: &Diff, stack: &Stack, top: Span, found: &mut Findings) {
         found
             .draft()
             .about(Subject::named(&moved.script))
-            .report(top, format!("whether {new} is the same swarm as {old} is not known"))
+            .report(top, format!("{new} might not be the same swarm as {old}"))
             .help("check where the deploy goes");
     }
 
@@ -154,7 +151,7 @@ fn check_inputs(diff: &Diff, stack: &Stack, top: Span, found: &mut Findings) {
         found
             .draft()
             .of_every_restart_if(true)
-            .report(top, "whether the tasks can run is not known: a part of the inventory was not understood")
+            .report(top, "task placement was not checked, because a part of the inventory was not understood")
             .help("correct the inventory; `swarm-plan check` shows where");
     }
 }
@@ -204,7 +201,7 @@ fn check_unknown_values(diff: &Diff, stack: &Stack, top: Span, found: &mut Findi
     let names = together(open.iter().map(|it| it.name.as_str()));
     let variables: BTreeSet<_> =
         open.iter().flat_map(|it| &it.depends_on).map(String::as_str).collect();
-    let message = format!("what changes in {names} depends on {}", together(variables));
+    let message = format!("the effect on {names} depends on the value of {}", together(variables));
     let draft = found.draft().of_every_restart_if(diff.running.is_whole);
     draft.report(first.span.unwrap_or(top), message).help("set the values, or use `--env-file`");
 }
@@ -247,8 +244,8 @@ fn unseen(change: &Change) -> Option<&'static str> {
 
 fn has_changed(files: &[String]) -> String {
     match files {
-        [only] => path(only) + HAS_CHANGED,
-        _ => together(files.iter().map(String::as_str)) + HAVE_CHANGED,
+        [only] => path(only) + " has changed, but was not checked",
+        _ => together(files.iter().map(String::as_str)) + " have changed, but were not checked",
     }
 }
 
@@ -257,44 +254,67 @@ pub(crate) fn is_doubt(rule: &str, level: Severity) -> bool {
     rule == RULE.id && level < Severity::Warning
 }
 
-/// Joins the messages of such findings into one sentence. Returns `None` if there are none.
-pub(crate) fn join_doubts(messages: impl IntoIterator<Item = String>) -> Option<String> {
+/// What such a finding is about, so that a report can combine several into one sentence.
+#[derive(Clone, Debug, Default)]
+pub(crate) enum ChangeDoubt {
+    /// These files have changed, but were not checked.
+    UncheckedFiles(Vec<String>),
+    /// A shell cannot run this script as intended.
+    BrokenScript(String),
+    /// The message cannot be combined with others.
+    #[default]
+    Other,
+}
+
+impl ChangeDoubt {
+    /// Returns a copy in which `convert` has replaced each path.
+    pub(crate) fn map_paths(&self, convert: impl Fn(&str) -> String) -> Self {
+        match self {
+            Self::UncheckedFiles(files) => {
+                Self::UncheckedFiles(files.iter().map(|file| convert(file)).collect())
+            }
+            Self::BrokenScript(file) => Self::BrokenScript(convert(file)),
+            Self::Other => Self::Other,
+        }
+    }
+}
+
+/// Joins such findings, each with its message, into one sentence. Returns `None` if there are none.
+pub(crate) fn join_doubts(
+    doubts: impl IntoIterator<Item = (ChangeDoubt, String)>,
+) -> Option<String> {
     let mut files = IndexSet::new();
+    let mut broken_scripts = IndexSet::new();
     let mut reasons = IndexSet::new();
-    for message in messages {
-        match message.strip_suffix(HAS_CHANGED) {
-            Some(file) => files.insert(file.to_owned()),
-            None => reasons.insert(message),
-        };
+    for (doubt, message) in doubts {
+        match doubt {
+            ChangeDoubt::UncheckedFiles(paths) => files.extend(paths),
+            ChangeDoubt::BrokenScript(script) => {
+                broken_scripts.insert(script);
+                reasons.insert(message);
+            }
+            ChangeDoubt::Other => _ = reasons.insert(message),
+        }
     }
 
-    // A syntax error already says that its file was not checked.
-    for (file, _) in reasons.iter().filter_map(|it| it.split_once(HAS_SYNTAX_ERROR)) {
-        files.shift_remove(file);
+    // The message about a broken script already names it.
+    let files: Vec<_> = files.difference(&broken_scripts).cloned().collect();
+    let mut clauses = if files.is_empty() { Vec::new() } else { vec![has_changed(&files)] };
+
+    let omitted = reasons.len().saturating_sub(MAX_NAMED);
+    clauses.extend(reasons.into_iter().take(MAX_NAMED));
+    if omitted > 0 {
+        clauses.push(format!("{} could not be checked", count(omitted, "more change")));
     }
-
-    let mut clauses = match &shortened(files)[..] {
-        [] => Vec::new(),
-        [only] => vec![format!("{only}{HAS_CHANGED}")],
-        [most @ .., last] => vec![format!("{} and {last}{HAVE_CHANGED}", most.join(", "))],
-    };
-    clauses.extend(shortened(reasons));
-
     (!clauses.is_empty()).then(|| clauses.join("; "))
 }
 
-/// Returns the first items, and the number of the others as a last one.
-fn shortened(items: IndexSet<String>) -> Vec<String> {
-    let others = items.len().saturating_sub(MAX_NAMED);
-    let mut named: Vec<_> = items.into_iter().take(MAX_NAMED).collect();
-    if others > 0 {
-        named.push(format!("{others} more"));
-    }
-    named
-}
-
 /// Returns the finding for a changed file that may reach a deploy whose stack is not known.
-pub(crate) fn of_file(file: String, error: Option<ScriptError>) -> Diagnostic {
+pub(crate) fn of_file(file: String, error: Option<ScriptError>) -> (Diagnostic, ChangeDoubt) {
+    let doubt = match error {
+        Some(_) => ChangeDoubt::BrokenScript(file.clone()),
+        None => ChangeDoubt::UncheckedFiles(vec![file.clone()]),
+    };
     let (message, help) = match error {
         Some(ScriptError::CarriageReturn { .. }) => (
             format!(
@@ -304,7 +324,7 @@ pub(crate) fn of_file(file: String, error: Option<ScriptError>) -> Diagnostic {
             "save the file with LF line endings",
         ),
         Some(ScriptError::Syntax { line }) => (
-            format!("{}{HAS_SYNTAX_ERROR}{line}, and was not checked", path(&file)),
+            format!("{} has a syntax error in line {line}, and was not checked", path(&file)),
             "correct that line, or close the block or the quote that starts there",
         ),
         None => {
@@ -314,5 +334,5 @@ pub(crate) fn of_file(file: String, error: Option<ScriptError>) -> Diagnostic {
 
     let mut finding = Diagnostic::new(RULE.id, RULE.severity, Span::default(), message);
     finding.help(help);
-    finding
+    (finding, doubt)
 }

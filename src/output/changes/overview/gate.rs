@@ -4,7 +4,6 @@ use std::io;
 use std::path::PathBuf;
 
 use rustc_hash::{FxHashMap, FxHashSet};
-use swarm_plan_core::plural::count;
 use swarm_plan_core::source::{Sources, Span};
 use termcolor::WriteColor;
 
@@ -15,8 +14,9 @@ use crate::output::changes::overview::{Overview, StackChange};
 use crate::output::changes::problem::Problem;
 use crate::output::links::Links;
 use crate::output::signs::Sign;
+use crate::output::summary::{existing_findings, finding_counts};
 use crate::output::{
-    CheckFormat, CheckView, Checked, Mark, ShownConcern, counted, fingerprint, place, pull_request,
+    CheckFormat, CheckView, Checked, Mark, ShownConcern, fingerprint, place, pull_request,
     without_secrets,
 };
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
@@ -190,7 +190,7 @@ impl GateReport {
         let mut comment = overview.markdown(&body, view);
 
         if levels.clone().next().is_some() {
-            let title = format!("Other findings: {}", counted(levels));
+            let title = format!("Other findings: {}", finding_counts(levels));
             writeln!(log, "\n{title}")?;
             CheckFormat::Short.write(others, log)?;
             pull_request::add_findings(
@@ -215,16 +215,15 @@ impl GateReport {
         }
 
         if line.sign != Sign::Fails && !failing.is_empty() {
-            line.text =
-                format!("{}; the job fails for {}", line.text, counted(failing.iter().copied()));
+            let findings = finding_counts(failing.iter().copied());
+            line.remarks.push(format!("The job fails because of {findings} listed below."));
         }
         if self.old_errors > 0 {
-            let verb = if self.old_errors == 1 { "was" } else { "were" };
-            let errors = count(self.old_errors, "error");
-            line.text = format!("{}; {errors} {verb} there before (`swarm-plan check`)", line.text);
+            line.remarks
+                .push(existing_findings(std::iter::repeat_n(Severity::Error, self.old_errors)));
         }
         if self.is_incomplete {
-            line.text += "; the log of the job says what cannot be read";
+            line.remarks.push("Some inputs could not be read. See the log of the job.".to_owned());
         }
 
         if self.fails || self.is_incomplete {
@@ -242,15 +241,15 @@ fn problems_of_change(stacks: &mut [StackChange]) -> impl Iterator<Item = &mut P
     })
 }
 
-/// Returns the candidate with the message of a concern, or else the first.
+/// Returns the candidate with the identity of a concern, or else the first.
 fn best_match<'a>(
     concern: &ShownConcern,
     candidates: &[Position],
     checked: &'a mut [Listed],
 ) -> Option<&'a mut Diagnostic> {
     let best = candidates.iter().min_by_key(|candidate| {
-        let (_, findings, _) = &checked[candidate.stack];
-        *findings[candidate.at].message() != concern.message
+        let (_, _, marks) = &checked[candidate.stack];
+        !concern.is_same_as(&marks[candidate.at])
     })?;
 
     let (_, findings, _) = &mut checked[best.stack];

@@ -15,11 +15,11 @@ use termcolor::WriteColor;
 
 use crate::output::PlanFormat;
 use crate::output::changes::body::Body;
-use crate::output::changes::gaps::{Gaps, assumed_values};
 use crate::output::changes::headline::proviso;
 use crate::output::changes::human::{self, wrap};
 use crate::output::changes::{View, html, markdown, problem};
 use crate::output::markdown::{Comment, plain, with_code};
+use crate::output::not_checked::{Gaps, assumed_values};
 use crate::output::signs::Sign;
 use crate::output::text::few;
 
@@ -106,8 +106,17 @@ impl Overview<'_> {
         let mut reasons = String::new();
         if labels.len() <= MAX_REASONS && self.described(view).is_empty() {
             for worst in failing.filter_map(|it| problem::list(&[&it.content]).into_iter().next()) {
-                let place = worst.places.first().map(|it| format!(" ({it})")).unwrap_or_default();
-                reasons.extend([" In ", &worst.sentence(true), &place, "."]);
+                let label = worst.label().unwrap_or_default();
+                let place =
+                    worst.block.locations.first().map(|it| format!(" ({}:{})", it.path, it.line));
+                reasons.extend([
+                    " In ",
+                    &label,
+                    &place.unwrap_or_default(),
+                    ", ",
+                    &worst.in_one_line(),
+                    ".",
+                ]);
             }
         }
         Some(format!(
@@ -135,7 +144,7 @@ impl Overview<'_> {
 
     fn markdown(&self, body: &Body, view: View) -> Comment {
         let mut comment = Comment::default();
-        let mut end = self.gaps(view).markdown(view);
+        let mut end = self.gaps(view).markdown(view) + &markdown::totals(body);
         if let Some(text) = self.untouched(view) {
             end.extend(["\n", &plain(Sign::Fails.sign()), " ", &with_code(&text), "\n"]);
         }
@@ -148,15 +157,21 @@ impl Overview<'_> {
 
     fn human(&self, body: &Body, view: View, out: &mut dyn WriteColor) -> io::Result<()> {
         human::body(body, None, view, out)?;
-        self.described(view).iter().try_for_each(|it| out.write_all(&it.problems))?;
+        for stack in self.described(view).into_iter().filter(|it| it.has_pending_tasks) {
+            human::plan_problems(&stack.content, view, out)?;
+        }
 
         let same = self.stacks.iter().filter(|it| view.unchanged && it.is_unremarkable());
+        // If no stack was found, a changed file stands in for one.
+        let same = same
+            .filter(|it| !it.loose.iter().any(|file| file.is_file() && file.label == it.label()));
         let same: Vec<&str> = same.map(StackChange::label).collect();
         if !same.is_empty() {
             writeln!(out, "\n{}", wrap(&format!("Unchanged: {}", same.join(", ")), 0, 2, view))?;
         }
 
         self.gaps(view).write(view, out)?;
+        human::totals(body, view, out)?;
         if let Some(text) = self.untouched(view) {
             writeln!(out)?;
             Sign::Fails.write(out)?;

@@ -12,13 +12,12 @@ use crate::deploy::change::SkippedEdits;
 use crate::deployers::command::{Command, SwarmSelection};
 use crate::output::changes::answer::{Answer, Content};
 use crate::output::changes::document::Document;
-use crate::output::changes::gaps::Gaps;
 use crate::output::changes::html::PlanData;
 use crate::output::changes::markdown::PlanText;
 use crate::output::changes::problem::Problem;
 use crate::output::changes::summary::StackEvent;
 use crate::output::changes::{Comparison, Refusal, Review, Reviewed, View, written};
-use crate::output::plan::problems;
+use crate::output::not_checked::Gaps;
 use crate::output::signs::Sign;
 use crate::output::views::concerns;
 use crate::output::{About, PlanFormat, ShownConcern};
@@ -32,8 +31,9 @@ pub struct StackChange {
     /// The complete report for this stack alone, in the requested format.
     pub(super) report: Vec<u8>,
     pub(super) content: Content,
-    /// The problems of its plan for a terminal, and its plan for a comment.
-    pub(super) problems: Vec<u8>,
+    /// Whether the deploy will finish, but leave tasks pending.
+    pub(super) has_pending_tasks: bool,
+    /// Its plan for a comment.
     pub(super) plan: PlanText,
     /// Its plan for a page.
     pub(super) plan_data: Option<PlanData>,
@@ -111,25 +111,15 @@ impl StackChange {
             State::Unchanged
         };
 
-        // The buffer is used twice: for the report, and then for the reasons why tasks stay pending.
         reviewed.write(&document, &answer, format, view, &mut out)?;
-        let report = out.as_slice().to_vec();
-        out.clear();
-
-        if format == PlanFormat::Human
-            && answer.content.halt.is_none()
-            && let Some(plan) = reviewed.plan
-            && !plan.pending.is_empty()
-        {
-            problems(plan, &answer.swarm, &mut out)?;
-        }
 
         let plan_in_comment = if format == PlanFormat::Markdown { reviewed.plan } else { None };
         let is_untouched_with_problems =
             reviewed.review.is_untouched && !answer.content.problems.is_empty();
         Ok(Self {
-            report,
-            problems: out.into_inner(),
+            report: out.into_inner(),
+            has_pending_tasks: answer.content.halt.is_none()
+                && reviewed.plan.is_some_and(|it| !it.pending.is_empty()),
             plan: PlanText::of(&answer, plan_in_comment, view)?,
             plan_data: if format == PlanFormat::Html {
                 PlanData::of(reviewed, &answer)?
@@ -173,11 +163,12 @@ impl StackChange {
     /// Creates the entry for a stack that no file deploys any more. `left` names its services.
     pub fn gone(about: About, left: Vec<String>) -> Self {
         let removal = Command::docker(SwarmSelection::DEFAULT, "stack rm").argument(&about.name);
-        let text =
-            Action::RemoveStack.advise(format!("no file deploys it; it runs until `{removal}`"));
+        let text = Action::RemoveStack.advise(format!(
+            "no file deploys this stack, but it will keep running until you run `{removal}`"
+        ));
         Self {
             left,
-            ..Self::new(about, State::Gone, vec![Problem { sign: Sign::Risk, text, finding: None }])
+            ..Self::new(about, State::Gone, vec![Problem::without_finding(Sign::Risk, text)])
         }
     }
 
@@ -185,6 +176,7 @@ impl StackChange {
     pub(crate) fn removed(about: About, left: Vec<String>) -> Self {
         let mut stack = Self { left, ..Self::new(about, State::Gone, Vec::new()) };
         stack.content.event = Some(StackEvent::Removed);
+        stack.content.orphaned = stack.left.len();
         stack
     }
 
@@ -204,7 +196,7 @@ impl StackChange {
             about,
             state,
             report: Vec::new(),
-            problems: Vec::new(),
+            has_pending_tasks: false,
             plan: PlanText::default(),
             plan_data: None,
             is_excused: false,
@@ -307,6 +299,7 @@ fn has_only_old_risks(reviewed: &Reviewed, content: &Content) -> bool {
         && !reviewed.diff.running.is_whole
         && content.rows.is_empty()
         && content.left.is_empty()
+        && content.orphaned == 0
         && content.event.is_none()
         && content.asides.is_empty()
         && !concerns.is_empty()

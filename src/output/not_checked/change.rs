@@ -4,20 +4,21 @@ use std::collections::BTreeSet;
 use std::io;
 
 use swarm_plan_core::plan::diff::Outcome;
-use swarm_plan_core::plural::count;
+use swarm_plan_core::plural::{NAMED, count};
 use termcolor::WriteColor;
 
-use crate::analysis::not_checked::{GivenUp, Kind, NotChecked};
+use crate::analysis::not_checked::{Gap, Kind, NotChecked};
 use crate::output::changes::{Reviewed, View};
 use crate::output::markdown::with_code;
 use crate::output::not_checked;
+use crate::output::not_checked::topic::{Coverage, topics};
 use crate::output::style::Style;
 use crate::output::text::{few, wrap_to};
 use crate::secrecy::mask::Mask;
 
 /// The gaps of one or more stacks.
 #[derive(Clone, Default)]
-pub(super) struct Gaps {
+pub(in crate::output) struct Gaps {
     pub all: NotChecked,
     /// Those that bear on the change, apart from the `required` ones.
     relevant: NotChecked,
@@ -36,12 +37,12 @@ const REQUIRED: [Kind; 4] =
     [Kind::Variables, Kind::ExternalNetworks, Kind::ExternalSecrets, Kind::ExternalConfigs];
 
 /// Whether the effect of a changed file is not known. It may set any variable, or be any secret or config.
-pub(super) fn has_changed_file(gaps: &NotChecked) -> bool {
+pub(in crate::output) fn has_changed_file(gaps: &NotChecked) -> bool {
     gaps.iter().any(|(kind, _)| kind == Kind::ChangedFiles)
 }
 
 /// Returns the names of the values from outside Git that a comparison takes to be the same.
-pub(super) fn assumed_values(gaps: &NotChecked) -> Vec<String> {
+pub(in crate::output) fn assumed_values(gaps: &NotChecked) -> Vec<String> {
     let values = gaps.iter().filter(|(kind, _)| *kind == Kind::EarlierValues);
     values.flat_map(|(_, gaps)| gaps).map(|it| it.name.clone()).collect()
 }
@@ -63,7 +64,7 @@ fn unchecked_new_images(reviewed: &Reviewed) -> BTreeSet<String> {
 
 impl Gaps {
     /// Sorts the gaps of a comparison. If its deploy `moves_tasks`, an old gap in their placement bears on it.
-    pub(super) fn of(reviewed: &Reviewed, moves_tasks: bool, mask: &Mask) -> Self {
+    pub(in crate::output) fn of(reviewed: &Reviewed, moves_tasks: bool, mask: &Mask) -> Self {
         let review = reviewed.review;
         let mut gaps = Self {
             all: review.not_checked.clone(),
@@ -100,7 +101,7 @@ impl Gaps {
     }
 
     /// Keeps the line from repeating the values that "no changes" has named.
-    pub(super) fn leave_values_to_headline(&mut self) {
+    pub(in crate::output) fn leave_values_to_headline(&mut self) {
         let mut named = NotChecked::default();
         named.add(Kind::Variables, assumed_values(&self.all));
         self.relevant.subtract(&named);
@@ -109,7 +110,7 @@ impl Gaps {
     }
 
     /// Adds gaps that bear on the change, except for those that are `unchanged`.
-    pub(super) fn add(&mut self, gaps: &NotChecked, unchanged: &NotChecked) {
+    pub(in crate::output) fn add(&mut self, gaps: &NotChecked, unchanged: &NotChecked) {
         let mut relevant = gaps.clone();
         relevant.subtract(unchanged);
 
@@ -119,28 +120,27 @@ impl Gaps {
     }
 
     /// Adds the secrets and configs whose content cannot be compared. The line names them if they `may_differ`.
-    pub(super) fn add_contents(&mut self, names: Vec<String>, may_differ: bool) {
+    pub(in crate::output) fn add_contents(&mut self, names: Vec<String>, may_differ: bool) {
         if may_differ {
             self.contents.extend(names.iter().cloned());
         }
 
-        let reason = "cannot compare the content; Docker needs the same as before";
-        self.all.add(
-            Kind::UnreadParts,
-            names.into_iter().map(|path| GivenUp { path, line: None, reason }),
-        );
+        let cause = "cannot compare the content, which Docker does not allow to change";
+        self.all.add(Kind::UnreadParts, names.into_iter().map(|name| Gap::new(name, cause, None)));
     }
 
     /// Returns a phrase for each kind of gap that bears on the change.
-    fn topics(&self) -> Vec<String> {
-        let mut topics = not_checked::new_inputs(&self.required);
+    fn phrases(&self) -> Vec<String> {
+        let required = topics(&self.required, Coverage::AllNames);
+        let mut phrases: Vec<_> =
+            required.iter().map(|it| format!("new {}", it.subject(NAMED))).collect();
         match self.images.len() {
             0 => {}
-            1 => topics.push("the new image".to_owned()),
-            several => topics.push(count(several, "new image")),
+            1 => phrases.push("the new image".to_owned()),
+            several => phrases.push(count(several, "new image")),
         }
         if !self.contents.is_empty() {
-            topics.push(format!("the content of {}", few(&Vec::from_iter(&self.contents))));
+            phrases.push(format!("the content of {}", few(&Vec::from_iter(&self.contents))));
         }
 
         // The line with the `?` has already named these files.
@@ -148,14 +148,25 @@ impl Gaps {
         relevant.remove_files(|file| {
             self.all.has(Kind::ChangedFiles, &file.display().to_string().into())
         });
-        let is_alone = topics.is_empty() && self.unchanged_count() == 0;
-        topics.extend(not_checked::topics(&relevant, is_alone));
-        topics
+        relevant.remove_usual();
+
+        let others = topics(&relevant, Coverage::Usual);
+        let is_alone = phrases.is_empty() && others.len() == 1 && self.unchanged_count() == 0;
+        for topic in others {
+            // A bare path would not say what is wrong with it.
+            let needs_reason = matches!(topic.kind, Kind::UnreadParts | Kind::ImageLookups);
+            phrases.push(if is_alone || needs_reason {
+                topic.with_explanation()
+            } else {
+                topic.subject(NAMED)
+            });
+        }
+        phrases
     }
 
     /// Returns the text after "Not checked:", or `None` if no gap could hide an effect of the change.
     fn line(&self) -> Option<String> {
-        let mut topics = self.topics();
+        let mut topics = self.phrases();
         let may_hide_change = self.unchanged.iter().any(|(kind, _)| {
             matches!(kind, Kind::EarlierValues | Kind::UnreadParts | Kind::PartialStack)
         });
@@ -166,7 +177,9 @@ impl Gaps {
         if let unchanged @ 1.. = self.unchanged_count() {
             topics.push(count(unchanged, "unchanged input"));
         }
-        (!topics.is_empty()).then(|| topics.join("; "))
+        // A topic can be a list itself, so commas alone could not separate more than two.
+        let separator = if topics.len() == 2 { ", and " } else { "; " };
+        (!topics.is_empty()).then(|| topics.join(separator))
     }
 
     /// Whether the line has a single topic with its remedy, so that `--show all` would add nothing.
@@ -174,7 +187,7 @@ impl Gaps {
         let has_others = !self.images.is_empty()
             || !self.contents.is_empty()
             || self.required.iter().next().is_some();
-        !has_others && self.unchanged_count() == 0 && self.topics().len() == 1
+        !has_others && self.unchanged_count() == 0 && self.phrases().len() == 1
     }
 
     fn unchanged_count(&self) -> usize {
@@ -187,17 +200,17 @@ impl Gaps {
     }
 
     /// Writes the line or the whole section for a terminal, after an empty line.
-    pub(super) fn write(&self, view: View, out: &mut dyn WriteColor) -> io::Result<()> {
+    pub(in crate::output) fn write(&self, view: View, out: &mut dyn WriteColor) -> io::Result<()> {
         if view.shows_all() {
-            return not_checked::human_in_full(&self.all, view.room(), out);
+            return not_checked::write_section(
+                &topics(&self.all, Coverage::AllTopics),
+                view.room(),
+                out,
+            );
         }
         let Some(line) = self.line() else { return Ok(()) };
         if self.is_line_complete() {
-            return writeln!(
-                out,
-                "\n{}",
-                wrap_to(&format!("Not checked: {line}"), 0, 2, view.room())
-            );
+            return not_checked::write_line(&line, view.room(), out);
         }
 
         // The option is kept on one line.
@@ -207,7 +220,7 @@ impl Gaps {
     }
 
     /// Like [`Self::write`], for a comment.
-    pub(super) fn markdown(&self, view: View) -> String {
+    pub(in crate::output) fn markdown(&self, view: View) -> String {
         if view.shows_all() {
             return not_checked::markdown(&self.all);
         }
@@ -215,7 +228,7 @@ impl Gaps {
     }
 
     /// Like [`Self::write`], for a page, which has the whole section folded below the line.
-    pub(super) fn html(&self) -> String {
+    pub(in crate::output) fn html(&self) -> String {
         not_checked::folded_html(self.line().as_deref(), &self.all)
     }
 }

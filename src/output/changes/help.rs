@@ -1,0 +1,109 @@
+//! Adds what the comparison and the plan know about a problem to its finding, so that the report states it once.
+
+use swarm_plan_core::plan::diff::{Change, Object, Outcome};
+
+use crate::output::changes::Reviewed;
+use crate::output::changes::advice::Advice;
+use crate::output::changes::answer::Content;
+use crate::output::changes::document::JsonChange;
+use crate::output::changes::problem::Problem;
+use crate::output::changes::row::Row;
+use crate::output::changes::words;
+use crate::output::concern::ShownConcern;
+use crate::output::plan::problem_blocks;
+use crate::rules::framework::rule::Stops;
+use crate::rules::id;
+
+impl Content {
+    /// Adds the row of a change. If a finding says that Docker rejects the change, that finding gets the advice, and a
+    /// row that would only repeat it is omitted.
+    pub(super) fn add_row(&mut self, mut row: Row, change: &Change, shown: &JsonChange) {
+        let is_rejected = change.outcome == Outcome::Fails;
+        let problem = if is_rejected || shown.advice.is_some() {
+            self.problem_about(change, shown)
+        } else {
+            None
+        };
+        let Some(problem) = problem else {
+            row.notes.extend(shown.advice.iter().map(Advice::sentence));
+            self.rows.push(row);
+            return;
+        };
+
+        if let Some(help) = shown.advice.as_ref().map(Advice::help)
+            && !problem.help.contains(&help)
+        {
+            problem.help.push(help);
+        }
+
+        match &mut problem.finding {
+            Some(finding) if is_rejected && row.edits.is_empty() && shown.told.is_empty() => {
+                if let Some(message) = &shown.message {
+                    finding.docker_error = Some(words::docker(message));
+                }
+            }
+            _ => self.rows.push(row),
+        }
+    }
+
+    /// Returns the problem that reports the rejection of a change.
+    fn problem_about(&mut self, change: &Change, shown: &JsonChange) -> Option<&mut Problem> {
+        let is_at_edit = |finding: &ShownConcern| {
+            let mut places = shown.fields.iter().flat_map(|it| &it.place).chain(&shown.place);
+            places.any(|it| it.file == finding.path && it.line == finding.line)
+        };
+        let is_in_service = |finding: &ShownConcern| {
+            change.object == Object::Service
+                && finding.service.is_some()
+                && finding.service == change.key
+        };
+        let position = |matches: &dyn Fn(&ShownConcern) -> bool| {
+            self.problems.iter().position(|problem| {
+                problem.finding.as_ref().is_some_and(|it| it.stops == Stops::Deploy && matches(it))
+            })
+        };
+
+        let index = position(&is_at_edit)
+            .or_else(|| position(&is_in_service))
+            .or_else(|| self.problems.iter().position(|it| it.finding.is_none()))?;
+        self.problems.get_mut(index)
+    }
+
+    /// Gives each finding about placement the plan's reasons and fixes, and records the plan's other problems.
+    pub(super) fn add_plan_problems(&mut self, reviewed: &Reviewed) {
+        let Some(mut plan) = reviewed.plan else { return };
+
+        // Findings and rows already report the services that Docker rejects.
+        let mut without_rejections;
+        if reviewed.diff.halt.is_some() {
+            without_rejections = plan.clone();
+            for change in without_rejections.services.iter_mut().flat_map(|it| &mut it.change) {
+                change.refused = None;
+            }
+            plan = &without_rejections;
+        }
+
+        for block in problem_blocks(plan, &reviewed.review.swarm) {
+            let is_same = |finding: &ShownConcern| {
+                // The plan's problem about the order of the services belongs to none of them.
+                if finding.rule == id::PLACEMENT_ORDER_DEPENDENT && block.services.is_empty() {
+                    return plan.order.is_some();
+                }
+                finding.is_in_plan(plan)
+                    && finding.service.as_ref().is_some_and(|it| block.services.contains(it))
+            };
+
+            let mut is_reported = false;
+            for problem in
+                self.problems.iter_mut().filter(|it| it.finding.as_ref().is_some_and(is_same))
+            {
+                problem.notes.extend_from_slice(&block.notes);
+                problem.help.extend_from_slice(&block.help);
+                is_reported = true;
+            }
+            if !is_reported {
+                self.plan_problems.push(block);
+            }
+        }
+    }
+}

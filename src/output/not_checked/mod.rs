@@ -1,0 +1,129 @@
+//! The `Not checked` section, which ends a report and has one entry for each topic.
+
+mod change;
+mod topic;
+
+pub(super) use change::{Gaps, assumed_values, has_changed_file};
+
+use std::io;
+
+use swarm_plan_core::plural::NAMED;
+use termcolor::WriteColor;
+
+use crate::analysis::not_checked::NotChecked;
+use crate::output::markdown::{plain, with_code};
+use crate::output::not_checked::topic::{Coverage, UncheckedTopic, topics};
+use crate::output::plan::escaped_html;
+use crate::output::style::Style;
+use crate::output::text::{padded, wrap_to};
+
+/// The maximum width of a line in columns, also in a pipe.
+const WIDEST: usize = 100;
+
+/// The width of the indentation, and of the space between the two columns.
+const MARGIN: usize = 2;
+
+/// Writes the section for a terminal of `width` columns, after an empty line.
+pub(super) fn human(
+    not_checked: &NotChecked,
+    width: usize,
+    out: &mut dyn WriteColor,
+) -> io::Result<()> {
+    write_section(&topics(not_checked, Coverage::Usual), width, out)
+}
+
+/// Like [`human`], but no name is left out.
+pub(super) fn human_with_all_names(
+    not_checked: &NotChecked,
+    width: usize,
+    out: &mut dyn WriteColor,
+) -> io::Result<()> {
+    write_section(&topics(not_checked, Coverage::AllNames), width, out)
+}
+
+fn write_section(
+    topics: &[UncheckedTopic],
+    width: usize,
+    out: &mut dyn WriteColor,
+) -> io::Result<()> {
+    let width = width.min(WIDEST);
+    match topics {
+        [] => Ok(()),
+        [only] => write_line(&only.with_explanation(), width, out),
+        _ => write_table(topics, width, out),
+    }
+}
+
+fn write_line(text: &str, width: usize, out: &mut dyn WriteColor) -> io::Result<()> {
+    writeln!(out, "\n{}", wrap_to(&format!("Not checked: {text}"), 0, MARGIN, width))
+}
+
+/// Writes two left-aligned columns. A subject that is too long for the first one gets a line of its own.
+fn write_table(
+    topics: &[UncheckedTopic],
+    width: usize,
+    out: &mut dyn WriteColor,
+) -> io::Result<()> {
+    let room = (width * 3 / 5).saturating_sub(2 * MARGIN);
+    let subjects: Vec<_> = topics.iter().map(|it| it.subject_within(room)).collect();
+    let longest = subjects.iter().flatten().map(|it| it.chars().count()).max().unwrap_or(MARGIN);
+    let column = longest + 2 * MARGIN;
+
+    writeln!(out, "\nNot checked:")?;
+    for (topic, subject) in topics.iter().zip(subjects) {
+        if subject.is_none() {
+            writeln!(out, "  {}", wrap_to(&topic.subject(NAMED), MARGIN, 2 * MARGIN, width))?;
+        }
+        write!(out, "  {}  ", padded(&subject.unwrap_or_default(), longest))?;
+        Style::Dim.write_line(&wrap_to(&topic.explanation(), column, column, width), out)?;
+    }
+    Ok(())
+}
+
+/// Returns the section as Markdown, after an empty line.
+pub(super) fn markdown(not_checked: &NotChecked) -> String {
+    let describe = |topic: &UncheckedTopic| {
+        format!("{} ({})", plain(&topic.subject(NAMED)), with_code(&topic.explanation()))
+    };
+    let items: Vec<_> = topics(not_checked, Coverage::Usual).iter().map(describe).collect();
+
+    match &items[..] {
+        [] => String::new(),
+        [only] => format!("\nNot checked: {only}\n"),
+        _ => format!("\nNot checked:\n\n- {}\n", items.join("\n- ")),
+    }
+}
+
+/// Returns the section for an HTML page.
+pub(super) fn html(not_checked: &NotChecked) -> String {
+    html_list(not_checked).map(|list| html_footer(&list)).unwrap_or_default()
+}
+
+/// Like [`html`], but the page shows only a `summary` until the reader opens the list.
+fn folded_html(summary: Option<&str>, not_checked: &NotChecked) -> String {
+    let Some(list) = html_list(not_checked) else { return String::new() };
+    let summary = summary.map(|it| format!("<p>{}</p>\n", escaped_html(it))).unwrap_or_default();
+    html_footer(&format!(
+        "{summary}<details><summary>All inputs that were not checked</summary>{list}</details>"
+    ))
+}
+
+fn html_footer(content: &str) -> String {
+    format!("<footer class=\"unchecked\"><h2>Not checked</h2>\n{content}</footer>\n")
+}
+
+fn html_list(not_checked: &NotChecked) -> Option<String> {
+    let items: String = topics(not_checked, Coverage::AllTopics).iter().map(html_item).collect();
+    (!items.is_empty()).then(|| format!("<ul>\n{items}</ul>"))
+}
+
+fn html_item(topic: &UncheckedTopic) -> String {
+    let mut explanation = String::new();
+    for (index, part) in topic.explanation().split('`').enumerate() {
+        let (open, close) = if index % 2 == 1 { ("<code>", "</code>") } else { ("", "") };
+        explanation.extend([open, &escaped_html(part), close]);
+    }
+
+    let subject = escaped_html(&topic.subject(NAMED));
+    format!("<li>{subject} <span class=\"soft\">({explanation})</span></li>\n")
+}

@@ -1,0 +1,16 @@
+# The row of a service lists the route that it loses next to the one that it gains.
+. "$LIB/lib.sh"
+echo 'docker stack deploy -c stack.yml shop' | put deploy.sh
+put stack.yml <<'END'
+services:
+  api:
+    image: example/api:1.0
+    deploy:
+      labels:
+        traefik.enable: "true"
+        traefik.http.routers.api.rule: Host(`api.shop.org`)
+        traefik.http.services.api.loadbalancer.server.port: "80"
+END
+commit
+sed -i 's/api.shop/api2.shop/' stack.yml
+run diff main; says 'route removed: api\.shop\.org added: api2\.shop\.org'
