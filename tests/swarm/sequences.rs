@@ -14,6 +14,9 @@ use crate::swarm::user::eventually;
 const AT_ONCE: usize = 5;
 const STEPS: usize = 4;
 
+/// This seed and the next are short, and cover both undo commands and both update orders.
+const DEFAULT_SEED: usize = 3;
+
 const GOOD_TAGS: [&str; 3] = ["good1", "good2", "good3"];
 const BAD_TAGS: [&str; 4] = ["crash1", "crash2", "sick1", "sick2"];
 const HOTFIX_TAGS: [&str; 2] = ["hotfix", "hotfix-crash"];
@@ -26,7 +29,7 @@ fn undos_restore_a_working_version_and_fixes_pass_the_deploy_job() {
         publish(&swarm, tag, tag);
     }
 
-    let first = number("SWARM_LAB_SEED").unwrap_or(1);
+    let first = number("SWARM_LAB_SEED").unwrap_or(DEFAULT_SEED);
     let seeds = Mutex::new(first..first + number("SWARM_LAB_SEQUENCES").unwrap_or(2));
     let next_seed = || seeds.lock().unwrap().next();
     let failed = Mutex::new(Vec::new());
