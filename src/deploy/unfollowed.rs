@@ -172,6 +172,10 @@ impl Inputs {
     /// Returns the file that seems to complete a partial stack, if its settings have changed.
     fn changed_supplier(&self, stack: &Stack, old: &dyn Files) -> Option<PathBuf> {
         let Some(Partial::SuppliedBy(file)) = &stack.unknown.partial else { return None };
+        // The file of another stack is checked with that stack.
+        if !self.deploy.reach.as_ref()?.has_changed(file) {
+            return None;
+        }
         let path = self.deploy.root.join(file);
         (!differs_only_in_comments(&path, old, self.tree())).then_some(path)
     }

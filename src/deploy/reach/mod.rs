@@ -168,6 +168,11 @@ impl Reach {
         found
     }
 
+    /// Whether a file has changed, and belongs to no stack.
+    pub(super) fn has_changed(&self, file: &str) -> bool {
+        self.changed.contains(file)
+    }
+
     /// Whether a file is a template of a stack, although its name does not say so.
     fn is_unopened_template(&self, file: &str) -> bool {
         kind(file).is_none()
