@@ -251,7 +251,7 @@ fn page(entry: &Entry, width: usize, out: &mut dyn WriteColor) -> io::Result<()>
     writeln!(out)?;
 
     // The parts between fences are alternately prose and examples.
-    for (index, part) in entry.documentation().split("\n```").enumerate() {
+    for (index, part) in entry.readable_page().split("\n```").enumerate() {
         if index % 2 == 1 {
             example(part, out)?;
             continue;
@@ -264,13 +264,10 @@ fn page(entry: &Entry, width: usize, out: &mut dyn WriteColor) -> io::Result<()>
     Ok(())
 }
 
-/// Prints a fenced block indented, after the name of its file if the fence has one.
+/// Prints the content of a fenced block, indented.
 fn example(block: &str, out: &mut dyn WriteColor) -> io::Result<()> {
-    let (fence, text) = block.split_once('\n').unwrap_or((block, ""));
+    let (_language, text) = block.split_once('\n').unwrap_or((block, ""));
     writeln!(out)?;
-    if let Some(file) = fence.split_whitespace().nth(1).filter(|it| it.contains('.')) {
-        writeln!(out, "  {file}:")?;
-    }
     text.lines().try_for_each(|line| writeln!(out, "{}", format!("    {line}").trim_end()))
 }
 
@@ -282,6 +279,11 @@ fn prose(markdown: &str, width: usize, out: &mut dyn WriteColor) -> io::Result<(
     if let Some(heading) = markdown.strip_prefix("## ") {
         terminal::bold(out, heading)?;
         return writeln!(out);
+    }
+    // A caption such as "**Before** (`stack.yml`):".
+    if let Some((label, file)) = markdown.strip_prefix("**").and_then(|it| it.split_once("**")) {
+        terminal::bold(out, label)?;
+        return writeln!(out, "{file}");
     }
     if markdown.starts_with('|') {
         return writeln!(out, "{markdown}");

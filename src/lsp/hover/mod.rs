@@ -142,7 +142,7 @@ fn rule(text: &str, offset: usize) -> Option<(String, Span)> {
 
     let entry = rules::find(text.get(start..end)?)?;
     Some((
-        entry.documentation(),
+        entry.readable_page(),
         Span::new(swarm_plan_core::source::SourceId::default(), start, end),
     ))
 }
