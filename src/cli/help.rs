@@ -181,7 +181,7 @@ const COMMON_IN_DIFF: &[Common] = &[
     ("sides", Some("Git revision to compare with, or two stack files")),
     ("files", Some("Stack file; repeat to merge several files")),
     ("live", Some("Compare with the running swarm")),
-    ("prune", Some("Remove services that are not in the file")),
+    ("prune", Some("Simulate removing services that are no longer in the file")),
     ("with_registry_auth", None),
     ("resolve_image", Some("When to query digests")),
     ("fail_on", Some("Fail on new findings of this severity")),

@@ -10,6 +10,7 @@ use crate::cli::rule_groups;
 use crate::cli::rules::unknown;
 use crate::deploy::StackDeploy;
 use crate::rules;
+use crate::rules::framework::diagnostic::Severity;
 
 /// The rule that `--select` always includes, because no other rule can check invalid YAML.
 const ALWAYS_SELECTED: &str = rules::id::YAML_SYNTAX;
@@ -47,11 +48,13 @@ impl RuleOptions {
     ) -> Result<(), Error> {
         let mut selected = None;
         if !self.select.is_empty() {
-            let mut ids = resolve_ids(&self.select, policies)?;
+            let mut ids = resolve_ids(&self.select, policies, |_| true)?;
             ids.insert(ALWAYS_SELECTED);
             selected = Some(ids);
         }
-        let ignored = resolve_ids(&self.ignore, policies)?;
+        // Errors from Docker itself cannot be disabled, and each attempt would print a warning.
+        let can_be_disabled = |id: &str| !rules::is_refusal(id, Severity::Error);
+        let ignored = resolve_ids(&self.ignore, policies, can_be_disabled)?;
 
         for levels in deploys.iter_mut().map(|it| &mut it.levels) {
             levels.preset = self.preset.map_or(levels.preset, Into::into);
@@ -61,9 +64,11 @@ impl RuleOptions {
     }
 }
 
+/// Converts names to rule IDs. A group stands for those of its rules that pass `include_member`.
 fn resolve_ids(
     names: &[String],
     policies: &[&'static str],
+    include_member: impl Fn(&str) -> bool,
 ) -> Result<BTreeSet<&'static str>, Error> {
     let names = names.iter().map(|it| it.trim()).filter(|it| !it.is_empty() && !rules::is_gone(it));
     let policy = |name: &str| policies.iter().copied().find(|it| *it == name);
@@ -74,7 +79,7 @@ fn resolve_ids(
             ids.insert(id);
         } else {
             let members = rule_groups::members(name).ok_or_else(|| unknown(name))?;
-            ids.extend(members.iter().map(|it| it.rule.id));
+            ids.extend(members.iter().map(|it| it.rule.id).filter(|id| include_member(id)));
         }
     }
     Ok(ids)

@@ -11,5 +11,10 @@ run plan -s metrics; says 'metrics_web'
 sed -i s/1.28/1.29/ stacks/monitoring.yml
 run diff HEAD --format json; holds 'list(outcomes) == ["monitoring_web"]'
 
+# Earlier releases saved the changes of this file under the name `stacks`.
+run diff HEAD stacks/monitoring.yml -s stacks -o ../saved.json
+run diff HEAD stacks/monitoring.yml --check ../saved.json; exits 1; says "-s stacks"
+run diff HEAD stacks/monitoring.yml -s stacks --check ../saved.json; exits 0
+
 mv stacks wiki
 run plan -c wiki/monitoring.yml; says 'wiki_web'

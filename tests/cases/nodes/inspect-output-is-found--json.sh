@@ -11,7 +11,7 @@ put app/nodes.json <<'JSON'
   "Description": {"Hostname": "inspected"}, "Status": {"State": "ready"}}]
 JSON
 run plan --show nodes; exits 0; says 'inspected'
-run nodes check; exits 0; says 'Nodes: inspected'
+run nodes check; exits 0; says 'inspected manager'
 
 run init
 run plan --show nodes; says 'inspected'

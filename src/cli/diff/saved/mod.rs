@@ -81,6 +81,13 @@ fn differences(path: &Path, document: &CurrentChanges<String>) -> Result<Vec<Str
         return Err(no_changes(""));
     }
 
+    if let Some(name) = saved["stack"].as_str().filter(|it| masked["stack"] != *it) {
+        return Ok(vec![format!(
+            "the changes were saved for a stack named `{name}`; to use that name, add `-s {}`",
+            shell::word(name)
+        )]);
+    }
+
     let documents = Counterparts { saved: &saved, masked: &masked, unmasked: &unmasked };
     let differences = if masked["stacks"].is_array() {
         differences_of_several(&documents)
