@@ -51,7 +51,7 @@ fn formats(findings: &Findings) -> String {
 /// Removes rule pages from the output, because their examples have the same values as the fixtures.
 fn without_pages(output: &str) -> String {
     static PAGES: LazyLock<Vec<String>> = LazyLock::new(|| {
-        let pages = rules::ALL.iter().map(|it| serde_json::to_string(&it.documentation()));
+        let pages = rules::ALL.iter().map(|it| serde_json::to_string(&it.page_with_reports(&[])));
         pages.collect::<Result<_, _>>().unwrap()
     });
     let mut printed = output.to_owned();

@@ -20,7 +20,8 @@ static CHECKED: LazyLock<BTreeMap<PathBuf, Findings>> = LazyLock::new(|| {
     rule_fixtures().into_iter().map(|it| (it.clone(), fixture(&it).check())).collect()
 });
 
-fn all_findings() -> impl Iterator<Item = &'static Diagnostic> {
+/// Returns the findings in all rule fixtures.
+pub fn all_findings() -> impl Iterator<Item = &'static Diagnostic> {
     CHECKED.values().flat_map(|it| &it.analysis.diagnostics)
 }
 
@@ -196,6 +197,8 @@ fn documentation_has_all_sections_and_a_short_summary() {
         for heading in ["## Why\n", "## Example\n", "## Fix\n", "## Source\n"] {
             assert!(text.contains(heading), "{}: no {heading:?} section", entry.rule.id);
         }
+        let (introduction, _) = text.split_once("\n\n").unwrap();
+        assert!(introduction.ends_with('.'), "{}: start with a summary sentence", entry.rule.id);
         let summary = entry.rule.summary;
         let fits = !summary.ends_with('.')
             && summary.chars().count() <= 60

@@ -73,5 +73,5 @@ pub(super) fn text(server: &mut Server, params: &DocumentDiagnosticParams) -> Va
 /// Handles `workspace/textDocumentContent`, which returns a rule's page.
 pub(super) fn page(_: &mut Server, params: &TextDocumentContentParams) -> Value {
     let entry = diagnostics::rule_of(&params.uri).and_then(rules::find);
-    json!({ "text": entry.map(rules::Entry::documentation).unwrap_or_default() })
+    json!({ "text": entry.map(rules::Entry::readable_page).unwrap_or_default() })
 }

@@ -1,5 +1,6 @@
 //! Links a rule to its documentation.
 
+use crate::rules::framework::captions::captioned_page;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Rule, Traits};
 
@@ -29,6 +30,20 @@ impl Entry {
         let header = file.lines().map_while(|line| line.strip_prefix("//!"));
         let lines: Vec<_> = header.map(|line| line.strip_prefix(' ').unwrap_or(line)).collect();
         lines.join("\n") + "\n"
+    }
+
+    /// Returns the documentation as readers see it, with captioned files and the fix as a diff.
+    pub(crate) fn readable_page(&self) -> String {
+        self.page_with_reports(&[])
+    }
+
+    /// Like `readable_page`, with one of the `reports` after each example that has a finding.
+    ///
+    /// Only the generator of the manual needs this. Reports must stay out of `documentation`,
+    /// whose words are treated as public when secrets are redacted.
+    #[doc(hidden)]
+    pub fn page_with_reports(&self, reports: &[String]) -> String {
+        captioned_page(&self.documentation(), reports)
     }
 
     /// Returns the levels that the rule's findings can have without settings, the lowest first.

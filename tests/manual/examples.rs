@@ -7,6 +7,9 @@
 //! | ` ```console ` | runs each `$ ` line, and compares the output below it |
 //! | any other, such as ` ```sh ` or ` ```text ` | none |
 //!
+//! Rendered Markdown hides the file name in a fence, so the paragraph directly above the block must
+//! name the file too, in backticks.
+//!
 //! A command that names `fixtures/` runs in the project's root, and any other in the page's
 //! directory. A line `…` stands for output that is left out.
 //! `UPDATE=1 cargo test manual::` replaces outdated output.
@@ -14,10 +17,13 @@
 use std::ops::Range;
 use std::path::Path;
 use std::process::{Command, Output};
+use std::sync::{Arc, Mutex};
 use std::{env, fs};
 
 use regex::Regex;
 
+use crate::engine::{Server, engine};
+use crate::manual::swarms::swarm_for;
 use crate::support::{read, root};
 
 /// A fenced code block.
@@ -70,11 +76,25 @@ pub fn run(command: &str, directory: &Path, docker_host: &str) -> Output {
 }
 
 /// Runs the examples of the page at `path`, and returns a message for each one that fails.
-pub fn run_page(path: &Path, directory: &Path, docker_host: &str) -> Vec<String> {
+pub fn run_page(path: &Path, directory: &Path) -> Vec<String> {
     let page = read(path);
+    let page_name = path.file_stem().unwrap().to_str().unwrap();
+
+    // The swarm can differ between commands, but its address stays the same, as saved changes need.
+    let current_engine = Arc::new(Mutex::new(engine(swarm_for(page_name, ""))));
+    let served_engine = current_engine.clone();
+    let server = Server::start(move |request| (*served_engine.lock().unwrap())(request));
+    let docker_host = &server.socket();
+
     let mut failures = Vec::new();
     let mut updates = Vec::new();
     for block in blocks(&page) {
+        if let Some(file) = block.file
+            && !paragraph_above(&block, &page).contains(&format!("`{file}`"))
+        {
+            let location = format!("{}:{}", path.display(), page[..block.start].lines().count());
+            failures.push(format!("{location}: name `{file}` in the paragraph above this block"));
+        }
         match (block.language, block.file) {
             ("diff", Some(file)) => patch(&directory.join(file), block.text),
             (_, Some(file)) => {
@@ -84,6 +104,7 @@ pub fn run_page(path: &Path, directory: &Path, docker_host: &str) -> Vec<String>
             }
             ("console", None) => {
                 for (command, shown) in commands(&block) {
+                    *current_engine.lock().unwrap() = engine(swarm_for(page_name, command));
                     let directory =
                         if command.contains("fixtures/") { root() } else { directory.to_owned() };
                     let output = run(&format!("exec 2>&1; {command}"), &directory, docker_host);
@@ -111,6 +132,12 @@ pub fn run_page(path: &Path, directory: &Path, docker_host: &str) -> Vec<String>
         fs::write(path, text).unwrap();
     }
     failures
+}
+
+/// Returns the last paragraph between a block and the block before it.
+fn paragraph_above<'a>(block: &Block, page: &'a str) -> &'a str {
+    let prose = page[..block.start].rsplit("```").nth(1).unwrap();
+    prose.trim_end().rsplit("\n\n").next().unwrap()
 }
 
 /// Returns the commands of a `console` block, each with the range of its output in the page.

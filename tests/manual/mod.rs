@@ -4,6 +4,8 @@ mod examples;
 mod help;
 mod hook;
 mod links;
+mod rule_pages;
+mod swarms;
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -15,8 +17,6 @@ use tempfile::TempDir;
 use self::examples::{blocks, run, run_page};
 use crate::engine::{Server, engine, swarm};
 use crate::support::{files, read, root};
-use crate::unused::deployed_often;
-use crate::watch::paused;
 
 /// Returns the pages of the manual.
 fn pages() -> Vec<PathBuf> {
@@ -32,15 +32,23 @@ fn examples_print_what_the_pages_show() {
         .chain([&root().join("README.md")])
         .filter(|it| !it.starts_with(root().join("docs/rules")))
     {
-        let swarm = match page.file_stem().unwrap().to_str().unwrap() {
-            "watch" => paused(),
-            "unused" => deployed_often(),
-            _ => swarm(),
-        };
-        let (server, directory) = (Server::start(engine(swarm)), tempfile::tempdir().unwrap());
-        failures.extend(run_page(page, directory.path(), &server.socket()));
+        failures.extend(run_page(page, tempfile::tempdir().unwrap().path()));
     }
     assert!(failures.is_empty(), "run `UPDATE=1 cargo test manual::`\n{}", failures.join("\n"));
+}
+
+#[test]
+fn a_file_must_be_named_directly_above_its_block() {
+    let directory = tempfile::tempdir().unwrap();
+    let page = directory.path().join("page.md");
+    for (prose, failures) in [
+        ("Save this as `stack.yml`\nin your repository:", 0),
+        ("Open `stack.yml`.\n\nThen add this:", 1),
+        ("Save this as `old-stack.yml`:", 1),
+    ] {
+        fs::write(&page, format!("{prose}\n\n```yaml stack.yml\nservices:\n```\n")).unwrap();
+        assert_eq!(run_page(&page, directory.path()).len(), failures, "{prose}");
+    }
 }
 
 /// Returns a repository that deploys a shop, with a change since its last commit.

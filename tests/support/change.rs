@@ -8,7 +8,7 @@ use swarm_plan::diagnostic::{Diagnostic, Severity};
 use swarm_plan::rules;
 use swarm_plan::source::{Sources, Span};
 
-use crate::support::{Case, FOLDER, Findings, repository};
+use crate::support::{Case, FOLDER, Findings, Repository, repository};
 
 /// The directory of a case that has the committed versions of its files.
 const HEAD: &str = "HEAD/";
@@ -19,8 +19,8 @@ impl Case {
         self.beside.keys().any(|it| it.starts_with(Path::new(FOLDER).join(HEAD)))
     }
 
-    /// Returns the findings of `check --new`.
-    pub(super) fn check_change(&self) -> Findings {
+    /// Returns a repository with the change in its working tree, and the files in that tree.
+    pub fn check_out_change(&self) -> (Repository, Sources) {
         let others = self.beside.iter().map(|(path, bytes)| {
             (path.strip_prefix(FOLDER).unwrap().to_str().unwrap(), str::from_utf8(bytes).unwrap())
         });
@@ -37,6 +37,12 @@ impl Case {
             folder.write(name, text);
             sources.add(name, text);
         }
+        (folder, sources)
+    }
+
+    /// Returns the findings of `check --new`.
+    pub(super) fn check_change(&self) -> Findings {
+        let (folder, sources) = self.check_out_change();
         let mut analysis = Analysis::default();
         for found in folder.list("check --new", "findings") {
             let text = |key: &str| found[key].as_str().unwrap();

@@ -134,7 +134,7 @@ pub struct Case {
 }
 
 /// The virtual directory that contains the files of every case.
-const FOLDER: &str = "/stack";
+pub const FOLDER: &str = "/stack";
 
 impl Case {
     /// Creates a case with a single stack file.

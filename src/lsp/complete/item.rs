@@ -182,7 +182,7 @@ pub(in crate::lsp) fn resolve(server: &mut Server, item: &CompletionItem) -> Val
     let mut item = item.clone();
     let data = item.data.clone().unwrap_or_default();
     let text = if let Some(rule) = data.get("rule").and_then(Value::as_str) {
-        rules::find(rule).map(rules::Entry::documentation)
+        rules::find(rule).map(rules::Entry::readable_page)
     } else {
         let path = data.get("key").and_then(Value::as_array);
         let path: Option<Vec<&str>> = path.map(|it| it.iter().filter_map(Value::as_str).collect());

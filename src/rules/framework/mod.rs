@@ -2,6 +2,7 @@
 
 pub(crate) mod acceptance;
 pub(crate) mod assumption;
+pub(crate) mod captions;
 pub(crate) mod change;
 pub(crate) mod collected;
 pub(crate) mod copies;

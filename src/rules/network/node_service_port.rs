@@ -1,13 +1,10 @@
-//! Published port is often used by the nodes themselves.
+//! Detects a published port that the nodes often need for themselves, such as the SSH port.
 //!
 //! ## Why
 //!
-//! Swarm publishes a port on every node, and Docker does not refuse it. If the node already uses
-//! this port, connections go to the container instead. With port 22, for example, you cannot
-//! connect to the node with SSH.
-//!
-//! - Port 22 in the routing mesh is a warning.
-//! - Ports 53 and 111, and port 22 with `mode: host`, are info.
+//! The routing mesh publishes a port on every node, even if a node is already using that port. New connections then
+//! go to the container instead of the node. For example, publishing port 22 can lock you out of SSH on all your
+//! nodes.
 //!
 //! ## Example
 //!
@@ -20,7 +17,7 @@
 //!
 //! ## Fix
 //!
-//! Publish a different port, unless the nodes do not use it:
+//! Publish a different port, unless you know that your nodes don't use this one:
 //!
 //! ```yaml good
 //! services:
@@ -28,6 +25,11 @@
 //!     image: gitea/gitea:1.23
 //!     ports: ["2222:22"]
 //! ```
+//!
+//! ## Details
+//!
+//! Publishing port 22 through the routing mesh is a warning. The finding is info-level for ports 53 and 111, and
+//! for port 22 with `mode: host`.
 //!
 //! ## Source
 //!

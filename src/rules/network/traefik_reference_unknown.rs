@@ -1,15 +1,13 @@
-//! Router uses what Traefik does not have.
+//! Detects a Traefik router that refers to something undefined, such as a service or middleware.
 //!
 //! ## Why
 //!
-//! Traefik does not create the router, and its addresses answer 404. A definition does not count if it is
-//! on a service that Traefik ignores: with `traefik.enable=false`, or without `traefik.enable=true` where
-//! Traefik has `exposedByDefault=false`.
-//!
-//! - This is an error if nothing can define the name, as with `NAME@file` when all files of routes were read.
-//! - It is a warning if a stack in another repository could define it.
+//! Traefik disables a router whose service or middleware doesn't exist. The deployment succeeds, but requests for
+//! that route return 404.
 //!
 //! ## Example
+//!
+//! This router refers to the Traefik service `photos`, but the labels define `photos-web`:
 //!
 //! ```yaml bad
 //! services:
@@ -24,6 +22,8 @@
 //!
 //! ## Fix
 //!
+//! Correct the name, or add the missing definition:
+//!
 //! ```yaml good
 //! services:
 //!   photos:
@@ -34,6 +34,15 @@
 //!         traefik.http.routers.photos.service: photos-web
 //!         traefik.http.services.photos-web.loadbalancer.server.port: "2342"
 //! ```
+//!
+//! ## Details
+//!
+//! Definitions only count if Traefik reads them. Traefik ignores all labels on a service with
+//! `traefik.enable=false`. If you use `exposedByDefault=false`, it also ignores services without
+//! `traefik.enable=true`.
+//!
+//! The finding is an error if the name is certainly undefined, such as a `NAME@file` that appears in none of
+//! Traefik's dynamic configuration files. It is a warning if a stack in another repository could define the name.
 //!
 //! ## Source
 //!

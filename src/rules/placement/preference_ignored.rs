@@ -1,9 +1,9 @@
-//! Placement preference has no effect.
+//! Detects a placement preference that Swarm ignores.
 //!
 //! ## Why
 //!
-//! Swarm can spread tasks over the values of a node label or an engine label. It silently ignores
-//! every other preference. It always spreads the tasks of a service over the nodes.
+//! A `spread` preference only works with a node label or an engine label. Swarm silently ignores any other
+//! attribute, such as `node.hostname`.
 //!
 //! ## Example
 //!
@@ -18,7 +18,7 @@
 //!
 //! ## Fix
 //!
-//! Use a node label:
+//! To spread tasks across groups of nodes, such as zones, use a node label:
 //!
 //! ```yaml good
 //! services:
@@ -28,6 +28,9 @@
 //!       placement:
 //!         preferences: [{spread: node.labels.zone}]
 //! ```
+//!
+//! If you only want tasks on different nodes, remove the preference. Swarm already spreads tasks across nodes by
+//! default.
 //!
 //! ## Source
 //!

@@ -1,9 +1,9 @@
-//! Volume is not used by any service.
+//! Detects a volume that is declared but not mounted by any service.
 //!
 //! ## Why
 //!
-//! Docker creates a volume only if a service mounts it. Either it is not needed any more, or a
-//! service writes its data to a different place. In a stack that swarm-plan finds by itself, this is info.
+//! Docker only creates a volume when a service mounts it. An unused declaration might be a harmless leftover. It
+//! might also mean that a mount is missing, and that a service is writing its data somewhere else.
 //!
 //! ## Example
 //!
@@ -18,18 +18,22 @@
 //!
 //! ## Fix
 //!
-//! Remove the volume, or add it to the service that needs it:
+//! Remove the declaration, or mount the volume in the service that needs it:
 //!
 //! ```yaml good
 //! services:
 //!   web:
 //!     image: nginx:1.27
-//!     volumes: ["back:/data"]
+//!     volumes: ["spare:/data"]
 //!     deploy: {placement: {constraints: [node.hostname == n1]}}
 //! volumes:
-//!   back:
+//!   spare:
 //!     driver: local
 //! ```
+//!
+//! ## Details
+//!
+//! The finding is info-level in stacks that swarm-plan discovers automatically.
 //!
 //! ## Source
 //!

@@ -1,10 +1,10 @@
-//! Environment variable contains a secret in plain text.
+//! Detects a password, token or key that is written in plain text in an environment variable.
 //!
 //! ## Why
 //!
-//! Everyone who can read the stack file, or run `docker service inspect`, can read the secret. Each
-//! process in the container can read it too. A Docker secret is a file that only the containers of
-//! the service get.
+//! Anyone who can read the stack file or run `docker service inspect` can see the value, and so can every process
+//! in the container. A Docker secret is safer, because Swarm delivers it as a file, and only to the services that
+//! use it.
 //!
 //! ## Example
 //!
@@ -18,7 +18,8 @@
 //!
 //! ## Fix
 //!
-//! Create a Docker secret, and give the path of its file to the image:
+//! Create a Docker secret with `docker secret create postgres_password FILE`. Many images can read the secret from
+//! a path that you pass in a `_FILE` variable:
 //!
 //! ```yaml good
 //! services:
@@ -32,8 +33,9 @@
 //!     external: true
 //! ```
 //!
-//! If the image has no `_FILE` variable, let a shell set the variable. `entrypoint` replaces both the `Entrypoint` and the
-//! `Cmd` that `docker image inspect` shows, so repeat them in `command`:
+//! If your image has no `_FILE` variable, use a shell to load the secret when the container starts. Setting
+//! `entrypoint` overrides both the image's `Entrypoint` and its `Cmd`, so look them up with `docker image inspect`
+//! and repeat them in `command`:
 //!
 //! ```yaml good
 //! services:
@@ -50,8 +52,16 @@
 //!     external: true
 //! ```
 //!
-//! A password is an error, also if it is easy to guess. A placeholder such as `<password>` is a
-//! warning. `${PASSWORD:-changeme}` is a warning, or info if your deploy can set `PASSWORD`.
+//! If you have committed the password, change it as well, because it remains in your Git history.
+//!
+//! ## Details
+//!
+//! The severity depends on the value:
+//!
+//! - A literal password is an error, even if it is easy to guess.
+//! - A placeholder such as `<password>` is a warning.
+//! - A sample default such as `${PASSWORD:-changeme}` is a warning, or info-level if your deployment might set
+//!   `PASSWORD`.
 //!
 //! ## Source
 //!

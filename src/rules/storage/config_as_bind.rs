@@ -1,9 +1,10 @@
-//! Configuration file is mounted from the node.
+//! Detects a configuration file that is bind-mounted from the node.
 //!
 //! ## Why
 //!
-//! Every node that can run the task must have the file, and always the same version. Swarm sends a
-//! config to each node that needs it, and you change it with a deploy.
+//! With a bind mount, you have to copy the file to every node that might run the service, and keep the copies in
+//! sync. With a Docker config, Swarm delivers the file to the nodes for you, and changes become part of a
+//! deployment.
 //!
 //! ## Example
 //!
@@ -16,7 +17,7 @@
 //!
 //! ## Fix
 //!
-//! Use a config:
+//! Create a config with `docker config create nginx /srv/nginx.conf`, and use it instead of the bind mount:
 //!
 //! ```yaml good
 //! services:

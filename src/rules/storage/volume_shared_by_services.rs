@@ -1,9 +1,9 @@
-//! Services on different nodes do not share a local volume.
+//! Detects services that share a local volume but can run on different nodes.
 //!
 //! ## Why
 //!
-//! Each node has its own local volumes. If the services run on different nodes, each of them uses a
-//! different volume. A file that one service writes is not there for the other.
+//! Each node has its own local volumes. If Swarm places the services on different nodes, they get separate volumes
+//! with the same name, and neither service sees the files that the other writes.
 //!
 //! ## Example
 //!
@@ -21,7 +21,8 @@
 //!
 //! ## Fix
 //!
-//! Keep both services on one node, or use a volume that every node can reach:
+//! Label a single node with `docker node update --label-add uploads=true NODE`, and constrain both services to that
+//! node:
 //!
 //! ```yaml good
 //! services:
@@ -36,6 +37,8 @@
 //! volumes:
 //!   uploads: {}
 //! ```
+//!
+//! Alternatively, move the files to storage that every node can reach, such as an NFS volume.
 //!
 //! ## Source
 //!

@@ -25,7 +25,7 @@
 //!
 //! ## Source
 //!
-//! The comments that swarm-plan reads; see README.
+//! "Ignoring findings" in the swarm-plan manual.
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Findings, Group, Preset, Rule, Traits};

@@ -1,52 +1,70 @@
-//! Content of an existing config changed.
+//! Detects a config whose contents have changed while its name has stayed the same.
 //!
 //! ## Why
 //!
-//! Swarm does not change the content of an existing config. The deploy stops here: networks are
-//! already created, but no service is updated.
+//! Swarm configs are immutable. If you edit a config's file and redeploy it under the same name, Docker fails with
+//! `only updates to Labels are allowed`. The deployment stops after creating any new networks, and none of your
+//! services are updated.
 //!
 //! ## Example
 //!
-//! ```text old/site.conf
-//! one
+//! Suppose you edit the file of a config that is already deployed:
+//!
+//! ```nginx old/site.conf
+//! server { listen 80; }
 //! ```
 //!
-//! ```text site.conf
-//! two
+//! ```nginx site.conf
+//! server { listen 80; gzip on; }
 //! ```
 //!
 //! ```yaml old.yml
 //! services:
 //!   web:
 //!     image: nginx:1.27
-//!     configs: [{source: site, target: /etc/site}]
+//!     configs: [{source: site, target: /etc/nginx/conf.d/default.conf}]
 //! configs:
-//!   site: {file: ./site.conf}
+//!   site:
+//!     file: ./site.conf
 //! ```
 //!
 //! ```yaml bad
 //! services:
 //!   web:
 //!     image: nginx:1.27
-//!     configs: [{source: site, target: /etc/site}]
+//!     configs: [{source: site, target: /etc/nginx/conf.d/default.conf}]
 //! configs:
-//!   site: {file: ./site.conf}
+//!   site:
+//!     file: ./site.conf
 //! ```
 //!
 //! ## Fix
 //!
-//! Use a new name for each new content:
+//! Give the config a new `name` in `stack.yml` whenever you edit its file:
 //!
 //! ```yaml good
 //! services:
 //!   web:
 //!     image: nginx:1.27
-//!     configs: [{source: site, target: /etc/site}]
+//!     configs: [{source: site, target: /etc/nginx/conf.d/default.conf}]
 //! configs:
 //!   site:
-//!     name: site-2
+//!     name: shop_site_v2
 //!     file: ./site.conf
 //! ```
+//!
+//! Docker will create a new config and restart the services that use it. You don't need to edit those services,
+//! because they still refer to the config as `site`. The old config stays in the swarm, so you can roll back.
+//!
+//! If you would rather not number versions by hand, `config-not-versioned` can name each config after a hash of its
+//! contents.
+//!
+//! ## Details
+//!
+//! This rule needs an earlier version to compare with, so a plain `swarm-plan check` won't report it. The Git hook
+//! reports it as a warning, because your last commit isn't necessarily what you deployed.
+//!
+//! Ignoring the rule won't make `diff` succeed, since Docker would still reject the deployment.
 //!
 //! ## Source
 //!

@@ -1,16 +1,15 @@
-//! Key has no effect in a swarm.
+//! Detects a Compose key that `docker stack deploy` accepts but ignores.
 //!
 //! ## Why
 //!
-//! Docker prints a warning for some of these keys, but not for all. The service runs without them, even if they
-//! are important for security, such as `security_opt`.
+//! Swarm doesn't support every Compose feature. The deployment succeeds, but the service runs without the
+//! unsupported setting, even if it is a security setting such as `security_opt`.
 //!
-//! - If the repository deploys the stack, `depends_on` and `no-new-privileges` are info.
-//! - If a change adds `no-new-privileges`, the hook and `diff` warn about it.
-//! - A `security_opt` of `unconfined` is info, because the container only keeps its default restrictions.
-//! - A key is also info if a mount or a port does its job, as a mount of `/` does for `pid: host`.
+//! For some of these keys, Docker prints `Ignoring unsupported options`. Others are dropped silently.
 //!
 //! ## Example
+//!
+//! Swarm can't run privileged containers:
 //!
 //! ```yaml bad
 //! services:
@@ -18,6 +17,8 @@
 //!     image: nginx:1.27
 //!     privileged: true
 //! ```
+//!
+//! Swarm also doesn't wait for one service before starting another:
 //!
 //! ```yaml bad
 //! services:
@@ -30,17 +31,27 @@
 //!
 //! ## Fix
 //!
-//! Remove the key. If Swarm has a replacement, the finding shows it. `--fix --unsafe-fixes` replaces
-//! `shm_size`, and removes only keys that the service does not need:
+//! Remove the key. If Swarm has an alternative, the finding suggests it. For example, instead of `privileged`,
+//! grant the capabilities that the service needs:
 //!
 //! ```yaml good
 //! services:
 //!   web:
 //!     image: nginx:1.27
 //!     cap_add: [NET_ADMIN]
-//!   db:
-//!     image: postgres:17
 //! ```
+//!
+//! `swarm-plan check --fix --unsafe-fixes` replaces `shm_size` for you. It removes other keys only if the service
+//! doesn't need them.
+//!
+//! ## Details
+//!
+//! The finding is info-level when the key makes little difference, as in these cases:
+//!
+//! - The key is `depends_on` or `no-new-privileges`, and your repository has a deploy command for the stack. The
+//!   Git hook and `diff` still warn about a change that adds `no-new-privileges`.
+//! - A `security_opt` is set to `unconfined`, so the container simply keeps its default restrictions.
+//! - A mount or a port already serves the same purpose, such as a mount of `/` next to `pid: host`.
 //!
 //! ## Source
 //!

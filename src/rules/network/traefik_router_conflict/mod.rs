@@ -1,17 +1,21 @@
-//! Traefik routers or certificates conflict.
+//! Detects Traefik definitions that conflict with each other, and Traefik replicas that compete for certificates.
 //!
 //! ## Why
 //!
-//! Traefik has one set of names for the whole swarm. If 2 services define a router or a middleware with any
-//! difference, Traefik discards both.
+//! The names in Traefik labels are shared by the whole swarm. Copying labels from one service to another can
+//! therefore cause several problems:
 //!
-//! - If they define the same Traefik service, it sends requests to both in turn.
-//! - A router gets no requests if another one matches all of them first.
+//! - If two services define a router or middleware with the same name but different settings, Traefik discards
+//!   both.
+//! - If two services define the same Traefik service, Traefik balances requests between them.
+//! - If a router with higher priority matches all of another router's requests, the second router is never used.
 //!
-//! Several instances of Traefik do not share certificates, and Let's Encrypt sometimes reaches the
-//! wrong instance.
+//! Running several Traefik replicas causes a different conflict. The replicas don't share certificates, and a Let's
+//! Encrypt challenge might reach the wrong replica.
 //!
 //! ## Example
+//!
+//! Both of these services define a router named `web`:
 //!
 //! ```yaml bad
 //! services:
@@ -29,6 +33,8 @@
 //!         traefik.http.services.blog.loadbalancer.server.port: "8080"
 //! ```
 //!
+//! Each of these three replicas requests its own certificates:
+//!
 //! ```yaml bad
 //! services:
 //!   proxy:
@@ -42,7 +48,7 @@
 //!
 //! ## Fix
 //!
-//! Use a different name for each router:
+//! Give each router a unique name:
 //!
 //! ```yaml good
 //! services:
@@ -60,7 +66,7 @@
 //!         traefik.http.services.blog.loadbalancer.server.port: "8080"
 //! ```
 //!
-//! Run 1 instance, on the node that has its certificates:
+//! If Traefik requests certificates, run a single replica on the node that stores them:
 //!
 //! ```yaml good
 //! services:

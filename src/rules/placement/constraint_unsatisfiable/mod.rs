@@ -1,24 +1,14 @@
-//! No available node matches the placement constraints.
+//! Detects placement constraints that no available node can satisfy.
 //!
 //! ## Why
 //!
-//! A node must match all constraints of a service. If no node does, the deploy succeeds, but the
-//! tasks stay pending forever: `no suitable node (scheduling constraints not satisfied on 3
-//! nodes)`. Some constraints never match:
-//!
-//! - 2 different values for the same key, or the same value with both `==` and `!=`.
-//! - A key that Swarm does not know, such as `node.label.zone`. This is also true with `!=`. Swarm
-//!   knows `node.id`, `node.hostname`, `node.ip`, `node.role`, `node.platform.os`,
-//!   `node.platform.arch`, `node.labels.NAME` and `engine.labels.NAME`.
-//! - A role other than `manager` and `worker`.
-//! - `amd64` and `arm64`, which are names for the platforms of images. Nodes report the name that
-//!   their kernel uses: `x86_64`, `aarch64` or `armv7l`.
-//! - `*` and `?`. Swarm compares the whole value, and ignores only upper and lower case.
-//! - For `node.ip`, a value that is neither an address nor a subnet, such as `10.0.0.0/24`.
-//! - A label name with different upper and lower case than on the nodes. With `!=`, such a
-//!   constraint matches every node.
+//! A task can only run on a node that matches all of its service's constraints. If there is no such node, the
+//! deployment succeeds, but the tasks stay pending with
+//! `no suitable node (scheduling constraints not satisfied on 3 nodes)`.
 //!
 //! ## Example
+//!
+//! A node's role is either `manager` or `worker`, so this constraint can never match:
 //!
 //! ```yaml bad
 //! services:
@@ -29,6 +19,8 @@
 //!         constraints: [node.role == master]
 //! ```
 //!
+//! These two constraints contradict each other:
+//!
 //! ```yaml bad
 //! services:
 //!   web:
@@ -38,10 +30,14 @@
 //!         constraints: [node.labels.zone == a, node.labels.zone == b]
 //! ```
 //!
+//! With an inventory or `--live`, swarm-plan also compares constraints with your nodes:
+//!
 //! ```yaml nodes.yml
 //! nodes:
 //!   m1: {role: manager, labels: {Zone: a, disk: hdd}}
 //! ```
+//!
+//! Label names are case-sensitive, so `zone` doesn't match `Zone`:
 //!
 //! ```yaml bad
 //! services:
@@ -51,6 +47,8 @@
 //!       placement:
 //!         constraints: [node.labels.zone == a]
 //! ```
+//!
+//! No node has the label value that this service requires:
 //!
 //! ```yaml bad
 //! services:
@@ -63,13 +61,27 @@
 //!
 //! ## Fix
 //!
-//! Add the label with `docker node update --label-add disk=ssd m1`, make a drained node active
-//! again, or correct the constraint:
+//! Correct the constraint, reactivate a drained node, or label a suitable node. For the last example, run
+//! `docker node update --label-add disk=ssd m1` and update your inventory:
 //!
 //! ```yaml nodes.yml good
 //! nodes:
-//!   m1: {role: manager, labels: {disk: ssd}}
+//!   m1: {role: manager, labels: {Zone: a, disk: ssd}}
 //! ```
+//!
+//! ## Details
+//!
+//! These mistakes also prevent a constraint from matching:
+//!
+//! - Requiring the same value with both `==` and `!=`.
+//! - Using an unknown key such as `node.label.zone`, even with `!=`. Swarm supports `node.id`, `node.hostname`,
+//!   `node.ip`, `node.role`, `node.platform.os`, `node.platform.arch`, `node.labels.NAME` and `engine.labels.NAME`.
+//! - Using `amd64` or `arm64` as the architecture. Nodes report the kernel's name for it, such as `x86_64`,
+//!   `aarch64` or `armv7l`.
+//! - Using the wildcards `*` or `?`. Swarm compares the whole value, ignoring only case.
+//! - Comparing `node.ip` with anything other than an IP address or a subnet such as `10.0.0.0/24`.
+//!
+//! With `!=`, a label name in the wrong case has the opposite effect: the constraint matches every node.
 //!
 //! ## Source
 //!

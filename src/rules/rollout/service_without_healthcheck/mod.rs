@@ -1,10 +1,11 @@
-//! Service has no health check.
+//! Detects a service that has no health check.
 //!
 //! ## Why
 //!
-//! Without a health check, Swarm treats a task as healthy as soon as its process starts. With `start-first` it
-//! then stops the old task, even if the new one cannot answer yet. It never rolls back a version that starts but
-//! does not work.
+//! Without a health check, Swarm considers a task healthy as soon as its process starts. During a `start-first`
+//! update, Swarm will stop the old task even if the new task isn't ready for requests.
+//!
+//! Swarm also can't detect a release that starts but doesn't work, so it won't roll that release back.
 //!
 //! ## Example
 //!
@@ -15,6 +16,8 @@
 //!     deploy:
 //!       update_config: {order: start-first}
 //! ```
+//!
+//! Disabling the image's own health check has the same effect:
 //!
 //! ```yaml bad
 //! services:
@@ -27,7 +30,7 @@
 //!
 //! ## Fix
 //!
-//! Check what the clients of the service need:
+//! Add a health check that succeeds only when the service can handle requests:
 //!
 //! ```yaml good
 //! services:
@@ -40,8 +43,10 @@
 //!       update_config: {order: start-first, failure_action: rollback}
 //! ```
 //!
-//! This is info. In the change that adds it, it is a warning if an update relies on the check, and the Dockerfile
-//! or the registry shows that your own image has none.
+//! ## Details
+//!
+//! The finding is normally info-level. A change that introduces the problem gets a warning if the update settings
+//! rely on a health check, and your image's Dockerfile or registry confirms that the image has none.
 //!
 //! ## Source
 //!

@@ -45,6 +45,8 @@
 //! If you are reverting such a change, copy nothing: the earlier volume still has the data. With `--live`, swarm-plan recognizes
 //! the return, and reports it as info if it undoes the last deploy.
 //!
+//! ## Details
+//!
 //! This rule compares two states, so a plain `check` does not report the change. The hook, the editor and `diff` do, and so
 //! does `check` with `--new`, `--live` or a snapshot.
 //!
