@@ -27,6 +27,8 @@
 //!   m1: {role: manager, address: 10.20.0.11}
 //! ```
 //!
+//! ## Details
+//!
 //! The default pool is `10.0.0.0/8`. The ingress network gets `10.0.0.0/24`, and each further network
 //! gets the next 256 addresses. Published ports time out for nodes in these subnets.
 //!

@@ -32,6 +32,8 @@
 //!         traefik.http.services.shop.loadbalancer.server.port: "8080"
 //! ```
 //!
+//! ## Details
+//!
 //! The options up to Traefik 3.7 are known. If Traefik is newer, or its version is not known, an unknown
 //! option is only an info, unless it nearly matches a known one.
 //!

@@ -27,6 +27,8 @@
 //!     image: example/socket-proxy:1.0
 //! ```
 //!
+//! ## Details
+//!
 //! Misspelled options and those of other releases are reported too, also in `TRAEFIK_` variables and in
 //! `traefik.yml`. The releases up to 3.7 are known, so a misspelling is milder if the tag can be newer.
 //!

@@ -30,6 +30,8 @@
 //!       memlock: {soft: -1, hard: -1}
 //! ```
 //!
+//! ## Details
+//!
 //! A single node only logs a warning.
 //!
 //! ## Source

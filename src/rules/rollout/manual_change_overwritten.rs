@@ -60,6 +60,8 @@
 //!     environment: {CHECKOUT: fallback}
 //! ```
 //!
+//! ## Details
+//!
 //! The service is compared with the last 30 commits that touch the stack's inputs. The rule does not report values from
 //! outside Git, or a version whose tasks fail. Images and replicas have their own rules, `image-overwritten` and
 //! `scale-overwritten`.

@@ -39,6 +39,8 @@
 //!   uploads: {external: true, name: blog_uploads}
 //! ```
 //!
+//! ## Details
+//!
 //! A common name such as `data` is reported only if the service mounts it read-only.
 //!
 //! ## Source
