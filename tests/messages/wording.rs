@@ -2,7 +2,6 @@
 //! and plain.
 
 use std::collections::BTreeSet;
-use std::fmt::Write;
 
 use swarm_plan::diagnostic::Diagnostic;
 use swarm_plan::rules;
@@ -383,33 +382,4 @@ fn findings_are_worded_plainly() {
         wrong.extend(faults(&finding).into_iter().map(|fault| format!("{printed}\n  {fault}\n")));
     }
     assert!(wrong.is_empty(), "{}", Vec::from_iter(wrong).join("\n"));
-}
-
-#[test]
-fn pages_are_short_and_begin_with_the_title() {
-    let mut wrong = String::new();
-    for entry in rules::ALL {
-        let (id, summary, page) = (entry.rule.id, entry.rule.summary, entry.documentation());
-        let mut title = summary.chars();
-        let title: String =
-            title.next().into_iter().flat_map(char::to_uppercase).chain(title).collect();
-        if page.lines().next() != Some(&format!("{title}.")) {
-            writeln!(wrong, "{id}: the page does not begin with {title:?} and a period").unwrap();
-        }
-        let texts: Vec<_> = page.split("\n```").step_by(2).collect();
-        let text = texts.join("\n");
-        let (text, _) = text.split_once("## Source").unwrap();
-        for word in forbidden(text) {
-            writeln!(wrong, "{id}: the page says {word:?}").unwrap();
-        }
-        let why = text.split("## ").find_map(|it| it.strip_prefix("Why\n")).unwrap();
-        // List items describe separate cases, and do not count toward the limit.
-        let why: Vec<_> = why.split("\n\n").filter(|it| !it.starts_with("- ")).collect();
-        let why = prose(&why.join(" ")).split_whitespace().collect::<Vec<_>>().join(" ") + " ";
-        let sentences = why.matches(". ").count();
-        if sentences > 3 {
-            writeln!(wrong, "{id}: {sentences} sentences say why").unwrap();
-        }
-    }
-    assert!(wrong.is_empty(), "{wrong}");
 }

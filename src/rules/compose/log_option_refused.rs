@@ -29,6 +29,8 @@
 //!       options: {max-size: 10m}
 //! ```
 //!
+//! ## Details
+//!
 //! A missing option is a warning, because `/etc/docker/daemon.json` on the nodes can set it. The options
 //! of plugins are not checked. If the inventory has the versions of Docker, the rule also reports options that
 //! a node does not have yet, or no longer has.

@@ -30,7 +30,9 @@
 //!         condition: any
 //! ```
 //!
-//! This is info, except in the change that adds it.
+//! ## Details
+//!
+//! The finding is normally info-level. You still get a warning for the change that introduces the problem.
 //!
 //! ## Source
 //!

@@ -1,10 +1,12 @@
-//! Image has no version, or the tag `latest`.
+//! Detects an image that has no tag, or uses the `latest` tag.
 //!
 //! ## Why
 //!
-//! Without a tag, Docker uses `latest`. Each deploy can then start a different version, although
-//! the file did not change. If Docker cannot read the digest from the registry during the deploy,
-//! the nodes can even run different versions.
+//! The `latest` tag moves whenever a new image is published, and Docker uses it if you don't specify a tag. Any
+//! deployment can therefore upgrade the service, even if your stack file hasn't changed.
+//!
+//! If Docker can't get the image's digest from the registry during the deployment, different nodes might even run
+//! different versions.
 //!
 //! ## Example
 //!
@@ -14,6 +16,8 @@
 //!     image: nginx:latest
 //! ```
 //!
+//! An image without a tag has the same problem:
+//!
 //! ```yaml bad
 //! services:
 //!   web:
@@ -22,7 +26,7 @@
 //!
 //! ## Fix
 //!
-//! Add a version:
+//! Specify a version:
 //!
 //! ```yaml good
 //! services:
@@ -30,7 +34,7 @@
 //!     image: nginx:1.27
 //! ```
 //!
-//! Or let each deploy name one, and keep `latest` for a test at home:
+//! For your own images, you can set the tag at deploy time and keep `latest` as a default for local testing:
 //!
 //! ```yaml good
 //! services:
@@ -38,9 +42,12 @@
 //!     image: example/shop:${TAG:-latest}
 //! ```
 //!
-//! This is a warning for a database with a volume, because a new major version can refuse its data,
-//! or convert it for good. For other images it is info. An image that the repository builds is not
-//! reported.
+//! ## Details
+//!
+//! The finding is a warning for a database with a volume, because a new major version might reject the existing
+//! data or convert it irreversibly. For other images, the finding is info-level.
+//!
+//! Images that your repository builds aren't reported.
 //!
 //! ## Source
 //!

@@ -1,13 +1,13 @@
-//! Nodes cannot pull the image.
+//! Detects an image that appears to exist only on the machine that built it.
 //!
 //! ## Why
 //!
-//! `docker stack deploy` does not build images, and a name without a registry means Docker Hub. If the image is
-//! not there, other nodes reject the task with "No such image".
+//! `docker stack deploy` doesn't build images or copy them between nodes. If an image name doesn't include a
+//! registry, nodes look for it on Docker Hub, where names without a slash are reserved for official images. A node
+//! that can't pull the image rejects the task with `No such image`.
 //!
-//! - On Docker Hub, only Docker can publish images without a slash in the name.
-//! - An image that is never pushed also has no digest. If the deploy builds it again under the same tag, the
-//!   service does not change, and the old code keeps running, even on one node.
+//! Local images cause trouble even on a single node, because they have no registry digest. If you rebuild the image
+//! with the same tag and redeploy, Swarm sees no change and keeps running the old code.
 //!
 //! ## Example
 //!

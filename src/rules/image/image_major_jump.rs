@@ -1,10 +1,9 @@
-//! Database cannot read the data of its old version.
+//! Detects an image change to a version that can't read the service's existing data.
 //!
 //! ## Why
 //!
-//! A database stores its data in the format of its major version. PostgreSQL reads only its own
-//! format, MongoDB and Elasticsearch also the previous one; Nextcloud cannot skip a major version, and MySQL
-//! cannot skip 5.7, 8.0, 8.4 or 9.7. The new task does not start, and Swarm has already stopped the old one.
+//! A database's storage format can change between major versions. If the new version can't read the existing data,
+//! the new task fails to start. By then, Swarm has already stopped the old task, so the database is down.
 //!
 //! ## Example
 //!
@@ -28,21 +27,38 @@
 //!
 //! ## Fix
 //!
-//! Dump the data with the old version, and load it into a new volume:
+//! Dump the data while the old version is still running. Then deploy the new version with a new volume, and restore
+//! the dump. Don't copy the old volume's files, because they are still in the old format.
+//!
+//! A new volume normally causes a `data-left-behind` warning. The comment in `stack.yml` marks this one as
+//! intentional:
 //!
 //! ```yaml good
 //! services:
 //!   db:
 //!     image: postgres:17.2
+//!     # swarm-plan: ignore[data-left-behind: data] Restored from a dump
 //!     volumes: [data-17:/var/lib/postgresql/data]
 //!     deploy: {placement: {constraints: [node.hostname == db-1]}}
 //! volumes: {data-17: {}}
 //! ```
 //!
-//! This rule compares two states, so a plain `check` does not report the change. The hook, the editor and `diff` do, and so
-//! does `check` with `--new`, `--live` or a snapshot.
+//! If the finding names an intermediate version instead, keep the volume and deploy that version first.
 //!
-//! What counts is the volume or directory that holds the data, also under another target or in a renamed service.
+//! ## Details
+//!
+//! The supported upgrades depend on the application:
+//!
+//! - PostgreSQL only reads data from the same major version.
+//! - MongoDB and Elasticsearch also read data from the previous major version.
+//! - Nextcloud can't skip a major version.
+//! - MySQL can't skip 5.7, 8.0, 8.4 or 9.7.
+//!
+//! This rule needs an earlier version to compare with. It runs in `diff`, the hook and the editor, and in `check`
+//! with `--new`, `--live` or a snapshot.
+//!
+//! swarm-plan follows the volume or directory that holds the data, even if you rename the service or change the
+//! mount's target.
 //!
 //! ## Source
 //!

@@ -1,10 +1,11 @@
-//! Image is published under a new name.
+//! Detects an image that its publisher has moved to a new name.
 //!
 //! ## Why
 //!
-//! Bitnami moved the versions of its free images from `bitnami` to `bitnamilegacy` in 2025, and
-//! does not update them any more. Nodes that do not have the old image cannot pull it. Other images
-//! have a new name: nodes can pull the old one, but it gets no more fixes.
+//! After an image moves, the old name no longer receives fixes, and sometimes can't be pulled at all.
+//!
+//! For example, Bitnami moved its free versioned images from `bitnami` to `bitnamilegacy` in 2025 and stopped
+//! updating them. A service that uses the old name can only start on nodes that already have the image.
 //!
 //! ## Example
 //!
@@ -16,7 +17,7 @@
 //!
 //! ## Fix
 //!
-//! Use a maintained image. Until then, use the old image under its new name:
+//! Switch to a maintained image. Until you can, pull the same image from its new location:
 //!
 //! ```yaml good
 //! services:
@@ -24,7 +25,10 @@
 //!     image: bitnamilegacy/postgresql:16.4.0
 //! ```
 //!
-//! An image that only gets no updates is info, except in the change that adds it.
+//! ## Details
+//!
+//! The finding is info-level if the old name can still be pulled. You still get a warning for a change that starts
+//! using the old name.
 //!
 //! ## Source
 //!

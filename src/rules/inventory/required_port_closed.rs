@@ -1,15 +1,19 @@
-//! Firewall blocks a port that the swarm needs.
+//! Detects a firewall that blocks a port that Swarm or one of your services needs.
 //!
 //! ## Why
 //!
-//! Every node must reach the managers at 2377/tcp, and every other node at 7946/tcp, 7946/udp and
-//! the data path port (4789/udp). If a port is blocked, or the protocol ESP of encrypted networks,
-//! nodes go down, names do not resolve, or connections hang.
+//! If a firewall blocks traffic between nodes, nodes can be marked as down, service names can fail to resolve, and
+//! connections can hang. Every node needs to reach these ports:
 //!
-//! A node without `firewall` in the inventory counts as open; a rule with `from: cluster`, or from a
-//! node, opens no published port to clients.
+//! - 2377/tcp on the managers, for cluster management.
+//! - 7946/tcp and 7946/udp on every other node, for discovery.
+//! - 4789/udp (or your custom data path port) on every other node, for overlay networks.
+//!
+//! Encrypted overlay networks also need the IP protocol ESP.
 //!
 //! ## Example
+//!
+//! The firewall on `m3` allows port 7946 over TCP, but not over UDP:
 //!
 //! ```yaml nodes.yml bad
 //! nodes:
@@ -24,7 +28,7 @@
 //!
 //! ## Fix
 //!
-//! Open the port to the nodes with `from: cluster`, and a published port to its clients:
+//! Open the port in the node's firewall, then record the change in your inventory:
 //!
 //! ```yaml nodes.yml good
 //! nodes:
@@ -36,6 +40,14 @@
 //!       allow:
 //!         - {from: cluster, ports: [2377/tcp, 7946/tcp, 7946/udp, 4789/udp]}
 //! ```
+//!
+//! ## Details
+//!
+//! swarm-plan checks the firewall rules that you describe in your inventory. It assumes that a node without a
+//! `firewall` accepts all traffic.
+//!
+//! A port that a service publishes must also be open to the service's clients. A rule with `from: cluster`, or from
+//! a single node, only allows traffic within the swarm.
 //!
 //! ## Source
 //!

@@ -31,6 +31,8 @@
 //!         - {from: cluster, ports: [4789/udp]}
 //! ```
 //!
+//! ## Details
+//!
 //! Without `from`, the source is unknown, and a port that Swarm needs is only info.
 //!
 //! ## Source

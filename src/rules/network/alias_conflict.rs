@@ -1,11 +1,12 @@
-//! 2 services have the same name on a network.
+//! Detects two services that share a DNS name.
 //!
 //! ## Why
 //!
-//! Docker looks up names and aliases together. If 2 services have the same name on a network,
-//! clients sometimes connect to one and sometimes to the other. If they have it on different
-//! networks of the client, only one network answers, and that can be the one that it shares with
-//! another stack.
+//! Docker's DNS treats service names and network aliases alike. If two services have the same name on one network,
+//! clients will sometimes connect to the wrong service.
+//!
+//! A similar problem occurs when a client is on two networks that both have the name. Docker answers from only one
+//! of the networks, so the client might reach a service in another stack.
 //!
 //! ## Example
 //!
@@ -24,7 +25,7 @@
 //!
 //! ## Fix
 //!
-//! Use a different name for each service:
+//! Give each service a unique name or alias:
 //!
 //! ```yaml good
 //! services:
@@ -39,7 +40,9 @@
 //!   inner: {}
 //! ```
 //!
-//! This is a warning where a service calls the name. If none does, it is info.
+//! ## Details
+//!
+//! The finding is a warning if a service connects to the ambiguous name, and info-level otherwise.
 //!
 //! ## Source
 //!

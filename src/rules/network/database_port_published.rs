@@ -1,10 +1,9 @@
-//! Database port is published.
+//! Detects a database whose port is published outside the swarm.
 //!
 //! ## Why
 //!
-//! Everyone who can reach a node can connect to the database. Docker opens published ports before
-//! `ufw` and `firewalld` can block them. Services on the same network can connect without published
-//! ports.
+//! Anyone who can reach one of your nodes can connect to the database. A host firewall might not protect it,
+//! because ports that Docker publishes bypass `ufw` and `firewalld` rules.
 //!
 //! ## Example
 //!
@@ -17,7 +16,8 @@
 //!
 //! ## Fix
 //!
-//! Add both services to the same network, and remove `ports`:
+//! Remove `ports`, and put the database on the same network as its clients. Services that share a network don't
+//! need published ports to reach each other:
 //!
 //! ```yaml good
 //! services:
@@ -31,7 +31,10 @@
 //!   inner: {}
 //! ```
 //!
-//! In a stack that no command deploys, this is info, except in the change that adds it.
+//! ## Details
+//!
+//! The finding is info-level if your repository has no deploy command for the stack. You still get a warning for
+//! the change that publishes the port.
 //!
 //! ## Source
 //!

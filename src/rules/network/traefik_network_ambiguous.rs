@@ -1,10 +1,10 @@
-//! Traefik can choose the wrong network.
+//! Detects a service on several networks that doesn't tell Traefik which network to use.
 //!
 //! ## Why
 //!
-//! If a service is on several networks, Traefik chooses one of them, unless a label or an option
-//! names it. If Traefik is not on this network itself, requests fail with `504 Gateway Timeout`.
-//! The choice can change with each deploy.
+//! Unless you specify a network, Traefik picks one of the service's networks. If Traefik isn't attached to the
+//! network that it picks, requests fail with `504 Gateway Timeout`. The choice can change with each deployment, so
+//! a route that works today might break later.
 //!
 //! ## Example
 //!
@@ -28,7 +28,8 @@
 //!
 //! ## Fix
 //!
-//! Name the network with a label, or for all services with `--providers.swarm.network`:
+//! Specify the network in a label on the service, or set a default for all services with Traefik's
+//! `--providers.swarm.network` option:
 //!
 //! ```yaml good
 //! services:

@@ -51,6 +51,8 @@
 //!   public: {}
 //! ```
 //!
+//! ## Details
+//!
 //! Traefik can be in another stack of the same swarm.
 //!
 //! ## Source

@@ -1,13 +1,12 @@
-//! Application requests a version of the API that Docker rejects.
+//! Detects an application that uses a Docker API version that your Docker Engine no longer supports.
 //!
 //! ## Why
 //!
-//! Docker 29 refuses versions of its API before 1.44, or before 1.40 since Docker 29.3. Traefik before 2.11.31
-//! and 3.6.1 always requests 1.24. It then finds no services, and every address answers 404.
+//! Docker 29 rejects API versions older than 1.44 (or older than 1.40, since Docker 29.3). Applications that
+//! request such a version get an error like `client version 1.24 is too old`.
 //!
-//! - Some releases of Portainer and Watchtower have a fixed version too, and `DOCKER_API_VERSION` sets one for
-//!   most programs.
-//! - This is info if the version of Docker is unknown. `check --engine VERSION` answers for that version.
+//! For example, Traefik releases before 2.11.31 and 3.6.1 always request API version 1.24. After you upgrade
+//! Docker, Traefik can't discover your services, and their routes return 404.
 //!
 //! ## Example
 //!
@@ -27,7 +26,7 @@
 //!
 //! ## Fix
 //!
-//! Update the program. Until then, set `"min-api-version": "1.24"` in `/etc/docker/daemon.json`.
+//! Upgrade the application:
 //!
 //! ```yaml good
 //! services:
@@ -35,6 +34,16 @@
 //!     image: traefik:v3.7
 //!     command: [--providers.swarm.endpoint=tcp://docker.example.org:2375]
 //! ```
+//!
+//! As a temporary workaround, set `"min-api-version": "1.24"` in `/etc/docker/daemon.json` on the node.
+//!
+//! ## Details
+//!
+//! This rule also covers the affected releases of Portainer and Watchtower, and services that request an old
+//! version through `DOCKER_API_VERSION`.
+//!
+//! The finding is info-level if swarm-plan doesn't know your Docker version. To check against a specific version,
+//! run `swarm-plan check --engine VERSION`.
 //!
 //! ## Source
 //!

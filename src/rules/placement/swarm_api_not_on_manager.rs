@@ -1,9 +1,9 @@
-//! Service needs a manager, but can run on a worker.
+//! Detects a service that needs the Swarm API but can be scheduled on a worker.
 //!
 //! ## Why
 //!
-//! Only managers answer API calls about services, nodes and tasks. On a worker the program finds
-//! nothing, or stops.
+//! Only managers answer API requests about services, nodes and tasks. On a worker, the Docker socket responds with
+//! `This node is not a swarm manager`, so the application finds nothing or exits.
 //!
 //! ## Example
 //!
@@ -16,7 +16,7 @@
 //!
 //! ## Fix
 //!
-//! Add a constraint for managers:
+//! Add a placement constraint that keeps the service on a manager:
 //!
 //! ```yaml good
 //! services:

@@ -7,7 +7,7 @@
 //!
 //! ## Example
 //!
-//! This rule needs Git: `check --new`, the hook, or `diff` with a revision. `HEAD/` marks the files of the last commit.
+//! This rule compares your files with a Git revision, so it runs in `check --new`, the hook and `diff`.
 //!
 //! ```yaml stack.yml
 //! services:
@@ -36,6 +36,8 @@
 //! ```sh deploy.sh good
 //! docker stack deploy -c stack.yml shop
 //! ```
+//!
+//! ## Details
 //!
 //! It is an error if the change removes a file that a command certainly reads, and that no step can create.
 //!

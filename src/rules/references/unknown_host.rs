@@ -1,9 +1,9 @@
-//! No service has the name of a host.
+//! Detects a connection to a hostname that doesn't match any service.
 //!
 //! ## Why
 //!
-//! A host without a domain is usually meant to be a service. Docker passes any other name to the name servers of the
-//! node, which rarely know it.
+//! A hostname without a domain usually refers to another service. If no service has that name, Docker forwards the
+//! lookup to the node's DNS servers, where it will probably fail.
 //!
 //! ## Example
 //!
@@ -18,7 +18,7 @@
 //!
 //! ## Fix
 //!
-//! Write the name of a service, or the full name of a machine:
+//! Use the name of an existing service. For a machine outside the swarm, use its fully qualified domain name:
 //!
 //! ```yaml good
 //! services:
@@ -29,7 +29,10 @@
 //!     image: example/store:4.2
 //! ```
 //!
-//! This is info, except in the change that adds it. It stays info if a stack that is not in the repository can have the name.
+//! ## Details
+//!
+//! The finding is normally info-level. A change that introduces the hostname gets a warning, unless the name could
+//! belong to a stack outside your repository.
 //!
 //! ## Source
 //!

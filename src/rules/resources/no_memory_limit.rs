@@ -1,9 +1,9 @@
-//! Service has no memory limit, but most others have one.
+//! Detects a service without a memory limit in a stack where most services have one.
 //!
 //! ## Why
 //!
-//! Without a limit, one program can use all memory of its node. The kernel then stops other
-//! processes, possibly Docker itself.
+//! A container without a limit can use up all the memory on its node. The kernel then kills processes to free
+//! memory, which can affect other services or Docker itself.
 //!
 //! ## Example
 //!
@@ -25,7 +25,7 @@
 //!
 //! ## Fix
 //!
-//! Add a limit that is higher than the usual memory use:
+//! Set a limit comfortably above the service's normal memory use, which you can measure with `docker stats`:
 //!
 //! ```yaml good
 //! services:

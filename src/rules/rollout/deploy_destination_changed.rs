@@ -7,7 +7,7 @@
 //!
 //! ## Example
 //!
-//! This rule needs Git: `check --new`, the hook, or `diff` with a revision. `HEAD/` marks the files of the last commit.
+//! This rule compares your files with a Git revision, so it runs in `check --new`, the hook and `diff`.
 //!
 //! ```sh HEAD/deploy.sh
 //! docker --context staging stack deploy -c stack.yml shop

@@ -51,6 +51,8 @@
 //!     image: example/shop:4.1
 //! ```
 //!
+//! ## Details
+//!
 //! The finding is an error only if another failure is certain: Swarm keeps starting the version, it keeps crashing, and the deploy
 //! changes nothing that it depends on. If the cause was elsewhere, such as a database that was down, wait until a new task stays up.
 //!

@@ -41,6 +41,8 @@
 //!     image: example/shop:4.2.1
 //! ```
 //!
+//! ## Details
+//!
 //! The rule does not report a hotfix whose tasks fail, or a return to an image that a recent commit has. If Git does not
 //! have the tags, it reports a hotfix only while the image in the stack file is unchanged.
 //!

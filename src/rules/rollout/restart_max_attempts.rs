@@ -1,10 +1,10 @@
-//! Swarm stops restarting the service after some attempts.
+//! Detects a restart policy that will eventually leave a service stopped for good.
 //!
 //! ## Why
 //!
-//! Swarm counts all restarts since the service was last changed, even over months. Each crash
-//! counts, and so does each drained node. After the last attempt Swarm never starts the task again,
-//! on any node.
+//! Without a `window`, Swarm counts every restart since the service was last updated, even if the restarts are
+//! months apart. Draining a node counts, just as a crash does. Once a task reaches `max_attempts`, Swarm won't
+//! start it again on any node.
 //!
 //! ## Example
 //!
@@ -18,7 +18,7 @@
 //!
 //! ## Fix
 //!
-//! Remove `max_attempts`, or add `window` to count only recent restarts:
+//! Remove `max_attempts`, or add a `window` so that only recent restarts count:
 //!
 //! ```yaml good
 //! services:
@@ -28,9 +28,14 @@
 //!       restart_policy: {condition: any, max_attempts: 3, window: 2m}
 //! ```
 //!
-//! This is a warning for a service that is meant to stay up: a known server, or one that is published, routed,
-//! health-checked or called. For others, such as a migration, it is info. With 10 or more attempts, or in a stack for
-//! development, it is a warning only in the change that adds it.
+//! ## Details
+//!
+//! The finding is a warning if the service is meant to keep running: it uses a well-known server image, or has a
+//! published port, a route, a health check or clients. For other services, such as migrations, the finding is
+//! info-level.
+//!
+//! If the policy allows 10 or more attempts, or the stack is for development, you only get a warning for the change
+//! that introduces the problem.
 //!
 //! ## Source
 //!

@@ -42,6 +42,8 @@
 //!     deploy: {replicas: 5}
 //! ```
 //!
+//! ## Details
+//!
 //! A number counts as set by hand if none of the last 30 revisions deploys the service with it. Without that history, as
 //! in a shallow clone, the rule reports only a file without `replicas`.
 //!

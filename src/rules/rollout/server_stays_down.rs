@@ -1,10 +1,12 @@
-//! Swarm does not replace a server that exits with 0.
+//! Detects a long-running service that Swarm won't restart after it exits with code 0.
 //!
 //! ## Why
 //!
-//! Swarm stops a task that fails its health check, and many servers then exit with 0. Swarm takes the task
-//! for complete, and `condition: on-failure` does not replace it. The service stays down, also after
-//! another deploy of the same file.
+//! With `condition: on-failure`, Swarm only replaces tasks that exit with an error. When Swarm stops a task for
+//! failing its health check, many servers shut down gracefully and exit with code 0.
+//!
+//! Swarm then considers the task complete and doesn't replace it. The service stays down, even if you deploy the
+//! same stack file again.
 //!
 //! ## Example
 //!
@@ -19,8 +21,7 @@
 //!
 //! ## Fix
 //!
-//! Use the default, `any`. Until the next deploy, `docker service update --force NAME` starts the
-//! tasks again.
+//! Use the default restart condition, `any`:
 //!
 //! ```yaml good
 //! services:
@@ -31,10 +32,14 @@
 //!       restart_policy: {condition: any}
 //! ```
 //!
-//! With `--live`, the rule also reports any server whose tasks have ended.
+//! If the service is already down, run `docker service update --force NAME` to start it again.
 //!
-//! Without a health check, the finding is an info: it takes `docker stop`, or a program that ends by
-//! itself. An orderly restart of Docker does not cause it.
+//! ## Details
+//!
+//! The finding is info-level if the service has no health check. Such a service only stays down if someone runs
+//! `docker stop` or the process exits by itself. A clean restart of Docker doesn't cause the problem.
+//!
+//! With `--live`, this rule also reports any server whose tasks have already exited.
 //!
 //! ## Source
 //!

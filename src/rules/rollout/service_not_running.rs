@@ -45,6 +45,8 @@
 //!     image: example/shop:4.2.1
 //! ```
 //!
+//! ## Details
+//!
 //! The finding is only info if the deploy supplies what the service lacks, such as a service that it calls or new registry
 //! credentials. `diff --live --new` does not fail for a service that the deploy leaves as it is.
 //!

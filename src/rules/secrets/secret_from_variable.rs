@@ -1,9 +1,9 @@
-//! Secret comes from a variable.
+//! Detects a password or token that is interpolated into a service's environment at deploy time.
 //!
 //! ## Why
 //!
-//! The secret is not in the file, but Docker stores it with the service. Everyone who can run
-//! `docker service inspect`, or `docker inspect` on a node, can read it.
+//! Using a variable keeps the secret out of your stack file, but Docker still stores the value in the service
+//! definition. Anyone who can run `docker service inspect`, or `docker inspect` on the node, can read it.
 //!
 //! ## Example
 //!
@@ -17,7 +17,8 @@
 //!
 //! ## Fix
 //!
-//! Create a Docker secret. Many images accept the path of its file:
+//! Store the value in a Docker secret with `docker secret create postgres_password FILE`. Many images can read the
+//! secret from a path that you pass in a `_FILE` variable:
 //!
 //! ```yaml good
 //! services:
@@ -30,6 +31,8 @@
 //!   postgres_password:
 //!     external: true
 //! ```
+//!
+//! If your image has no such variable, see `secret-in-environment` for a workaround.
 //!
 //! ## Source
 //!

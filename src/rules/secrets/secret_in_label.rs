@@ -1,9 +1,9 @@
-//! Label contains a secret in plain text.
+//! Detects a password, token or password hash in a label.
 //!
 //! ## Why
 //!
-//! Everyone who can list services or containers can read their labels. An attacker can try to guess
-//! a password from its hash, without access to the swarm.
+//! Anyone who can list services or containers can read their labels. Even a password hash is a risk, because an
+//! attacker who has copied it can try to crack it offline.
 //!
 //! ## Example
 //!
@@ -18,8 +18,8 @@
 //!
 //! ## Fix
 //!
-//! Keep the secret in a file, if the program that uses the label can read one. Traefik, for example,
-//! can read its users from a file.
+//! If the tool that reads the label can read a file instead, store the value in a Docker secret and pass its path.
+//! For example, Traefik accepts `basicauth.usersfile` in place of `basicauth.users`:
 //!
 //! ```yaml good
 //! services:
@@ -30,7 +30,9 @@
 //!         backup.password-file: /run/secrets/backup
 //! ```
 //!
-//! The hash of a password is info, except in the change that adds it.
+//! ## Details
+//!
+//! A password hash is normally info-level. You still get a warning for the change that adds it.
 //!
 //! ## Source
 //!

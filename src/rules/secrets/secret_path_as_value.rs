@@ -37,6 +37,8 @@
 //!   data: {}
 //! ```
 //!
+//! ## Details
+//!
 //! For an image that swarm-plan does not know, this is only a warning, and a name that asks for a path,
 //! such as `TLS_KEY`, is accepted. So is the path for an image that the repository builds, if its source code
 //! mentions the files of secrets. Without source code to search, this is info.

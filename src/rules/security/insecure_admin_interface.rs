@@ -1,14 +1,9 @@
-//! Admin interface does not ask for a password.
+//! Detects an admin interface or database that accepts connections without authentication.
 //!
 //! ## Why
 //!
-//! Everyone who can connect to the service can use it without a password, and all services on the
-//! same network can connect. Programs that have no login by default, such as Prometheus, its
-//! exporters, a registry and Traefik 1, are reported only if the port of the interface is published.
-//!
-//! - Traefik's `--api.insecure` and Kong's admin API are errors if their port is published.
-//! - `--api.insecure` is info if no published port and no open route leads to the dashboard.
-//! - A metrics exporter is info, and so is a service that cannot be reached from outside the swarm.
+//! Anyone who can connect to the service can use it without a password. That includes every service on the same
+//! network and, if the port is published, anyone who can reach one of your nodes.
 //!
 //! ## Example
 //!
@@ -21,7 +16,7 @@
 //!
 //! ## Fix
 //!
-//! Set a password, and keep it in a secret:
+//! Enable authentication, and store the password in a Docker secret:
 //!
 //! ```yaml good
 //! services:
@@ -33,6 +28,17 @@
 //!   db:
 //!     external: true
 //! ```
+//!
+//! ## Details
+//!
+//! Some applications have no authentication by default, including Prometheus, its exporters, the Docker registry
+//! and Traefik 1. They are only reported if you publish the port of their interface.
+//!
+//! The severity depends on what is exposed:
+//!
+//! - Traefik's `--api.insecure` and Kong's admin API are errors if their port is published.
+//! - `--api.insecure` is info-level if no published port or unprotected route leads to the dashboard.
+//! - Metrics exporters, and services that can't be reached from outside the swarm, are info-level.
 //!
 //! ## Source
 //!

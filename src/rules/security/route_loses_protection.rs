@@ -48,6 +48,8 @@
 //!         traefik.http.middlewares.team.forwardauth.address: https://id.example.org/check
 //! ```
 //!
+//! ## Details
+//!
 //! A service also loses its login if all its routes had one, and a new route for a whole host has none.
 //!
 //! ## Source

@@ -1,9 +1,9 @@
-//! Traefik exposes a page without authentication.
+//! Detects a Traefik route that exposes an internal tool without authentication.
 //!
 //! ## Why
 //!
-//! Everyone who knows the address can use the page. Traefik's own dashboard, Prometheus, cAdvisor, the registry
-//! and others do not ask for a password by default, and no middleware of the router does it for them.
+//! Tools such as the Traefik dashboard, Prometheus, cAdvisor and the Docker registry don't require a password by
+//! default. Unless the router has an authentication middleware, anyone who knows the URL can use them.
 //!
 //! ## Example
 //!
@@ -23,7 +23,8 @@
 //!
 //! ## Fix
 //!
-//! Add a middleware that asks for a password:
+//! Add an authentication middleware to the router. In this example, Traefik reads the accounts from a secret named
+//! `users`, which you need to add to the Traefik service:
 //!
 //! ```yaml good
 //! services:
@@ -41,9 +42,13 @@
 //!   metrics: {}
 //! ```
 //!
-//! This is a warning if the host is public. It is info for a private name such as `metrics.lan`, and if Traefik
-//! uses the DNS challenge, as hosts in a LAN do, or has a configuration file that cannot be read, which can add a
-//! login.
+//! ## Details
+//!
+//! The finding is a warning if the hostname is public. It is info-level in these cases:
+//!
+//! - The hostname is private, such as `metrics.lan`.
+//! - Traefik gets certificates through the DNS challenge, which is common on private networks.
+//! - swarm-plan can't read one of Traefik's configuration files, which might add authentication.
 //!
 //! ## Source
 //!

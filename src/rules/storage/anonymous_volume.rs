@@ -29,6 +29,8 @@
 //!   data: {}
 //! ```
 //!
+//! ## Details
+//!
 //! A temporary directory is not reported. With `read_only`, only a directory that is known to hold data is.
 //!
 //! ## Source

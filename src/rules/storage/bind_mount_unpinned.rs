@@ -1,9 +1,10 @@
-//! Bind mount needs the same path on every node.
+//! Detects a service with a bind mount that isn't restricted to the nodes that have the mounted path.
 //!
 //! ## Why
 //!
-//! Swarm does not create or copy the path. A node without it rejects the task, and Swarm tries
-//! again and again. A node with other files starts the service with those.
+//! Swarm doesn't create or copy the source of a bind mount. If the path is missing on a node, the task fails there
+//! with `bind source path does not exist`, and Swarm keeps retrying. If the path exists but has different contents,
+//! the service starts with the wrong files.
 //!
 //! ## Example
 //!
@@ -16,7 +17,8 @@
 //!
 //! ## Fix
 //!
-//! Add a placement constraint for the nodes that have the path, or keep it the same on all nodes:
+//! Label the nodes that have the path with `docker node update --label-add site=true NODE`, then add a placement
+//! constraint:
 //!
 //! ```yaml good
 //! services:
@@ -27,8 +29,12 @@
 //!       placement: {constraints: [node.labels.site == true]}
 //! ```
 //!
-//! The same holds for a volume with `o: bind`. A path under the `shared-paths` of the inventory is not
-//! reported.
+//! If every node mounts the same storage at that path, list the path under `shared-paths` in your inventory
+//! instead.
+//!
+//! ## Details
+//!
+//! This rule also covers named volumes with the driver option `o: bind`.
 //!
 //! ## Source
 //!

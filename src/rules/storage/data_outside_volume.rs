@@ -1,12 +1,16 @@
-//! Data is not on a volume.
+//! Detects an application whose data directory isn't stored in a volume that survives restarts.
 //!
 //! ## Why
 //!
-//! Swarm creates a new container for each update and after each failure. The new container does not
-//! have the files of the old one, and Swarm deletes the old one later. An empty Portainer, for
-//! example, makes its first visitor the administrator.
+//! Swarm creates a new container after every update or failure. The new container starts without the old
+//! container's files, and Swarm eventually deletes the old container.
+//!
+//! Losing the data can also be a security risk. For example, an empty Portainer lets its first visitor create the
+//! administrator account.
 //!
 //! ## Example
+//!
+//! PostgreSQL 17 needs its volume at `/var/lib/postgresql/data`. Mounting the parent directory isn't enough:
 //!
 //! ```yaml bad
 //! services:
@@ -20,7 +24,8 @@
 //!
 //! ## Fix
 //!
-//! Save the data of the running task, and mount a volume where the image writes it:
+//! Back up the data in the running container first, because deploying the fix will replace that container. Then
+//! mount the volume at the image's data directory, and restore the backup:
 //!
 //! ```yaml good
 //! services:
@@ -32,7 +37,10 @@
 //!   data: {}
 //! ```
 //!
-//! The finding is info if the program can do without its data, such as a Grafana that is provisioned from files.
+//! ## Details
+//!
+//! The finding is info-level if the application can work without its data, such as a Grafana instance that is
+//! provisioned from files.
 //!
 //! ## Source
 //!

@@ -35,6 +35,8 @@
 //!   cache: {external: true}
 //! ```
 //!
+//! ## Details
+//!
 //! For a bind mount the finding is a warning: if its source is a file, one of the two only hides the other.
 //!
 //! ## Source

@@ -1,9 +1,10 @@
-//! Volume is on one node, but its service can run on others.
+//! Detects a service that stores data in a local volume but can be scheduled on other nodes.
 //!
 //! ## Why
 //!
-//! Each node has its own local volumes. If the task starts on another node, it gets a new, empty
-//! volume there. The data stays on the old node.
+//! A local volume exists on a single node, and Swarm doesn't move it with the task. If an update or a failure moves
+//! the task to another node, Docker creates a new, empty volume there. The service then starts without its data,
+//! which remains on the old node.
 //!
 //! ## Example
 //!
@@ -18,7 +19,8 @@
 //!
 //! ## Fix
 //!
-//! Keep the service on the node that has the data, or use a volume that every node can reach:
+//! Label the node that has the data with `docker node update --label-add db=true NODE`. Then add a placement
+//! constraint to keep the service on that node:
 //!
 //! ```yaml good
 //! services:
@@ -31,6 +33,8 @@
 //! volumes:
 //!   data: {}
 //! ```
+//!
+//! Alternatively, move the data to storage that every node can reach, such as an NFS volume.
 //!
 //! ## Source
 //!

@@ -1,10 +1,10 @@
-//! Bind mount has a relative path.
+//! Detects a bind mount whose source path depends on where you run the deployment.
 //!
 //! ## Why
 //!
-//! Docker makes the path absolute on the machine that runs `docker stack deploy`; `~` is the home
-//! directory of the user there. Each node that gets a task must have exactly this path. Swarm does
-//! not create it, and a node without it rejects the task.
+//! Docker resolves relative paths and `~` on the machine that runs `docker stack deploy`. It sends the resulting
+//! absolute path to the swarm, but doesn't copy any files. A node that doesn't have exactly that path rejects the
+//! task with `bind source path does not exist`.
 //!
 //! ## Example
 //!
@@ -17,7 +17,7 @@
 //!
 //! ## Fix
 //!
-//! For files that are only read, use `configs`. Copy data into a named volume:
+//! For a file that the service only reads, use a config, which Swarm delivers to the nodes for you:
 //!
 //! ```yaml good
 //! services:
@@ -29,12 +29,14 @@
 //!     external: true
 //! ```
 //!
-//! Or write an absolute path that every node has.
+//! For writable data, copy the files into a named volume, or use an absolute path that exists on every node.
 //!
-//! The same holds for `${PWD}`, `${HOME}` and a relative default such as `${DATA:-./data}`.
+//! ## Details
 //!
-//! This is a warning if the service must run on a worker or on several nodes. It is one too if the service can
-//! move, and its own stack or the inventory shows a second node.
+//! This rule also covers `${PWD}`, `${HOME}` and relative defaults such as `${DATA:-./data}`.
+//!
+//! The finding is a warning if the service must run on a worker or on several nodes. It is also a warning if the
+//! service can move, and the stack file or inventory shows that you have more than one node.
 //!
 //! ## Source
 //!

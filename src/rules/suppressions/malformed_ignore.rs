@@ -24,7 +24,7 @@
 //!
 //! ## Source
 //!
-//! The comments that swarm-plan reads; see README.
+//! "Ignoring findings" in the swarm-plan manual.
 
 use crate::models::words::nearest;
 use crate::rules::framework::diagnostic::Severity;

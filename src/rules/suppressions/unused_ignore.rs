@@ -25,7 +25,7 @@
 //!
 //! ## Source
 //!
-//! The comments that swarm-plan reads; see README.
+//! "Ignoring findings" in the swarm-plan manual.
 
 use swarm_plan_core::source::Span;
 

@@ -30,6 +30,8 @@
 //! given = ["TAG"]
 //! ```
 //!
+//! ## Details
+//!
 //! If swarm-plan found the stack by itself, the deploy can export any variable. The rule then reports
 //! only a name that nearly matches a variable that is set. `--strict` reports all of them.
 //!

@@ -31,6 +31,8 @@
 //! With `sudo`, name each variable, as in `sudo --preserve-env=TAG,PORT`. Avoid `sudo -E`, because sudo-rs, the
 //! default since Ubuntu 25.10, ignores it.
 //!
+//! ## Details
+//!
 //! The rule also reports a variable without a default that the env file of one environment sets, and that
 //! of another does not. And it reports a command that deploys a stack without the env file that another command
 //! for that stack loads.

@@ -39,6 +39,8 @@
 //!   site: {file: ./site.conf}
 //! ```
 //!
+//! ## Details
+//!
 //! The rule reads nginx's `allow` and `deny`, Traefik's allow lists, Caddy's `remote_ip` and `client_ip`, and
 //! `src` in `haproxy.cfg`. It accepts a proxy that takes the address from a header or the PROXY protocol.
 //!

@@ -15,7 +15,7 @@ use crate::models::words::{code, path};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::Findings;
 use crate::rules::shared::data::{
-    DataDirectory, chosen_directory, data_mounts, gets_same_data, storage,
+    DataDirectory, chosen_directory, data_mounts, gets_same_data, major_jump, storage,
 };
 use crate::rules::storage::data_left_behind::reverted::RevertedMove;
 
@@ -152,9 +152,28 @@ fn replaced_mounts<'a>(old: &ServiceSpec, new: &'a ServiceSpec) -> Vec<Loss<'a>>
 
         let successor = if is_main { is.as_ref().and_then(|it| it.mount) } else { None };
         let after = mounts.iter().find(|it| it.target == before.target).or(successor);
-        losses.push(lost_mount(before, after));
+        let mut loss = lost_mount(before, after);
+        if is_main {
+            advise_migration(&mut loss, old, new);
+        }
+        losses.push(loss);
     }
     losses
+}
+
+/// Replaces the advice to copy a database's files if the new image cannot read them, as when
+/// `postgres:15` becomes `postgres:17` with a new volume.
+fn advise_migration(loss: &mut Loss, old: &ServiceSpec, new: &ServiceSpec) {
+    let [old_image, new_image] = [old, new].map(|it| &it.task_template.container_spec.image);
+    let Some(jump) = major_jump(old_image, new_image) else { return };
+    let Some(destination) = &loss.destination else { return };
+
+    let (source, destination) = (path(&loss.storage), path(destination));
+    loss.reason = format!(", unless you migrate it from {source} to {destination}");
+    loss.help = match jump.skipped {
+        Some(step) => format!("keep {source}, and deploy version {step} first to upgrade the data"),
+        None => format!("dump the data before the deploy, then restore it into {destination}"),
+    };
 }
 
 fn may_have_same_files(before: &Mount, after: &Mount) -> bool {
