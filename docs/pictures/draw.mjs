@@ -101,7 +101,6 @@ async function terminal(name, directory, command, wanted = /^/) {
 
 const pictures = {
   check: () => terminal("check", join(here, "../.."), "check fixtures/readme/first/stack.yml", /`front`|amd64/),
-  updates: () => terminal("updates", tutorial(), "plan --show updates", /tasks can run|SERVICE|at the same time|start-first/),
   diff: () => terminal("diff", upgrade(), "diff main"),
   async comment() {
     const { marked } = await import(load.resolve("marked"));
