@@ -74,7 +74,7 @@ const SECURITY: &str = "security";
 fn rule(id: &str) -> Value {
     let Some(entry) = rules::find(id) else { return json!({ "id": id }) };
     let rule = entry.rule;
-    let page = entry.documentation();
+    let page = entry.readable_page();
     let introduction = page.split("\n\n## ").next().unwrap_or(&page).trim().replace('\n', " ");
 
     let mut properties = json!({
