@@ -83,21 +83,20 @@ fn fixtures_match_their_expected_output() {
 fn a_matrix_fits_eighty_columns() {
     for swarm in swarms() {
         let out = run(&swarm, &["--show", "notes"]);
-        for line in text(&out).lines().filter(|it| !it.starts_with("Next: ")) {
+        for line in text(&out).lines().filter(|it| !it.starts_with("`swarm-plan ")) {
             assert!(line.chars().count() <= 80, "{swarm}: {line}");
         }
     }
     let short = run("published", &[]);
-    assert!(text(&short).lines().count() <= 13, "{}", text(&short));
+    assert!(text(&short).lines().count() <= 14, "{}", text(&short));
 }
 
-/// The command after `Next:` must work unchanged.
+/// The suggested command must work unchanged.
 #[test]
 fn the_next_command_writes_rules() {
     for swarm in swarms() {
         let shown = run(&swarm, &[]);
-        let next =
-            text(&shown).lines().find_map(|it| it.strip_prefix("Next: swarm-plan ")).unwrap();
+        let next = text(&shown).split('`').find_map(|it| it.strip_prefix("swarm-plan ")).unwrap();
         let rules = Command::new(env!("CARGO_BIN_EXE_swarm-plan"))
             .current_dir(copied(&format!("ports/{swarm}")).path())
             .args(next.split(' '))

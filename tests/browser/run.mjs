@@ -214,8 +214,8 @@ const tests = {
     assert.deepEqual(await page.locator("#nowhere .task").allInnerTexts(), ["api", "batch"]);
     const told = await page.locator("[data-lost]").innerText();
     assert.match(told, /✗ Without w1/);
-    assert.match(told, /shop_api\.3\s+✗ is pending: no suitable node \(/);
-    assert.match(told, /shop_batch\.1\s+✗ is not replaced: its restart policy/);
+    assert.match(told, /shop_api\.3\s+✗ will stay pending: no suitable node \(/);
+    assert.match(told, /shop_batch\.1\s+✗ will not be replaced: its restart policy/);
     assert.match(await node("w2").innerText(), /CPUs reserved\s+4 of 4/);
     assert.equal(await page.evaluate(() => location.hash), "#without=w1");
     await page.keyboard.press("Escape");
@@ -238,11 +238,25 @@ const tests = {
     assert.match(await page.locator("[data-lost]").innerText(), /Without w1/);
     assert.equal(await focused(), "w1");
     await page.locator("#updates > summary").press("Enter");
+    await page.locator("[data-update] > summary").first().press("Enter");
     await page.locator("input[type=range]").first().focus();
     const said = () => page.locator("output").first().innerText();
     const before = await said();
     await page.keyboard.press("End");
     assert.notEqual(await said(), before);
+    await done();
+  },
+
+  async "a replica that the deploy adds has no old version"() {
+    const folder = mkdtempSync(join(work, "scaled-"));
+    const stack = (tag, replicas) => `services: {web: {image: "example/web:${tag}", deploy: {replicas: ${replicas}}}}`;
+    writeFileSync(join(folder, "old.yml"), stack("1.4", 3));
+    writeFileSync(join(folder, "new.yml"), stack("1.5", 4));
+    writeFileSync(join(folder, "nodes.yml"), "nodes: {m1: {role: manager}, w1: {}}");
+    writeFileSync(join(folder, "args"), "old.yml new.yml -n nodes.yml");
+    const { page, done } = await open("scaled", diff(folder));
+    assert.equal(await page.locator(".lane:has(.new)").count(), 4);
+    assert.equal(await page.locator(".lane:has(.old, .stopping)").count(), 3);
     await done();
   },
 
@@ -252,6 +266,8 @@ const tests = {
     const { page, done } = await open("scrub", plan(folder, "html"));
     const card = page.locator('[data-update="shop_api"]');
     await page.locator("#updates > summary").click();
+    assert.equal(await page.locator("[data-update][open]").count(), 0);
+    await card.locator("summary").click();
     assert.match(await card.locator(".course").innerText(), /shop_api\.1 on \w+/);
     const said = () => card.locator("output").innerText();
     assert.match(await said(), /^after 0s: 4 of 4 running/);
@@ -422,18 +438,18 @@ const tests = {
     const order = await page.locator("main > *").evaluateAll((them) => them.map((it) => it.id || it.localName));
     assert.deepEqual(order.slice(0, 5), ["header", "div", "map", "problems", "services"]);
     assert.ok((await page.locator(".map").boundingBox()).y < 400);
-    assert.match(await page.locator("#services").innerText(), /A safe order: db → \(web0/);
+    assert.match(await page.locator("#services").innerText(), /deploy db before web0/);
     assert.equal(await page.locator("#together .lane").count(), 21);
     assert.match(await page.locator('.box[data-name="shop_db"]').innerText(), /✗ see the error/);
     await page.evaluate(() => { location.hash = "without=m1"; });
-    await page.locator("h1", { hasText: "the managers lose their quorum without m1" }).waitFor();
+    await page.locator("h1", { hasText: "the managers will lose their quorum without m1" }).waitFor();
     assert.match(await page.locator(".tiles").innerText(), /^1[01] of 21[^]*No quorum/);
     assert.match(await page.locator("#services").innerText(), /0 of 1 run/);
     await page.keyboard.press("Escape");
     assert.doesNotMatch(await page.locator("h1").innerText(), /without m1/);
     await page.getByText("Go to the problem").click();
     assert.ok((await page.locator("#problems").boundingBox()).y < 100);
-    assert.match(await page.locator("#problems").innerText(), /2 copies of db[^]*stack\.yml:1 single-writer-start-first[^]*stop-first/);
+    assert.match(await page.locator("#problems").innerText(), /2 copies of db[^]*stack\.yml:1:\d+.* single-writer-start-first[^]*stop-first/);
     await done();
   },
 
@@ -523,7 +539,7 @@ const tests = {
     assert.deepEqual(await texts(".folded > summary"), ["1 finding in other stacks"]);
     await page.goBack();
     await page.locator('[data-stack="app_8"]').click();
-    assert.equal(await page.locator(".finding:visible").count(), 1);
+    assert.equal(await page.locator(".finding:visible", { hasText: /\.yml:\d+/ }).count(), 1);
     // The menu has the focus, and keeps it.
     await page.keyboard.type("app_47");
     assert.deepEqual(await texts("#services tbody th"), ["app_47_db", "app_47_web"]);
@@ -545,7 +561,7 @@ const tests = {
     writeFileSync(join(folder, "swarm-plan.toml"), Object.keys(stacks).map((it) => `[[stacks]]\nname = "${it}"\nfiles = ["${it}.yml"]\nnodes = "${it}-nodes.yml"\n`).join(""));
     const text = spawnSync(program, ["plan", "--format", "html"], { cwd: folder, encoding: "utf8" }).stdout;
     const { page, done } = await open("swarms", text);
-    assert.deepEqual(await page.locator("nav button").allInnerTexts(), ["✓ blog", "✗ shop", "✗ wiki: refused by Docker"]);
+    assert.deepEqual(await page.locator("nav button").allInnerTexts(), ["✓ blog", "✗ shop", "✗ wiki: cannot be deployed"]);
     assert.match(await page.locator("h1").innerText(), /^shop: /);
     await page.locator("nav button").first().click();
     assert.match(await page.locator("h1").innerText(), /^blog: /);

@@ -208,7 +208,7 @@ fn sections_are_shown_on_request() {
     let short = shown("healthy", 80, &[]);
     assert!(
         crate::support::answer(&short)
-            .ends_with("More: --show updates,failures,nodes,addresses,capacity\n"),
+            .ends_with("More details: --show updates,failures,nodes,addresses,capacity\n"),
         "{short}"
     );
     for (section, head) in heads {
@@ -218,7 +218,7 @@ fn sections_are_shown_on_request() {
         assert!(plan.contains(head) && !others.into_iter().any(|it| plan.contains(it.1)), "{plan}");
     }
     let all = shown("healthy", 80, &["--show", "all"]);
-    assert!(heads.iter().all(|it| all.contains(it.1)) && !all.contains("More:"), "{all}");
+    assert!(heads.iter().all(|it| all.contains(it.1)) && !all.contains("More details:"), "{all}");
     assert_eq!(shown("healthy", 80, &["-v"]), all);
 }
 
@@ -245,7 +245,7 @@ fn large_stack_lists_only_services_with_problems() {
         text(&output).to_owned()
     };
     let short = plan(&[]);
-    assert!(short.contains("and 40 more services without a problem\n"), "{short}");
+    assert!(short.contains("and 40 more services without a problem (use --show all)\n"), "{short}");
     assert!(short.contains("many_odd") && !short.contains("many_s7"), "{short}");
     assert!(plan(&["--show", "all"]).contains("many_s7"));
 }
@@ -476,7 +476,7 @@ fn stuck_update_gets_fixes_that_work() {
         let remedies: Vec<_> = list(&update["remedies"]).iter().collect();
         let least = if fixture == "deadlock" { 2 } else { 3 };
         let stop = format!(
-            "set `deploy.update_config.order: stop-first`; {least} of 4 tasks keep running"
+            "set `deploy.update_config.order: stop-first`; {least} of 4 tasks will keep running"
         );
         // Before the first deploy, a smaller reservation also applies to the old tasks.
         let less =
@@ -696,7 +696,7 @@ fn invalid_options_are_usage_errors() {
             .unwrap();
         let report = String::from_utf8(output.stdout).unwrap();
         assert_eq!(output.status.code(), Some(0), "{report}");
-        assert_eq!(report.contains("; assumed"), is_assumed, "{report}");
+        assert_eq!(report.contains("This plan assumes"), is_assumed, "{report}");
     }
 }
 
@@ -718,7 +718,7 @@ fn headline_fails_if_one_of_several_stacks_is_refused() {
         (WEB, "port 80/tcp is also published by `shop_web` of `shop/stack.yml`"),
         (
             "services: {web: {image: 'nginx:1.27', replica: 2}}\n",
-            "the plan leaves out blog, which Docker refuses",
+            "the plan leaves out blog, which Docker will reject",
         ),
     ] {
         let folder = two_stacks(blog, WEB);
@@ -727,7 +727,6 @@ fn headline_fails_if_one_of_several_stacks_is_refused() {
             assert_eq!(output.code, 1, "{output:?}");
             let first = output.out.lines().next().unwrap().replace('\\', "");
             let first = first.replace("<code>", "`").replace("</code>", "`");
-            let first = first.split("; images").next().unwrap();
             assert!(first.starts_with(sign) && first.ends_with(headline), "{output:?}");
         }
         let summary = &folder.json("plan blog shop -n nodes.yml")["summary"];
@@ -754,31 +753,31 @@ fn survive_setting_of_every_stack_applies() {
 fn headline_answers_down() {
     let on_worker = "deploy: {placement: {constraints: [node.role == worker]}}";
     for (service, node, headline) in [
-        (on_worker, "w1", "✓ shop: all tasks recover if w1 fails"),
-        (on_worker, "w2", "✓ shop: no task is affected if w2 fails"),
-        (on_worker, "m1", "✗ shop: the managers lose their quorum if m1 fails"),
+        (on_worker, "w1", "✓ shop: all tasks will recover if w1 fails"),
+        (on_worker, "w2", "✓ shop: no task will be affected if w2 fails"),
+        (on_worker, "m1", "✗ shop: the managers will lose their quorum if m1 fails"),
         (
             "deploy: {mode: global}",
             "w1",
-            "✓ shop: all tasks recover if w1 fails, except those of global services",
+            "✓ shop: all tasks will recover if w1 fails, except those of global services",
         ),
         (
             &format!("volumes: ['data:/data'], {on_worker}"),
             "w1",
-            "✗ shop: shop_db starts with an empty volume if w1 fails",
+            "✗ shop: shop_db will start with an empty volume if w1 fails",
         ),
         (
             &format!("volumes: ['/mnt/nfs:/data'], {on_worker}"),
             "w1",
-            "✗ shop: not all tasks recover if w1 fails",
+            "✗ shop: not all tasks will recover if w1 fails",
         ),
     ] {
         let stack =
             format!("services: {{db: {{image: 'redis:7', {service}}}}}\nvolumes: {{data: {{}}}}\n");
         let folder = Repository::with(&[("nodes.yml", NODES), ("stack.yml", &stack)]);
         let output = folder.run(&format!("plan -s shop -c stack.yml --down {node}")).out;
-        assert!(output.starts_with(&format!("{headline}; images not checked\n")), "{output}");
-        assert_eq!(output.contains("then starts with an empty"), headline.contains("empty"));
+        assert!(output.starts_with(&format!("{headline}\n")), "{output}");
+        assert_eq!(output.contains("then start with an empty"), headline.contains("empty"));
     }
 }
 

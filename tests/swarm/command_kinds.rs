@@ -75,7 +75,12 @@ const READING: &[&str] = &[
 const FOR_ONE_ENGINE: &[&str] = &["plugin install"];
 
 /// Whole texts that name a command to describe it, and tell nobody to run it.
-const ONLY_NAMED: &[&str] = &["network create", "service scale"];
+const ONLY_NAMED: &[&str] = &[
+    "network create",
+    "service scale",
+    "service update",
+    "service update --env-add CHECKOUT=fallback shop_web",
+];
 
 /// What stands between the first words of a `Command` and its next option.
 static NEXT_OPTION: LazyLock<Regex> =

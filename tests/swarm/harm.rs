@@ -192,7 +192,7 @@ fn a_deploy_during_an_outage_of_the_registry_takes_the_service_down() {
     is_down.store(true, Ordering::SeqCst);
     wait_until("the registry still answers", || TcpStream::connect(&address).is_err());
     let (_, out) = run(&swarm, &folder, "diff --live -c stack.yml shop");
-    assert!(out.starts_with('!') && out.contains("restarts, and loses its digest"), "{out}");
+    assert!(out.starts_with('!') && out.contains("will no longer be pinned to a digest"), "{out}");
     assert!(out.contains("`--resolve-image changed`"), "{out}");
     let (_, out) = run(&swarm, &folder, "diff --live --resolve-image changed -c stack.yml shop");
     assert!(out.starts_with("✓ shop: no changes"), "{out}");
@@ -229,7 +229,9 @@ fn a_rollback_to_the_version_of_the_files_is_no_failure() {
 
     let (code, out) = run(&swarm, &folder, "watch -c before.yml shop");
     assert!(
-        code == 0 && out.contains("as the files say") && out.contains("was rolled back"),
+        code == 0
+            && out.contains("as specified in the stack files")
+            && out.contains("was rolled back"),
         "{out}"
     );
     assert_eq!(run(&swarm, &folder, "watch -c after.yml shop").0, 1);

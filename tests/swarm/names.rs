@@ -202,7 +202,7 @@ fn a_short_name_reaches_the_predicted_stack() {
         let mut check = Command::new(env!("CARGO_BIN_EXE_swarm-plan"));
         check.args(["check", "--format", "short", "-s", stack]).current_dir(folder.path());
         let report = String::from_utf8(check.output().unwrap().stdout).unwrap();
-        let is_reported = report.contains("warning: `db` leads to `forum_db`");
+        let is_reported = report.contains("warning: `db` resolves to `forum_db`");
         assert_eq!(is_reported, reached == "forum_db", "{stack}: {report}");
     }
 }

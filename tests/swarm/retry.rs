@@ -59,7 +59,7 @@ fn nothing_that_is_printed_makes_a_bad_release_worse() {
     // The same release pauses again, and this time nobody undoes it.
     predicts('!', "has failed before");
     let report = user.watch_deploy();
-    assert!(report.contains("stops an old task"), "{report}");
+    assert!(report.contains("will stop another working old task"), "{report}");
     assert_eq!(serving(&user).len(), 3);
 
     // Its retry does the predicted harm.
@@ -67,7 +67,7 @@ fn nothing_that_is_printed_makes_a_bad_release_worse() {
         user.swarm.tasks().iter().filter(|it| it.image == CRASHING && it.state == "failed").count()
             > 1
     });
-    predicts('✗', "stops an old task");
+    predicts('✗', "will stop an old task");
     eventually("an old task stops", || {
         // A deploy right after the pause can be without effect. The next one then does the harm.
         user.deploy();

@@ -73,7 +73,7 @@ fn watch_reports_a_job_that_is_out_of_attempts() {
     project.write_service(&format!(
         "{IMAGE}, command: [\"false\"], deploy: {{mode: replicated-job, restart_policy: {policy}}}"
     ));
-    let verdict = ["does not run as deployed", "Swarm does not restart it", "3 times"];
+    let verdict = ["failed to deploy", "Swarm will not restart it", "3 times"];
     project.expect(&format!("swarm-plan watch --timeout 2m -- {DEPLOY} job"), 1, &verdict);
     swarm.reset();
 }
@@ -115,7 +115,7 @@ fn a_task_on_a_dead_node_is_not_counted() {
         project.write_service(&format!(
             "{IMAGE}, deploy: {{resources: {{reservations: {{cpus: \"999\"}}}}}}"
         ));
-        let verdict = ["does not run as deployed", "is pending: no suitable node"];
+        let verdict = ["failed to deploy", "is pending: no suitable node"];
         project.expect(&format!("swarm-plan watch --timeout 40s -- {DEPLOY} dead"), 1, &verdict);
     }));
     lab("join");
@@ -178,7 +178,11 @@ configs:
     );
     project.folder.write("stack.yml", &exported);
     let deploy = "env DB_PASSWORD=Zr5cJm9x$Wd3KqL7t docker stack deploy --resolve-image changed -c stack.yml kept";
-    project.expect(&format!("swarm-plan watch --timeout 2m -- {deploy}"), 0, &["as the files say"]);
+    project.expect(
+        &format!("swarm-plan watch --timeout 2m -- {deploy}"),
+        0,
+        &["as specified in the stack files"],
+    );
     assert_eq!((before.len(), &before), (3, &running()), "{exported}");
     swarm.reset();
 }
@@ -193,9 +197,13 @@ fn repository_diff_reports_drift_and_outages() {
     project.folder.write("stack.yml", stack);
     project.folder.write("site.conf", "one");
     project.folder.write("Makefile", format!("TAG ?= 1\nexport TAG\ndeploy:\n\t{DEPLOY} repo\n"));
-    project.expect("swarm-plan watch --timeout 2m -- make deploy", 0, &["as the files say"]);
+    project.expect(
+        "swarm-plan watch --timeout 2m -- make deploy",
+        0,
+        &["as specified in the stack files"],
+    );
     let diff = "swarm-plan diff --live --exit-code";
-    project.expect(diff, 0, &["the swarm runs what the files say"]);
+    project.expect(diff, 0, &["the swarm matches the stack files"]);
     project.folder.write("site.conf", "two");
     project.expect(diff, 1, &["repo_site content"]);
     project.folder.write("site.conf", "one");

@@ -177,7 +177,7 @@ fn as_function(steps: &[Step], diff: &Diff, stack: &Stack, deploy: &StackDeploy)
     let set = if is_guessed { "set STACK to its name, and " } else { "" };
     Listing {
         text: format!(
-            "To deploy {} in {}, {set}use this in place of `docker stack deploy`. It needs the \
+            "To deploy {} in {}, {set}use this once in place of `docker stack deploy`. It needs the \
              variables that {script} sets, so run it in the same shell:",
             deploy.label(),
             count(steps.len(), "step")

@@ -17,7 +17,7 @@ for options in "" "--show all" "--down manager-1"; do
     done
 done
 run plan; says '1/2 !'; says '! cannot finish'
-run plan --format markdown; lacks 'if one node fails|tolerates no failure'; says 'For your real nodes'
+run plan --format markdown; lacks 'if one node fails|will lose its quorum if'; says 'This plan assumes one node. Use --live'
 
 echo 'nodes: {m1: {role: manager}}' | put nodes.yml
 run plan; exits 1; says '1/2 ✗'; says '✗ cannot finish'

@@ -15,7 +15,7 @@ lacks 'without its data'
 grep -v 'db:\|^volumes' <<< "$before" > shop.yml
 for command in 'diff --git HEAD' 'diff --git HEAD base' 'check --changed base.yml'; do
     run $command
-    says 'if .?shop_db.? has moved here, it starts without its data, unless you have copied it from .?shop_data.? to .?base_data'
+    says 'if .?shop_db.? has moved here, it will start without its data, unless you have copied it from .?shop_data.? to .?base_data'
 done
 
 sed -i 's/{data: {}}/{data: {name: shop_data}}/' base.yml
@@ -23,4 +23,4 @@ run diff --git HEAD base
 lacks 'without its data'
 sed -i 's/hostname == a/hostname == b/' base.yml
 run diff --git HEAD base
-says 'starts on another node without its data'
+says 'will start on another node without its data'

@@ -8,6 +8,6 @@ services:
 volumes: {db: {}, files: {}}
 YAML
 echo 'nodes: {oak: {role: manager}, elm: {}}' | put nodes.yml
-run plan; says 'stays at 1/2 \(oak: no quorum\)'; says 'stays down \(elm\)'
+run plan; says '1 of 2 running until oak returns \(no quorum\)'; says 'down until elm returns'
 says 'Without a quorum, tasks keep running'; lacks 'not recover'
-run plan --show failures; says 'shop_db and shop_files do not recover if elm fails: their data is on elm'
+run plan --show failures; says 'shop_db and shop_files will not recover if elm fails: their data is on elm'

@@ -10,7 +10,7 @@ services:
 END
 while read -r inventory; do
     echo "$inventory" > nodes.yml
-    SIZE=1G run plan; exits 0; lacks 'assumed|nodes.yml:'
+    SIZE=1G run plan; exits 0; lacks 'assume[ds]|nodes.yml:'
     SIZE=8G run plan; exits 1
 done <<'END'
 [{name: a, role: manager}, {name: b, labels: [db=true], memory: 2GiB}]

@@ -7,4 +7,4 @@ services:
     deploy: {resources: {reservations: {memory: 8G}}}
 END
 echo 'nodes: {alder: {role: manager, memory: 2GiB}}' > cluster.yml
-for command in check plan; do run $command *.yml; exits 1; says '2 GiB'; lacks 'refuses'; done
+for command in check plan; do run $command *.yml; exits 1; says '2 GiB'; lacks 'reject'; done

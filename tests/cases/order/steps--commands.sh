@@ -10,12 +10,12 @@ END
 echo 'docker --context live stack deploy --prune --with-registry-auth -c stack.yml shop' > deploy.sh
 commit
 sed -i 's/:1.0/:1.1/; /old:/d' stack.yml
-run diff main; lacks 'only db|safe order'
-run diff main --show updates; says 'at the same time.* shop_db [^ ]+ shop_web'; says 'db → web'
+run diff main; lacks 'only db|in parallel'
+run diff main --show updates; says 'shop_db\.1 ░[^ ]+ shop_web:'; says 'in parallel.* db before web'
 run diff main --format json; says '"safe_order": \[ \[ "shop_db" \], \[ "shop_web" \] \]'
 for format in markdown html; do run diff main --show steps --format $format; says 'only db shop'; done
 run diff main --show steps; lacks 'deploy --prune|only api'; says 'docker --context live service rm shop_old && .*only db'
 says 'only db shop \| swarm-plan watch -- docker --context live stack deploy --with-registry-auth -c - shop && .*only web shop'
 sed -i 's/web:1.1/web:${TAG}/' stack.yml
 sed -i '1i export TAG=1.1' deploy.sh
-run diff main --show steps; says 'deploy.sh supplies its values.* 1. the removal of shop_old 2. db 3. web'; lacks 'config -c'
+run diff main --show steps; says 'variables that deploy.sh sets.* service rm shop_old && step db && step web'; lacks 'only db'

@@ -24,4 +24,4 @@ def deploy() -> None:
 os.mkfifo("step")
 threading.Thread(target=deploy, daemon=True).start()
 engine.after(7, lambda: engine.set_state(engine.tasks[0], "complete", "shutdown"))
-run("watch shop --timeout 60s -- cat step").exits(0).says("each changed service runs or has ended").lacks("shop_web")
+run("watch shop --timeout 60s -- cat step").exits(0).says("all changed services are running or have completed").lacks("shop_web")

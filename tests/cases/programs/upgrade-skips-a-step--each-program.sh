@@ -8,7 +8,7 @@ while read -r old new path expected; do
     stack "$old" "$path"; commit
     stack "$new" "$path"
     run diff --git HEAD --show all
-    if [ "$expected" = fine ]; then lacks 'start with the data'; else says "start with the data.*$expected"; fi
+    if [ "$expected" = fine ]; then lacks 'start with data'; else says "start with data.*$expected"; fi
 done <<'END'
 timescale/timescaledb:2.17.0-pg16 timescale/timescaledb:2.17.0-pg17 /var/lib/postgresql/data dump
 timescale/timescaledb:2.16.0-pg16 timescale/timescaledb:2.17.0-pg16 /var/lib/postgresql/data fine

@@ -11,4 +11,4 @@ END
 printf 'log:\n  level: {{ env "LEVEL" }}\n' >> traefik.yml
 run check; exits 0
 sed -i 's/, template_driver: golang//' edge.yml
-run check; exits 1; says 'only files of routes are templates'
+run check; exits 1; says 'only dynamic configuration files are templates'

@@ -6,4 +6,4 @@ sed 's/till/blog/g' shop.yml > blog.yml
 echo 'docker stack deploy -c blog.yml blog' >> deploy.sh
 commit
 sed -i 's/enable=true/enable=false/' shop.yml
-run diff HEAD; says 'goes away'; lacks 'blog_blog'
+run diff HEAD; says 'will no longer be reachable'; lacks 'blog_blog'

@@ -64,7 +64,7 @@ function failuresSection(view, show) {
   if (!view.judgesFailures || !relevant.length) return null;
   const results = relevant.map((failure) => ({ failure, ...resultOf(view, failure) }));
   const rows = [...grouped(results, (it) => `${it.survived}\n${it.text}`).values()].sort(([one], [other]) => one.survived - other.survived);
-  const link = ({ failure }, at) => [at ? ", " : null, make("button", { class: "link", type: "button", onclick: () => show(failure) }, failure.lost)];
+  const link = ({ failure }, at) => [at ? ", " : null, make("button", { class: "link", type: "button", onclick: () => show(failure) }, breakable(failure.lost))];
   const row = (them) => [make("th", { scope: "row", class: "many" }, them.slice(0, 4).map(link), them.length > 4 ? ` and ${them.length - 4} more` : null),
     [sign(them[0].survived), " ", withCode(them[0].text)]];
   return section({ id: "losses", title: "Failures", hint: "what recovers if nodes fail" },

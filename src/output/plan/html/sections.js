@@ -68,7 +68,7 @@ function stacksSection(view, select) {
 /** The problems of the swarm, with the same text as in the terminal. The findings of other stacks, and the end of a long list, are folded. */
 function problemsSection({ answer, stack }) {
   const MOST = 5;
-  const remark = ({ label, text, commands }) => [make("p", null, make("span", { class: "soft" }, `${label}: `), withCode(text)),
+  const remark = ({ label, text, commands }) => [make("p", null, make("b", null, label === "help" ? "Help: " : "Note: "), withCode(text)),
     commands.length ? make("pre", { class: "mono" }, commands.join("\n")) : null];
   const finding = (it) => make("div", { class: "card certain finding" },
     make("p", null, make("b", { class: it.severity === "error" ? "bad" : "doubtful" }, it.severity), ": ", withCode(it.message)),

@@ -119,7 +119,7 @@ function course(update, nodeOf) {
 }
 
 /** Draws the updates of one deploy on a common time axis. Returns `null` for fewer than two. */
-function together(all, order) {
+function together(all) {
   const isDeploy = all.some((it) => it.deploy);
   const updates = all.filter((it) => it.deploy === isDeploy);
   if (updates.length < 2) return null;
@@ -140,7 +140,7 @@ function together(all, order) {
     outages.length ? make("ul", { class: "outages" }, outages) : null,
     make("div", { class: "course" }, updates.map((it) => [make("span", null, breakable(it.service)), lane(it)]), make("span"),
       make("div", { class: "axis", "aria-hidden": "true" }, [...ticks(end), end].map((at) => make("span", { style: `left:${percent(at)}` }, time(at))))),
-    make("p", { class: "legend" }, key("old", "updating"), key("bad", "down"), key("new", "updated")), order && make("p", null, withCode(order)));
+    make("p", { class: "legend" }, key("old", "updating"), key("bad", "down"), key("new", "updated")));
 }
 
 /** Builds the section of the updates. Returns its `element`, which can be `null`, and `show`, which opens a service's timeline at a time in milliseconds. */
@@ -176,9 +176,9 @@ function buildUpdates({ plan, answer, stack, own, named, FAULT }) {
   const { pull_ms, start_ms, stop_ms } = plan.assumptions;
   const hint = stuck ? make("b", { class: "bad" }, `${stuck} cannot finish`) : "when each task is replaced";
   return {
-    element: updates.length ? section({ id: "updates", title: "Updates", hint }, together(updates.slice(0, MOST), stack === null ? answer.order : null),
+    element: updates.length ? section({ id: "updates", title: "Updates", hint }, together(updates.slice(0, MOST)),
       [...cards.values()].map((it) => it.details), andMore(updates.length - MOST),
-      stack === null && answer.advice ? card(answer.advice.split("\n").map((action) => make("p", null, "help: ", withCode(action)))) : null,
+      stack === null && answer.advice ? card(answer.advice.split("\n").map((action) => make("p", null, make("b", null, "Help: "), withCode(action)))) : null,
       make("p", { class: "legend" }, `Times assume ${time(pull_ms)} to pull an image, ${time(start_ms)} to start and ${time(stop_ms)} to stop a container. Use --assume to adjust them. The order of the tasks is random.`)) : null,
     show(service, at) {
       if (!cards.has(service)) return;

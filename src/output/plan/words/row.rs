@@ -306,7 +306,10 @@ fn outcome(plan: &Plan, failure: &Failure, hit: &Hit) -> FlexibleCell {
             (format!("stays down if {node} fails"), "stays down")
         }
         0 => (format!("down until {node} returns"), "stays down"),
-        _ => (running.clone(), running.as_str()),
+        _ if has_outcome(Outcome::Gone) || has_outcome(Outcome::NotRestarted) => {
+            (running.clone(), running.as_str())
+        }
+        _ => (format!("{running} until {node} returns"), running.as_str()),
     };
     if has_outcome(Outcome::NoQuorum) {
         let reason =
