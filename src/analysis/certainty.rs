@@ -270,5 +270,7 @@ fn is_forgotten_declaration(problem: &Problem, stack: &Stack) -> bool {
     let Fact::Undefined { object, .. } = &problem.fact else { return false };
     let file = stack.files.iter().find(|it| it.source == problem.span.source);
     let section = file.and_then(|it| it.document.root.get(&format!("{}s", object.word())));
-    section.and_then(Node::as_map).is_some_and(|it| !it.entries.is_empty())
+    let Some(declared) = section.and_then(Node::as_map) else { return false };
+    // Docker doesn't expand a key such as `site_${VERSION}`, so another program must get the file first.
+    !declared.is_empty() && declared.entries.iter().all(|it| !it.key.text.contains('$'))
 }
