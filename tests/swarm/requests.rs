@@ -51,7 +51,7 @@ fn site(name: &str, port: u16, option: &str, keys: &str) -> String {
 /// Returns a stack with the recipe as the manual prints it, and with a site that lacks its option and its `trap`.
 fn stack() -> String {
     let manual = read(&root().join("docs/plan.md"));
-    let recipe = manual.split_once("### An update that loses no request").unwrap().1;
+    let recipe = manual.split_once("## Updating without downtime").unwrap().1;
     let option = recipe.split('`').nth(1).unwrap();
     let keys = recipe.split("```").nth(1).unwrap().trim_start_matches("yaml").trim();
     let plain = format!("command: [httpd, -f]\n{}", keys.split_once('\n').unwrap().1);
