@@ -207,8 +207,9 @@ fn sections_are_shown_on_request() {
     ];
     let short = shown("healthy", 80, &[]);
     assert!(
-        crate::support::answer(&short)
-            .ends_with("More details: --show updates,failures,nodes,addresses,capacity\n"),
+        short.contains(
+            "More details: --show updates,failures,nodes,addresses,capacity\n\nNot checked:"
+        ),
         "{short}"
     );
     for (section, head) in heads {
