@@ -142,7 +142,7 @@ impl Evidence {
     }
 }
 
-/// Names the images that run: `running api:2`, or `running api:1 (2 tasks) and api:2 (1 task)`.
+/// Names the images that run: `using api:2`, or `using api:1 (2 tasks) and api:2 (1 task)`.
 pub(super) fn versions(details: &Details) -> Option<String> {
     let tags: BTreeSet<&str> = details.images.keys().map(|it| without_digest(it)).collect();
     let describe = |(image, tasks): (&String, &u64)| {
@@ -158,7 +158,7 @@ pub(super) fn versions(details: &Details) -> Option<String> {
     };
 
     let images: Vec<String> = details.images.iter().map(describe).collect();
-    (!images.is_empty()).then(|| format!("running {}", listed(&images)))
+    (!images.is_empty()).then(|| format!("using {}", listed(&images)))
 }
 
 /// The length of `@sha256:` and 12 digits.
