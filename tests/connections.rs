@@ -50,8 +50,10 @@ fn swarm() -> Repository {
 /// Returns the sentence about the affected services that follows `name`.
 fn affected(output: &str, name: &str) -> Option<String> {
     let mut rest = output.lines().skip_while(|it| !it.contains(name)).skip(1);
-    let line = rest.find(|it| it.contains("Affects") || !it.starts_with("    "))?;
-    line.contains("Affects").then(|| line.trim().to_owned())
+    let names_users =
+        |it: &str| ["Affects", "Used by", "Serves"].iter().any(|word| it.contains(word));
+    let line = rest.find(|it| names_users(it) || !it.starts_with("    "))?;
+    names_users(line).then(|| line.trim().to_owned())
 }
 
 fn assert_valid(schema: &str, document: &Value) {
@@ -102,7 +104,7 @@ configs: {jobs: {file: jobs.yml}}
 
 #[test]
 fn diff_names_the_callers_only_if_the_service_is_down() {
-    let line = "Affects shop_api, which calls it, and the route shop.example.org.";
+    let line = "Used by shop_api. Serves the route shop.example.org.";
     let placed = "deploy: {placement";
     for nodes in ["", " -n cluster.yml"] {
         for (before, after, is_down) in [

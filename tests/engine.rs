@@ -241,7 +241,7 @@ fn output_files_are_written_atomically_and_are_private() {
     assert_eq!(std::fs::read_dir(folder.path()).unwrap().count(), 1);
     // An inventory can contain manual changes, so it is not overwritten.
     let message = failure_message(&run(&["nodes", "export", "-H", &server.socket(), "-o", path]));
-    assert!(message.contains("already exists and can contain manual changes"), "{message}");
+    assert!(message.contains("already exists and might contain manual changes"), "{message}");
     let forced = run(&["nodes", "export", "-H", &server.socket(), "-o", path, "--force"]);
     assert_eq!(forced.status.code(), Some(0));
     assert!(read(&file).contains("nodes:\n"));

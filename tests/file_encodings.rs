@@ -116,7 +116,7 @@ fn inventory_values_are_parsed_or_rejected_with_a_location() {
     ] {
         let CommandOutput { code, out, err } = plan(unreadable);
         assert_eq!((code, out.as_str()), (2, ""), "{unreadable}");
-        assert!(err.starts_with(&format!("swarm-plan: nodes.yml:{place}: ")), "{err}");
+        assert!(err.contains(&format!("--> nodes.yml:{place}\n")), "{err}");
     }
 }
 
@@ -351,7 +351,7 @@ fn a_no_break_space_is_named_in_an_inventory_an_env_file_and_settings() {
     let dir = Repository::with(&[("stack.yml", STACK), ("nodes.yml", nodes)]);
     let output = dir.run("plan -s shop -c stack.yml -n nodes.yml");
     assert_eq!((output.code, output.out.as_str()), (2, ""));
-    assert!(output.err.contains("nodes.yml:3:1: this is a no-break space"), "{}", output.err);
+    assert!(output.err.contains("no-break space (U+00A0) at nodes.yml:3:1"), "{}", output.err);
     assert!(dir.run("check stack.yml -n nodes.yml").out.contains("this is a no-break space"));
     dir.write("prod.env", "export\u{a0}TAG=1.4\n");
     let output = dir.run("check stack.yml --env-file prod.env");

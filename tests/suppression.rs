@@ -126,7 +126,7 @@ fn settings_options_and_baselines_do_not_silence_a_refusal() {
     for (option, words) in [
         (&[][..], "swarm-plan: `unknown-key` is always an error"),
         (&["--ignore", "unknown-key"], "swarm-plan: `unknown-key` is always an error"),
-        (&["--baseline", "base.json"], "1 finding of the baseline cannot be accepted"),
+        (&["--baseline", "base.json"], "1 finding in the baseline cannot be accepted"),
     ] {
         let args = [&["check", "--format", "short", "stack.yml"], option].concat();
         let output = run(project.path(), &args);

@@ -71,7 +71,7 @@ fn declared_objects_are_kept() {
     let output = text(&run(folder.path(), &server.socket(), &[]).stdout);
     assert!(output.contains(" secret rm shop_key_v2\n"), "{output}");
     assert!(!output.contains("config rm"), "{output}");
-    assert!(!output.contains("No stack file found"), "{output}");
+    assert!(!output.contains("No stack file was found"), "{output}");
 }
 
 /// Tools such as doco-cd put a hash of the content in the name of a config.

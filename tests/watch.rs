@@ -97,7 +97,11 @@ fn a_long_error_is_printed_and_explained_once() {
     let server = failing(error, log);
     let message = failure(&server, &["shop", "--logs"]);
     assert_eq!(message.matches("executable file not found").count(), 1, "{message}");
-    assert_eq!(message.matches("The image does not contain the program").count(), 1, "{message}");
+    assert_eq!(
+        message.matches("The image does not contain the executable").count(),
+        1,
+        "{message}"
+    );
     assert!(message.ends_with("docker.sock service ps --no-trunc shop_api"), "{message}");
     assert!(server.asked().iter().all(|it| !it.contains("/logs")));
 }
@@ -107,7 +111,7 @@ fn a_task_that_was_never_healthy_gets_a_start_period() {
     let server = failing("task: non-zero exit (137): dockerexec: unhealthy container", log);
     let message = failure(&server, &["shop"]);
     assert!(
-        message.contains("lived at most 41s") && message.contains("start_period: 2m"),
+        message.contains("ran for at most 41s") && message.contains("start_period: 2m"),
         "{message}"
     );
 }
@@ -156,7 +160,7 @@ fn running_services_are_compared_with_the_files() {
     let output = run(folder.path(), &server.socket(), &["shop"]);
     let message = text(&output.stdout);
     assert_eq!(output.status.code(), Some(0), "{message} {}", text(&output.stderr));
-    assert!(message.contains("No stack file was compared"), "{message}");
+    assert!(message.contains("not compared with a stack file"), "{message}");
     let stack = "services: {api: {image: \"shop/api:1.5\", deploy: {replicas: 2}}}\n";
     std::fs::write(folder.path().join("stack.yml"), stack).unwrap();
     let output =
@@ -179,7 +183,7 @@ fn hashed_names_do_not_count_as_differences() {
     let output = run(&folder, &server.socket(), &["s", "-c", "stack.yml"]);
     let message = text(&output.stdout);
     assert_eq!(output.status.code(), Some(0), "{message} {}", text(&output.stderr));
-    assert!(!message.contains("No stack file was compared"), "{message}");
+    assert!(!message.contains("not compared with a stack file"), "{message}");
 }
 
 #[test]
@@ -200,11 +204,11 @@ fn a_command_is_run_first() {
     let (code, _, message) = run(&["--", "nowhere"]);
     assert_eq!(
         (code, message.as_str()),
-        (Some(2), "swarm-plan: cannot run nowhere: no such program\n")
+        (Some(2), "swarm-plan: cannot run nowhere: command not found\n")
     );
     let (code, _, message) =
         run(&["--", "docker", "stack", "deploy", "--detach=false", "-c", "a.yml", "shop"]);
-    assert!(code == Some(2) && message.contains("can wait forever"), "{message}");
+    assert!(code == Some(2) && message.contains("might wait forever"), "{message}");
 }
 
 #[test]
@@ -268,7 +272,7 @@ fn forbidden_services_are_not_compared() {
     let output = command.output().unwrap();
     let message = text(&output.stdout) + &text(&output.stderr);
     assert!(
-        !message.contains("what the files say") && message.contains("forbids GET /services"),
+        !message.contains("as specified in") && message.contains("forbids GET /services"),
         "{message}"
     );
 }

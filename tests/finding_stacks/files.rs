@@ -39,11 +39,11 @@ fn a_file_with_a_key_for_swarm_is_checked() {
 fn a_skipped_file_is_named_with_its_reason() {
     let started = ("Makefile", "up:\n\tdocker compose -f edge/compose.yml up\n");
     for (path, text, reason) in [
-        ("stacks/blog/compose.yml", PLAIN, "no key that only Swarm reads"),
-        ("edge/compose.yml", GLOBAL, "for Compose"),
-        ("web/compose.local.yml", GLOBAL, "for Compose"),
+        ("stacks/blog/compose.yml", PLAIN, "no Swarm-specific keys"),
+        ("edge/compose.yml", GLOBAL, "for Docker Compose"),
+        ("web/compose.local.yml", GLOBAL, "for Docker Compose"),
         ("examples/compose.yml", GLOBAL, "a sample"),
-        ("live.yml", "services:\n  web:\n    environment: [MODE=live]\n", "only adds to another"),
+        ("live.yml", "services:\n  web:\n    environment: [MODE=live]\n", "an override file"),
     ] {
         let folder = folder(&[DEPLOY, ("shop.yml", PLAIN), started, (path, text)]);
         let report = folder.json("check");

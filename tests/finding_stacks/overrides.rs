@@ -45,11 +45,13 @@ fn init_writes_guessed_stacks_as_comments() {
     assert_eq!(code(&run(dir.path(), &["init"])), 0);
     let text = fs::read_to_string(dir.path().join("swarm-plan.toml")).unwrap();
     assert!(
-        text.contains(r#"files = ["docker-compose.yml", "docker-compose.prod.yml"] },  # guessed"#),
+        text.contains(
+            r#"files = ["docker-compose.yml", "docker-compose.prod.yml"] },  # inferred"#
+        ),
         "{text}"
     );
     assert!(
-        text.contains(r#"#   { name = "db", files = ["db.stack.yml"] },  # guessed"#),
+        text.contains(r#"#   { name = "db", files = ["db.stack.yml"] },  # inferred"#),
         "{text}"
     );
     let output = run(dir.path(), &["check"]);
@@ -82,8 +84,7 @@ fn every_command_accepts_a_stack_from_the_settings() {
     let output = run(dir.path(), &["config", "-s", "shop"]);
     assert!(out(&output).contains("image: nginx:1.27"), "{}", err(&output));
     let output = run(dir.path(), &["check", "-s", "shop"]);
-    let expected =
-        "✓ no problems found in base.yml and above.yml, 1 info (--show info); images not checked";
+    let expected = "✓ no problems found in base.yml and above.yml";
     assert_eq!(out(&output).lines().next(), Some(expected), "{}", err(&output));
     assert_eq!(code(&run(dir.path(), &["specs", "-s", "other"])), 2);
 }
@@ -103,10 +104,7 @@ fn an_unreadable_directory_is_an_error() {
     allow(dir.path().join("closed"), 0o755);
     assert_eq!(code(&output), 2, "{}", err(&output));
     assert_eq!(err(&output), "swarm-plan: cannot read closed: Permission denied\n");
-    assert_eq!(
-        out(&output).lines().next(),
-        Some("✓ no problems found in stack.yml; images not checked")
-    );
+    assert_eq!(out(&output).lines().next(), Some("✓ no problems found in stack.yml"));
 }
 
 #[test]

@@ -63,7 +63,7 @@ fn error(status: u16, message: &str) -> Response {
 fn a_service_restarts_if_its_digest_is_moved_or_added() {
     deployed(Some("current"), current).1.run(DIFF).exits(0).lacks("restart");
     deployed(Some("old"), current).1.run(DIFF).exits(1).says("now points to another image");
-    deployed(None, current).1.run(DIFF).exits(1).says("the deploy adds it");
+    deployed(None, current).1.run(DIFF).exits(1).says("the deploy will add one");
 }
 
 #[test]
@@ -93,7 +93,7 @@ fn a_private_image_keeps_its_digest_only_with_the_login() {
         r#"{"auths": {"127.0.0.1:1": {"auth": "Y2k6SG4za1E5dno="}}}"#,
     );
     project.run(&with_flag).exits(0).lacks("Not checked");
-    project.run(DIFF).exits(1).says("removes its digest");
+    project.run(DIFF).exits(1).says("will remove its digest");
 }
 
 #[test]
@@ -151,7 +151,7 @@ fn no_task_starts_with_a_missing_tag() {
         .exits(1)
         .says("no task of shop_web can start")
         .says("does not have its image");
-    project.run(DIFF).exits(1).says("shop: the registry has no image").lacks("down for");
+    project.run(DIFF).exits(1).says("error: the registry has no image").lacks("down for");
 }
 
 #[test]

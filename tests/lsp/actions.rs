@@ -202,7 +202,8 @@ fn hints_show_the_nodes_of_each_service() {
     let lenses = client.ask("textDocument/codeLens", params.clone());
     let title = lenses[0]["command"]["title"].as_str().unwrap();
     assert!(
-        title.starts_with("3 of 3 tasks can run · update takes ~") && title.contains("at least 2"),
+        title.starts_with("3 of 3 tasks can run · an update will take about ")
+            && title.contains("at least 2"),
         "{title}"
     );
     // An unsaved change to the inventory takes effect immediately.

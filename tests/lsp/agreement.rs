@@ -197,7 +197,7 @@ fn unset_variables_share_one_fix() {
         let context = json!({ "diagnostics": found, "only": ["quickfix"] });
         let params = json!({ "textDocument": { "uri": uri }, "range": range, "context": context });
         let actions = client.ask("textDocument/codeAction", params);
-        let title = "Declare all 9 variables as given by the deploy";
+        let title = "Declare all 9 variables as set at deploy time";
         let action = actions.as_array().unwrap().iter().find(|it| it["title"] == title);
         let steps = action.unwrap()["edit"]["documentChanges"].as_array().unwrap();
         let toml = folder.uri("swarm-plan.toml");

@@ -58,16 +58,16 @@ fn lenses_show_the_effect_of_a_deploy() {
     client.open(&uri, STACK);
     assert_eq!(lenses(&mut client, &uri), [""; 0]);
     for (old, new, lens) in [
-        ("nginx:1.27", "nginx:1.28", "1 restarts 3 tasks: image changed"),
+        ("nginx:1.27", "nginx:1.28", "1 will restart 3 tasks: image changed"),
         // The warning about this image is only a diagnostic.
-        ("busybox:1.36", "shopfront:1.4", "5 restarts all tasks: image changed"),
-        ("replicas: 3", "replicas: 5", "1 starts 2 more tasks, no restart"),
-        ("replicas: 3", "replicas: 2", "1 stops 1 task, no restart"),
+        ("busybox:1.36", "shopfront:1.4", "5 will restart all tasks: image changed"),
+        ("replicas: 3", "replicas: 5", "1 will start 2 more tasks, no restart"),
+        ("replicas: 3", "replicas: 2", "1 will stop 1 task, no restart"),
         ("replicas: 3", "replicas: 3\n      labels: [a=b]", "1 no restart"),
         (
             "image: nginx:1.27",
             "image: nginx:1.28\n    command: [a]\n    environment: {A: b}",
-            "1 restarts 3 tasks: image, command and environment changed",
+            "1 will restart 3 tasks: image, command and environment changed",
         ),
     ] {
         client.replace(&uri, &STACK.replace(old, new));
@@ -75,7 +75,7 @@ fn lenses_show_the_effect_of_a_deploy() {
     }
     let more = format!("{STACK}  new:\n    image: nginx:1.27\n");
     client.replace(&uri, &more);
-    assert_eq!(lenses(&mut client, &uri), ["9 new, starts 1 task"]);
+    assert_eq!(lenses(&mut client, &uri), ["9 new, will start 1 task"]);
     // A new commit becomes the baseline.
     folder.write("stack.yml", &more);
     commit(folder.path());
@@ -93,7 +93,7 @@ fn lenses_show_duration_and_pending_tasks_with_an_inventory() {
     let uri = folder.uri("stack.yml");
     client.open(&uri, &STACK.replace("nginx:1.27", "nginx:1.28"));
     let titles = lenses(&mut client, &uri);
-    assert!(titles[0].starts_with("1 restarts 3 tasks, takes ~"), "{titles:?}");
+    assert!(titles[0].starts_with("1 will restart 3 tasks, takes about "), "{titles:?}");
     assert!(titles[0].ends_with("s: image changed"), "{titles:?}");
     let at = json!({ "textDocument": { "uri": uri }, "position": { "line": 1, "character": 3 } });
     let hover = client.ask("textDocument/hover", at)["contents"]["value"].to_string();
@@ -101,7 +101,7 @@ fn lenses_show_duration_and_pending_tasks_with_an_inventory() {
     let at_once = "replicas: 3\n      update_config: {parallelism: 0}";
     client.replace(&uri, &STACK.replace("1.27", "1.28").replace("replicas: 3", at_once));
     let titles = lenses(&mut client, &uri);
-    assert!(titles[0].starts_with("1 restarts 3 tasks, down for "), "{titles:?}");
+    assert!(titles[0].starts_with("1 will restart 3 tasks, down for "), "{titles:?}");
     let placed = "replicas: 3\n      placement: {constraints: [node.labels.disk == ssd]}";
     client.replace(&uri, &STACK.replace("replicas: 3", placed));
     assert_eq!(lenses(&mut client, &uri), [""; 0], "a diagnostic says it");
@@ -144,17 +144,17 @@ fn lenses_stay_until_a_half_typed_error_is_saved() {
             client.wait_for("workspace/codeLens/refresh");
         }
     };
-    until(&mut client, &["5 restarts all tasks: image changed"]);
+    until(&mut client, &["5 will restart all tasks: image changed"]);
     for half in ["replicas: x", "replicas", "replicas: ["] {
         client.replace(&uri, &edited.replace("replicas: 3", half));
-        until(&mut client, &["5 restarts all tasks: image changed"]);
+        until(&mut client, &["5 will restart all tasks: image changed"]);
     }
     client.replace(&uri, &edited.replace("replicas: 3", "replicas: x"));
     client.notify("textDocument/didSave", json!({ "textDocument": { "uri": uri } }));
     until(&mut client, &[]);
     // The editor's file watcher reports a new commit.
     client.replace(&uri, &STACK.replace("nginx:1.27", "nginx:1.28"));
-    until(&mut client, &["1 restarts 3 tasks: image changed"]);
+    until(&mut client, &["1 will restart 3 tasks: image changed"]);
     folder.write("stack.yml", STACK.replace("nginx:1.27", "nginx:1.28"));
     commit(folder.path());
     client.unread.clear();
@@ -173,11 +173,14 @@ fn an_unknown_variable_is_not_reported_as_a_change() {
     client.open(&uri, &text);
     assert_eq!(lenses(&mut client, &uri), [""; 0]);
     client.replace(&uri, &text.replace("replicas: 3", "replicas: 4"));
-    assert_eq!(lenses(&mut client, &uri)[0], "1 starts 1 more task, no restart");
+    assert_eq!(lenses(&mut client, &uri)[0], "1 will start 1 more task, no restart");
     client.replace(&uri, &text.replace("nginx:", "httpd:"));
-    assert_eq!(lenses(&mut client, &uri)[0], "1 restarts 3 tasks: image changed");
+    assert_eq!(lenses(&mut client, &uri)[0], "1 will restart 3 tasks: image changed");
     client.replace(&uri, &text.replace("${TAG}", "${OTHER}"));
-    assert_eq!(lenses(&mut client, &uri)[0], "1 might restart tasks: depends on OTHER and TAG");
+    assert_eq!(
+        lenses(&mut client, &uri)[0],
+        "1 might restart, depending on the value of OTHER and TAG"
+    );
 }
 
 /// The recorded swarm that the next test uses.
@@ -203,7 +206,11 @@ fn compares_with_the_running_swarm_only_if_enabled() {
             Client::with_settings(folder.path(), json!({}), &settings, &variables);
         client.open(&uri, &text);
         let titles = lenses(&mut client, &uri);
-        assert_eq!(titles.iter().any(|it| it.contains("restarts")), expected == 1, "{titles:?}");
+        assert_eq!(
+            titles.iter().any(|it| it.contains("will restart")),
+            expected == 1,
+            "{titles:?}"
+        );
         assert_eq!(server.asked().is_empty(), expected == 0);
     }
     assert!(server.asked().iter().all(|it| it.starts_with("GET ")), "{:?}", server.asked());
@@ -238,9 +245,9 @@ fn lenses_agree_with_diff_for_every_recorded_swarm() {
         assert_eq!(lenses.len(), changes.len(), "{case}: {lenses:?}");
         for change in changes {
             let expected = match change["outcome"].as_str().unwrap() {
-                "restart" => format!("restarts {} task", change["replaced"]),
+                "restart" => format!("will restart {} task", change["replaced"]),
                 "in_place" | "scale" => "no restart".to_owned(),
-                "create" => "new, starts".to_owned(),
+                "create" => "new, will start".to_owned(),
                 other => panic!("{case}: {other}"),
             };
             let line = format!("{} ", change["place"]["line"].as_u64().unwrap() - 1);

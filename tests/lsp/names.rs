@@ -117,7 +117,7 @@ fn hover_explains_keys_and_values() {
         ("VERSION", 1, "**variable** `VERSION` is `1.25`, from `shop.env`"),
         ("VERSION", 1, "The default is `1.27`"),
         ("${TOKEN", 3, "a hidden value"),
-        ("8080:80", 2, "Port 8080 (tcp) on every node leads to port 80"),
+        ("8080:80", 2, "Port 8080 (tcp) on every node forwards to port 80"),
         ("1m30s", 1, "1 minute 30 seconds"),
         ("node.labels.disk", 3, "2 of 3 nodes: w1, w2"),
         ("front,", 1, "**network** `front`"),

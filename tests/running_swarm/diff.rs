@@ -21,7 +21,7 @@ fn constraints_of_a_global_service_start_and_stop_tasks() {
     let manager = Manager::with(&global("node.role == manager"));
     manager.state().task("shop_web.0 n1 running running");
     manager.folder.write("stack.yml", global("node.role == worker"));
-    expect(&manager.run(DIFF), 0, &["no restart", "2 tasks start and 1 task stops"]);
+    expect(&manager.run(DIFF), 0, &["no restart", "2 tasks will start and 1 task will stop"]);
 }
 
 #[test]
@@ -105,7 +105,7 @@ fn compares_the_whole_swarm_with_a_repository() {
     expect(
         &manager.run(command),
         0,
-        &["the swarm runs what the files say", "Not checked:", "variable TAG"],
+        &["the swarm matches the stack files", "Not checked:", "variable TAG"],
     );
     manager.state().set_last("failed");
     manager.state().task("shop_web.1 - pending running no suitable node");

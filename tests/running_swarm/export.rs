@@ -155,7 +155,7 @@ fn reports_settings_that_a_stack_file_cannot_express() {
 fn writes_all_stacks_and_keeps_other_files() {
     let manager = Manager::with("services:\n  web: {image: \"web:1\"}\n");
     manager.deploy("blog", "stack.yml");
-    expect(&manager.run("export"), 2, &["name a stack (blog and shop)"]);
+    expect(&manager.run("export"), 2, &["specify a stack (blog and shop)"]);
     expect(&manager.run("export wiki"), 2, &["no stack `wiki`"]);
     manager.state().service("blog_web")["Spec"]["Labels"]["com.docker.stack.namespace"] =
         "../blog".into();

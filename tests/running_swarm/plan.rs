@@ -16,14 +16,14 @@ fn competing(free: u64) -> Manager {
 
 #[test]
 fn reports_that_either_of_two_services_can_be_left_pending() {
-    let either = "either shop_api or shop_web can be left pending";
+    let either = "either shop_api or shop_web might be left pending";
     for option in ["--drain n3", "--down n3", "--down n3 --format markdown"] {
         let output = competing(4).run(&format!("plan --live -s shop -c stack.yml {option}"));
         assert!(output.out.replace('\\', "").replace('\n', " ").contains(either), "{output:?}");
     }
     let command = "plan --live -s shop -c stack.yml --drain n3";
-    expect(&competing(2).run(command), 1, &["not: can be left pending"]);
-    expect(&competing(8).run(command), 0, &["not: can be left pending"]);
+    expect(&competing(2).run(command), 1, &["not: might be left pending"]);
+    expect(&competing(8).run(command), 0, &["not: might be left pending"]);
     let report: serde_json::Value =
         serde_json::from_str(&competing(4).run(&format!("{command} --format json")).out).unwrap();
     assert_eq!(report["what_if"]["services"][0]["varies"], true);

@@ -74,7 +74,7 @@ fn counts_the_attempts_of_a_job_across_nodes() {
     let job = "mode: replicated-job, restart_policy: {condition: on-failure, max_attempts: 2}";
     let manager =
         with_tasks(job, &["0 n1 failed shutdown", "0 n2 failed shutdown", "0 n2 failed shutdown"]);
-    expect(&manager.run("watch shop --timeout 20s"), 1, &["does not restart it", "3 times"]);
+    expect(&manager.run("watch shop --timeout 20s"), 1, &["will not restart it", "3 times"]);
 }
 
 #[test]
@@ -108,7 +108,7 @@ fn a_task_on_a_dead_node_does_not_hide_a_pending_task() {
     expect(
         &manager.run("watch shop --timeout 20s"),
         1,
-        &["is pending: no suitable node; no task runs"],
+        &["is pending: no suitable node; no tasks running"],
     );
 }
 
@@ -165,7 +165,7 @@ fn keeps_the_timeout_when_the_connection_is_lost() {
         expect(
             &manager.run("watch shop --timeout 3s"),
             1,
-            &["the manager does not answer", "is not ready"],
+            &["the manager is not responding", "is not ready"],
         );
     }
 }
@@ -200,5 +200,5 @@ fn finds_the_context_in_the_config_directory_of_the_command() {
     manager.folder.write(&format!("{directory}/meta.json"), context.to_string());
     let command =
         "watch -- /bin/echo docker --config client -c prod stack deploy -c stack.yml shop";
-    expect(&manager.folder.run(command), 0, &["or has ended as the files say"]);
+    expect(&manager.folder.run(command), 0, &["or have completed as specified"]);
 }

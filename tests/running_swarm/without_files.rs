@@ -28,6 +28,6 @@ fn check_finds_a_constraint_that_only_a_drained_node_matches() {
 #[test]
 fn plan_simulates_a_failure() {
     let manager = without_files("deploy: {placement: {constraints: [node.hostname == n3]}}");
-    expect(&manager.run("plan --live --down n3"), 1, &["shop_web stays down"]);
+    expect(&manager.run("plan --live --down n3"), 1, &["shop_web will stay down"]);
     expect(&Manager::new().run("plan --live"), 2, &["shows no stack"]);
 }

@@ -7,7 +7,7 @@ END
 echo 'Kx9-vTq27LmW-41hZp' | put apps/keys/key.txt
 commit
 sed -i 's,\./\.\./,../,' apps/shop/stack.yml
-hook apps/shop/stack.yml; exits 0; says 'nothing new'
+hook apps/shop/stack.yml; exits 0; says 'no new problems'
 run check; exits 1; says 'git rm --cached apps/keys/key.txt`'
 git rm -q --cached apps/keys/key.txt
 run check; lacks secret-file-tracked

@@ -17,9 +17,9 @@ commit
 sed -i 's/web:1.4/web:1.5/; s/postgres:16/postgres:17/' stack.yml; sed -i 's/info/debug/' staging.yml
 for format in human markdown; do
     run diff --git HEAD --format $format; exits 1
-    once staging_web; once 'postgres:16 → 17'; once 'PostgreSQL 17 does not'
+    once staging_web; once 'postgres:16 → 17'; once 'PostgreSQL 17 will not'
     says 'prod_db, staging_db'; says '3 tasks'; says '2 tasks'; says 'restart .?staging_web.*info → debug'
     # Docker accepts both deploys.
-    says 'prod and staging: PostgreSQL 17 does not start'; lacks 'deploy stops'
+    says 'prod and staging: error: PostgreSQL 17 will not start'; lacks 'deploy will (stop|fail)'
 done
 run diff --git HEAD --format json; holds 'outcomes["prod_web"] == outcomes["staging_web"] == "restart"'

@@ -14,4 +14,4 @@ exits 0
 # Without a change, there is room for the reason.
 commit
 run diff --git HEAD
-says 'b is unchanged.*b: Docker will reject the file: unknown key `port`.*b.yml:1.*--changed'
+says 'b is unchanged.*b.yml:1.*Docker will reject the file: unknown key `port`.*--changed'

@@ -2,7 +2,7 @@
 . "$LIB/wiki.sh"
 sed -i s/1.28/1.29/ stack.yml
 words='down for up to 8s behind Traefik'
-for format in human markdown html; do run diff HEAD --format $format; says "and is $words.*at a time, $words"; done
+for format in human markdown html; do run diff HEAD --format $format; says "and be $words.*at a time, $words"; done
 run plan wiki --format markdown; says "$words"
 rm nodes.yml
 run diff HEAD; says 'some requests will fail behind Traefik'; lacks '[0-9]s\b'

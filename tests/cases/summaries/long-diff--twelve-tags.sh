@@ -15,9 +15,9 @@ stack 1.5 | sed '/app21/s/RELEASE/DB_PASSWORD: Xk29fjq0Zr81LmA, &/' > stack.yml
 run diff HEAD
 [ "$(wc -l <<< "$out")" -le 30 ] || fail 'the report is long'
 for name in app{10..20}; do says "shop_$name image 1.4 → 1.5[^;]*; with downtime"; done
-says 'DB_PASSWORD added'; says 'diff -v'
+says 'DB_PASSWORD added'; says 'Use -v'
 
 run diff HEAD -v
 out=${out%%Swarm updates these*} # The chart names each service again.
-for name in app{10..21}; do once "shop_$name"; once "shop/$name:1.4 → 1.5"; done
+for name in app{10..21}; do once "restart  shop_$name"; once "shop/$name:1.4 → 1.5"; done
 once 'v1.4 → v1.5'

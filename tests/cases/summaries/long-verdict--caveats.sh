@@ -10,5 +10,5 @@ services:
 volumes: {data: {}}
 END
 commit
-run check; says '1 secret is passed'; says 'assumed one node'
-out=$(grep 'no problems' <<< "$out"); says 'images not checked'; lacks 'secret|assumed'
+run check; says 'value of .POSTGRES_PASSWORD'; says 'images use --images'; says 'assumed one node'
+out=$(grep 'no problems' <<< "$out"); lacks 'POSTGRES_PASSWORD|assumed|images'

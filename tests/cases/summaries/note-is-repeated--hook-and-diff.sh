@@ -2,8 +2,8 @@
 . "$LIB/wiki.sh"
 sed -i 's/16/17/; s/wiki/docs/' prod.env
 sed -i 's/DB_HOST: db/&, DB_PASSWORD: Xk29fjq0Zr81LmA/' stack.yml
-hook stack.yml prod.env; says '^error'; once 'This applies if'
+hook stack.yml prod.env; says '^error'; once 'This assumes that'
 for command in 'check --new' 'diff HEAD'; do
     run "${command% *}" "${command#* }"
-    once 'If this is planned'; says 'image-major-jump: 17'; says 'route-removed: wiki.example.org'
+    once 'image-major-jump: 17'; once 'route-removed: wiki.example.org'
 done

@@ -13,7 +13,7 @@ run diff --new=main; exits 2; says 'swarm-plan diff main --new'
 run diff main --new; exits 0
 run diff --check; exits 2; says 'use .--exit-code'
 run diff --diff; exits 2; says 'swarm-plan check --diff'
-run check --check; exits 2; says 'leave it out'
+run check --check; exits 2; says 'omit this option'
 run config --format json; exits 2; says 'swarm-plan specs'
 run ports --format ufw; exits 2; says '--as ufw'
 run ports --as json; exits 2; says '--format json'

@@ -8,5 +8,5 @@ services:
 END
 echo '{managers: [manager-1, manager-2, manager-3], workers: [worker-1]}' > nodes.yml
 export COLUMNS=80
-run plan --show updates; once SERVICE; once ' 0s '; once '· down'; says 'shop_web.4 on'
-run plan --color always; says $'\e''\[33mstays down'
+run plan --show updates; once SERVICE; once ' 0s '; once '× down'; says 'shop_web.4 worker-1'
+run plan --color always; says $'\e''\[33mdown until'

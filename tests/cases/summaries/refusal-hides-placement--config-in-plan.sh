@@ -10,4 +10,4 @@ services:
 configs:
   item: {external: true}
 END
-run plan; exits 1; says missing-external-config; says unplaceable-task
+run plan; exits 1; says missing-external-config; says 'will stay pending|unplaceable-task'

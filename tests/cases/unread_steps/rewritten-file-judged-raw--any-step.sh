@@ -2,7 +2,7 @@
 . "$LIB/lib.sh"
 printf 'services:\n  web:\n    image: example/web:1.4\n    sidecars: [metrics]\n' | put live/stack.yml
 deploy='docker stack deploy -c live/stack.yml shop'
-warns() { run check; exits 0; says "\`[^ ]*$1[^ ]*\` gets the file"; }
+warns() { run check; exits 0; says "\`[^ ]*$1[^ ]*\` processes the file"; }
 while read -r script; do
     echo "$script" | tee deploy.sh
     warns mold

@@ -141,10 +141,10 @@ const tests = {
     await status("check");
     await note("swarm-plan").waitFor({ state: "detached" });
   },
-  async "a stack that Docker refuses shows located problems instead of a plan"() {
+  async "a stack that Docker will reject shows located problems instead of a plan"() {
     await page.locator(".squiggly-error").first().waitFor();
     await command("Swarm Plan: Show plan");
-    const refusal = note("Docker refuses shop: `depends_on` must be a list in a stack file, not a mapping (stack.yml:5)");
+    const refusal = note("Docker will reject shop: `depends_on` must be a list in a stack file, not a mapping (stack.yml:5)");
     await refusal.waitFor();
     await picture("refused");
     await refusal.getByRole("button", { name: "Show problems" }).click();
@@ -230,7 +230,7 @@ const tests = {
     await lens.first().waitFor();
   },
   async "clicking a service's lens opens the plan"() {
-    const lens = page.locator(".codelens-decoration a", { hasText: /^restarts 2 tasks[^:]*\d+s[^:]*: / });
+    const lens = page.locator(".codelens-decoration a", { hasText: /^will restart 2 tasks[^:]*\d+s[^:]*: / });
     await lens.waitFor();
     await picture("lens");
     await lens.click();
@@ -283,7 +283,7 @@ const tests = {
     await press("Control+p");
     await pick("stack.yml");
     await page.locator(".quick-input-list .monaco-list-row", { hasText: "stack.yml" }).first().click();
-    await page.locator(".codelens-decoration a", { hasText: /^restarts 2 tasks.*image/ }).waitFor();
+    await page.locator(".codelens-decoration a", { hasText: /^will restart 2 tasks.*image/ }).waitFor();
     // The screenshot for the documentation has a lens and a finding. That is on the last line, so that its popup hides nothing.
     const [services, networks] = sound.replace("nginx:1.27", "nginx:1.29").split(/^(?=networks:)/m);
     writeFileSync(stack, `${networks}${services}    privileged: true`);
