@@ -102,7 +102,7 @@ fn destructive_remedies_of_explain_name_their_cost() {
 const ANNOUNCEMENTS: &[(&str, &[&str])] = &[
     ("data-left-behind", &["copy the data", "dump the data", "migrate it", "save the data"]),
     ("service-mode-changed", &["has to be removed"]),
-    ("orphaned-service", &["keeps running", "stays in the swarm", "service rm"]),
+    ("orphaned-service", &["keeps running", "keep running", "stays in the swarm", "service rm"]),
     ("config-content-changed", &["new name"]),
     ("network-change-ignored", &["new name"]),
     ("volume-options-frozen", &["new name"]),

@@ -59,5 +59,6 @@ fn the_row_of_an_unchanged_stack_says_why_it_fails() {
     ]);
     folder.write("a.yml", format!("# The shop\n{WEB}"));
     let report = folder.run("diff --git main").out;
-    assert!(report.starts_with("✗ a: if `m1` fails, a task of `web` is not replaced"), "{report}");
+    assert!(report.starts_with("✗ a: "), "{report}");
+    assert!(report.contains("if `m1` fails, a task of `web` will not be replaced"), "{report}");
 }

@@ -294,5 +294,5 @@ fn diff_refuses_no_stack_that_another_file_may_complete() {
         &["-c", "user.name=a", "-c", "user.email=a@example.org", "commit", "-qm", "a"],
     );
     let report = repository.run("diff --git HEAD").out;
-    assert!(report.contains("restart") && !report.contains("refused"), "{report}");
+    assert!(report.contains("restart") && !report.contains("reject"), "{report}");
 }

@@ -402,7 +402,11 @@ impl<'a> EntryPointNames<'a> {
         }
 
         // Another entry point can be public, or lack TLS.
-        let choice = self.synonym(name).map_or_else(|| "one for the same clients".to_owned(), code);
+        let choice = match (self.synonym(name), &self.usable[..]) {
+            (Some(synonym), _) => code(synonym),
+            (None, [_]) => "it if it serves the same clients".to_owned(),
+            (None, _) => "one that serves the same clients".to_owned(),
+        };
         let option = self.proxy.option(&format!("entryPoints.{name}.address"), address);
         let tls = if self.is_udp { "" } else { ", without TLS unless you configure it" };
         format!(

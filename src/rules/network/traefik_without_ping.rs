@@ -94,7 +94,7 @@ fn check(service: &Named<Service>, stack: &Stack, found: &mut Findings) {
     found
         .draft()
         .assuming_if(!is_certain || !proxy.is_known(), Assumption::Likely)
-        .report(place, format!("Traefik's health check will always fail, because {reason}"))
+        .report(place, format!("the Traefik health check will always fail, because {reason}"))
         .help(help);
 }
 

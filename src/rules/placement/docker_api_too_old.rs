@@ -69,7 +69,7 @@ use crate::rules::shared::inventory_facts::managers;
 
 pub(crate) const RULE: Rule = Rule {
     id: "docker-api-too-old",
-    summary: "application requests a version of the API that Docker rejects",
+    summary: "application requests an API version that Docker rejects",
     group: Group::Placement,
     severity: Severity::Warning,
     preset: Preset::Default,

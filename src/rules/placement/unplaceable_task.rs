@@ -135,14 +135,12 @@ fn report(
     let finding = found
         .draft()
         .milder_if(only_waits, Severity::Info)
+        .with_caveat(coverage.filter(|_| !only_waits).map(tried_orders))
         .report(blame.place, format!("{tasks}{why_all}"));
     if only_waits {
         finding.note("They can start when other tasks of the job have ended.");
     }
     note_reasons(finding, &verdicts, deployment);
-    if let Some(coverage) = coverage.filter(|_| !only_waits) {
-        finding.note(tried_orders(coverage));
-    }
 
     let sentence = scheduled.tasks.iter().find_map(|it| scheduled.sentence_of(it));
     let sentence = sentence.unwrap_or_else(|| "no suitable node".into());

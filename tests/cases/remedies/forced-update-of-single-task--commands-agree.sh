@@ -9,6 +9,6 @@ services:
   web: {image: 'nginx:1.27', deploy: {replicas: 3}}
 END
 for option in '--drain w1' --maintenance; do
-    run plan $option; says '--force shop_web'; lacks '--force shop_(api|db)|and the same for'
+    run plan $option; says '--force shop_web'; lacks '--force shop_(api|db)|do the same for'
 done
 says 'Save the data of .shop_db. first'; says 'No quorum during the reboot'

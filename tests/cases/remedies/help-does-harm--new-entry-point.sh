@@ -13,4 +13,4 @@ services:
         - traefik.http.routers.web.entrypoints=websecure
         - traefik.http.services.web.loadbalancer.server.port=80
 END
-run check --show all; says 'opens every router'; says 'without TLS'
+run check --show all; says 'will expose every router'; says 'without TLS'

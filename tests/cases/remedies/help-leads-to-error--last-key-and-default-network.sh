@@ -27,5 +27,5 @@ volumes:
   spare:
 END
 run check --show all
-says 'remove .restart_policy., or'; says 'remove .spare. and the key .volumes., or'
-says 'a network of Traefik: .outer.'; says '":PORT"'
+says 'remove .restart_policy. = help: or'; says 'remove .spare. and the key .volumes. = help: or'
+says 'one of Traefik.s networks: .outer.'; says '":PORT"'

@@ -23,6 +23,6 @@ run check --show all; says 'traefik.docker.network=public'; lacks 'traefik.swarm
 sed -i 's/docker.lbswarm=true/http.routers.web.entrypoints=private/' stack.yml
 run check --show all; says 'traefik.swarm.network=public'; says 'entryPoints.private.address'
 sed -i 's/\[inner, outer\]/[inner]/' stack.yml
-run check; says 'a network of Traefik: .outer.; also add the label'
+run check; says 'one of Traefik.s networks: .outer.; also add the label'
 sed -i 's/\[inner\]/[inner, outer]/; s/http.routers.web.entrypoints=private/swarm.network=outer/' stack.yml
 run check; says 'use .public., its name in the swarm'

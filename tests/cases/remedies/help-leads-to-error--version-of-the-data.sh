@@ -3,6 +3,6 @@
 echo 'docker stack deploy -c stack.yml shop' > deploy.sh
 echo "{services: {db: {image: 'postgres:18', volumes: ['rows:/var/lib/postgresql/data']}}, volumes: {rows: {}}}" > stack.yml
 commit
-run check; says 'version of the data'
+run check; says 'version that wrote the data'
 sed -i 's/:18/:17/' stack.yml
 run check --new --fail-on warning; exits 0

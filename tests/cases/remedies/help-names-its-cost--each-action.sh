@@ -18,10 +18,10 @@ services:
 volumes: {state: {}}
 END
 run check --show all
-says 'cuts off .shop_report'; says 'copy the data out of a running task'; says 'copy the data in .state'
+says 'will cut off .shop_report'; says 'copy the data out of a running task'; says 'copy the data in .state'
 says 'add 2 new managers'; lacks 'promote'
 run check --fix --unsafe-fixes
 ! grep -q '== manager' stack.yml || fail 'the fix moves a service away from its volume'
 sed -i "s/, 'state:.data'//; s/swarm.example.org:27999/db:27017/" stack.yml
 run check --show all
-says 'node.role == manager'; lacks 'cuts off|copy the data in'
+says 'node.role == manager'; lacks 'will cut off|copy the data in'

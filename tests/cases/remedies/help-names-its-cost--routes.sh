@@ -16,12 +16,12 @@ services:
         traefik.http.services.front.loadbalancer.server.port: '8000'
 END
 commit
-run check; says 'remove the port.*takes down the route .front'
+run check; says 'remove the port.*will take down the route .front'
 sed -i 's/replicated/global/' stack.yml
 for command in 'check --new' 'diff --git HEAD'; do
-    run $command; says 'down until the deploy; that takes down the route .shop.example.org'
+    run $command; says 'down until the deploy; that will take down the route .shop.example.org'
 done
 git checkout -q .; sed -i '/site:/,$d' stack.yml
-run check --new; says 'service rm shop_site.; that takes down the route .front'
+run check --new; says 'service rm shop_site.; that will take down the route .front'
 git checkout -q .; sed -i 's/site:/store:/' stack.yml
-run check --new; says 'service rm shop_site'; lacks 'takes down'
+run check --new; says 'service rm shop_site'; lacks 'will take down'

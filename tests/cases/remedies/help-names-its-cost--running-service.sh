@@ -14,5 +14,5 @@ configs: {agent: {external: true}}
 volumes: {consul: {}, queue: {}}
 END
 run check --show all
-says 'above its peak use'; says 'starts empty once more'; says 'edit of the anchor'; says 'that needs 3 nodes'
+says 'above its peak use'; says 'will start empty once more'; says 'editing the anchor'; says 'that needs 3 nodes'
 lacks 'run 1 replica|node-agent-on-one-node'

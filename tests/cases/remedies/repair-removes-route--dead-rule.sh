@@ -21,4 +21,4 @@ for rule in 'Host(`https://shop.example.org`)' 'Host(`shop.example.org:443`)' 'P
 done
 stack 'Host(`https://shop.example.org`) || Host(`www.example.org`)'; commit
 stack 'Host(`shop.example.org`)'
-run diff --git HEAD; says 'www.example.org.? goes away'
+run diff --git HEAD; says 'www.example.org.? will no longer be reachable'

@@ -1,4 +1,4 @@
-# Names are bold, places dim, old values red and new ones green. Without the colors, the text is the same.
+# Names are bold, places dim, old values red and new ones green. Without colors and links, the text is the same.
 . "$LIB/lib.sh"
 echo 'services: {web: {image: "example/web:1.4"}}' | put stack.yml
 echo 'docker stack deploy -c stack.yml shop' | put deploy.sh
@@ -11,6 +11,6 @@ run plan --color always; styled 1 shop_web
 run check --color always; styled 2 stack.yml:1
 export COLUMNS=40
 for command in check plan 'diff main'; do
-    run $command --color always; plain=$(sed $'s/\e\\[[0-9;]*m//g' <<< "$out")
+    run $command --color always; plain=$(sed $'s/\e\\[[0-9;]*m//g; s/\e]8;;[^\e]*\e.//g' <<< "$out")
     run $command; [ "$out" = "$plain" ] || fail "colors change the text of $command"
 done

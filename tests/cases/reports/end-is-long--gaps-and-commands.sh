@@ -1,4 +1,4 @@
-# Below the verdict, each kind of gap takes one line of a terminal, and one line has a command. `-v` has the rest.
+# Below the verdict, each kind of unchecked input has one entry that fits the terminal, and one line has a command. `-v` has the rest.
 . "$LIB/lib.sh"
 put stack.yml <<'END'
 services:
@@ -15,6 +15,6 @@ echo 'docker stack deploy -c stack.yml shop' | put deploy.sh
 export COLUMNS=80
 run check; says '✗ 1 error'; once 'swarm-plan '; lacks THE_VERY_LAST
 gaps=$(sed '1,/^Not checked:/d' <<< "$out")
-[ "$(grep -c . <<< "$gaps")" = 3 ] || fail 'three kinds of gaps do not take three lines'
+[ "$(grep -c '^  [^ ]' <<< "$gaps")" = 4 ] || fail 'four kinds of unchecked input do not have four entries'
 ! grep -E '.{81}' <<< "$gaps" || fail 'a line is too long'
-run check -v; says 'check --fix.*swarm-plan rules.*nodes export.*THE_VERY_LAST'
+run check -v; says 'check --fix.*swarm-plan rules.*THE_VERY_LAST.*given'

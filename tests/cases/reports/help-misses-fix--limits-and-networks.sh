@@ -18,7 +18,7 @@ run check; says 'help: increase the limit to at least 128'
 
 sed -i '/legacy/d; s/10.211/10.212/' stack.yml
 run diff HEAD
-says 'change to .ipam\.config. of the existing network'
+says 'changes to network .shop_back.: .ipam\.config. -->'
 says 'STACK_legacy. \(replace STACK with the stack name'
 
 sed -i 's,/24,/30,' stack.yml

@@ -19,7 +19,7 @@ services:
         - traefik.http.services.admin.loadbalancer.server.port=8080
 END
 run check stack.yml
-says 'help: Traefik has .web. and .websecure.; use .websecure.'
+says 'help: Traefik has .traefik., .web. and .websecure.; use .websecure.'
 says 'existing router .admin.'
 run check stack.yml --fix --unsafe-fixes
 grep -q 'entrypoints=websecure' stack.yml || fail 'the entry point was not corrected'

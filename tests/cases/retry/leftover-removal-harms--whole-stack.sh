@@ -21,7 +21,7 @@ printf 'docker stack deploy -c %s.yml %s\n' billing billing site site > deploy.s
 commit
 rm billing.yml
 sed -i 1d deploy.sh
-run diff HEAD; says 'stack rm billing.*cuts off `site_web`.*route `invoices`'
+run diff HEAD; says 'stack rm billing.*will cut off `site_web`.*route `invoices`'
 
 sed -i s/billing_api/billing.example.org/ site.yml
-run diff HEAD; says 'stack rm billing'; lacks 'cuts off'
+run diff HEAD; says 'stack rm billing'; lacks 'will cut off'

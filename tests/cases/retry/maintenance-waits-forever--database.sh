@@ -7,4 +7,4 @@ services:
 END
 echo 'nodes: {m1: {role: manager, cpus: 2, memory: 4GiB}, w1: {role: worker, cpus: 2, memory: 4GiB}}' > nodes.yml
 run plan --maintenance
-says 'node ps w1` shows no running task\. Reboot w1.*active w1 Wait until [^.]*shop_api at 2'
+says 'node ps w1` shows no running task\. - Reboot w1.*active w1 - Wait until [^.]*shop_api at 2'

@@ -5,7 +5,7 @@ broken() { echo 'services: {web: {image: "example/web:1.0", portz: [], deploy: {
 for file in stacks-archive/web/stack.yml _old/stack.yml retired-2023/stack.yml stacks/db/stack.old.yml; do
     broken $file
     run check; exits 0; says "skipped file $file"
-    run check -v; says 'it is retired'
+    run check -v; says 'suggests a retired stack'
     run check $file; exits 1
     rm $file
 done

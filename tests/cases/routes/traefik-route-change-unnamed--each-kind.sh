@@ -43,15 +43,15 @@ END
 commit
 edit() { git checkout -q .; sed -i "$1" "${2:-shop.yml}"; run diff --git HEAD; }
 edit 's/blog.example/news.example/'
-says 'blog.example.org goes away'; says 'news.example.org appears'; lacks '✓'; exits 0
+says 'blog.example.org will no longer be reachable'; says 'added: news.example.org'; lacks '✓'; exits 0
 edit '/tls=true/d'
-says 'wiki.example.org loses TLS'; lacks '✓'
+says 'wiki.example.org will lose TLS'; lacks '✓'
 run diff --git HEAD shop.yml --format json
 holds '[(it["address"], it["change"]) for it in report["route_changes"]] == [("wiki.example.org", "loses-tls")]'
 edit 's/blog.entrypoints=web/blog.service=wiki/'
-says 'blog.example.org moves from shop_blog to shop_wiki'
+says 'blog.example.org will move from shop_blog to shop_wiki'
 edit 's/forwardAuth.*"/compress: {/' proxy/routes.yml
-says 'wiki.example.org loses its login'; lacks '✓'
+says 'wiki.example.org will lose its authentication'; lacks '✓'
 edit 's/blog.example.org/${SECRET_TOKEN}.example.org/'
 SECRET_TOKEN=Zq81xKp4Vw77 run diff --git HEAD
-says 'appears'; lacks Zq81xKp4Vw77
+says 'added: '; lacks Zq81xKp4Vw77

@@ -31,10 +31,10 @@ run plan --maintenance -n nodes.yml -c stack.yml shop --format html; exits 2
 
 sed 's/placement: .*/replicas: 1/' stack.yml > loose.yml
 run plan --maintenance -n nodes.yml -c loose.yml shop; exits 1
-says 'data in `shop_data` stays on'; lacks 'force shop_store'
+says 'data in `shop_data` will stay on'; lacks 'force shop_store'
 sed 's/{replicas: 2}/{replicas: 2, restart_policy: {condition: none}}/' stack.yml > once.yml
 run plan --maintenance -n nodes.yml -c once.yml shop; exits 1
-says 'shop_web: 1 of 2 up from then on. 1 task does not return.*shop_web: down from then on'
+says 'shop_web: 1 of 2 running from then on. 1 task will not return.*shop_web: down from then on'
 
 rm nodes.yml
 run plan --maintenance -c stack.yml shop; exits 2; says 'needs your nodes'

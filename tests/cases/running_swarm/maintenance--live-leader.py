@@ -15,5 +15,5 @@ result = run("plan --maintenance --live --format json").exits(0)
 steps = [(it["node"], it["role"], it["has_quorum"]) for it in result.report["steps"]]
 expected = [("dogwood", "worker", True), ("birch", "manager", True), ("cedar", "manager", True), ("alder", "leader", True)]
 result.expect(steps == expected, f"has the steps {steps}")
-result.says("availability pause dogwood").says("left out: elm").expect(result.report["verdict"] == "works", "is not green")
+result.says("availability pause dogwood").says("skipped: elm").expect(result.report["verdict"] == "works", "is not green")
 engine.expect_only_reads()

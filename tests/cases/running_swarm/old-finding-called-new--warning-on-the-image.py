@@ -5,6 +5,6 @@ STACK = "services:\n  metrics:\n    image: %s\n  board:\n    image: %s\n"
 DIFF = "diff --live -c stack.yml shop --resolve-image never"
 Engine().deploy(STACK % ("google/cadvisor:v0.32.0", "example/board:1.0"))
 put("stack.yml", STACK % ("google/cadvisor:canary", "example/board:1.0"))
-run(DIFF).exits(0).says("restart").lacks("no more updates")
+run(DIFF).exits(0).says("restart").lacks("no longer receives updates")
 put("stack.yml", STACK % ("google/cadvisor:v0.32.0", "google/cadvisor:v0.32.0"))
-run(DIFF).exits(0).says("no more updates")
+run(DIFF).exits(0).says("no longer receives updates")

@@ -32,8 +32,8 @@ engine.service("shop_api")["UpdateStatus"] = {"State": "rollback_completed", "St
 
 result = run("watch shop -c stack.yml").exits(1)
 result.stdout = result.stdout[result.stdout.index("✗"):]
-result.says("shop_api rolled back.*runs example/api:1 shop_worker the update is paused.*runs example/worker:1")
-result.says("shop_web done: 1/1 tasks run; runs example/web:2").lacks("shop_db|shop_cron")
+result.says("shop_api rolled back.*using example/api:1 shop_worker the update is paused.*using example/worker:1")
+result.says("shop_web done: 1/1 tasks running; using example/web:2").lacks("shop_db|shop_cron")
 result.says("deploy again: docker stack deploy -c stack.yml shop")
 result.says("shop_worker # restores image example/worker:1").lacks("shop_(api|web) #")
 

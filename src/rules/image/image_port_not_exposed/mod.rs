@@ -1,4 +1,4 @@
-//! Route or call uses a port that the application does not serve.
+//! Route or call uses a port the application does not serve.
 //!
 //! ## Why
 //!
@@ -59,7 +59,7 @@ use crate::rules::framework::rule::{Check, Group, Preset, Rule, Traits};
 
 pub(crate) const RULE: Rule = Rule {
     id: "image-port-not-exposed",
-    summary: "route or call uses a port that the application does not serve",
+    summary: "route or call uses a port the application does not serve",
     group: Group::Image,
     severity: Severity::Info,
     preset: Preset::Default,
