@@ -47,7 +47,7 @@ impl ParsedCommand {
         for command in &parse(script.strip_suffix(')').unwrap_or(script)).commands {
             match command {
                 Command::Pipe(stages) => {
-                    commands.extend(stages.iter().filter_map(simple).map(Self::of))
+                    commands.extend(stages.iter().filter_map(simple).map(Self::of));
                 }
                 other => commands.extend(simple(other).map(Self::of)),
             }
