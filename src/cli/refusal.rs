@@ -112,7 +112,7 @@ pub(super) fn check_inventory(inputs: &Inputs) -> bool {
         inputs.inventory.iter().map(|it| inventory_block(it, &inputs.sources)).collect();
     blocks.iter().for_each(print_block);
 
-    if inputs.inventory.iter().any(|it| it.kind.loses_value()) {
+    if inputs.inventory.iter().any(|it| it.kind.loses_value() && !is_misspelled(&it.kind)) {
         terminal::complain("an inventory looks like this:");
         invalid_inventory::EXAMPLE.into_iter().for_each(terminal::tell);
     }

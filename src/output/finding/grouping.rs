@@ -11,7 +11,7 @@ use crate::output::finding::FindingBlock;
 use crate::output::text::shortened;
 use crate::output::{Checked, Mark, place};
 use crate::rules;
-use crate::rules::framework::diagnostic::{ALSO_HERE, Diagnostic, Severity};
+use crate::rules::framework::diagnostic::{ALSO_HERE, DOCKER_ERROR, Diagnostic, Severity};
 
 /// What the findings in a group have in common: everything except the names that the group lists separately.
 #[derive(Clone, PartialEq, Eq, Hash)]
@@ -138,6 +138,8 @@ impl FindingBlock {
                     }
                 }
                 self.services.extend(other.services);
+                merge_notes(&mut self.notes, other.notes);
+                merge_notes(&mut self.pinned_notes, other.pinned_notes);
             }
             self.locations.extend(other.locations);
             self.stacks.extend(other.stacks);
@@ -153,6 +155,16 @@ impl FindingBlock {
         self.help
             .iter()
             .map(|it| (template(&it.text, |code| self.shared_part(code)), it.commands.clone()))
+    }
+}
+
+/// Adds a few notes that differ, such as the env file of another stack. Docker's error is quoted only once.
+fn merge_notes(notes: &mut Vec<String>, others: Vec<String>) {
+    const MAX_NOTES: usize = 5;
+    for note in others {
+        if notes.len() < MAX_NOTES && !note.starts_with(DOCKER_ERROR) && !notes.contains(&note) {
+            notes.push(note);
+        }
     }
 }
 

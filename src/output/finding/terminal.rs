@@ -45,12 +45,13 @@ impl FindingBlock {
             // A list can be very long, so it is wrapped in a pipe too.
             let width = if self.locations.len() > 1 { width.min(MAX_PROSE_WIDTH) } else { width };
             FindingFrame { width, ..frame }.locations(
-                &(locations + &self.context()),
+                &locations,
+                &self.context(),
                 self.rule,
                 out,
             )?;
         } else if let Some(rule) = self.rule {
-            frame.locations(&(rule.to_owned() + &self.context()), None, out)?;
+            frame.locations(rule, &self.context(), None, out)?;
         }
         self.remarks().iter().try_for_each(|it| frame.remark(it, out))
     }
@@ -93,14 +94,28 @@ impl FindingFrame {
     }
 
     /// Writes the location line of the compact form.
-    fn locations(self, text: &str, rule: Option<&str>, out: &mut dyn WriteColor) -> io::Result<()> {
+    fn locations(
+        self,
+        list: &str,
+        context: &str,
+        rule: Option<&str>,
+        out: &mut dyn WriteColor,
+    ) -> io::Result<()> {
         let indent = self.location_indent();
-        let text = wrap_to(&escaped(text), indent, indent, self.width);
-        let last_line = text.lines().next_back().unwrap_or_default().trim_start();
+        let wrap = |text: &str| wrap_to(&escaped(text), indent, indent, self.width);
+        let mut text = wrap(list);
+
+        // Move `(service web)` to the next line as a whole.
+        let end = indent + last_line(&text).chars().count() + context.chars().count();
+        if context.is_empty() || end <= self.width {
+            text += &escaped(context);
+        } else {
+            text = format!("{text}\n{:indent$}{}", "", wrap(context.trim_start()));
+        }
 
         self.border("-->", out)?;
         Style::Dim.write(&text, out)?;
-        self.end_location(last_line, rule, out)
+        self.end_location(last_line(&text), rule, out)
     }
 
     /// Writes the line above an excerpt. Only the first file has the `rule`. Paths are relative to `folder`.
@@ -175,6 +190,11 @@ impl FindingFrame {
         write!(out, "{:1$}{symbol} ", "", self.margin)?;
         out.reset()
     }
+}
+
+/// Returns the last line of wrapped text, without its indentation.
+fn last_line(text: &str) -> &str {
+    text.lines().next_back().unwrap_or_default().trim_start()
 }
 
 /// The color of the severity and of the primary underline.

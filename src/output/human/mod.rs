@@ -18,8 +18,11 @@ use crate::output::finding::{
 };
 use crate::output::mark::{Ranked, ranked};
 use crate::output::summary::{CheckSummary, is_listed};
+use crate::output::text::MAX_PROSE_WIDTH;
 use crate::output::{CheckExtras, CheckView, not_checked};
+use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::rule::Stops;
 use crate::rules::inventory::invalid_inventory;
 
 /// Writes the whole report.
@@ -45,7 +48,9 @@ pub(super) fn write(
 
     let mut summary = CheckSummary::of(report, extras);
     summary.add_tips(report, extras, is_shortened);
-    summary.write(report.width, out)?;
+    // The summary of a long report can list many names, so it is wrapped in a pipe too.
+    let width = if is_shortened { report.width.min(MAX_PROSE_WIDTH) } else { report.width };
+    summary.write(width, out)?;
 
     if report.whole {
         not_checked::human_with_all_names(gaps, report.width, out)
@@ -86,10 +91,19 @@ impl<'a> FindingGroup<'a> {
             block.absorb(self.others.iter().map(Ranked::compact_block));
         }
 
+        if self.first.is_line_deleted() {
+            block
+                .notes
+                .extend(self.others.iter().map(|it| format!("Also, {}.", it.finding.message)));
+            return (block, None);
+        }
+
         let indexes: Vec<_> = self.others.iter().map(|it| it.index).collect();
         let occurrences = other_occurrences(stack, finding, &indexes);
-        if is_compact || self.first.is_line_deleted() {
-            block.pinned_notes.extend(occurrences.map(|it| format!("This is also in {it}.")));
+        if is_compact {
+            block
+                .pinned_notes
+                .extend(occurrences.map(|it| format!("The same problem is also in {it}.")));
             return (block, None);
         }
         (block, Some(Snippet::new(report, stack, finding, occurrences)))
@@ -134,8 +148,15 @@ pub(super) fn findings(
     let mut blocks: Vec<_> =
         finding_groups(report, extras).iter().map(|it| it.layout(report)).collect();
     if !report.whole {
-        drop_repeated_notes(blocks.iter_mut().map(|(block, _)| block));
+        // Under a finding of another rule, the same note explains something else.
+        let mut by_rule: FxHashMap<_, Vec<&mut FindingBlock>> = FxHashMap::default();
+        for (block, _) in &mut blocks {
+            by_rule.entry(block.rule).or_default().push(block);
+        }
+        by_rule.into_values().for_each(drop_repeated_notes);
     }
+
+    state_base_assumption_once(blocks.iter_mut().map(|(block, _)| block));
 
     for (block, snippet) in &blocks {
         match snippet {
@@ -154,6 +175,14 @@ pub(super) fn findings(
         )?;
     }
     Ok(())
+}
+
+/// Keeps only the first note that the previous version is assumed to be deployed. It applies to the whole change.
+fn state_base_assumption_once<'a>(blocks: impl Iterator<Item = &'a mut FindingBlock>) {
+    let Some(assumption) = Assumption::BaseRuns.note(Stops::Nothing) else { return };
+    for block in blocks.filter(|it| it.pinned_notes.contains(&assumption)).skip(1) {
+        block.pinned_notes.retain(|it| *it != assumption);
+    }
 }
 
 /// Counts the findings of one severity.

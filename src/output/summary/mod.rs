@@ -147,11 +147,14 @@ fn highlights(report: CheckView) -> Vec<String> {
 
     // Take the first few of each rule, so that many secrets cannot crowd out a possible rejection.
     let mut rules = Vec::new();
+    let mut messages = IndexSet::new();
     let mut lines = Vec::new();
     for (stack, finding) in hidden {
         if rules.iter().filter(|it| **it == finding.rule).count() < MAX_HIGHLIGHTS {
             rules.push(finding.rule);
-            lines.push(format!("info: {}", located(finding, stack.sources)));
+            if messages.insert(&finding.message) {
+                lines.push(format!("info: {}", located(finding, stack.sources)));
+            }
         }
     }
     lines

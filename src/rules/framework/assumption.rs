@@ -2,7 +2,6 @@
 
 use swarm_plan_core::stack::nodes::Holds;
 
-use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::{Finding, Origin};
 use crate::rules::framework::rule::{Stops, Traits};
@@ -89,7 +88,9 @@ impl Assumption {
             | Self::Reachable
             | Self::NotInOtherFiles(_) => Some(Severity::Info),
             // The less of a stack we can read, the more it matters to say that an edit was not checked.
-            Self::UnreadLinesDoNotMatter if finding.rule == rules::id::CHANGE_EFFECT_UNKNOWN => {
+            Self::UnreadLinesDoNotMatter
+                if rule.is_some_and(|it| it.traits.reports_unchecked_edits) =>
+            {
                 Some(Severity::Warning)
             }
             Self::NoBaseFile | Self::StandIn | Self::UnreadLinesDoNotMatter => None,

@@ -27,6 +27,7 @@ pub(super) struct Facts {
     pub(super) shared_cause: Option<SharedCause>,
     pub(super) losses: Vec<String>,
     pub(super) doubt: ChangeDoubt,
+    pub(super) caveat: Option<String>,
 }
 
 /// A finding that is not reported yet.
@@ -120,6 +121,12 @@ impl<'f> Draft<'f, '_> {
     /// Names what the change gives up, such as a version or an address, so that a comment can accept only that.
     pub(crate) fn giving_up(mut self, losses: impl IntoIterator<Item = impl ToString>) -> Self {
         self.facts.losses.extend(losses.into_iter().map(|it| it.to_string()));
+        self
+    }
+
+    /// Adds a note that limits what the finding claims. Compact reports keep it.
+    pub(crate) fn with_caveat(mut self, caveat: Option<String>) -> Self {
+        self.facts.caveat = caveat;
         self
     }
 

@@ -359,6 +359,9 @@ impl<'a> Findings<'a> {
         if let Some(Fact::ExternalMissing { name, .. }) = self.problem.map(|it| &it.fact) {
             finding.values = step(0, name);
         }
+        if let Some(caveat) = facts.caveat {
+            finding.essential_note(caveat);
+        }
         if let Some(problem) = self.problem {
             add_docker_notes(problem, &mut finding);
         }

@@ -43,6 +43,8 @@ pub(crate) struct Traits {
     pub(crate) is_of_restart: bool,
     /// Whether the findings compare two versions of the repository, and hold whatever runs.
     pub(crate) is_of_repository: bool,
+    /// Whether the findings say that an edit was not checked, which also holds in a file that cannot be parsed.
+    pub(crate) reports_unchecked_edits: bool,
 }
 
 impl Traits {
@@ -65,6 +67,7 @@ impl Traits {
         can_be_planned: false,
         is_of_restart: false,
         is_of_repository: false,
+        reports_unchecked_edits: false,
     };
     /// The traits of a rule whose findings leave a port, a page, a secret or a node open.
     pub(crate) const EXPOSES: Self = Self { harm: Harm::Exposure, ..Self::STOPS_NOTHING };
