@@ -16,9 +16,8 @@ fn a_baseline_accepts_only_existing_findings() {
     fs::write(path.join("base.json"), &saved.stdout).unwrap();
     let check = ["check", "--baseline", "base.json", "--format", "human"];
     let output = run(path, &check);
-    let expected =
-        "✓ no problems found in 2 stacks; 2 already in the baseline; images not checked\n";
-    let (verdict, _) = out(&output).split_once("Guessed: ").unwrap();
+    let expected = "✓ no problems found in 2 stacks\n  2 findings are already in the baseline.\n";
+    let (verdict, _) = out(&output).split_once("  No deploy command names").unwrap();
     assert_eq!((code(&output), verdict), (0, expected), "{}", err(&output));
 
     let more = format!("# moved\n{latest}    imaeeg: y\n");

@@ -166,7 +166,9 @@ fn suppressed_findings_appear_only_in_formats_that_support_them() {
         silenced.iter().map(|it| it["suppressions"][0]["justification"].as_str()).collect();
     assert_eq!(reasons, [Some("the old cluster reads it"), None]);
     assert!(
-        typical().report(CheckFormat::Human).ends_with(" in stack.yml; 2 ignored by comments\n")
+        typical()
+            .report(CheckFormat::Human)
+            .ends_with(" in stack.yml\n  2 findings are ignored by comments.\n")
     );
     for format in
         [CheckFormat::Gitlab, CheckFormat::Github, CheckFormat::Checkstyle, CheckFormat::Short]

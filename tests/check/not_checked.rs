@@ -1,4 +1,4 @@
-//! Tests the section "Not checked", and the words that the verdict has for the usual gaps.
+//! Tests the section "Not checked".
 
 use crate::support::{Repository, repository};
 
@@ -12,11 +12,10 @@ fn section(report: &str) -> Vec<&str> {
 }
 
 #[test]
-fn usual_gaps_take_a_few_words_of_the_verdict() {
+fn usual_gaps_take_one_line() {
     let folder = repository(&[("stack.yml", PLAIN)]);
-    let verdict = "✓ no problems found in stack.yml; images not checked\n";
-    let guess = "Guessed: work. To correct this: swarm-plan init\n";
-    assert_eq!(folder.run("check").out, [verdict, guess].concat());
+    let verdict = "✓ no problems found in stack.yml\n\nNot checked: images (use --images)\n";
+    assert_eq!(folder.run("check").out, verdict);
     let gaps = folder.json("check")["not_checked"].clone();
     assert_eq!((&gaps[0]["kind"], &gaps[1]["kind"]), (&"images".into(), &"stack-name".into()));
 }
@@ -27,7 +26,8 @@ fn the_hook_says_nothing_about_usual_gaps() {
     assert_eq!(folder.run("check --changed stack.yml").out, "✓ no problems found in stack.yml\n");
     folder.write("stack.yml", format!("{PLAIN}{WITH_SECRET}"));
     let report = folder.run("check --changed stack.yml").out;
-    assert_eq!(section(&report), ["  external secret key  use --live, or `secrets` in nodes.yml"]);
+    let line = "\nNot checked: external secret key (use --live, or list it under `secrets` in nodes.yml)\n";
+    assert!(report.ends_with(line), "{report}");
 }
 
 #[test]
@@ -43,9 +43,13 @@ fn each_topic_has_a_short_line_with_its_own_remedy() {
     ]);
     let report = folder.run("check").out;
     let expected = [
-        "  skipped files live.yml and examples/compose.yml      pass the file if deployed; see `check -v`",
-        "  external secret key                                  use --live, or `secrets` in nodes.yml",
-        "  variables A_VARIABLE_WITH_A_LONG_NAME_0 and 49 more  use --env-file, or `given` in settings",
+        "  skipped file live.yml                                if you deploy this file, pass it as an",
+        "                                                       argument",
+        "  external secret key                                  use --live, or list it under `secrets` in",
+        "                                                       nodes.yml",
+        "  variables A_VARIABLE_WITH_A_LONG_NAME_0 and 49 more  use --env-file",
+        "  images                                               use --images",
+        "  skipped file examples/compose.yml                    the path suggests a sample, a test or a copy",
     ];
     assert_eq!(section(&report), expected);
 }
@@ -56,7 +60,7 @@ fn samples_come_after_the_gaps_that_can_hide_a_failure() {
     let folder = repository(&[SCRIPT, ("stack.yml", &stack), ("examples/compose.yml", PLAIN)]);
     let report = folder.run("check").out;
     let lines = section(&report);
-    assert!(lines[0].contains("secret key") && lines[1].contains("examples/"), "{report}");
+    assert!(lines[0].contains("secret key") && lines[2].contains("examples/"), "{report}");
 }
 
 #[test]
@@ -66,7 +70,7 @@ fn a_long_name_does_not_widen_the_section() {
         let report = repository(&[SCRIPT, ("stack.yml", PLAIN), (&path, PLAIN)]).run("check").out;
         let lines = section(&report);
         assert!(lines.iter().all(|it| it.chars().count() <= 100), "{report}");
-        assert!(report.contains("a/compose.yml") && lines.len() == 1, "{report}");
+        assert!(report.contains("a/compose.yml") && lines.len() <= 3, "{report}");
     }
 }
 
@@ -79,7 +83,7 @@ fn ports_names_what_can_hide_a_port() {
     let lines = section(&report);
     assert!(lines.len() == 2 && lines[0].contains("skipped file live.yml"), "{report}");
     assert!(lines[1].contains("ports that depend on PORT"), "{report}");
-    assert!(folder.run("ports --format markdown").out.contains("- ports that depend on PORT: "));
+    assert!(folder.run("ports --format markdown").out.contains("- ports that depend on PORT ("));
     assert_eq!(folder.json("ports shop")["not_checked"][0]["names"][0], "PORT");
 }
 
@@ -95,7 +99,7 @@ fn every_form_of_diff_has_the_section() {
             let report = folder.run(&format!("diff {sides} --format {format}")).out;
             assert!(report.contains("\nNot checked: the new image"), "{report}");
             let gap =
-                if sides.contains("--git") { "external objects" } else { "external secret key" };
+                if sides.contains("--git") { "1 unchanged input" } else { "external secret key" };
             assert_eq!(report.matches(gap).count(), 1, "{report}");
             let report = folder.run(&format!("diff {sides} --format {format} --show all")).out;
             assert_eq!(report.matches("external secret key").count(), 1, "{report}");
@@ -111,5 +115,5 @@ fn a_green_verdict_counts_all_stacks() {
         ("b.yml", &format!("{PLAIN}    container_name: web\n")),
     ]);
     let report = folder.run("check").out;
-    assert!(report.starts_with("✓ no problems found in 2 stacks, 1 info"), "{report}");
+    assert!(report.starts_with("✓ no problems found in 2 stacks\n  1 info-level"), "{report}");
 }

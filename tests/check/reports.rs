@@ -60,7 +60,10 @@ fn repeated_findings_are_grouped() {
     assert!(printed.contains(" = also in lines 3 and 4\n"), "{printed}");
     assert!(printed.contains(" = also in lines 3 (`x/b`) and 4 (`x/c`)\n"), "{printed}");
     assert_eq!(printed.matches("-->").count(), 2, "{printed}");
-    assert!(printed.ends_with("\n\n! 3 warnings and 3 info in stack.yml\n"), "{printed}");
+    assert!(
+        printed.ends_with("\n\n! 3 warnings and 3 info-level findings in stack.yml\n"),
+        "{printed}"
+    );
 }
 
 /// Findings whose help differs only in names are grouped, but different spelling suggestions are
@@ -98,12 +101,12 @@ const SHOP: &[&str] = &["-s", "shop", "-c", "stack.yml", "-n", "nodes.yml"];
 
 /// The commands that a new user runs first, each with its maximum number of lines at 80 columns.
 const LINES: &[(&str, &str, &[&str], usize)] = &[
-    ("output/logs", "check", &["stack.yml"], 36),
+    ("output/logs", "check", &["stack.yml"], 41),
     ("output/many", "check", &[], 45),
     ("plan/healthy", "plan", SHOP, 12),
-    ("plan/blocked", "plan", SHOP, 21),
+    ("plan/blocked", "plan", SHOP, 24),
     ("diff/same", "diff", &["-s", "shop", "old.yml", "new.yml"], 2),
-    ("ports/published", "ports", SHOP, 13),
+    ("ports/published", "ports", SHOP, 14),
 ];
 
 #[test]
@@ -118,17 +121,17 @@ fn default_output_fits_on_a_screen() {
 }
 
 #[test]
-fn report_with_many_findings_omits_notes() {
+fn report_lists_info_only_on_request() {
     let directory = copied("output/logs");
     let output = run(directory.path(), &["check", "stack.yml"]);
     expect_file("fixtures/output/logs.txt", out(&output));
     assert!(
-        out(&output).contains("\n✗ 3 errors, 2 warnings and 3 info in stack.yml (--show all);")
+        out(&output).contains("\n✗ 3 errors and 2 warnings in stack.yml\n  3 info-level findings")
     );
     let info = run(directory.path(), &["check", "stack.yml", "--show", "info"]);
     assert!(out(&info).contains("\ninfo: "), "{}", out(&info));
     let all = run(directory.path(), &["check", "stack.yml", "--show", "all"]);
-    assert!(!out(&output).contains(" = note: ") && out(&all).contains(" = note: "));
+    assert!(!out(&output).contains("\ninfo: ") && out(&all).contains("\ninfo: "));
 }
 
 #[test]
@@ -154,10 +157,11 @@ fn suggested_commands_run_as_pasted() {
         [&["check", "-n", "../nodes.yml", "--", "-stack.yml"][..], &["check", "../it's a shop"]]
     {
         let output = run(&path, &[&["-v"], args].concat());
-        let (_, next) = crate::support::answer(out(&output)).split_once("\nNext: ").unwrap();
-        let commands: Vec<_> =
-            next.lines().map(|it| it.trim().split("  ").next().unwrap()).collect();
-        assert!(commands.len() > 1, "{next}");
+        let commands: Vec<_> = out(&output)
+            .lines()
+            .filter_map(|it| it.strip_prefix("  Run `")?.split('`').next())
+            .collect();
+        assert!(commands.len() > 1, "{}", out(&output));
         for command in commands {
             let program = Path::new(env!("CARGO_BIN_EXE_swarm-plan")).parent().unwrap();
             let mut shell = Command::new("sh");

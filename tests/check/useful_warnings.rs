@@ -195,7 +195,7 @@ fn fixed(folder: &Repository, options: &str) -> String {
 fn only_findings_that_the_report_shows_are_fixed() {
     let stack = "services:\n  web:\n    image: nginx:1.27\n    expose: [80]\n    shm_size: 1g\n";
     let folder = Repository::with(&[("stack.yml", stack)]);
-    assert!(folder.run("check").out.contains("fix 1 finding;"));
+    assert!(folder.run("check").out.contains("fix 1 problem,"));
     assert!(folder.run("check --show info").out.contains("--fix --unsafe-fixes --show info"));
     let text = fixed(&folder, "");
     assert!(text.contains("expose") && !text.contains("shm_size"), "{text}");

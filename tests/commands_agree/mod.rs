@@ -131,9 +131,9 @@ fn a_change_to_an_unknown_value_is_not_predicted() {
     let folder = changed(&web(""), &web("").replace("1.4", "${TAG}"));
     let output = folder.run("diff --git main");
     assert!(
-        output
-            .out
-            .starts_with("? work: web might restart; what changes in `work_web` depends on `TAG`"),
+        output.out.starts_with(
+            "? work: web might restart; the effect on `work_web` depends on the value of `TAG`"
+        ),
         "{output:?}"
     );
 }
@@ -268,11 +268,11 @@ fn a_forced_update_is_not_advised_for_a_service_with_local_data() {
 #[test]
 fn plan_accepts_the_nodes_that_init_writes() {
     let folder = Repository::with(&[("stack.yml", &web("    deploy: {replicas: 2}\n"))]);
-    assert!(folder.run("plan").out.contains("assumed one node"));
+    assert!(folder.run("plan").out.contains("assumes one node"));
     assert_eq!(folder.run("init").code, 0);
-    assert!(folder.run("plan").out.contains("assumed one node"));
+    assert!(folder.run("plan").out.contains("assumes one node"));
     let output = folder.run("plan -n nodes.yml");
-    assert!(output.code == 0 && !output.out.contains("assumed"), "{output:?}");
+    assert!(output.code == 0 && !output.out.contains("plan assumes"), "{output:?}");
 }
 
 #[test]
@@ -285,7 +285,8 @@ fn plan_names_the_nodes_at_80_columns() {
     let out = String::from_utf8(plan.env("COLUMNS", "80").output().unwrap().stdout).unwrap();
     assert!(out.lines().all(|it| it.chars().count() <= 80), "{out}");
     let row = out.lines().find(|it| it.starts_with("warehouse_web")).unwrap();
-    assert!(["mgr1", "app1", "app2"].iter().all(|it| row.contains(it)), "{out}");
+    assert!(row.contains("  all 3  "), "{out}");
+    assert!(out.lines().any(|it| it.starts_with("warehouse_db") && it.contains("app2")), "{out}");
 }
 
 #[test]

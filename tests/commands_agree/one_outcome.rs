@@ -115,7 +115,7 @@ fn a_revision_follows_links() {
     assert!(folder.run("diff --git main stack.yml").out.contains(": no changes\n"));
     folder.write("shared/site.conf", "workers = 4\n");
     let done = folder.run("diff --git main");
-    assert!(done.code == 1 && done.out.contains("the content changed"), "{done:?}");
+    assert!(done.code == 1 && done.out.contains("config-content-changed"), "{done:?}");
 }
 
 #[test]

@@ -7,6 +7,6 @@
 echo 'docker stack deploy -c stack.yml shop' | put deploy.sh
 run check --new; exits 1; lacks 'check --new'
 commit
-run check; exits 1; says 'swarm-plan check --new report only what you add'
+run check; exits 1; says 'swarm-plan check --new. to see only problems added'
 run check --new; exits 0
 run check -c stack.yml shop; exits 1; lacks 'check --new'

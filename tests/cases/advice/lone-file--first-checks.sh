@@ -13,13 +13,13 @@ truncate -s 505000 geo.db; run check; says 'warning: the config file is 505 KB'
 truncate -s 1048576 geo.db; run check; says 'is 1048 KB, but must be smaller than 1024 KB'
 
 stack 'networks: [host], deploy: {replicas: 1}' 'networks: {host: {external: true}}'
-run ports; says 'shop_app, on the network of the host'; lacks '✓|cluster management'
+run ports; says 'shop_app, on the host network'; lacks '✓|cluster management'
 
 stack 'deploy: {replicas: 2}'
-run check; lacks guessed
+run check; lacks inferred
 run check -s shop.example --format json; holds '[it["rule"] for it in errors] == ["service-name-invalid"]'
 echo 'nodes: {alder: manager, birch: worker}' > two.yml
-run plan -n two.yml --show updates; says 'shop_app.[12] on birch'
+run plan -n two.yml --show updates; says 'shop_app.[12] birch'
 commit
 stack 'deploy: {replicas: 2, placement: {preferences: [spread: node.id]}}'
 run diff --git HEAD; says node.id; lacks descriptor
@@ -32,4 +32,4 @@ services:
     deploy: {replicas: 1}
 volumes: {data: {}}
 END
-run check; says 'with a second node, `db` can start without its data'
+run check; says 'if you add a node, `db` might start there with an empty volume'

@@ -34,9 +34,9 @@ run check; exits 0; says 'no problems'
 mistake() { git checkout -q .; sed -i "$1" "$2"; }
 
 mistake /node.hostname/d stack.yml
-run check; says 'warning: if `db` starts on another node, its volume `data` is empty'
+run check; says 'warning: if `db` starts on another node, its volume `data` will be empty'
 rm nodes.yml
-run check; says 'with a second node, `db` can start without its data'
+run check; says 'if you add a node, `db` might start there with an empty volume'
 
 mistake s/x86_64/amd64/ stack.yml
 run check; exits 1; says 'report the architecture `x86_64`'
@@ -46,7 +46,7 @@ mistake 's/^      labels:/    labels:/' stack.yml
 run check --fail-on warning; exits 1; says 'deploy\.labels'; says 404
 
 mistake s/shop/store/ site.ini
-run diff main; exits 1; says 'the deploy stops: the content of config `shop_site` changed'
+run diff main; exits 1; says 'the deploy will fail: the content of config `shop_site` changed'
 
 mistake s/postgres:16/postgres:17/ stack.yml
-run diff main; exits 1; says 'PostgreSQL 17 does not start with the data of PostgreSQL 16'
+run diff main; exits 1; says 'PostgreSQL 17 will not start with data from PostgreSQL 16'

@@ -6,7 +6,8 @@ from pathlib import Path
 from mocks import Engine, commit, expect, put, run
 
 STACK = "services: {web: {image: 'example/web:1'}}"
-PLACEHOLDERS = {"FILE": "stack.yml", "ID": "unknown-key", "main": "HEAD", "OLD": "HEAD", "NEW": "HEAD"}
+PLACEHOLDERS = {"FILE": "stack.yml", "ID": "unknown-key", "main": "HEAD", "OLD": "HEAD", "NEW": "HEAD",
+                "SERVICES": "web"}
 # These sentences describe a command, and do not ask anyone to run it.
 DESCRIPTIONS = re.compile(r"`swarm-plan watch` waits|(by|as) `swarm-plan (export|convert)`")
 
@@ -28,6 +29,7 @@ put("stack.yml", STACK)
 Engine().deploy(STACK)
 commands.remove("nodes export -o nodes.yml")
 run("nodes export -o nodes.yml").exits(0)
+PLACEHOLDERS["NODE"] = re.search(r"^nodes:\n  ([\w-]+):", Path("nodes.yml").read_text(), re.MULTILINE)[1]
 commit()
 for command in sorted(commands):
     run(" ".join(PLACEHOLDERS.get(it, it) for it in command.split())).exits(0, 1)

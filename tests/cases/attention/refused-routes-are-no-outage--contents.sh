@@ -4,7 +4,7 @@
 mount_routes
 site wiki outer
 commit
-refuses() { run diff HEAD; exits 1; says 'wiki.example.org goes down'; lacks 'was not checked'; git clean -fq; }
+refuses() { run diff HEAD; exits 1; says 'wiki.example.org will go down'; lacks 'was not checked'; git clean -fq; }
 accepts() { run diff HEAD --fail-on warning; exits 0; git clean -fq; }
 header() { printf 'http:\n  middlewares:\n    tag:\n      headers:\n        customRequestHeaders:\n          X: %s\n' "$1" > routes/more.yml; }
 router() { printf '%s\n' '[http.routers.a]' "rule = 'Path(\"/a\")'" 'service = "noop@internal"' "$@" > routes/more.toml; }

@@ -19,7 +19,7 @@ diff --staged|diff HEAD
 diff --since main|diff main
 diff --stat|first line
 diff --name-only|--format json
-diff --dry-run|leave it out
+diff --dry-run|omit this option
 plan --scale web=3|--show capacity
 plan --nodes 3|--add 2x4cpu8GiB
 config --services|swarm-plan plan

@@ -9,5 +9,5 @@ commit
 run diff --git HEAD; exits 1; says 'is unchanged'
 echo one > local.conf
 git add -A
-run diff --git HEAD; exits 1; says shop_site; lacks 'is unchanged'
+run diff --git HEAD; exits 1; says 'site.conf. does not exist'; lacks 'is unchanged'
 run diff --git HEAD --changed; exits 1; lacks 'is unchanged'

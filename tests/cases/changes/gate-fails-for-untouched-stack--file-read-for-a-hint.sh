@@ -6,6 +6,6 @@ printf 'python3 assemble.py stack.yml > out.yml; docker stack deploy --detach=fa
 commit
 sed -i s/1.0/1.1/ blog.yml
 git add -A
-hook blog.yml; exits 0; says 'nothing new in blog'; lacks 'stack\.yml|shop'
+hook blog.yml; exits 0; says 'no new problems in blog'; lacks 'stack\.yml|shop'
 run check --changed blog.yml; exits 0
 run diff --git HEAD --changed; exits 0

@@ -13,7 +13,7 @@ echo one > site.conf
 commit
 sed -i s/1.4/1.5/ shop.yml wiki.yml; git add -A
 run diff HEAD --changed; exits 1
-hook wiki.yml; exits 0; says '^!.*still fails'
+hook wiki.yml; exits 0; says '^!.*will still fail'
 run diff HEAD --changed --new; exits 0
 run check --changes-since HEAD --new --engine 29.7 shop.yml wiki.yml; exits 0; says wiki
 echo two > site.conf

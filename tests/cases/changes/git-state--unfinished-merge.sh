@@ -10,4 +10,4 @@ services:
 >>>>>>> other
 END
 run check stack.yml --format json; exits 1
-holds 'len(errors) == 1 and "unfinished merge" in errors[0]["message"] and errors[0]["range"]["start"]["line"] == 3'
+holds 'len(errors) == 1 and "unresolved merge" in errors[0]["message"] and errors[0]["range"]["start"]["line"] == 3'

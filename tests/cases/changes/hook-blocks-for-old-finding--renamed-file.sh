@@ -11,4 +11,4 @@ END
 commit
 git mv mail post
 sed -i /privileged/d post/stack.yml; git add -A
-hook post/stack.yml; exits 0; says 'nothing new.*1 error was there before.*1 finding repaired'
+hook post/stack.yml; exits 0; says 'no new problems.*1 problem fixed.*1 existing error'

@@ -6,5 +6,5 @@ commit
 echo '    prots: []' >> stack.yml
 for format in human markdown; do
     run diff --git HEAD --format $format; exits 1; says 'a, b, c, d and e'
-    [ "$(grep -c prots <<< "$out")" = 1 ] || fail "the finding is repeated"
+    [ "$(grep -c 'unknown key .prots' <<< "$out")" = 1 ] || fail "the finding is repeated"
 done

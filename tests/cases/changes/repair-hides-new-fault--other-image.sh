@@ -14,6 +14,6 @@ put deploy.sh <<< 'docker stack deploy -c stack.yml shop'
 stack db mariadb:11.4 /var/lib/mysql
 commit
 stack main postgres:17.2 /var/lib/postgresql/data
-run check --new --format short; exits 1; says 'error: an update runs 2 copies of `main`'
+run check --new --format short; exits 1; says 'error: an update will run 2 copies of `main`'
 stack main mariadb:11.4 /var/lib/mysql
-run check --new --format short; lacks 'error: an update runs 2 copies'
+run check --new --format short; lacks 'error: an update will run 2 copies'

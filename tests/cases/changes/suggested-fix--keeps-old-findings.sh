@@ -5,7 +5,7 @@ echo 'docker stack deploy -c stack.yml shop' > deploy.sh
 commit
 printf '  api:\n    image: example/api:1.0\n    deploy: {replica: 3}\n' >> stack.yml
 git add -A
-hook stack.yml; exits 1; says 'fix 1 finding'
+hook stack.yml; exits 1; says 'fix 1 problem'
 read -ra words <<< "$(grep -oE 'check --fix.* stack\.yml' <<< "$out")"
 run check --diff --unsafe-fixes --new; says 'replicas: 3'; lacks 'replicas: 2'
 run "${words[@]}"; exits 0; says 'fixed 1 problem'

@@ -7,7 +7,7 @@ printf 'services:\n  web:\n    image: example/web:1.0\n    deploy: {replica: 2}\
 sed -i s/1.0/1.1/ blog.yml
 echo notes > notes.txt
 git add -A
-hook blog.yml notes.txt stack.yml; exits 1; says 'check --fix[a-z -]* stack\.yml '; lacks 'notes\.txt'
+hook blog.yml notes.txt stack.yml; exits 1; says 'check --fix[a-z -]* stack\.yml` '; lacks 'notes\.txt'
 read -ra words <<< "$(grep -oE 'check --fix.* stack\.yml' <<< "$out")"
 run "${words[@]}"; exits 0
 grep -q 'replicas: 2' stack.yml

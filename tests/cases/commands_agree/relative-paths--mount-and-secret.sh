@@ -14,5 +14,5 @@ secrets:
 END
 echo 'name {{ env "NAME" }}' > site.conf
 echo 'ssh manager "cd /srv/shop && docker stack deploy -c stack.yml shop"' > deploy.sh
-run check --show all --format short; says '`./html` is a path of the machine that deploys'; says 'file `./key.txt`'
+run check --show all --format short; says '`./html` is a path on the machine that deploys'; says 'file `./key.txt`'
 says 'placeholders in `./site.conf`'; lacks "$PWD"

@@ -14,4 +14,4 @@ done
 run plan; says 'shop_db 1/1'
 
 sed -i 's/postgres:16/postgres:18/; s/start-first/stop-first/' stack.yml
-run plan; exits 1; says 'does not start'; says 'shop_db \?/1 ✗ see the error'
+run plan; exits 1; says 'will not start'; says 'shop_db \?/1 ✗ see the error'

@@ -30,4 +30,4 @@ holds '[(it["host"], it["path"], it["service"]) for it in report["routes"]] == [
     ("www.example.org", None, "shop_web")]'
 holds '{it["proxy"] for it in report["routes"]} == {"shop_caddy"}'
 run plan --format html; says '"example.org/api"'
-run plan --down manager-1; says 'shop_web stays down Affects the routes example.org and www.example.org'
+run plan --down manager-1; says 'shop_web will stay down Affects the routes example.org and www.example.org'

@@ -19,7 +19,7 @@ LINES="one
 two"
 END
 echo 'RAW="kept"' > raw.env
-converts 0; says 'stack\.files/web\.env with the mode 600'
+converts 0; says 'stack\.files/web\.env with mode 600'
 [ "$(stat -c %a stack.files/web.env)" = 600 ] || fail 'others can read the copy'
 export SITE=north
 sends web "env == {'QUOTED': 'a b', 'EXPORTED': '1', 'COLON': '2', 'SINGLE': '\$x', 'LOCAL': '23', 'URL': 'http://north/2', 'WINS': 'service', 'LINES': 'one\ntwo', 'RAW': '\"kept\"'}"

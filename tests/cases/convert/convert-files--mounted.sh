@@ -16,6 +16,6 @@ END
 echo a | tee site.conf start.sh > state.db; chmod +x start.sh
 printf -- '-----BEGIN %s-----\n%s\n-----END %s-----\n' 'PRIVATE KEY' "$(seq 40 | cksum | base64 | tr -d '=\n')$(seq 100 160 | base64 -w0)" 'PRIVATE KEY' > tls.key
 converts 0; says 'state\.db.*uploads'
-[ "$(grep -c '^note: with a second node' <<< "$out")" = 1 ] || fail 'storage is not one note'
+[ "$(grep -c '^note: if you add a second node' <<< "$out")" = 1 ] || fail 'storage is not one note'
 sends web "{it['File']['Name']: it['File']['Mode'] for it in box['Configs']} == {'/etc/site.conf': 0o444, '/start.sh': 0o555}"
 sends web "box['Secrets'][0]['File']['Name'] == '/etc/tls.key' and len(box['Mounts']) == 2"

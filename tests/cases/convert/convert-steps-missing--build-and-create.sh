@@ -12,7 +12,7 @@ networks:
   edge: {external: true}
 END
 printf 'UID=1234\nTEXT="one\ntwo $1"\n' > .env
-converts 1; says 'a volume without a name'; lacks 1234
+converts 1; says 'an anonymous volume'; lacks 1234
 says 'compose build.*mkdir -p uploads.*network create --driver overlay --attachable edge.*compose down.*stack deploy'
 run convert -- printenv UID TEXT; exits 0; says '^1234 one two \$1'
 run convert -- false; exits 1

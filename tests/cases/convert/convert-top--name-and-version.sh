@@ -9,5 +9,5 @@ services:
     init: true
     environment: {PREFIX: "${COMPOSE_PROJECT_NAME}_web"}
 END
-converts 0; says 'docker stack deploy -c stack.yml store'; says '3 translations'
+converts 0; says 'docker stack deploy -c stack.yml store'; says '3 automatic changes'
 sends web "box['Init'] and env == {'PREFIX': 'store_web'}"
