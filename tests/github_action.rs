@@ -652,7 +652,7 @@ fn a_good_push_and_the_revert_of_a_refused_one_pass() {
     let job = with_database();
     for (commands, expected, words) in [
         ("sed -i.old s/1.26/1.27/ stack.yml; git commit -qam good", 0, "the new image"),
-        ("sed -i.old s/:16/:17/ stack.yml; git commit -qam bad", 1, "error[image-major-jump]"),
+        ("sed -i.old s/:16/:17/ stack.yml; git commit -qam bad", 1, "error: PostgreSQL"),
         ("git revert --no-edit HEAD", 0, "probably never ran"),
     ] {
         for (code, log) in push(&job, commands, ":") {
@@ -668,7 +668,7 @@ fn a_forced_push_is_compared_with_the_commit_that_it_replaces() {
     fs::write(job.path("stack.yml"), WITH_DATABASE.replace(":16", upgrade)).unwrap();
     job.git("git commit -qam upgrade");
     for (code, log) in push(&job, "git reset -q --hard old", ":") {
-        assert!(code == 1 && log.contains("error[image-major-jump]"), "{log}");
+        assert!(code == 1 && log.contains("error: PostgreSQL"), "{log}");
     }
 }
 
@@ -703,7 +703,7 @@ fn the_comment_has_each_finding_once_at_the_level_of_its_annotation() {
         let (code, log) = job.run_with(&[("SWARM_PLAN_ONLY_NEW", only_new)]);
         let comment = job.comments().remove(0);
         let counts =
-            ["###", "### ❌", "error `image-major-jump`", "warning", "`MAIL_PASSWORD`", "Jd6-"];
+            ["###", "### ❌", "error: PostgreSQL 17", "warning", "`MAIL_PASSWORD`", "Jd6-"];
         assert_eq!(counts.map(|it| comment.matches(it).count()), [1, 1, 1, 0, old, 0], "{comment}");
         let annotations = ["::error ", "::warning "].map(|it| log.matches(it).count());
         assert_eq!((code, annotations), (1, [1 + old, 0]), "{log}");

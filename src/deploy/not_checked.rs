@@ -113,7 +113,7 @@ impl Inputs {
         let unread = proxies.flat_map(|it| &it.unread).map(|path| GivenUp {
             path: self.shown_path(format!("Traefik's {path}").into()),
             line: None,
-            reason: "cannot be read from the repository",
+            reason: "this file was not found in the repository",
         });
         gaps.add(Kind::UnreadParts, unread);
 

@@ -106,6 +106,7 @@ impl Drift {
         let verb = if differs.len() == 1 { "differs" } else { "differ" };
         let verdict = match differs.len() {
             0 => format!("{all}: no differences from the files, but the swarm needs attention"),
+            1 if self.stacks.len() == 1 => format!("{} differs from the files", differs[0].name),
             number => format!("{number} of {all} {verb} from the files"),
         };
         page.verdict(extras.sign.max(outcome::DeploySign::Risk).into(), &verdict)?;
@@ -166,7 +167,7 @@ fn service(service: &ServiceDrift) -> String {
     match &service.origin {
         Origin::Unknown => keys,
         Origin::Revision { id, day } => format!("{keys}: runs revision {id} of {day}"),
-        Origin::ByHand => format!("{keys}: changed by hand, as no revision has this value"),
+        Origin::ByHand => format!("{keys}: changed by hand (no commit has the running value)"),
         Origin::NotIn(count) => {
             format!("{keys}: none of the last {count} revisions has this value")
         }

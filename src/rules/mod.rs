@@ -93,7 +93,6 @@ pub(crate) mod id {
         suppressions, swarm, variables,
     };
 
-    pub(crate) const CHANGE_EFFECT_UNKNOWN: &str = rollout::change_effect_unknown::RULE.id;
     pub(crate) const MISSING_EXTERNAL_OBJECTS: [&str; 3] = [
         refusals::MISSING_EXTERNAL_CONFIG.rule.id,
         refusals::MISSING_EXTERNAL_NETWORK.rule.id,

@@ -53,7 +53,10 @@ fn compares_the_whole_swarm_with_the_repository() {
     assert!(printed.starts_with("! 3 of 3 stacks differ from the files\n"), "{printed}");
     assert!(printed.contains("\nshop_web  image: runs revision "), "{printed}");
     assert!(printed.contains("\nblog      is not deployed (blog.yml)\n"), "{printed}");
-    assert!(printed.contains("\nold       runs, but no file has it (old_db)\n"), "{printed}");
+    assert!(
+        printed.contains("\nold       is running, but has no stack file (old_db)\n"),
+        "{printed}"
+    );
     let mut swarm = swarm();
     let mut standalone = web.clone();
     (standalone["Name"], standalone["Labels"]) = (json!("debug"), json!({}));
@@ -70,5 +73,5 @@ fn compares_the_whole_swarm_with_the_repository() {
     let mut by_hand = web.clone();
     by_hand["Mode"]["Replicated"]["Replicas"] = json!(5);
     let printed = live(&by_hand);
-    assert!(printed.contains("changed by hand, as no revision has this"), "{printed}");
+    assert!(printed.contains("changed by hand (no commit has the running value)"), "{printed}");
 }

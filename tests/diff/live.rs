@@ -101,7 +101,7 @@ fn old_snapshot_assumes_that_a_paused_update_replaces_all_tasks() {
     fs::write(&saved, snapshot.to_string()).unwrap();
     let output = diff_output(case, &["--snapshot", saved.to_str().unwrap()]);
     assert!(
-        output.replace("\n     ", "").contains("replaces all tasks of the old version"),
+        output.replace("\n     ", "").contains("replace all tasks of the old version"),
         "{output}"
     );
     assert!(output.ends_with("exit code 1\n"), "{output}");

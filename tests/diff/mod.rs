@@ -130,15 +130,18 @@ fn wrapping_keeps_all_words_within_the_width() {
         let output = run(&fixture, &[]);
         // A place goes to the line that has room for it.
         let words = |text: &str| -> (Vec<_>, Vec<_>) {
-            text.split_whitespace()
+            text.replace("  line ", "  :")
+                .replace("  lines ", "  :")
+                .split_whitespace()
                 .map(str::to_owned)
                 .partition(|it| it.contains(".yml:") || it.starts_with(':'))
         };
         for columns in [50, 80, 200] {
             let shown = at_terminal(&fixture, columns);
             for line in shown.lines() {
-                let is_one_word =
-                    line.trim().split(' ').count() == 1 || line.trim().starts_with("`# ");
+                // Code and commands stay on one line, so that they can be copied.
+                let is_one_word = line.trim().split(' ').count() == 1
+                    || ["`", "# ", "docker "].iter().any(|it| line.trim().starts_with(it));
                 let fits = line.chars().count() <= columns.min(100);
                 assert!(fits || is_one_word, "{fixture} at {columns}: {line}");
             }
@@ -162,7 +165,7 @@ fn sections_are_shown_on_request() {
     assert!(!short.contains("Unchanged"), "{short}");
     assert!(shown(&["--show", "unchanged"]).contains("Unchanged:\n  network shop_default"));
     assert!(shown(&["--show", "placement"]).len() > short.len());
-    assert_eq!(shown(&["--show", "unchanged,placement"]), shown(&["--show", "all"]));
+    assert_eq!(shown(&["--show", "unchanged,placement,updates"]), shown(&["--show", "all"]));
     assert_eq!(shown(&["-v"]), shown(&["--show", "all"]));
 }
 
@@ -212,7 +215,7 @@ fn names_cannot_inject_markdown() {
     let args = ["diff", "-s", "shop", "old.yml", "new.yml", "--format", "markdown"];
     let output = in_folder(folder.path(), PROGRAM, &args);
     let markdown = text(&output);
-    assert!(markdown.contains("@all #1"), "{markdown}");
+    assert!(markdown.contains("@&#8203;all"), "{markdown}");
     let text = without_code(markdown);
     for order in ["@all", "#1", "<img", "https://", "[x]"] {
         assert!(!text.contains(order), "{order}: {markdown}");

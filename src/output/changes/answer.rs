@@ -255,6 +255,7 @@ impl Content {
             Some(edit) => edit.lines.push(line),
             None => self.rows[at].edits.push(Edit {
                 name: "route".to_owned(),
+                section: "routes".to_owned(),
                 lines: vec![line],
                 place: None,
                 note: None,

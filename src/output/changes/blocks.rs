@@ -290,7 +290,7 @@ fn notes(mentions: &[Mention], edits: &[Vec<&Edit>]) -> Vec<String> {
     }
     if !routes.is_empty() {
         let noun = plural(routes.len(), "route");
-        users.push(format!("Serves the {noun} {}.", few(&Vec::from_iter(routes))));
+        users.push(format!("Affects the {noun} {}.", few(&Vec::from_iter(routes))));
     }
     notes.chain((!users.is_empty()).then(|| users.join(" "))).collect()
 }

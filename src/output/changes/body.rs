@@ -12,7 +12,7 @@ use crate::output::changes::blocks::{self, Block};
 use crate::output::changes::headline::{Headline, worst_sign};
 use crate::output::changes::problem::{self, ListedProblem};
 use crate::output::changes::row::Reached;
-use crate::output::changes::{left, totals};
+use crate::output::changes::{left, summary, totals};
 use crate::output::links::Links;
 use crate::output::signs::Sign;
 use crate::output::text::few;
@@ -45,7 +45,7 @@ pub(super) const SEE_ALL_EDITS: &str = "Use -v to see each edit in full.";
 /// The titles of the changes that a deploy may not reach.
 pub(super) const AFTER_HALT: [(Reached, &str); 2] = [
     (Reached::Maybe, "These changes might be applied before the deploy stops:"),
-    (Reached::No, "These changes will not be applied:"),
+    (Reached::No, "Once that is fixed, the deploy will make these changes:"),
 ];
 
 impl<'a> Body<'a> {
@@ -59,6 +59,10 @@ impl<'a> Body<'a> {
         let headline = Headline::of(stacks, &problems);
         let status = worst_sign(&problems);
         let mut halts = halts(stacks);
+        // The summary says this, unless a finding has taken its place.
+        if problems.first().is_some_and(ListedProblem::is_added) {
+            halts.extend(summary::fixed_stacks(stacks).map(|it| it + "."));
+        }
         let totals = totals::lines(stacks, &problems);
         if !view.shows_all() {
             halts.extend(limit_existing(&mut problems));

@@ -1,11 +1,12 @@
 //! The form of a long report in which a service without a finding takes one line.
 
 use indexmap::{IndexMap, IndexSet};
-use swarm_plan_core::plural::{NAMED, abridged, count};
+use swarm_plan_core::plural::count;
 
 use crate::output::changes::answer::Content;
 use crate::output::changes::edit::Edit;
 use crate::output::changes::row::{Reached, Row};
+use crate::output::signs::Sign;
 use crate::output::text::listed;
 
 /// The services that have the same edits, with the same effect.
@@ -40,6 +41,10 @@ impl BriefRow<'_> {
         if edits.is_empty() {
             return effect.to_owned();
         }
+        // The only edit of a new service is the list of its routes.
+        if self.first.sign == Sign::Create {
+            return format!("{effect}, with {}", count(edits[0].lines.len(), "route"));
+        }
 
         let with = |describe: fn(&Edit) -> String| {
             format!("{}; {effect}", edits.iter().map(describe).collect::<Vec<_>>().join(", "))
@@ -53,10 +58,8 @@ impl BriefRow<'_> {
 
 /// Lists the keys that some edits change, such as `image and deploy.labels`.
 fn changed_keys(edits: &[Edit]) -> String {
-    let keys: IndexSet<_> = edits.iter().filter_map(|it| it.name.split(' ').next()).collect();
-    let keys = Vec::from_iter(keys);
-    abridged(&keys, NAMED, |rest| format!(" and {}", count(rest, "other setting")))
-        .unwrap_or_else(|| listed(&keys))
+    let keys: IndexSet<_> = edits.iter().map(|it| &it.section).collect();
+    listed(&Vec::from_iter(keys))
 }
 
 fn with_value(edit: &Edit) -> String {

@@ -4,7 +4,7 @@
 function timelineSection(view, restarting, failing) {
   // If a service has an unknown value, the plan has its update only as the next one.
   const update = view.plan.update.filter((it) => restarting.includes(it.service) && !failing.includes(it.service)).map((it) => ({ ...it, deploy: true }));
-  const { element } = buildUpdates({ ...view, answer: { ...view.answer, order: null }, plan: { ...view.plan, update } });
+  const { element } = buildUpdates({ ...view, plan: { ...view.plan, update } });
   if (!element) return null;
   element.open = true;
   element.querySelector("h2").textContent = "Timeline";

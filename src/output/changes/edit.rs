@@ -18,6 +18,8 @@ use crate::rules::framework::edit::lines::steps;
 #[derive(Clone, Debug)]
 pub(super) struct Edit {
     pub name: String,
+    /// The [`top_key`] that it is under, such as `environment`.
+    pub section: String,
     /// At least one line such as `info → debug` or `+ --verbose`. Control characters are not escaped yet.
     pub lines: Vec<String>,
     pub place: Option<Place>,
@@ -52,6 +54,7 @@ impl Edit {
         let note = if field.is_explained { field.note.clone() } else { None };
         Self {
             name,
+            section: top_key(&field.name).to_owned(),
             lines: with_defaults(lines(field), field),
             place: field.place.as_ref().map(Place::from),
             note,
@@ -103,6 +106,13 @@ impl Edit {
     pub(super) fn key(&self) -> (&str, &[String]) {
         (&self.name, &self.lines)
     }
+}
+
+/// Shortens a field name to its key in the service, or to its key under `deploy`.
+pub(super) fn top_key(name: &str) -> &str {
+    let from = if name.starts_with("deploy.") { "deploy.".len() } else { 0 };
+    let end = name[from..].find(['.', ' ']).map_or(name.len(), |it| from + it);
+    &name[..end]
 }
 
 /// Splits a field name such as `volumes /data source` into the mount's target and the option.

@@ -5,7 +5,8 @@ use swarm_plan_core::plural::count;
 
 use crate::output::changes::answer::Content;
 use crate::output::changes::problem::ListedProblem;
-use crate::output::changes::summary;
+use crate::output::changes::summary::{self, Effect};
+use crate::output::changes::written;
 use crate::output::signs::Sign;
 use crate::output::text::{either, few};
 use crate::rules::framework::diagnostic::Severity;
@@ -61,13 +62,20 @@ impl Headline {
         let doubt = problems.first().filter(|it| it.sign == Sign::Unknown);
 
         let mut clauses = summary::clauses(&deployable);
-        clauses.extend(doubt.map(|it| it.block.message.clone()));
+        if let Some(doubt) = doubt {
+            clauses.push(doubt.block.message.clone());
+            clauses.extend(written::clause(all.iter().flat_map(|it| &it.rows)));
+        }
         if !blocked.is_empty() {
             clauses.push(still_blocked(&blocked, stacks.len()));
         } else if !existing.is_empty() {
             let existing = count_existing(&existing);
+            let restarts = stacks.iter().flat_map(|it| &it.effects).any(Effect::restarts);
+            let subject =
+                if stacks.len() == 1 { "the stack also has" } else { "the stacks also have" };
             match &mut clauses[..] {
                 [] => clauses.push(format!("no changes, but a deploy will run into {existing}")),
+                _ if !restarts => clauses.push(format!("{subject} {existing}")),
                 [only] if doubt.is_none() => *only = format!("{only}, which triggers {existing}"),
                 _ => clauses.push(format!("the deploy will run into {existing}")),
             }

@@ -11,6 +11,7 @@ use crate::output::changes::row::Row;
 use crate::output::changes::words;
 use crate::output::concern::ShownConcern;
 use crate::output::plan::problem_blocks;
+use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::Stops;
 use crate::rules::id;
 
@@ -36,13 +37,15 @@ impl Content {
             problem.help.push(help);
         }
 
-        match &mut problem.finding {
-            Some(finding) if is_rejected && row.edits.is_empty() && shown.told.is_empty() => {
-                if let Some(message) = &shown.message {
-                    finding.docker_error = Some(words::docker(message));
-                }
-            }
-            _ => self.rows.push(row),
+        let finding = problem.finding.as_mut().filter(|_| is_rejected);
+        let is_redundant = finding.is_some() && row.edits.is_empty() && shown.told.is_empty();
+        if let (Some(finding), Some(message)) = (finding, &shown.message)
+            && (is_redundant || finding.docker_error.is_some())
+        {
+            finding.docker_error = Some(words::docker(message));
+        }
+        if !is_redundant {
+            self.rows.push(row);
         }
     }
 
@@ -63,7 +66,9 @@ impl Content {
             })
         };
 
-        let index = position(&is_at_edit)
+        // In flow style, an existing finding about another key can be on the same line.
+        let index = position(&|it| it.is_new && is_at_edit(it))
+            .or_else(|| position(&is_at_edit))
             .or_else(|| position(&is_in_service))
             .or_else(|| self.problems.iter().position(|it| it.finding.is_none()))?;
         self.problems.get_mut(index)
@@ -93,10 +98,15 @@ impl Content {
                     && finding.service.as_ref().is_some_and(|it| block.services.contains(it))
             };
 
+            // If no finding explains the failure, the report has a problem for the plan's first error.
+            let is_failure = reviewed.diff.halt.is_none() && block.severity == Severity::Error;
+            let reports_it = |problem: &Problem| match &problem.finding {
+                Some(finding) => is_same(finding),
+                None => is_failure && problem.notes.is_empty() && problem.help.is_empty(),
+            };
+
             let mut is_reported = false;
-            for problem in
-                self.problems.iter_mut().filter(|it| it.finding.as_ref().is_some_and(is_same))
-            {
+            for problem in self.problems.iter_mut().filter(|it| reports_it(it)) {
                 problem.notes.extend_from_slice(&block.notes);
                 problem.help.extend_from_slice(&block.help);
                 is_reported = true;

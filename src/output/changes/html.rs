@@ -205,8 +205,9 @@ fn updates(body: &Body, has_plan: bool, page: &mut String) -> std::fmt::Result {
         writeln!(page, "</div>")?;
     }
 
-    for text in &body.remedies {
-        writeln!(page, "<p class=\"card change\">Help: {}</p>", prose(text))?;
+    if !body.remedies.is_empty() {
+        let lines: Vec<_> = body.remedies.iter().map(|it| format!("Help: {}", prose(it))).collect();
+        writeln!(page, "<p class=\"card change\">{}</p>", lines.join("<br>"))?;
     }
 
     let blocks = body.blocks(Reached::Yes);

@@ -11,6 +11,7 @@ use swarm_plan_core::plan::diff::{
 };
 use swarm_plan_core::plural::count;
 
+use crate::output::changes::edit::top_key;
 use crate::output::changes::effect::Restart;
 use crate::output::changes::problem::Problem;
 use crate::output::changes::{Comparison, Reviewed, words};
@@ -253,14 +254,7 @@ fn why(change: &Change) -> Option<String> {
         return Some(format!("{one} changed"));
     }
 
-    let mut short: Vec<&str> = names.iter().map(|it| top(it)).collect();
+    let mut short: Vec<&str> = names.iter().map(|it| top_key(it)).collect();
     short.dedup();
     (!short.is_empty()).then(|| format!("{} changed", few(&short)))
-}
-
-/// Shortens a field name to its key in the service, or to its key under `deploy`.
-fn top(name: &str) -> &str {
-    let from = if name.starts_with("deploy.") { "deploy.".len() } else { 0 };
-    let end = name[from..].find(['.', ' ']).map_or(name.len(), |it| from + it);
-    &name[..end]
 }

@@ -12,6 +12,7 @@ use crate::output::changes::headline::Headline;
 use crate::output::changes::place::{Place, Places};
 use crate::output::changes::row::Reached;
 use crate::output::changes::{View, left};
+use crate::output::finding::FindingBlock;
 use crate::output::links::Links;
 use crate::output::markdown::{Comment, code, folded, plain, with_code};
 use crate::output::plan::markdown_placement;
@@ -69,12 +70,16 @@ pub(super) fn body(
 fn problems(body: &Body, remark: Option<&str>, comment: &mut Comment) {
     let Headline { label, text, remarks, .. } = &body.headline;
     let label = label.as_ref().map(|it| plain(it) + ": ").unwrap_or_default();
-    comment.close(&format!("### {} {label}{}\n", body.status.emoji(), with_code(text)));
+    // A notification might show only the heading, so it names the services too.
+    let services = body.leading_problem().map(|it| plain(&it.block.context())).unwrap_or_default();
+    comment.close(&format!("### {} {label}{}{services}\n", body.status.emoji(), with_code(text)));
 
     let first = body
         .leading_problem()
         .into_iter()
-        .flat_map(|it| it.block.markdown_details(body.links))
+        .flat_map(|it| {
+            FindingBlock { services: Vec::new(), ..it.block.clone() }.markdown_details(body.links)
+        })
         .chain(remarks.iter().map(|it| with_code(it)))
         .chain(remark.map(str::to_owned));
     if let Some(text) = first.reduce(|all, it| format!("{all}<br>{it}")) {

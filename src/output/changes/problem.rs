@@ -158,7 +158,9 @@ impl Reviewed<'_> {
     /// Says how many tasks of the service with this key stay pending, if any do.
     fn pending(&self, key: Option<&str>) -> Option<String> {
         let service = self.plan?.services.iter().find(|it| it.key.is_some() && it.key == key)?;
-        (service.missing() > 0).then(|| format!("{} cannot run", count(service.missing(), "task")))
+        (service.missing() > 0).then(|| {
+            format!("{} cannot run and will stay pending", count(service.missing(), "task"))
+        })
     }
 
     fn failure_of_plan(&self) -> Option<String> {

@@ -7,6 +7,7 @@ use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
 
 use crate::output::changes::edit::{Edit, sizes};
 use crate::output::changes::place::Place;
+use crate::output::changes::written::EditedSetting;
 use crate::output::changes::{Review, Reviewed, document, words};
 use crate::output::concern::ShownConcern;
 use crate::output::signs::Sign;
@@ -57,6 +58,10 @@ pub(super) struct Row {
     pub routes: Vec<String>,
     /// Whether the comparison knows how to keep Docker from rejecting it.
     pub has_advice: bool,
+    /// Whether its edits only add or remove variables whose defaults give the same values.
+    pub has_no_effect: bool,
+    /// The settings of services that have an edit which could not be interpreted.
+    pub uninterpreted: Vec<EditedSetting>,
 }
 
 impl Row {
@@ -75,6 +80,8 @@ impl Row {
             callers: Vec::new(),
             routes: Vec::new(),
             has_advice: false,
+            has_no_effect: false,
+            uninterpreted: Vec::new(),
         }
     }
 
@@ -248,7 +255,9 @@ fn docker_error(
     // The finding and the edit already say what cannot change.
     let is_explained = change.fields.iter().any(|it| it.outcome == Outcome::Fails)
         && findings_about(review, change).any(|it| it.is_in_diff);
-    if change.is_unread() || is_explained {
+    let is_quoted =
+        findings_about(review, change).any(|it| it.is_in_diff && it.docker_error.is_some());
+    if change.is_unread() || is_explained || is_quoted {
         return None;
     }
 

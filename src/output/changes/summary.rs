@@ -138,6 +138,14 @@ impl Reviewed<'_> {
 }
 
 impl Effect {
+    /// Whether the deploy will or might replace the tasks of a service.
+    pub(super) fn restarts(&self) -> bool {
+        matches!(
+            self.event,
+            Event::Restarts | Event::MayRestart | Event::MayLeaveData | Event::RunsAgain
+        )
+    }
+
     fn downtime(&self) -> Option<&Downtime> {
         match &self.restart {
             Restart::Loses(downtime) => Some(downtime),
@@ -170,7 +178,7 @@ fn subject(effects: &[&Effect]) -> String {
 /// Says which objects have changed, for a stack that cannot be deployed.
 pub(super) fn changed_objects(stack: &Content) -> Option<String> {
     let prefix = format!("{}_", stack.name);
-    let edited = stack.rows.iter().filter(|row| !row.edits.is_empty());
+    let edited = stack.rows.iter().filter(|row| !row.edits.is_empty() && !row.has_no_effect);
     let edited = edited.map(|row| row.name.strip_prefix(&prefix).unwrap_or(&row.name));
     let names: IndexSet<_> =
         stack.effects.iter().map(|it| it.name.as_str()).chain(edited).collect();
@@ -303,6 +311,13 @@ fn omits_scaling(event: Event, effects: &[&Effect]) -> bool {
 /// Whether all effects have the same numbers of tasks.
 fn are_alike(effects: &[&Effect]) -> bool {
     effects.iter().all(|it| it.tasks == effects[0].tasks)
+}
+
+/// Names the stacks that Docker rejected before the change and accepts now, if there are any.
+pub(super) fn fixed_stacks(stacks: &[&Content]) -> Option<String> {
+    let fixed = stacks.iter().filter(|it| it.event == Some(StackEvent::Fixed));
+    let labels: Vec<_> = fixed.map(|it| it.label.as_str()).collect();
+    (!labels.is_empty()).then(|| StackEvent::Fixed.clause(&labels, stacks.len()))
 }
 
 /// What a change does to a stack as a whole.

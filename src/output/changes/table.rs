@@ -178,7 +178,10 @@ impl Table {
         let last_line = self.lines.len().checked_sub(1);
         let mut free_line_above = last_line.filter(|index| self.lines[*index].place.is_none());
         // If the heading is the name of a file, the edits only need their line numbers.
-        let heading = Places::of_file(block.targets[0].names[0]);
+        let heading = match block.targets[0].names[..] {
+            [only] if block.targets.len() == 1 => Places::of_file(only),
+            _ => Places::default(),
+        };
         let mut last_shown_places = &heading;
 
         for ((edit, places), name) in block.edits.iter().zip(names) {

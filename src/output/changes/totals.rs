@@ -27,7 +27,7 @@ pub(super) fn lines(stacks: &[&Content], problems: &[ListedProblem]) -> Vec<Stri
         restart: services_with(&[Outcome::Restart]),
         update: services_with(&[Outcome::InPlace, Outcome::Scale, Outcome::Unknown]),
         remove: services_with(&[Outcome::Delete]),
-        orphaned: stacks.iter().map(|it| it.orphaned).sum(),
+        orphaned: stacks.iter().filter(|it| it.halt.is_none()).map(|it| it.orphaned).sum(),
         findings: added.map(|it| it.block.severity).collect(),
     };
 

@@ -254,7 +254,7 @@ pub(super) fn halt(diff: &Diff, halt: Halt) -> Vec<String> {
     let stop = if halt.stage < Stage::Services {
         "The deploy will stop before it updates any service."
     } else {
-        "The deploy will stop partway through."
+        "The deploy will stop while it updates the services."
     };
     [stop.to_owned()].into_iter().chain(changed).collect()
 }

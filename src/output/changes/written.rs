@@ -1,15 +1,65 @@
 //! The rows for edits that are shown as they were written, because the comparison of the specs does not have them.
 
-use indexmap::IndexMap;
+use indexmap::{IndexMap, IndexSet};
+use swarm_plan_core::plural::plural;
 use swarm_plan_core::source::Sources;
 
-use crate::output::changes::edit::{Edit, of_lines, with_short_masks};
+use crate::output::changes::edit::{Edit, of_lines, top_key, with_short_masks};
 use crate::output::changes::place::Place;
 use crate::output::changes::row::Row;
 use crate::output::place;
 use crate::output::signs::Sign;
+use crate::output::text::few;
 use crate::rules::framework::change::{UnshownEdit, WrittenEdit, WrittenLine};
 use crate::secrecy::mask::Mask;
+
+/// The keys of a service whose change nearly always replaces its tasks.
+const RESTARTING_KEYS: [&str; 10] = [
+    "image",
+    "command",
+    "entrypoint",
+    "environment",
+    "env_file",
+    "healthcheck",
+    "volumes",
+    "configs",
+    "secrets",
+    "deploy.resources",
+];
+
+/// The key of a service under which a file was edited.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(super) struct EditedSetting {
+    service: String,
+    /// Empty if the edit is in the line of the service itself.
+    key: String,
+}
+
+impl EditedSetting {
+    /// Returns `None` for an edit that is not in a service.
+    fn of(edit: &WrittenEdit, mask: &Mask) -> Option<Self> {
+        let [section, service, keys @ ..] = &edit.keys[..] else { return None };
+        (section == "services")
+            .then(|| Self { service: mask.text(service), key: mask.text(top_key(&keys.join("."))) })
+    }
+
+    fn restarts(&self) -> bool {
+        RESTARTING_KEYS.contains(&self.key.as_str())
+    }
+}
+
+/// Returns the part of the first line that names the services with uninterpreted edits, if there are any.
+pub(super) fn clause<'a>(rows: impl Iterator<Item = &'a Row>) -> Option<String> {
+    let settings: IndexSet<_> = rows.flat_map(|it| &it.uninterpreted).collect();
+    let EditedSetting { service, key } = settings.first()?;
+    if settings.len() == 1 && !key.is_empty() {
+        return Some(format!("the edit changes `{key}` in service {service}"));
+    }
+
+    let services: IndexSet<_> = settings.iter().map(|it| &it.service).collect();
+    let noun = plural(services.len(), "service");
+    Some(format!("the edits are in {noun} {}", few(&Vec::from_iter(services))))
+}
 
 /// Returns a row for each service of `stack` that has such edits, and one for the rest of each file.
 pub(super) fn rows_of_stack(
@@ -36,6 +86,14 @@ pub(super) fn rows_of_stack(
             .entry((name.clone(), effect))
             .or_insert_with(|| Row::new(sign, "edit", name, effect.to_owned()));
         row.edits.push(shown(edit, keys, sources, mask));
+        row.has_no_effect = !variables.is_empty();
+
+        if let Some(setting) = EditedSetting::of(edit, mask).filter(|_| variables.is_empty()) {
+            if setting.restarts() {
+                "will probably restart".clone_into(&mut row.effect);
+            }
+            row.uninterpreted.push(setting);
+        }
     }
     rows.into_values().collect()
 }
@@ -49,6 +107,15 @@ pub(super) fn row_of_file(file: &str, edits: &[WrittenEdit], sources: &Sources) 
         "not part of any stack that was found".to_owned(),
     );
     row.edits = edits.iter().map(|it| shown(it, &it.keys, sources, &Mask::default())).collect();
+    row.uninterpreted =
+        edits.iter().filter_map(|it| EditedSetting::of(it, &Mask::default())).collect();
+
+    let restarting: IndexSet<_> =
+        row.uninterpreted.iter().filter(|it| it.restarts()).map(|it| &it.service).collect();
+    if !restarting.is_empty() {
+        let services = few(&Vec::from_iter(restarting));
+        row.notes.push(format!("If you deploy this file, {services} will probably restart."));
+    }
     (!edits.is_empty()).then_some(row)
 }
 
@@ -64,8 +131,10 @@ fn shown(edit: &WrittenEdit, keys: &[String], sources: &Sources, mask: &Mask) ->
     // A merge key changes the mapping that it is in.
     let keys: Vec<_> =
         keys.iter().filter(|key| *key != "<<" || keys.len() == 1).map(String::as_str).collect();
+    let name = mask.text(&keys.join("."));
     Edit {
-        name: mask.text(&keys.join(".")),
+        section: top_key(&name).to_owned(),
+        name,
         lines: of_lines(&values(&edit.removed), &values(&edit.added)),
         place,
         note: None,

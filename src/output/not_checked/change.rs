@@ -81,7 +81,8 @@ impl Gaps {
                 // Such a variable can restart a service without an edit.
                 Kind::EarlierValues => review.image_variables.contains(&gap.name),
                 Kind::Placement => moves_tasks || !is_old,
-                Kind::ImageLookups => true,
+                // A skipped file is only listed if the change edits it.
+                Kind::ImageLookups | Kind::SkippedFiles => true,
                 // A rotated secret keeps its key, and gets another name.
                 _ => !is_old || external.is_some_and(|it| it.is_newly_used),
             };

@@ -72,7 +72,8 @@ fn write_table(
     writeln!(out, "\nNot checked:")?;
     for (topic, subject) in topics.iter().zip(subjects) {
         if subject.is_none() {
-            writeln!(out, "  {}", wrap_to(&topic.subject(NAMED), MARGIN, 2 * MARGIN, width))?;
+            let subject = topic.subject_cut_to(WIDEST - MARGIN);
+            writeln!(out, "  {}", wrap_to(&subject, MARGIN, 2 * MARGIN, width))?;
         }
         write!(out, "  {}  ", padded(&subject.unwrap_or_default(), longest))?;
         Style::Dim.write_line(&wrap_to(&topic.explanation(), column, column, width), out)?;

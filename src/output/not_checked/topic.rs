@@ -97,6 +97,24 @@ impl UncheckedTopic<'_> {
         (1..=NAMED).rev().map(|most| self.subject(most)).find(|it| it.chars().count() <= room)
     }
 
+    /// Returns the subject with one name, and cuts off the start of that name to fit in `room` columns. A name with
+    /// spaces stays whole, because it can be wrapped.
+    pub(super) fn subject_cut_to(&self, room: usize) -> String {
+        const ELLIPSIS: &str = "...";
+
+        let whole = self.subject(1);
+        let excess = whole.chars().count().saturating_sub(room);
+        let mut names: Vec<String> = self.gaps.iter().map(|it| escaped(&it.name).into()).collect();
+        let end: String = names[0].chars().skip(excess + ELLIPSIS.len()).collect();
+        if excess == 0 || end.is_empty() || end.contains(' ') || self.coverage == Coverage::AllNames
+        {
+            return whole;
+        }
+
+        names[0] = format!("{ELLIPSIS}{end}");
+        self.subject_of(&shortened(&names, 1, "and"))
+    }
+
     /// Returns a phrase such as `images (use --images)`.
     pub(super) fn with_explanation(&self) -> String {
         format!("{} ({})", self.subject(NAMED), self.explanation())
@@ -141,7 +159,7 @@ impl UncheckedTopic<'_> {
             Kind::HiddenObjects => format!("whether Portainer hides {names}"),
             Kind::Images if self.coverage != Coverage::AllTopics => "images".to_owned(),
             Kind::ImageLookups | Kind::Images => noun("image"),
-            Kind::PartialStack => format!("what the deploy adds to {names}"),
+            Kind::PartialStack => format!("other files that might be deployed with {names}"),
             Kind::Files => noun("missing file"),
             Kind::StackName => noun("inferred stack name"),
             Kind::SkippedFiles => noun("skipped file"),

@@ -74,7 +74,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::USUAL
 };
 
-pub(crate) const TRAITS: Traits = Traits { is_of_repository: true, ..Traits::STOPS_NOTHING };
+pub(crate) const TRAITS: Traits =
+    Traits { is_of_repository: true, reports_unchecked_edits: true, ..Traits::STOPS_NOTHING };
 
 const BY_HAND: &str = "check by hand which services need it";
 

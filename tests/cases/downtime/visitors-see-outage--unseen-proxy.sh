@@ -16,6 +16,6 @@ networks: {edge: {external: true}}
 volumes: {data: {}}
 END
 sed s/web:1.0/web:1.1/ stack.yml > new.yml
-run plan -c stack.yml shop; says 'lose fewer requests.*traefik.swarm.lbswarm=true'; lacks start-first
+run plan -c stack.yml shop --show updates; says 'reduce failed requests.*traefik.swarm.lbswarm=true'; lacks start-first
 run diff -s shop stack.yml new.yml; lacks lbswarm
 run diff -s shop stack.yml new.yml --show all; says lbswarm

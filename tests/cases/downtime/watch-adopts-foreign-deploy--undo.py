@@ -24,7 +24,7 @@ def meanwhile(engine: Engine) -> None:
     Path("begun").unlink()
 
 
-for script, expected in (("release.sh", "Not followed: wiki.*shop_web is new"), ("any.sh", "wiki")):
+for script, expected in (("release.sh", "Not watched: wiki.*shop_web is new"), ("any.sh", "wiki")):
     threading.Thread(target=meanwhile, args=[Engine()], daemon=True).start()
     result = run(f"watch --timeout 30s -- sh {script}", PATH=f"{Path.cwd()}/bin:/usr/bin:/bin", NAME="shop")
     result.exits(1).says(expected).lacks(r"service rm|wiki_\w+ is new")

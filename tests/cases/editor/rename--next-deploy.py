@@ -14,7 +14,7 @@ for deploy, word, result, message in [
     (DEPLOY, "db:", "both write to `shop_data`; run `docker service rm shop_db`", ""),
     (DEPLOY.replace("-c", "--prune -c"), "db:", "  new:\n", ""),
     (DEPLOY, "web:\n", "  new:\n", "docker service rm shop_web"),
-    (DEPLOY, "inner", "[new]", "restarts `db`"),
+    (DEPLOY, "inner", "[new]", "will restart `db`"),
     (DEPLOY, "data:", "name: shop_data", ""),
 ]:
     commit({"deploy.sh": deploy, "stack.yml": STACK})

@@ -7,4 +7,4 @@ USE = "services:\n  web:\n    networks: [old]\n"
 commit({"stack.yml": WEB + "    volumes: [data:/srv]\nnetworks:\n  old:\nvolumes:\n  data:\n", "a.yml": USE, "b.yml": USE,
         "deploy.sh": "for it in a b; do docker stack deploy -c stack.yml -c $it.yml $it; done\n"})
 assert Window("a.yml").rename("old", "new") == Path("b.yml").read_text() == USE.replace("old", "new")
-assert "first give it the `name:`" in Window().rename("data", "files")
+assert "first set `name:`" in Window().rename("data", "files")

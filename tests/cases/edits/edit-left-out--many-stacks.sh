@@ -10,7 +10,7 @@ echo '    environment:' >> e.yml
 for number in $(seq 12); do echo "      - NAME_$number=\"x\"" >> e.yml; done
 echo '    working_dir: srv' >> f.yml
 for format in human markdown; do
-    run diff HEAD --format $format; exits 1; says '^[^a-z]* f:.* e:.*f_web.*e_web.*a_web'; lacks '✓|<details'
+    run diff HEAD --format $format; exits 1; says '^[^a-z]* f:.*stack e.*f_web.*e_web.*a_web'; lacks '✓|<details'
     for name in a b c d e f; do once "example/$name:1 → 2"; done
     for number in $(seq 12); do says "value of .NAME_$number[^0-9]"; done
 done

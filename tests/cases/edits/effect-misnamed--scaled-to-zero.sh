@@ -5,4 +5,4 @@ commit
 sed -i 's/replicas: 3/replicas: 2/' stack.yml
 run diff HEAD; says '^✓ shop: web will scale from 3 to 2 tasks'; lacks stop
 sed -i 's/replicas: 2/replicas: 0/; s/web:1/web:2/' stack.yml
-run diff HEAD; says 'shop: web stops'; says 'all 3 tasks stop'
+run diff HEAD; says 'shop: web will stop'; says 'all 3 tasks will stop'

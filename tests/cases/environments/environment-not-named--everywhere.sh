@@ -37,11 +37,11 @@ run diff production --git HEAD --format json; holds 'report["label"] == "shop (p
 sed -e 's/web:1/web:2/; s/postgres:15/postgres:15.9/' stack.yml > edited && mv edited stack.yml
 run diff --git HEAD; says '3 tasks, 1 at a time[^(]* \(in production\)'; lacks 'shop_db, shop_db'
 
-# With this many findings, the report leaves out the other notes.
+# A finding in a shared file names the stack that has it.
 put staging.yml <<'END'
 services:
   web: {privileged: true, restart: always, container_name: web, network_mode: host, cap_add: [ALL]}
   proxy: {image: portainer/portainer, environment: {API_PASSWORD: k8Jq2mZp7Lw4}, volumes: ["/:/host"]}
   cache: {image: "redis:7", ports: ["6379:6379"]}
 END
-run check; says 'local-volume-unpinned.*applies to shop \(staging\)'; lacks 'own local volumes'
+run check; says 'local-volume-unpinned.*applies to shop \(staging\)'; once 'own local volumes'

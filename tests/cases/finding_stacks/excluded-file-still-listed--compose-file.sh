@@ -8,4 +8,4 @@ run check; says 'skipped file docker-compose\.yml'; says 'skipped file old/compo
 
 echo 'exclude = ["docker-compose.yml", "old/**"]' | put swarm-plan.toml
 for command in check plan ports; do run "$command"; exits 0; lacks 'compose\.yml'; done
-run check -v; says 'docker-compose\.yml: the settings exclude it'
+run check -v; says 'docker-compose\.yml: excluded in swarm-plan\.toml'

@@ -26,7 +26,7 @@ END
 commit
 sed -i /staff/d stack.yml
 run check --new --format json; holds 'len(errors + warnings) == 1'
-run diff HEAD; once 'warning['; says 'board.example.org loses its login'
+run diff HEAD; once 'warning:'; says 'board.example.org will lose its authentication'
 git checkout -q .
 sed -i s/environment/enviroment/ stack.yml
 run diff HEAD; exits 1; lacks 'without a password'

@@ -19,7 +19,7 @@ commit
 gates() { run check --new --fail-on warning; exits "$1"; run diff HEAD --fail-on warning; exits "$1"; }
 sed -i '/^  api:/,$d' stack.yml
 run check --new --format json; holds 'len(errors + warnings) == 1'
-gates 1; says API_URL; says 'api.example.org goes away'
+gates 1; says API_URL; says 'api.example.org will no longer be reachable'
 line=$(grep -oPm 1 'stack.yml:\K\d+' <<< "$out")
 sed -i "${line}i $(grep -o '# swarm-plan: ignore[^`]*' <<< "$out")" stack.yml
 gates 0; says '^✓ shop: api will be removed'

@@ -19,5 +19,5 @@ commit
 sed -i s/dploy/deploy/ stack.yml
 run diff HEAD --fail-on warning; exits 0; says '^✓'
 sed -i s/postgres:16/postgres:17/ stack.yml
-run diff HEAD; exits 0; says '^! shop: PostgreSQL 17'
+run diff HEAD; exits 0; says '^! shop: warning: PostgreSQL 17'
 run check --new --fail-on warning; exits 1

@@ -7,4 +7,4 @@ echo 'print(1)' > app.py
 commit
 mkdir "$HOME/reports"
 run check --images=false --gate="$HOME/reports" --gate-base=HEAD~ --gate-only-new=true; exits 0
-grep -q '1 error was there before' "$HOME/reports/comment.md" || fail 'the summary lacks the error'
+grep -q '1 existing error' "$HOME/reports/comment.md" || fail 'the summary lacks the error'

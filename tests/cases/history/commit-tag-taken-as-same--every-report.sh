@@ -16,4 +16,6 @@ run check --gate="$HOME/reports" --gate-base=HEAD~; exits 0; says '`TAG` is the 
 [ ! -e "$HOME/reports/touched" ] || fail 'a commit of code would get a comment'
 
 sed -i s/2.0/2.1/ wiki.yml
-run diff HEAD; says '^✓ wiki: wiki restarts.*Not checked.*TAG'
+run diff HEAD; says '^✓ wiki: wiki will restart'; lacks TAG
+sed -i 's/:${TAG}/-next&/' stack.yml
+run diff HEAD; says 'Not checked.*TAG'

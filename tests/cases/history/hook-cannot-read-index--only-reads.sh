@@ -5,7 +5,7 @@ commit
 sed -i s/1.4/1.5/ stack.yml; git add stack.yml
 objects=$(git count-objects)
 touch .git/index.lock
-GIT_TRACE=$HOME/trace GIT_INDEX_FILE=.git/index hook; exits 0; says 'nothing new in shop'
+GIT_TRACE=$HOME/trace GIT_INDEX_FILE=.git/index hook; exits 0; says 'no new problems in shop'
 [ "$(git count-objects)" = "$objects" ] || fail 'the hook stores objects'
 [ "$(grep -c 'built-in: git' "$HOME/trace")" -le 4 ] || fail "Git runs too often: $(cat "$HOME/trace")"
 rm .git/index.lock

@@ -11,7 +11,7 @@ accept() {
     run diff HEAD --fail-on warning; exits 1; says "ignore\[$2\]"
     hook --fail-on warning; exits 1; says "ignore\[$2\]"
     sed -i "s|^  db:|  # swarm-plan: ignore[$2] planned\n&|" stack.yml
-    run diff HEAD --fail-on warning; exits 0; lacks 'comment ignores'
+    run diff HEAD --fail-on warning; exits 0; lacks 'ignored by a comment:'
     commit
 }
 accept s/15.8/16.4/ 'image-major-jump: 16'

@@ -8,9 +8,9 @@ commit
 
 echo two > site.txt; commit
 echo three > site.txt; run diff HEAD; exits 1
-echo one > site.txt; run diff HEAD; exits 0; says 'warning\[config-content-changed\]'; lacks 'deploy stops'
+echo one > site.txt; run diff HEAD; exits 0; says '^! shop: warning: [^=]* config-content-changed'; lacks 'deploy will (stop|fail)'
 
 # A revert excuses no other failure.
-sed -i s/replicated/global/ stack.yml; run diff HEAD; exits 1; says 'error\[service-mode-changed\]'
+sed -i s/replicated/global/ stack.yml; run diff HEAD; exits 1; says '^✗ shop: error: [^=]* service-mode-changed'
 commit
-sed -i s/global/replicated/ stack.yml; run diff HEAD; exits 0; says 'warning\[service-mode-changed\]'; lacks 'service rm'
+sed -i s/global/replicated/ stack.yml; run diff HEAD; exits 0; says '^! shop: warning: [^=]* service-mode-changed'; lacks 'service rm'
