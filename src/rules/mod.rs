@@ -4,8 +4,10 @@
 //! `refusals/table.rs`, and `refusals/pages/` holds their documentation.
 //!
 //! The module comment of a rule's file is its documentation: one sentence, then `## Why`,
-//! `## Example`, `## Fix` and `## Source`, which cites where the behavior is defined. The tests run
-//! its fenced blocks as examples:
+//! `## Example`, `## Fix`, an optional `## Details` for requirements and exceptions, and `## Source`,
+//! which cites where the behavior is defined. Write examples as whole files: `framework/captions.rs`
+//! adds their captions and turns fixes into diffs. `UPDATE=1 cargo test rule_pages::` writes the page
+//! to `docs/rules`, with the findings of each example. The tests run the fenced blocks:
 //!
 //! - ` ```yaml bad ` is a stack that triggers this rule and no other. If another finding is
 //!   unavoidable, write ` ```yaml bad also other-rule `. ` ```yaml good ` must have no finding of

@@ -7,7 +7,7 @@
 //!
 //! ## Example
 //!
-//! This rule needs Git: `check --new`, the hook, or `diff` with a revision. `HEAD/` marks the files of the last commit.
+//! This rule compares your files with a Git revision, so it runs in `check --new`, the hook and `diff`.
 //!
 //! ```text HEAD/versions.json
 //! {"web": "4.2"}
@@ -41,6 +41,8 @@
 //! export TAG=5.0
 //! docker stack deploy -c stack.yml shop
 //! ```
+//!
+//! ## Details
 //!
 //! The report has the status `?`, which fails nothing unless you raise the severity of this rule.
 //!
