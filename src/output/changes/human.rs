@@ -201,7 +201,7 @@ fn write_tables(
     let write = |title: Option<&str>, table: Table, out: &mut dyn WriteColor| {
         if !table.is_empty() {
             writeln!(out)?;
-            title.iter().try_for_each(|it| writeln!(out, "{it}"))?;
+            title.iter().try_for_each(|it| writeln!(out, "{}", wrap(it, 0, 0, view)))?;
         }
         table.write(out)
     };
