@@ -611,9 +611,10 @@ fn both_jobs_give_one_verdict_for_every_event() {
         for (edit, fails) in [("s/1.26/1.27/", false), ("s/:16/:17/", has_change)] {
             for (code, log) in jobs_for(event, reference, edit) {
                 let found = (code, log.contains("image-major-jump"), log.contains(base));
+                // Without a change, the job still warns about a commit that failed it.
                 assert_eq!(
                     found,
-                    (i32::from(fails), fails, true),
+                    (i32::from(fails), edit.contains(":17"), true),
                     "{event} {reference} {edit}\n{log}"
                 );
             }

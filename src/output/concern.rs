@@ -1,7 +1,7 @@
 //! The findings that keep a deploy from getting a tick, as `diff` and `plan` show them.
 
 use serde::{Serialize, Serializer};
-use swarm_plan_core::plan::Plan;
+use swarm_plan_core::plan::{Cause, Plan, Problem};
 
 use crate::analysis::outcome;
 use crate::output::finding::{FindingBlock, FindingLocation, HelpLine, IgnoreHint};
@@ -134,7 +134,11 @@ impl ShownConcern {
 
     /// Whether a plan reports the same problem, at least as severely.
     pub(super) fn is_in_plan(&self, plan: &Plan) -> bool {
-        let is_enough = |it: &swarm_plan_core::plan::Problem| it.cause.is_fatal() || !self.breaks;
+        let is_enough = |it: &Problem| match self.stops {
+            // Pending tasks don't explain why the deploy command fails.
+            Stops::Deploy => matches!(it.cause, Cause::NoQuorum | Cause::Refused),
+            Stops::Tasks | Stops::Nothing => it.cause.is_fatal() || !self.breaks,
+        };
         self.is_of_placement && plan.problems().iter().any(is_enough)
     }
 

@@ -58,7 +58,10 @@ fn looks_like_template(line: &str) -> bool {
     let is_capitalized =
         |word: &str| word.len() > 2 && word.chars().all(|it| it.is_ascii_uppercase() || it == '_');
     DELIMITERS.iter().any(is_delimited)
-        || value.split([' ', ':', '/', '"', '\'']).any(is_capitalized)
+        || value
+            .split([' ', ':', '/', ',', '[', ']', '"', '\''])
+            .map(|it| it.trim_end_matches('}'))
+            .any(is_capitalized)
 }
 
 /// Whether Docker refuses the file as it is, for another reason than a typo.

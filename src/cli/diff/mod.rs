@@ -38,6 +38,9 @@ pub(super) fn run(
 
     let mut projects = words::resolve(&mut args, global)?;
     let mut sides = sides(&args, &mut projects, global)?;
+    if let Some(path) = &args.check {
+        saved::use_saved_names(path, &mut sides.pairs);
+    }
 
     let outcome = if !sides.one {
         many::run(sides.pairs, &sides.rest, &args, global, terminal)?

@@ -260,7 +260,11 @@ impl Base {
                 if facts.lost.is_empty() {
                     facts.unread_env_files = lost::unread_env_files(before, after);
                 }
-                facts.fixes_rejection = old.findings.iter().any(Finding::is_rejection)
+                // A file that a commit lacks might still have existed when it was deployed.
+                let missing_file = [rules::id::MISSING_FILE, rules::id::ENV_FILE_MISSING];
+                let was_rejected =
+                    |it: &Finding| it.is_rejection() && !missing_file.contains(&it.rule);
+                facts.fixes_rejection = old.findings.iter().any(was_rejected)
                     && !new.findings.iter().any(Finding::is_rejection);
                 facts.destination = destination::between(deploy, now);
                 facts.earlier_name = deploy.other_inferred_name(now).cloned();

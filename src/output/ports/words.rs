@@ -207,7 +207,10 @@ pub(super) fn blocked_findings(matrix: &Matrix, groups: &[Group]) -> Vec<Finding
 
 /// Says how many nodes the list assumes, if the real ones are unknown.
 pub(super) fn assumed_nodes(extras: &PortsExtras) -> Option<String> {
-    Some(format!("This list assumes {}. Use --live or nodes.yml for your own.", extras.assumed?))
+    Some(format!(
+        "This list assumes {}. Use --live, or list your nodes in nodes.yml.",
+        extras.assumed?
+    ))
 }
 
 /// The closed ports that cut off a node or a task. Neither `ports` nor `plan` has a tick with them.

@@ -157,6 +157,6 @@ fn timeline(
     let mut chart = prepared.with_assumed_plan(comparison.sources, times, chart_of)??;
     chart
         .assumptions
-        .push("The nodes are assumed too. Use --live or nodes.yml for your own.".to_owned());
+        .push("The nodes are assumed too. Use --live, or list your nodes in nodes.yml.".to_owned());
     Some(chart)
 }

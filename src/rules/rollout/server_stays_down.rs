@@ -90,7 +90,7 @@ fn check_program(service: &Named<Service>, stack: &Stack, found: &mut Findings) 
     let note = if stops_cleanly(service) {
         "Its process exits with 0 when it is stopped, which does not count as a failure."
     } else {
-        "Many servers exit with 0 when they are stopped, which does not count as a failure."
+        "Swarm stops an unhealthy task. If it then exits with 0, `on-failure` will not restart it."
     };
     let conflicts =
         service.restart.iter().any(|it| !matches!(it.as_str(), "always" | "unless-stopped"));

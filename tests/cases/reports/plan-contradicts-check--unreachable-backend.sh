@@ -17,8 +17,8 @@ services:
         traefik.http.services.web.loadbalancer.server.port: "8080"
 networks: {public: {}, inner: {}}
 END
-run plan; says shop_web; lacks 'behind Traefik'
+run plan; says shop_web; lacks 'via Traefik'
 sed -i 's/\[inner\]/[public]/' stack.yml
-run plan; says 'behind Traefik'
+run plan; says 'via Traefik'
 sed -i /server.port/d stack.yml
-run plan; says shop_web; lacks 'behind Traefik'
+run plan; says shop_web; lacks 'via Traefik'

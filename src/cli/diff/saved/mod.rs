@@ -2,6 +2,7 @@
 //! still make them.
 
 mod changes;
+mod names;
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -20,6 +21,8 @@ use crate::cli::{terminal, write};
 use crate::deploy;
 use crate::output::{Comparison, Overview, PlanFormat, Reviewed, StackChange, View};
 use crate::secrecy::mask::stream;
+
+pub(super) use names::use_saved_names;
 
 /// The current changes in both forms that `--check` needs.
 #[derive(Default)]

@@ -124,7 +124,7 @@ impl<'a> SearchSpace<'a> {
             match self.all_outcomes() {
                 Some(outcomes) => search.complete_with(outcomes),
                 None => {
-                    search.extend(self.random_trials(affordable.min(MAX_RANDOM_TRIALS)).map(run))
+                    search.extend(self.random_trials(affordable.min(MAX_RANDOM_TRIALS)).map(run));
                 }
             }
         }

@@ -70,8 +70,8 @@ pub(in crate::output) fn order_sentence(
 
     let advice = match steps.iter().flatten().count() {
         _ if known_to_change => "To be safe, deploy",
-        2 => "If both change, deploy",
-        _ => "If several change, deploy",
+        2 => "If you change both, deploy",
+        _ => "If you change several of them, deploy",
     };
     Some(format!("Swarm updates services in parallel. {advice} {order}."))
 }

@@ -24,7 +24,9 @@ pub(super) fn add_docker_notes(problem: &Problem, finding: &mut Diagnostic) {
         Step::Read | Step::File(..) | Step::Image => format!("{docker} will reject the file."),
         Step::Networks => format!("{deploy} will fail before it creates anything."),
         Step::Secrets | Step::Configs | Step::Services => {
-            format!("{deploy} will fail before it updates any service, but might create networks first.")
+            format!(
+                "{deploy} will fail before it updates any service, but might create networks first."
+            )
         }
         Step::Manager => format!("{deploy} will fail, and might leave the stack partly updated."),
     });
