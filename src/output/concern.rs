@@ -7,11 +7,12 @@ use crate::analysis::outcome;
 use crate::output::finding::{FindingBlock, FindingLocation, HelpLine, IgnoreHint};
 use crate::output::signs::Sign;
 use crate::output::{Mark, fingerprint};
+use crate::rules;
+use crate::rules::framework::change::ChangeDoubt;
 use crate::rules::framework::copies::Copies;
 use crate::rules::framework::diagnostic::{DOCKER_ERROR, Severity};
 use crate::rules::framework::identity::Identity;
 use crate::rules::framework::rule::{Group, Harm, Stops};
-use crate::rules::{self, ChangeDoubt};
 
 /// A finding that affects the verdict on a deploy.
 #[derive(Clone, Debug, Serialize)]

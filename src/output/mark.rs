@@ -3,11 +3,12 @@
 use std::cmp::Reverse;
 
 use crate::output::{CheckExtras, CheckView, Checked, few, fingerprint};
+use crate::rules;
+use crate::rules::framework::change::ChangeDoubt;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::finding::{Finding, Listing};
 use crate::rules::framework::identity::Identity;
 use crate::rules::framework::rule::{Harm, Stops};
-use crate::rules::{self, ChangeDoubt};
 
 /// The facts that go with one finding of a report.
 #[derive(Clone, Debug)]

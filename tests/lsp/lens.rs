@@ -101,7 +101,8 @@ fn lenses_show_duration_and_pending_tasks_with_an_inventory() {
     let at_once = "replicas: 3\n      update_config: {parallelism: 0}";
     client.replace(&uri, &STACK.replace("1.27", "1.28").replace("replicas: 3", at_once));
     let titles = lenses(&mut client, &uri);
-    assert!(titles[0].starts_with("1 will restart 3 tasks, down for "), "{titles:?}");
+    assert!(titles[0].contains("all 3 replicas of web down at the same time"), "{titles:?}");
+    assert!(titles[0].contains("; will restart 3 tasks, down for"), "{titles:?}");
     let placed = "replicas: 3\n      placement: {constraints: [node.labels.disk == ssd]}";
     client.replace(&uri, &STACK.replace("replicas: 3", placed));
     assert_eq!(lenses(&mut client, &uri), [""; 0], "a diagnostic says it");

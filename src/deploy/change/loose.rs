@@ -16,8 +16,8 @@ use crate::deploy::report::{StackReport, Stacks};
 use crate::deploy::{StackDeploy, full_path, relative};
 use crate::repository::discovery::{Inventories, Project};
 use crate::rules;
-use crate::rules::ChangeDoubt;
 use crate::rules::advice::Action;
+use crate::rules::framework::change::ChangeDoubt;
 use crate::rules::framework::change::ScriptError;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 

@@ -126,3 +126,28 @@ impl ChangeFacts {
         !self.lost.is_empty() || self.destination.is_some()
     }
 }
+
+/// Why the effect of a change is unknown. A report combines several of these into one sentence.
+#[derive(Clone, Debug, Default)]
+pub(crate) enum ChangeDoubt {
+    /// These files have changed, but were not checked.
+    UncheckedFiles(Vec<String>),
+    /// A shell cannot run this script as intended.
+    BrokenScript(String),
+    /// The message cannot be combined with others.
+    #[default]
+    Other,
+}
+
+impl ChangeDoubt {
+    /// Returns a copy in which `convert` has replaced each path.
+    pub(crate) fn map_paths(&self, convert: impl Fn(&str) -> String) -> Self {
+        match self {
+            Self::UncheckedFiles(files) => {
+                Self::UncheckedFiles(files.iter().map(|file| convert(file)).collect())
+            }
+            Self::BrokenScript(file) => Self::BrokenScript(convert(file)),
+            Self::Other => Self::Other,
+        }
+    }
+}

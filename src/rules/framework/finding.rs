@@ -6,8 +6,8 @@ use swarm_plan_core::source::Sources;
 
 use crate::models::calls::route::RouteFault;
 use crate::models::subject::Subject;
-use crate::rules::ChangeDoubt;
 use crate::rules::framework::assumption::Assumption;
+use crate::rules::framework::change::ChangeDoubt;
 use crate::rules::framework::copies::{Copies, InFile};
 use crate::rules::framework::diagnostic::{DOCKER_ERROR, Diagnostic, Severity};
 use crate::rules::framework::identity::Identity;

@@ -69,8 +69,7 @@ fn check(diff: &Diff, _: &Deployment, found: &mut Findings) {
         let keys: IndexSet<&str> =
             change.fields.iter().filter_map(|it| it.name.split(' ').next()).collect();
         let names = together(keys);
-        let message =
-            format!("Docker will ignore changes to network {}: {names}", code(&change.name));
+        let message = format!("Docker ignores changes to network {}: {names}", code(&change.name));
         found.report(span, message).help(
             "use a new name for the network in each stack that joins it; its services will restart",
         );

@@ -62,7 +62,7 @@ use crate::models::files::mention;
 use crate::models::services::services_key;
 use crate::models::subject::Subject;
 use crate::models::words::{code, path, together};
-use crate::rules::framework::change::ScriptError;
+use crate::rules::framework::change::{ChangeDoubt, ScriptError};
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::rule::{Check, Deployment, Findings, Group, Preset, Rule, Traits};
 
@@ -255,31 +255,6 @@ fn has_changed(files: &[String]) -> String {
 /// Whether a finding only gives its report the sign `?`. If the settings raise its level, it is listed like any other.
 pub(crate) fn is_doubt(rule: &str, level: Severity) -> bool {
     rule == RULE.id && level < Severity::Warning
-}
-
-/// What such a finding is about, so that a report can combine several into one sentence.
-#[derive(Clone, Debug, Default)]
-pub(crate) enum ChangeDoubt {
-    /// These files have changed, but were not checked.
-    UncheckedFiles(Vec<String>),
-    /// A shell cannot run this script as intended.
-    BrokenScript(String),
-    /// The message cannot be combined with others.
-    #[default]
-    Other,
-}
-
-impl ChangeDoubt {
-    /// Returns a copy in which `convert` has replaced each path.
-    pub(crate) fn map_paths(&self, convert: impl Fn(&str) -> String) -> Self {
-        match self {
-            Self::UncheckedFiles(files) => {
-                Self::UncheckedFiles(files.iter().map(|file| convert(file)).collect())
-            }
-            Self::BrokenScript(file) => Self::BrokenScript(convert(file)),
-            Self::Other => Self::Other,
-        }
-    }
 }
 
 /// Joins such findings, each with its message, into one sentence. Returns `None` if there are none.

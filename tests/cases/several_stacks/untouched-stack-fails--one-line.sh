@@ -15,8 +15,8 @@ for format in human markdown; do
     done
 done
 run diff --git HEAD --changed; exits 0
-run diff --git HEAD --show all; says 'gpu_web.1 will stay pending'
-run diff --git HEAD gpu; exits 1; says 'gpu_web.1 will stay pending'; says '--changed'
+run diff --git HEAD --show all; says '1 task of gpu_web cannot run'
+run diff --git HEAD gpu; exits 1; says '1 task of gpu_web cannot run'; says '--changed'
 run diff --git HEAD blog; exits 0; lacks 'gpu'
 commit
 for format in human markdown; do run diff --git HEAD --format $format; exits 1; says 'gpu=yes'; says 'key.txt'; done

@@ -7,7 +7,7 @@ use serde_json::Value;
 use swarm_plan_core::source::read_json;
 
 use crate::cli::diff::pair::{Old, Pair};
-use crate::deploy;
+use crate::deploy::{self, StackDeploy};
 use crate::repository::disk::stack_name;
 
 /// Names each unnamed stack after its directory, if the saved changes at `path` do.
@@ -17,16 +17,15 @@ use crate::repository::disk::stack_name;
 pub(in crate::cli::diff) fn use_saved_names(path: &Path, pairs: &mut [Pair]) {
     let Some(saved) = saved_names(path) else { return };
     for pair in pairs {
-        let old = match &mut pair.old {
-            Old::Revision { deploy, .. } => deploy.as_deref_mut(),
-            _ => None,
-        };
-        for deploy in pair.new.iter_mut().chain(old) {
-            if deploy.name.is_none() && !saved.contains(&deploy.stack_name()) {
-                let directory_name = deploy.directory().ok().map(|it| stack_name(&it));
-                deploy.name = directory_name.filter(|it| saved.contains(it));
-            }
+        let is_unnamed = |it: &StackDeploy| it.name.is_none() && !saved.contains(&it.stack_name());
+        let Some(new) = pair.new.as_mut().filter(|it| is_unnamed(it)) else { continue };
+        let directory_name = new.directory().ok().map(|it| stack_name(&it));
+        let Some(name) = directory_name.filter(|it| saved.contains(it)) else { continue };
+
+        if let Old::Revision { deploy: Some(old), .. } = &mut pair.old {
+            old.name = Some(name.clone());
         }
+        new.name = Some(name);
     }
 }
 
