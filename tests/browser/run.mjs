@@ -333,7 +333,7 @@ const tests = {
     assert.equal(await box("traefik", "port").innerText(), "ports 80, 443");
     assert.deepEqual(await box("api").locator(".networks > span").allInnerTexts(), ["app", "data", "edge"]);
     assert.deepEqual(await marks(), {
-      "api": "↻ some requests fail for up to 26s via Traefik\n! needs cache", "cache": "↻ down for 12s", "worker": "+ new", "api.example.com": "! needs cache", "shop.example.com": "! needs cache",
+      "api": "↻ some requests fail for up to 26s until Traefik reroutes\n! needs cache", "cache": "↻ down for 12s", "worker": "+ new", "api.example.com": "! needs cache", "shop.example.com": "! needs cache",
     });
     await page.locator("#map select").selectOption({ label: "without w1" });
     assert.equal((await marks()).db, "✗ stays down");

@@ -142,7 +142,8 @@ fn report_in_memory(case: &Case, id: &str) -> String {
     let mut out = NoColor::new(Vec::new());
     let view = CheckView { folder: Path::new(FOLDER), ..CheckView::of(&stacks) };
     CheckFormat::Human.write(view, &mut out).unwrap();
-    String::from_utf8(out.into_inner()).unwrap()
+    // The program prints locations relative to the current directory.
+    String::from_utf8(out.into_inner()).unwrap().replace(&format!("--> {FOLDER}/"), "--> ")
 }
 
 /// Turns the IDs of other rules, and references such as `moby/moby#35048`, into links.

@@ -4,7 +4,6 @@ use std::collections::BTreeSet;
 
 use indexmap::{IndexMap, IndexSet};
 use rustc_hash::FxHashSet;
-use swarm_plan_core::plural::plural;
 
 use crate::output::changes::answer::Content;
 use crate::output::changes::edit::Edit;
@@ -289,8 +288,7 @@ fn notes(mentions: &[Mention], edits: &[Vec<&Edit>]) -> Vec<String> {
         users.push(format!("Used by {}.", few(&Vec::from_iter(callers))));
     }
     if !routes.is_empty() {
-        let noun = plural(routes.len(), "route");
-        users.push(format!("Affects the {noun} {}.", few(&Vec::from_iter(routes))));
+        users.push(format!("Serves requests for {}.", few(&Vec::from_iter(routes))));
     }
     notes.chain((!users.is_empty()).then(|| users.join(" "))).collect()
 }

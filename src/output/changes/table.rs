@@ -192,7 +192,12 @@ impl Table {
 
             if let Some(heading) = name.heading {
                 self.lines.push(Line::default());
-                self.append(&Line::of(&[(Style::Plain, heading)]), EDITS, EDITS + GAP);
+                let heading = if name.text.starts_with('.') {
+                    format!("under {heading}:")
+                } else {
+                    heading.to_owned()
+                };
+                self.append(&Line::of(&[(Style::Plain, heading.as_str())]), EDITS, EDITS + GAP);
                 free_line_above = Some(self.lines.len() - 1);
             }
 

@@ -1,10 +1,10 @@
 //! What a comparison did not check. The report names what the change newly depends on, and only counts the rest.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io;
 
 use swarm_plan_core::plan::diff::Outcome;
-use swarm_plan_core::plural::{NAMED, count};
+use swarm_plan_core::plural::{NAMED, count, joined};
 use termcolor::WriteColor;
 
 use crate::analysis::not_checked::{Gap, Kind, NotChecked};
@@ -152,7 +152,8 @@ impl Gaps {
         relevant.remove_usual();
 
         let others = topics(&relevant, Coverage::Usual);
-        let is_alone = phrases.is_empty() && others.len() == 1 && self.unchanged_count() == 0;
+        let is_alone =
+            phrases.is_empty() && others.len() == 1 && self.unchanged_counts().is_empty();
         for topic in others {
             // A bare path would not say what is wrong with it.
             let needs_reason = matches!(topic.kind, Kind::UnreadParts | Kind::ImageLookups);
@@ -175,8 +176,9 @@ impl Gaps {
             return None;
         }
 
-        if let unchanged @ 1.. = self.unchanged_count() {
-            topics.push(count(unchanged, "unchanged input"));
+        let unchanged = self.unchanged_counts();
+        if !unchanged.is_empty() {
+            topics.push(format!("{} that this change does not touch", joined(&unchanged, "and")));
         }
         // A topic can be a list itself, so commas alone could not separate more than two.
         let separator = if topics.len() == 2 { ", and " } else { "; " };
@@ -188,16 +190,21 @@ impl Gaps {
         let has_others = !self.images.is_empty()
             || !self.contents.is_empty()
             || self.required.iter().next().is_some();
-        !has_others && self.unchanged_count() == 0 && self.phrases().len() == 1
+        !has_others && self.unchanged_counts().is_empty() && self.phrases().len() == 1
     }
 
-    fn unchanged_count(&self) -> usize {
+    /// Counts the gaps that the change does not touch by kind, as in `2 variables`.
+    fn unchanged_counts(&self) -> Vec<String> {
         // A variable is listed twice, for its value today and for its value in the last deploy.
         let unnamed = self
             .unchanged
             .each()
             .filter(|(kind, gap)| !kind.is_usual() && !self.relevant.has(Kind::EarlierValues, gap));
-        unnamed.map(|(_, gap)| &gap.name).collect::<BTreeSet<_>>().len()
+        let mut names: BTreeMap<_, BTreeSet<_>> = BTreeMap::new();
+        for (kind, gap) in unnamed {
+            names.entry(counted_noun(kind)).or_default().insert(&gap.name);
+        }
+        names.into_iter().map(|(noun, names)| count(names.len(), noun)).collect()
     }
 
     /// Writes the line or the whole section for a terminal, after an empty line.
@@ -246,5 +253,18 @@ impl<'a> FromIterator<&'a Self> for Gaps {
             sum.unchanged.extend(&stack.unchanged);
         }
         sum
+    }
+}
+
+/// Returns the noun under which the gaps of a kind are counted.
+fn counted_noun(kind: Kind) -> &'static str {
+    match kind {
+        Kind::ExternalNetworks => "external network",
+        Kind::ExternalSecrets => "external secret",
+        Kind::ExternalConfigs => "external config",
+        Kind::Variables | Kind::EarlierValues | Kind::Ports => "variable",
+        Kind::Placement => "service placement",
+        Kind::Files | Kind::PartialStack | Kind::ConfigCalls | Kind::UnreadParts => "file",
+        _ => "other input",
     }
 }

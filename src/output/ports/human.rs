@@ -88,8 +88,13 @@ fn verdict(matrix: &Matrix, view: &PortsView, extras: &PortsExtras) -> (Sign, St
     let exposed: Vec<String> = exposed.map(|it| it.ports.to_string()).collect();
     match &exposed[..] {
         [] => {}
-        [port] => risks.push(format!("published port {port} is a security risk")),
-        ports => risks.push(format!("published ports {} are a security risk", few(ports))),
+        [port] => risks.push(format!(
+            "published port {port} is a security risk (run `swarm-plan check` to see why)"
+        )),
+        ports => risks.push(format!(
+            "published ports {} are a security risk (run `swarm-plan check` to see why)",
+            few(ports)
+        )),
     }
     if !risks.is_empty() {
         return (Sign::Risk, risks.join("; "));

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use swarm_plan_core::cluster::firewall::{Ports, Transport};
-use swarm_plan_core::ports::{Matrix, Purpose, Row};
+use swarm_plan_core::ports::{DYNAMIC_PORTS, Matrix, Purpose, Row};
 
 use crate::output::finding::{FindingBlock, HelpLine};
 use crate::output::plan::{Cell, Table};
@@ -85,7 +85,16 @@ pub(super) fn table(matrix: &Matrix, groups: &[Group], extras: &PortsExtras) -> 
             Some(finding) => format!(" ({})", objection::label(finding)),
             None => String::new(),
         };
-        add([from, &place(matrix, group), &group.ports, &(purpose(group.purpose) + &remark)]);
+        let is_dynamic =
+            |row: &&Row| matches!(&row.ports, Ports::Of(_, range) if *range == DYNAMIC_PORTS);
+        let choice =
+            if group.rows.iter().any(is_dynamic) { ", on a port that Swarm picks" } else { "" };
+        add([
+            from,
+            &place(matrix, group),
+            &group.ports,
+            &(purpose(group.purpose) + choice + &remark),
+        ]);
     }
 
     if !matrix.unforeseen.is_empty() {
@@ -332,7 +341,8 @@ pub(super) fn warnings(matrix: &Matrix) -> Vec<String> {
 
     if let Some(published) = first(|it| !it.is_inner()) {
         let ports = &published.ports;
-        warnings.push(format!("ufw and firewalld do not block published ports such as {ports}."));
+        warnings
+            .push(format!("Published ports such as {ports} bypass your ufw and firewalld rules."));
     }
     warnings
 }

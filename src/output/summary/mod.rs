@@ -222,11 +222,11 @@ impl Corrections {
         if !self.guessed.is_empty() {
             let names: Vec<_> = self.guessed.iter().map(|it| format!("`{it}`")).collect();
             let inferred = match names.len() {
-                1 => "this stack was inferred from its files",
-                _ => "these stacks were inferred from their files",
+                1 => "this stack was inferred from file names",
+                _ => "these stacks were inferred from file names",
             };
             sentences.push(format!(
-                "No deploy command names {}, so {inferred}. If that is wrong, run `swarm-plan init`.",
+                "No `docker stack deploy` command was found for {}, so {inferred}. If that is wrong, run `swarm-plan init`.",
                 few(&names)
             ));
         }

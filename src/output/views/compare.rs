@@ -148,7 +148,8 @@ fn review(new: NewSide, old: &OldState, comparison: Comparison, options: Options
         fixes_rejection: (is_old_refused
             || old.fixed_rejection.is_some()
             || change.fixes_rejection)
-            && diff.succeeds(),
+            && diff.succeeds()
+            && !outcome.report.findings.iter().any(|it| it.is_new && it.is_rejection()),
     }
 }
 

@@ -8,8 +8,6 @@
 //!
 //! ## Example
 //!
-//! The registry reports:
-//!
 //! ```json registry.json
 //! {"images": {"registry.example.com/shop:4.20": {"access": "missing"}}}
 //! ```

@@ -9,8 +9,6 @@
 //!
 //! ## Example
 //!
-//! The registry reports:
-//!
 //! ```json registry.json
 //! {"images": {"example/shop:4.2": {"platforms": [{"os": "linux", "architecture": "arm64"}]}}}
 //! ```

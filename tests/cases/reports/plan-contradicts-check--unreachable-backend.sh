@@ -17,8 +17,8 @@ services:
         traefik.http.services.web.loadbalancer.server.port: "8080"
 networks: {public: {}, inner: {}}
 END
-run plan; says shop_web; lacks 'via Traefik'
+run plan; says shop_web; lacks 'until Traefik reroutes'
 sed -i 's/\[inner\]/[public]/' stack.yml
-run plan; says 'via Traefik'
+run plan; says 'until Traefik reroutes'
 sed -i /server.port/d stack.yml
-run plan; says shop_web; lacks 'via Traefik'
+run plan; says shop_web; lacks 'until Traefik reroutes'

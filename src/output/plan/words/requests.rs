@@ -64,7 +64,7 @@ impl Entrances {
                 return Some(Downtime::OnEachNode(format!("for {lasts}")));
             }
             _ if is_only_unready => "until the new task is ready".to_owned(),
-            Way::Traefik { .. } => format!("for up to {lasts} via Traefik"),
+            Way::Traefik { .. } => format!("for up to {lasts} until Traefik reroutes"),
             _ => format!("for {lasts}"),
         };
 
@@ -83,7 +83,9 @@ impl Entrances {
             Way::ResolvedOnce(proxy) => Some(Downtime::Whole(format!("until {proxy} restarts"))),
             Way::HostPort if starts_first => Some(Downtime::PortMoves),
             Way::HostPort => Some(Downtime::OnEachNode("for a while".to_owned())),
-            _ if entrance.lag().is_some() => Some(Downtime::Partial("via Traefik".to_owned())),
+            _ if entrance.lag().is_some() => {
+                Some(Downtime::Partial("until Traefik reroutes".to_owned()))
+            }
             _ => None,
         }
     }

@@ -252,7 +252,7 @@ fn diff_command(swarm: &SwarmSelection) -> Command {
 pub(in crate::output::plan) fn one_possibility(plan: &Plan) -> Option<String> {
     let varies = plan.services.iter().any(|it| it.key.is_some() && it.varies);
     let text = if varies {
-        "Times are estimates, and Swarm might choose other nodes."
+        "Times are estimates, and Swarm might place tasks differently."
     } else {
         "Times are estimates. Use --assume to adjust them."
     };

@@ -12,8 +12,6 @@
 //!
 //! ## Example
 //!
-//! The registry reports:
-//!
 //! ```json registry.json
 //! {"images": {"example/shop:4.2": {"config": {"ExposedPorts": {"8080/tcp": {}}}}}}
 //! ```

@@ -16,11 +16,10 @@
 //!   m4: {role: manager}
 //! ```
 //!
+//! This swarm has three managers, but its etcd cluster has an even number of members:
+//!
 //! ```yaml nodes.yml
-//! nodes:
-//!   m1: {role: manager}
-//!   m2: {role: manager}
-//!   m3: {role: manager}
+//! nodes: {m1: {role: manager}, m2: {role: manager}, m3: {role: manager}}
 //! ```
 //!
 //! ```yaml bad
