@@ -82,7 +82,8 @@ impl<'a> Pipeline<'a> {
     /// Runs the steps before the deploy, and returns the output of the one that stops the job.
     pub fn objection(&self) -> Option<String> {
         let failed = self.steps[..2].iter().map(|it| self.shell(it)).find(|it| it.code != 0)?;
-        Some(failed.exits(1).out)
+        // A sentence can be wrapped anywhere.
+        Some(failed.exits(1).out.split_whitespace().collect::<Vec<_>>().join(" "))
     }
 
     /// Runs the step that deploys and watches.

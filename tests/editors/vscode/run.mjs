@@ -199,7 +199,7 @@ const tests = {
     await problems().filter({ hasText: "depends-on-long-form" }).waitFor({ state: "detached" });
   },
   async "warnings and lenses stay in place while a line is typed"() {
-    const lens = page.locator(".codelens-decoration", { hasText: "restarts" });
+    const lens = page.locator(".codelens-decoration", { hasText: "will restart" });
     await lens.first().waitFor();
     /** Returns the state outside the incomplete line: the warning and lens counts, and the last service's position. */
     const rest = async () => ({
@@ -273,7 +273,7 @@ const tests = {
     await page.locator(".editor-instance .view-lines").first().click();
     await command("Swarm Plan: Show diff");
     await page.locator(".quick-input-list .monaco-list-row", { hasText: "The last commit" }).click();
-    const { frame } = await shown(/^shop: web restarts/);
+    const { frame } = await shown(/^shop: web will restart/);
     await frame.getByText("nginx:1.27 → 1.28").waitFor();
     await picture("diff");
   },
