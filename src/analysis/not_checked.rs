@@ -79,7 +79,9 @@ impl Kind {
             Self::PruneSwitch => "add --prune or --prune=false",
             Self::PullSwitch => "add --resolve-image",
             Self::Images => "use --images",
-            Self::PartialStack => "list the stack's files under `[[stacks]]` in swarm-plan.toml",
+            Self::PartialStack => {
+                "if there are any, list them under `[[stacks]]` in swarm-plan.toml"
+            }
             Self::Files => "use --strict on the machine that deploys",
             Self::StackName => "use -s NAME to set the real name",
             Self::SkippedFiles => "if you deploy this file, pass it as an argument",

@@ -512,5 +512,5 @@ pub fn expect_file(path: &str, actual: &str) {
 
 /// Returns a report without its final "Not checked" section.
 pub fn answer(report: &str) -> &str {
-    report.split_once("\nNot checked:").map_or(report, |it| it.0)
+    report.split_once("\nNot checked:\n").map_or(report, |it| it.0)
 }

@@ -4,6 +4,8 @@ use std::collections::BTreeSet;
 
 use indexmap::{IndexMap, IndexSet};
 use rustc_hash::FxHashSet;
+use swarm_plan_core::plan::diff::Object;
+use swarm_plan_core::plural::plural;
 
 use crate::output::changes::answer::Content;
 use crate::output::changes::edit::Edit;
@@ -213,11 +215,15 @@ fn targets<'a>(mentions: &[Mention<'a>], reached: Reached) -> Vec<Target<'a>> {
         alike.entry((row.word, effect)).or_default().push(row);
     }
 
-    let target = |((word, effect), rows): (_, Vec<&'a Row>)| Target {
+    // The effect of a new or removed object is only its kind, which must agree with the number of names.
+    let is_kind_of_object = |effect: &str| {
+        [Object::Network, Object::Secret, Object::Config].iter().any(|it| it.word() == effect)
+    };
+    let target = |((word, effect), rows): ((_, String), Vec<&'a Row>)| Target {
         sign: rows[0].sign,
         word,
         names: rows.iter().map(|it| it.name.as_str()).collect(),
-        effect,
+        effect: if is_kind_of_object(&effect) { plural(rows.len(), &effect) } else { effect },
         place: rows.iter().flat_map(|it| &it.place).collect(),
     };
     let mut targets: Vec<Target> = alike.into_iter().map(target).collect();
@@ -288,7 +294,7 @@ fn notes(mentions: &[Mention], edits: &[Vec<&Edit>]) -> Vec<String> {
         users.push(format!("Used by {}.", few(&Vec::from_iter(callers))));
     }
     if !routes.is_empty() {
-        users.push(format!("Serves requests for {}.", few(&Vec::from_iter(routes))));
+        users.push(format!("This affects requests to {}.", few(&Vec::from_iter(routes))));
     }
     notes.chain((!users.is_empty()).then(|| users.join(" "))).collect()
 }

@@ -192,10 +192,11 @@ impl Table {
 
             if let Some(heading) = name.heading {
                 self.lines.push(Line::default());
-                let heading = if name.text.starts_with('.') {
-                    format!("under {heading}:")
-                } else {
-                    heading.to_owned()
+                let heading = match heading.split_once(' ') {
+                    Some((key, prefix)) if name.text.starts_with('.') => {
+                        format!("{key} that start with {prefix}:")
+                    }
+                    _ => heading.to_owned(),
                 };
                 self.append(&Line::of(&[(Style::Plain, heading.as_str())]), EDITS, EDITS + GAP);
                 free_line_above = Some(self.lines.len() - 1);

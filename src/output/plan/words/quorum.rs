@@ -42,7 +42,9 @@ pub(in crate::output::plan) fn about_nodes(
         let advice = match (extras.draft_inventory, extras.inventory) {
             (Some(path), _) => format!("Use --live, or correct or confirm the nodes in {path}"),
             (None, Some(path)) => format!("Use --live, or list your nodes in {path}"),
-            (None, None) => "Use --live, or run `swarm-plan init` to list yours".to_owned(),
+            (None, None) => {
+                "Use --live, or describe yours in nodes.yml (see `swarm-plan init`)".to_owned()
+            }
         };
         Some(format!("{assumption} {advice}."))
     } else if plan.cluster.nodes.len() == 1 && plan.quorum.is_kept() {
