@@ -438,7 +438,7 @@ const tests = {
     const order = await page.locator("main > *").evaluateAll((them) => them.map((it) => it.id || it.localName));
     assert.deepEqual(order.slice(0, 5), ["header", "div", "map", "problems", "services"]);
     assert.ok((await page.locator(".map").boundingBox()).y < 400);
-    assert.match(await page.locator("#services").innerText(), /deploy db before web0/);
+    assert.match(await page.locator("#services").innerText(), /separately: db before web0/);
     assert.equal(await page.locator("#together .lane").count(), 21);
     assert.match(await page.locator('.box[data-name="shop_db"]').innerText(), /✗ see the error/);
     await page.evaluate(() => { location.hash = "without=m1"; });

@@ -98,11 +98,8 @@ fn every_form_of_diff_has_the_section() {
         for format in ["human", "markdown"] {
             let report = folder.run(&format!("diff {sides} --format {format}")).out;
             assert!(report.contains("\nNot checked: the new image"), "{report}");
-            let gap = if sides.contains("--git") {
-                "1 external secret that"
-            } else {
-                "external secret key"
-            };
+            let gap =
+                if sides.contains("--git") { "1 external secret" } else { "external secret key" };
             assert_eq!(report.matches(gap).count(), 1, "{report}");
             let report = folder.run(&format!("diff {sides} --format {format} --show all")).out;
             assert_eq!(report.matches("external secret key").count(), 1, "{report}");

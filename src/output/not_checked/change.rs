@@ -178,7 +178,7 @@ impl Gaps {
 
         let unchanged = self.unchanged_counts();
         if !unchanged.is_empty() {
-            topics.push(format!("{} that this change does not touch", joined(&unchanged, "and")));
+            topics.push(joined(&unchanged, "and"));
         }
         // A topic can be a list itself, so commas alone could not separate more than two.
         let separator = if topics.len() == 2 { ", and " } else { "; " };

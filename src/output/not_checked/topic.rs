@@ -127,12 +127,17 @@ impl UncheckedTopic<'_> {
         }
 
         let remedy = self.kind.remedy();
+        let list_names_under =
+            |key: &str| format!("use --live, or list the names under `{key}` in nodes.yml");
         let first = self.gaps[0];
         match (self.kind, &first.cause) {
             (Kind::AssumedNodes, Some(nodes)) if first.is_minor => {
                 format!("assumed {nodes}; {remedy}")
             }
             (Kind::AssumedNodes, Some(risk)) => format!("assumed {}", escaped(risk)),
+            (Kind::ExternalNetworks, _) if self.gaps.len() > 1 => list_names_under("networks"),
+            (Kind::ExternalSecrets, _) if self.gaps.len() > 1 => list_names_under("secrets"),
+            (Kind::ExternalConfigs, _) if self.gaps.len() > 1 => list_names_under("configs"),
             (Kind::SkippedFiles, _) if self.gaps.len() > 1 => {
                 "if you deploy these files, pass them as arguments".to_owned()
             }

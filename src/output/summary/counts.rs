@@ -24,10 +24,9 @@ impl ChangeTotals {
         if create + restart + update + remove + orphaned > 0 {
             let orphaned =
                 if orphaned > 0 { format!(", {orphaned} orphaned") } else { String::new() };
-            // In Swarm, an update usually restarts tasks.
-            let in_place = if update > 0 { " without a restart" } else { "" };
+
             lines.push(format!(
-                "Services: {create} to create, {restart} to restart, {update} to update{in_place}, {remove} to remove{orphaned}."
+                "Services: {create} to create, {restart} to restart, {update} to update without a restart, {remove} to remove{orphaned}."
             ));
         }
         if !self.findings.is_empty() {

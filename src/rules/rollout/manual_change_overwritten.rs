@@ -17,6 +17,12 @@
 //! ```json snapshot.json
 //! {
 //!   "schema": "swarm-plan/snapshot/1",
+//!   "nodes": [{
+//!     "ID": "n1",
+//!     "Spec": {"Role": "manager", "Availability": "active"},
+//!     "Description": {"Hostname": "m1"},
+//!     "Status": {"State": "ready"}
+//!   }],
 //!   "services": [{
 //!     "ID": "s1",
 //!     "Spec": {

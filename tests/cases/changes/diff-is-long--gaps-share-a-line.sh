@@ -16,6 +16,6 @@ stack 1.0
 run diff HEAD; says 'Not checked: new external network public, and new external secret token \(use --show all\)'
 commit
 stack 1.1
-run diff HEAD; says 'Not checked: the new image, and 1 external network and 1 external secret that this change does not touch \(use --show all\)'; lacks token
+run diff HEAD; says 'Not checked: the new image, and 1 external network and 1 external secret \(use --show all\)'; lacks token
 [ "$(wc -l <<< "$out")" -le 6 ] || fail "the report is too long"
 run diff HEAD --show all; says 'external network public use --live'

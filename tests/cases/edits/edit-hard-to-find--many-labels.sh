@@ -20,7 +20,7 @@ services:
         - traefik.http.routers.shop.tls.certresolver=acme
 END
 run diff HEAD
-says 'restart .* image example/web:1 → 2 .* deploy.labels traefik.http.routers.shop '
+says 'restart .* image example/web:1 → 2 .* deploy.labels that start with traefik.http.routers.shop: '
 once traefik.http.routers.shop
 says '\.entrypoints added: https'; says '\.priority added: 7'; says '\.tls.certresolver added: acme'
 says 'delay added: 10s'; lacks 'failure_action|max_failure_ratio'

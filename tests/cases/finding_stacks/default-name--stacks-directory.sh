@@ -14,7 +14,8 @@ run diff HEAD --format json; holds 'list(outcomes) == ["monitoring_web"]'
 # Earlier releases saved the changes of this file under the name `stacks`.
 run diff HEAD stacks/monitoring.yml -s stacks -o ../saved.json
 run diff HEAD stacks/monitoring.yml --check ../saved.json; exits 0
-run diff HEAD --check ../saved.json; exits 0
+run diff HEAD -o ../all.json; sed -i "s/monitoring\([_\"]\)/stacks\1/g" ../all.json
+run diff HEAD --check ../all.json; exits 0
 run diff HEAD stacks/monitoring.yml -s other --check ../saved.json; exits 1; says "-s stacks"
 run diff HEAD stacks/monitoring.yml -s stacks --check ../saved.json; exits 0
 

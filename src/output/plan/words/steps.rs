@@ -71,7 +71,7 @@ pub(in crate::output) fn order_sentence(
     let advice = match steps.iter().flatten().count() {
         _ if known_to_change => "To be safe, deploy",
         2 => "If you change both, deploy",
-        _ => "If you change several, use one deploy for each step:",
+        _ => "If you change several, deploy them separately:",
     };
     Some(format!("Swarm updates services in parallel. {advice} {order}."))
 }
