@@ -26,7 +26,7 @@ impl ChangeTotals {
                 if orphaned > 0 { format!(", {orphaned} orphaned") } else { String::new() };
 
             lines.push(format!(
-                "Services: {create} to create, {restart} to restart, {update} to update without a restart, {remove} to remove{orphaned}."
+                "Services: {create} to create, {restart} to restart, {update} to update in place, {remove} to remove{orphaned}."
             ));
         }
         if !self.findings.is_empty() {

@@ -5,7 +5,7 @@ echo TAG=1.4 > .env
 put stack.yml <<'END'
 services:
   web:
-    image: ghcr.io/Example/web:${TAG:-latest}
+    image: registry.example.com/Example/web:${TAG:-latest}
 END
 commit
 run check --format json

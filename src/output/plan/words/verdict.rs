@@ -254,7 +254,7 @@ pub(in crate::output::plan) fn one_possibility(plan: &Plan) -> Option<String> {
     let text = if varies {
         "Times are estimates, and Swarm might place tasks differently."
     } else {
-        "Times are estimates. To set the startup time, for example, use --assume start=20s."
+        "Times are estimates. If containers take 20s to start, use --assume start=20s."
     };
     (!plan.updates.is_empty()).then(|| text.to_owned())
 }
