@@ -51,7 +51,7 @@ fn swarm() -> Repository {
 fn affected(output: &str, name: &str) -> Option<String> {
     let mut rest = output.lines().skip_while(|it| !it.contains(name)).skip(1);
     let names_users =
-        |it: &str| ["Affects", "Used by", "Serves"].iter().any(|word| it.contains(word));
+        |it: &str| ["Affects", "Used by", "This affects"].iter().any(|word| it.contains(word));
     let line = rest.find(|it| names_users(it) || !it.starts_with("    "))?;
     names_users(line).then(|| line.trim().to_owned())
 }
