@@ -65,7 +65,7 @@ pub(super) fn confirm_errors(
             continue;
         };
         finding.assumptions.retain(|it| !is_default(it));
-        // The original fix could write the default in place of the variable.
+        // Use the fix from the second analysis, because the first might replace the variable with its default.
         finding.fix.clone_from(&general.fix);
     }
 }

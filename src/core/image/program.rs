@@ -183,7 +183,7 @@ pub enum Role {
 pub struct Reload {
     /// The end of their names.
     pub suffix: String,
-    /// Texts that their paths must not contain.
+    /// A file is skipped if its path contains any of these strings.
     pub except: Vec<String>,
     /// Whether they must hold a YAML list, as the targets of Prometheus do, unlike its rules.
     pub is_list: bool,

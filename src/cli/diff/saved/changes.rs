@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::Deserialize;
 use serde_json::Value;
 
-/// What released versions save in place of a variable that a snapshot has hashed.
+/// The placeholder that earlier releases saved if the snapshot had only a hash of a value.
 const NOT_SHOWN: &str = "(not shown)";
 
 /// The facts in the JSON diff of one stack.
@@ -51,7 +51,7 @@ struct SavedField {
     new: Value,
 }
 
-/// The same part of the saved diff and of the current one.
+/// A part of the saved diff, such as a step, together with the matching part of the current diff.
 pub(super) struct Counterparts<'a, T> {
     pub saved: &'a T,
     /// The current part, as `--output` would save it.
