@@ -156,6 +156,8 @@ pub use remote::engine;
 
 mod deploy;
 
+mod change;
+
 pub mod output;
 #[doc(inline)]
 pub use output::explain;

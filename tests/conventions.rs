@@ -24,7 +24,7 @@ fn the_source_has_a_few_folders_that_say_what_belongs_in_them() {
     let (folders, mut others): (Vec<_>, Vec<_>) = entries.partition(|it| it.is_dir());
     others.sort();
     assert_eq!(others, ["src/build.rs", "src/lib.rs", "src/main.rs"].map(|it| root().join(it)));
-    assert!(folders.len() <= 13, "{folders:?}");
+    assert!(folders.len() <= 14, "{folders:?}");
     let architecture = read(&root().join("docs/architecture.md"));
     for name in folders.iter().map(|it| it.file_name().unwrap().display()) {
         assert!(

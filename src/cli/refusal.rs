@@ -13,7 +13,7 @@ use termcolor::NoColor;
 use crate::cli::{args, terminal};
 use crate::deploy::Inputs;
 use crate::deploy::chosen::Rejected;
-use crate::deploy::compare::Refused;
+use crate::deploy::refused::Refused;
 use crate::deployers::command::Command;
 use crate::output::finding::{FindingBlock, FindingLocation, HelpLine, fold};
 use crate::output::views::concerns;

@@ -19,7 +19,7 @@ use crate::cli::project::Projects;
 use crate::cli::terminal::Terminal;
 use crate::cli::{config, refusal};
 use crate::deploy::StackDeploy;
-use crate::deploy::compare::Refused;
+use crate::deploy::refused::Refused;
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {

@@ -10,7 +10,7 @@ use crate::analysis::Rules;
 use crate::analysis::outcome::{self, Concern, DeploySign};
 use crate::analysis::swarm::{Member, StackInSwarm, Swarm};
 use crate::analysis::{self, Context, Judgment, Prepared, Scope};
-use crate::deploy::compare::Refused;
+use crate::deploy::refused::Refused;
 use crate::deploy::together::member_of;
 use crate::deploy::{Error, Inputs, StackDeploy, Workspace};
 use crate::repository::discovery::Evidence;

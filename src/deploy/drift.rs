@@ -21,7 +21,7 @@ pub(crate) fn differences(diff: &Diff) -> Differences {
 }
 
 /// Returns the fields in which a service or the content of a config certainly differs.
-pub(super) fn certain_fields(change: &Change) -> impl Iterator<Item = &Field> {
+pub(crate) fn certain_fields(change: &Change) -> impl Iterator<Item = &Field> {
     change.fields.iter().filter(|field| match change.object {
         Object::Service => is_certain(change, field),
         Object::Config => field.path == "Data" && is_certain(change, field),

@@ -100,7 +100,7 @@ impl Created {
 
 /// The facts that other deploys need about one. The default is that of a stack that cannot be read.
 #[derive(Default)]
-pub(super) struct Footprint {
+pub(crate) struct Footprint {
     pub stack: Arc<NeighborStack>,
     /// Its proxies with their files.
     pub routing: Derived,
@@ -112,7 +112,7 @@ pub(super) struct Footprint {
 
 /// The use of a stack after its neighbors know it.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Purpose {
+pub(crate) enum Purpose {
     None,
     /// It takes room on the nodes of its inventory.
     Simulation,
@@ -150,14 +150,14 @@ impl Loaded {
     }
 
     /// Prepares a copy of the stack, and returns what it brings to its swarm.
-    pub(super) fn member(&self) -> Member {
+    pub(crate) fn member(&self) -> Member {
         member(&self.inputs, self.sources.clone(), self.stack.clone())
     }
 }
 
 impl StackDeploy {
     /// Whether its inventory can be read twice, and loading it asks no registry or swarm.
-    pub(super) fn can_load_ahead(&self) -> bool {
+    pub(crate) fn can_load_ahead(&self) -> bool {
         let is_stream = self.nodes.as_ref().is_some_and(|it| is_stdin(it) || is_handed_over(it));
         !is_stream && self.lookups.are_off()
     }
@@ -175,7 +175,7 @@ fn member(inputs: &Inputs, mut sources: Sources, stack: Stack) -> Member {
 impl Footprint {
     /// Loads a stack, unless it comes from a pipe, which can be read only once. For [`Purpose::Check`], also
     /// returns the stack if its check would load the same.
-    pub(super) fn load(
+    pub(crate) fn load(
         deploy: &StackDeploy,
         purpose: Purpose,
         workspace: &Workspace,

@@ -84,7 +84,7 @@ impl Inputs {
     }
 
     /// The file system that the deploy was read from.
-    pub(super) fn tree(&self) -> &(dyn Files + Send + Sync) {
+    pub(crate) fn tree(&self) -> &(dyn Files + Send + Sync) {
         let SharedFiles(files) = &self.disk;
         &**files
     }
@@ -141,7 +141,7 @@ impl Inputs {
 
     /// Returns the sources to prepare this deploy with, and the value for [`Context::loaded`]. `parsed` is the
     /// stack if it has been loaded.
-    pub(super) fn to_prepare(
+    pub(crate) fn to_prepare(
         &self,
         parsed: Option<(Sources, Stack)>,
     ) -> (Sources, Mutex<Option<Stack>>) {

@@ -72,7 +72,7 @@ impl Memory {
     }
 
     /// Takes over the stacks that `other` has loaded for these deploys. They must read the same in both trees.
-    pub(super) fn copy_from<'a>(
+    pub(crate) fn copy_from<'a>(
         &self,
         other: &Self,
         deploys: impl Iterator<Item = &'a StackDeploy>,

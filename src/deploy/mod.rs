@@ -7,48 +7,40 @@
 //! A [`StackDeploy`] names all inputs, but does not read them. Commands have no defaults of their own,
 //! so they cannot disagree.
 
-pub(crate) mod change;
 pub(crate) mod chosen;
-pub(crate) mod compare;
-mod departed;
 pub(crate) mod digests;
 pub(crate) mod drift;
-pub(crate) mod earlier;
 mod error;
 pub(crate) mod export;
 pub(crate) mod exposed;
 pub(crate) mod footprint;
-pub(crate) mod history;
 mod inputs;
 pub(crate) mod lookups;
 mod memory;
 pub(crate) mod neighbors;
 mod not_checked;
-pub(crate) mod old_state;
-mod outside_values;
+pub(crate) mod outside_values;
 mod paths;
-mod reach;
 mod read;
-mod repair;
+pub(crate) mod refused;
 pub(crate) mod report;
-pub(crate) mod review;
 mod swarm;
 pub(crate) mod together;
-mod unfollowed;
 pub(crate) mod variables;
 
 pub(crate) use error::Error;
-pub(crate) use inputs::Inputs;
+pub(crate) use inputs::{Inputs, SharedFiles};
 pub(crate) use memory::Memory;
 pub(crate) use paths::{full_path, make_names_relative, relative};
 pub(crate) use read::{Texts, Workspace, directory_of, is_stdin, read_text};
 pub(crate) use swarm::LiveSwarm;
 pub(crate) use variables::ChangedVariable;
 
-use std::collections::BTreeSet;
+use std::any::Any;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+use swarm_plan_core::source::Files;
 use swarm_plan_core::stack::environment::Given;
 use swarm_plan_core::stack::neighborhood::Neighborhood;
 use swarm_plan_core::stack::nodes::NodeSigns;
@@ -62,8 +54,8 @@ use crate::deploy::lookups::Lookups;
 use crate::deployers::command::SwarmSelection;
 use crate::deployers::{Flags, Method};
 use crate::repository::discovery::{
-    Configuration, DeployId, Deployment, Evidence, Origin, Project, Route, ScriptReads,
-    SettingsFile, SkippedInventory, default_stack_name, deployed_by, label,
+    Configuration, DeployId, Deployment, Evidence, Inventories, Origin, Project, Route,
+    ScriptReads, SettingsFile, SkippedInventory, default_stack_name, deployed_by, label,
 };
 use crate::repository::disk;
 
@@ -129,8 +121,6 @@ pub(crate) struct StackDeploy {
     pub neighbors: Neighborhood,
     /// What the deploys of those stacks create before this one runs.
     pub created_earlier: Arc<Created>,
-    /// The services that have left those stacks since the revision that this deploy is compared with.
-    pub departed: Vec<Arc<departed::Departed>>,
     /// Its place among them, if they share an inventory.
     pub in_swarm: Option<StackInSwarm>,
     /// The signs of a second node in the repository.
@@ -148,10 +138,9 @@ pub(crate) struct StackDeploy {
     pub script_reads: Arc<ScriptReads>,
     /// The names of the files in which it is saved on its way to Docker.
     pub saved_as: Vec<String>,
-    /// The changed files that may reach it, if a change is judged.
-    pub reach: Option<Arc<reach::Reach>>,
-    /// The absolute paths of all files that Git lists as changed, if a change is judged.
-    pub changed_files: Option<Arc<BTreeSet<PathBuf>>>,
+    /// Facts about the change that is being analyzed, if any. The type belongs to the `change` module, which comes
+    /// later in the layers and provides the accessors.
+    pub change_context: Option<Arc<dyn Any + Send + Sync>>,
     /// Whether a change gives it the port of a stack that it was planned with, or gives its port to one.
     pub has_disputed_port: bool,
 }
@@ -211,6 +200,40 @@ impl StackDeploy {
             deploy.listed_nodes = listed.nodes.map(|it| ListedNodes(path(it)));
         }
         deploy
+    }
+
+    /// Returns this deploy, whose paths are absolute, with the settings and the inventory of another tree. Fails if
+    /// the settings cannot be read.
+    pub(crate) fn configured_in(
+        self,
+        project: &mut Project,
+        inventories: &mut Inventories,
+        files: &dyn Files,
+    ) -> Result<Self, Error> {
+        let directory = self.directory()?;
+        let mut deploy = Self { levels: Levels::default(), settings: None, baseline: None, ..self };
+        if let Some(configuration) = project.configuration(&directory, files)? {
+            deploy.configure(&configuration);
+        }
+        deploy.find_nodes(&directory, inventories, files);
+        Ok(deploy)
+    }
+
+    /// Sets the absolute path of the inventory: the one in the settings, or else the nearest to `directory`.
+    pub(crate) fn find_nodes(
+        &mut self,
+        directory: &Path,
+        inventories: &mut Inventories,
+        files: &dyn Files,
+    ) {
+        let found = match &self.listed_nodes {
+            Some(listed) => listed.0.clone().map(Ok),
+            None => inventories.search(directory, self.settings.as_deref(), files),
+        };
+        (self.nodes, self.skipped_nodes) = match found.transpose() {
+            Ok(nodes) => (nodes, None),
+            Err(skipped) => (None, Some(skipped)),
+        };
     }
 
     /// Applies the settings. The paths of the stack files must still be absolute.

@@ -151,7 +151,7 @@ impl Inputs {
     }
 
     /// Returns a path as the user sees it. It may come from a variable, so secrets in it are masked.
-    pub(super) fn shown_path(&self, path: PathBuf) -> String {
+    pub(crate) fn shown_path(&self, path: PathBuf) -> String {
         let credentials = self.environment.credentials().iter();
         credentials.fold(relative(path).display().to_string(), |text, it| text.replace(it, "***"))
     }

@@ -1,13 +1,85 @@
-//! The services whose specs depend on a value that Git does not have.
+//! Finds the values that a deploy gets from outside Git, and the services that depend on them.
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
-use swarm_plan_core::stack::Stack;
+use swarm_plan_core::source::{Sources, Span};
+use swarm_plan_core::stack::environment::Environment;
 use swarm_plan_core::stack::model::Text;
+use swarm_plan_core::stack::{Stack, VariableUse};
 
-use crate::deploy::Inputs;
+use crate::deploy::{Inputs, Workspace, full_path, variables};
+use crate::repository::disk::is_in_index;
 
 impl Inputs {
+    /// Returns the variables that the repository sets, without those of the shell and of untracked env files.
+    pub(crate) fn committed_variables(&self) -> Environment {
+        let mut deploy = self.deploy.clone();
+        deploy.env_files.retain(|file| {
+            let path = full_path(file);
+            self.tree().is_tracked(&path) || is_in_index(&path)
+        });
+
+        let variables = Environment::default();
+        let workspace = Workspace { variables, ..Workspace::of(Arc::clone(&self.disk.0)) };
+        let read = variables::of_deploy(&deploy, &self.name, &workspace);
+        read.map_or_else(|_| self.environment.clone(), |(environment, _)| environment)
+    }
+
+    /// Returns the variables that services take over by their bare names, as in `environment: [LEVEL]`.
+    pub(crate) fn passed_variables(&self, stack: &Stack) -> Vec<VariableUse> {
+        let entries = stack.services.iter().flat_map(|it| &it.environment);
+        let passed = entries.filter_map(|entry| {
+            let value = entry.value.as_ref()?;
+            let span = entry.name.span();
+            let is_passed = self.environment.get(&entry.name.value) == Some(&value.value)
+                && !text_at(&self.sources, value.span())?
+                    .replacen(&entry.name.value, "", 1)
+                    .contains(&value.value);
+            is_passed.then(|| VariableUse {
+                name: entry.name.value.clone(),
+                place: entry.name.place,
+                span,
+                is_set: true,
+                is_required: false,
+                has_default: false,
+                path: Vec::new(),
+            })
+        });
+        passed.collect()
+    }
+
+    /// Returns the variables and placeholders of a stack that the shell or the deploy fills in.
+    pub(crate) fn outside_values(&self, stack: &Stack) -> BTreeSet<String> {
+        /// They describe this machine, and no release.
+        const OF_MACHINE: [&str; 3] = ["HOME", "PWD", "USER"];
+
+        let shell = variables::of_process();
+        let is_set_by_deploy = |name: &String| {
+            self.deploy.given.names.contains(name) && !self.environment.contains_key(name)
+        };
+        let is_given = |name: &&String| shell.contains_key(*name) || is_set_by_deploy(name);
+
+        let passed = self.passed_variables(stack);
+        // An entry of `environment` without a value takes that of the variable with its name.
+        let bare =
+            stack.services.iter().flat_map(|it| &it.environment).filter(|it| it.value.is_none());
+        let used = stack
+            .variables
+            .iter()
+            .chain(&passed)
+            .map(|it| &it.name)
+            .chain(bare.map(|it| &it.name.value));
+
+        let marks = stack.unknown.shown_marks();
+        used.filter(is_given)
+            .chain(stack.unknown_uses().map(|it| &it.name))
+            .chain(&marks)
+            .filter(|name| !OF_MACHINE.contains(&name.as_str()))
+            .cloned()
+            .collect()
+    }
+
     /// Returns the keys of the services that take a variable from the shell, from `--env-file` or from the deploy.
     pub(crate) fn services_with_outside_values<'a>(&self, stack: &'a Stack) -> BTreeSet<&'a str> {
         let given = self.outside_values(stack);
@@ -46,4 +118,10 @@ fn users<'a>(section: &str, key: &str, stack: &'a Stack) -> Vec<&'a str> {
         _ => false,
     });
     services.map(|it| it.name.value.as_str()).collect()
+}
+
+/// Returns the text at `span`, unless that is in none of the `sources`.
+pub(crate) fn text_at(sources: &Sources, span: Span) -> Option<&str> {
+    let (_, source) = sources.all().find(|(id, _)| *id == span.source)?;
+    source.text.get(span.range())
 }

@@ -105,7 +105,7 @@ impl StackDeploy {
     }
 
     /// Whether the name of the stack comes from a path, because no command, setting or option gives one.
-    pub(super) fn is_name_inferred(&self) -> bool {
+    pub(crate) fn is_name_inferred(&self) -> bool {
         self.name.is_none() || self.unknown.name || self.unknown.is_name_inferred
     }
 

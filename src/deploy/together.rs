@@ -17,7 +17,7 @@ use crate::repository::disk::is_handed_over;
 
 impl StackDeploy {
     /// Whether its files can be read more than once, unlike a pipe.
-    pub(super) fn is_repeatable(&self) -> bool {
+    pub(crate) fn is_repeatable(&self) -> bool {
         !self.files.iter().any(|it| is_stdin(it) || is_handed_over(it))
     }
 

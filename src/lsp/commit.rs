@@ -10,10 +10,10 @@ use swarm_plan_core::stack::environment::Environment;
 use swarm_plan_core::stack::neighborhood::Neighborhood;
 
 use crate::analysis::Depth;
-use crate::deploy::change::consequences;
-use crate::deploy::earlier::EarlierProject;
+use crate::change::consequences;
+use crate::change::earlier::EarlierProject;
+use crate::change::old_state::OldState;
 use crate::deploy::footprint::Loaded;
-use crate::deploy::old_state::OldState;
 use crate::deploy::{Error, StackDeploy, Texts};
 use crate::lsp::check::Snapshot;
 use crate::lsp::lock;

@@ -10,8 +10,8 @@ use swarm_plan_core::stack::verdict;
 
 use crate::analysis;
 use crate::analysis::PlanRequest;
+use crate::change::old_state::OldState;
 use crate::deploy::Inputs;
-use crate::deploy::old_state::OldState;
 use crate::deployers::command::SwarmSelection;
 use crate::lsp::check::Snapshot;
 use crate::lsp::commit::Past;

@@ -8,7 +8,7 @@ use std::time::{Duration, Instant};
 use swarm_plan_core::cluster::{Cluster, inventory};
 use swarm_plan_core::source::SourceId;
 
-use crate::deploy::old_state::OldState;
+use crate::change::old_state::OldState;
 use crate::lsp::lock;
 use crate::remote::engine::{self, Surroundings, Target};
 

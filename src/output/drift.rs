@@ -9,7 +9,7 @@ use termcolor::WriteColor;
 
 use crate::analysis::not_checked::NotChecked;
 use crate::analysis::outcome;
-pub use crate::deploy::history::Origin;
+pub use crate::change::history::Origin;
 use crate::deployers::command::{Command, SwarmSelection};
 use crate::output::not_checked;
 use crate::output::plan::Page;

@@ -6,12 +6,13 @@ use std::path::{Path, PathBuf};
 
 use swarm_plan_core::source::Files;
 
+use crate::change::earlier;
+use crate::change::prose;
 use crate::cli::check::arguments::Arguments;
 use crate::cli::check::pre_commit::{self, Batch, Run};
 use crate::cli::check::push::{Push, PushHook, variable};
 use crate::cli::error::Error;
-use crate::deploy::change::prose;
-use crate::deploy::{self, earlier, full_path};
+use crate::deploy::{self, full_path};
 use crate::repository::discovery::root_of;
 use crate::repository::disk::revision::TreeSource;
 use crate::repository::disk::{Checkout, Disk, ask_git, has_many_files, history, touched};

@@ -5,6 +5,7 @@ use std::path::Path;
 use std::sync::Arc;
 
 use crate::analysis::not_checked::NotChecked;
+use crate::change::{Change, Consequences, Relation, Request};
 use crate::cli::args::Global;
 use crate::cli::check::arguments::Arguments;
 use crate::cli::check::checked_stack::CheckedStack;
@@ -13,7 +14,6 @@ use crate::cli::error::Error;
 use crate::cli::project::{Projects, Reach};
 use crate::cli::terminal;
 use crate::deploy::StackDeploy;
-use crate::deploy::change::{Change, Consequences, Relation, Request};
 use crate::deploy::report::{Report, StackReport, Stacks};
 use crate::output::views::concerns::located;
 use crate::output::{Checked, Novelty, OldFailure, masked, place};

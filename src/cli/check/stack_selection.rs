@@ -10,6 +10,7 @@ use rustc_hash::FxHashSet;
 use swarm_plan_core::source::Files;
 
 use crate::analysis::not_checked::NotChecked;
+use crate::change::{Change, Relation};
 use crate::cli::args::{Global, Stack};
 use crate::cli::check::arguments::Arguments;
 use crate::cli::check::{ineffective_overrides, left_out, novelty};
@@ -18,7 +19,6 @@ use crate::cli::error::Error;
 use crate::cli::error::shown;
 use crate::cli::project::{Projects, Reach};
 use crate::cli::{live, running_stacks, terminal};
-use crate::deploy::change::{Change, Relation};
 use crate::deploy::report::{Baseline, Options, Report, Stacks};
 use crate::deploy::{self, StackDeploy, Workspace, lookups};
 use crate::output::About;

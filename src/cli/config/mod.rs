@@ -17,7 +17,7 @@ use crate::cli::outcome::Outcome;
 use crate::cli::project::Projects;
 use crate::cli::refusal;
 use crate::cli::terminal::Terminal;
-use crate::deploy::compare::Refused;
+use crate::deploy::refused::Refused;
 use crate::deploy::{Inputs, StackDeploy};
 use crate::output::VOCABULARY;
 use crate::secrecy::mask::Mask;

@@ -16,7 +16,7 @@ use crate::cli::outcome::Outcome;
 use crate::cli::refusal;
 use crate::cli::terminal::{self, Terminal};
 use crate::deploy::Inputs;
-use crate::deploy::compare::Refused;
+use crate::deploy::refused::Refused;
 use crate::output::few;
 use crate::rules;
 use crate::secrecy::mask::stream;

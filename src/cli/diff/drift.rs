@@ -10,6 +10,7 @@ use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
 use crate::analysis::not_checked::Kind;
 use crate::analysis::outcome::DeploySign;
 
+use crate::change::history::provenance;
 use crate::cli::args::Global;
 use crate::cli::diff::arguments::Arguments;
 use crate::cli::diff::compare::{Compared, IfSame, compare};
@@ -18,7 +19,6 @@ use crate::cli::error::Error;
 use crate::cli::troubles::{missing, of_managers, of_workers, troubles};
 use crate::deploy::StackDeploy;
 use crate::deploy::drift::{self, Differences};
-use crate::deploy::history::provenance;
 use crate::output::{Drift, DriftExtras, Drifted, Reviewed, ServiceDrift, StackDrift};
 use crate::repository::phase::Phase;
 use crate::rules;

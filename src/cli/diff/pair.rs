@@ -6,8 +6,8 @@ use std::sync::Arc;
 use swarm_plan_core::cluster::snapshot::Snapshot;
 
 use crate::analysis::not_checked::NotChecked;
+use crate::change::{Effect, LooseFinding, SkippedEdits};
 use crate::cli::diff::arguments::Arguments;
-use crate::deploy::change::{Effect, LooseFinding, SkippedEdits};
 use crate::deploy::{StackDeploy, Texts, Workspace};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;

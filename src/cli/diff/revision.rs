@@ -7,15 +7,13 @@ use swarm_plan_core::plural::count;
 use swarm_plan_core::value::shell;
 
 use crate::analysis::not_checked::{Kind, NotChecked};
+use crate::change::{Change, Effect, Relation, Request, SkippedEdits, edits_of_skipped_file};
 use crate::cli::args::Global;
 use crate::cli::diff::arguments::{Arguments, PathSide, Section};
 use crate::cli::diff::pair::{Old, Pair, Remainder};
 use crate::cli::error::Error;
 use crate::cli::project::{Projects, Reach};
 use crate::cli::{check, choose, terminal};
-use crate::deploy::change::{
-    Change, Effect, Relation, Request, SkippedEdits, edits_of_skipped_file,
-};
 use crate::deploy::report::{Options, Stacks};
 use crate::deploy::{StackDeploy, Texts};
 use crate::repository::discovery::{Reason, SkippedFile, root_of};

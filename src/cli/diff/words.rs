@@ -5,13 +5,14 @@ use std::path::{Path, PathBuf};
 use swarm_plan_core::cluster::snapshot::Snapshot;
 use swarm_plan_core::value::shell;
 
+use crate::change::earlier;
 use crate::cli::args::Global;
 use crate::cli::choose;
 use crate::cli::diff::arguments::{Arguments, PathSide};
 use crate::cli::error::Error;
 use crate::cli::project::{Projects, Reach};
 use crate::cli::terminal::complain;
-use crate::deploy::{self, earlier, full_path};
+use crate::deploy::{self, full_path};
 use crate::repository::discovery::{is_repository, root_of};
 use crate::repository::disk::revision::TreeSource;
 use crate::repository::disk::{Checkout, Disk, Overlay, history};

@@ -1,13 +1,14 @@
 //! The report of a tree of files: the final findings of its stacks.
 //!
 //! The tree is the disk, a commit, or the disk with the buffers of an editor. `check` shows its report, and
-//! [`Change`](super::change::Change) compares those of two trees.
+//! The `change` module compares those of two trees.
 
 mod baseline;
 mod batch;
 mod copies;
 mod reads;
 mod stack;
+mod unproven;
 
 pub(crate) use baseline::{Baseline, SavedFinding};
 pub(crate) use reads::Reads;

@@ -1,9 +1,9 @@
 //! What the next deploy does because of a rename.
 
 use crate::analysis::{Analysis, Depth};
-use crate::deploy::change::consequences;
+use crate::change::consequences;
+use crate::change::old_state::OldState;
 use crate::deploy::footprint::Loaded;
-use crate::deploy::old_state::OldState;
 use crate::deploy::{StackDeploy, Workspace};
 use crate::output::few;
 use crate::rules::id;

@@ -5,9 +5,10 @@ use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::Stack;
 
 use crate::analysis::{Judgment, PlanRequest, Prepared, Rules, Scope};
-use crate::deploy::compare::{Refused, judge_after, judge_refused, judge_unchanged, not_checked};
-use crate::deploy::old_state::{OldStack, OldState};
-use crate::deploy::review::{ExistingOutage, has_only_old_failures};
+use crate::change::compare::{judge_after, judge_refused, judge_unchanged, not_checked};
+use crate::change::old_state::{OldStack, OldState};
+use crate::change::review::{ExistingOutage, has_only_old_failures};
+use crate::deploy::refused::Refused;
 use crate::deploy::{Inputs, digests, make_names_relative};
 use crate::output::changes::DraftEdits;
 use crate::output::views::order::{OrderSections, UpdateOrder};

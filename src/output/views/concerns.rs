@@ -5,8 +5,8 @@ use swarm_plan_core::source::Sources;
 
 use crate::analysis::Judgment;
 use crate::analysis::outcome::{Concern, DeploySign};
+use crate::change::review::has_check;
 use crate::deploy::chosen::Rejected;
-use crate::deploy::review::has_check;
 use crate::deploy::{Inputs, make_names_relative};
 use crate::output::{self, Checked, ShownConcern, without_secrets};
 use crate::rules;

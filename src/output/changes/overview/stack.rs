@@ -7,8 +7,8 @@ use termcolor::Buffer;
 
 use crate::analysis::not_checked::NotChecked;
 use crate::analysis::outcome::DeploySign;
-use crate::deploy::change::LooseFinding;
-use crate::deploy::change::SkippedEdits;
+use crate::change::LooseFinding;
+use crate::change::SkippedEdits;
 use crate::deployers::command::{Command, SwarmSelection};
 use crate::output::changes::answer::{Answer, Content};
 use crate::output::changes::document::Document;

@@ -1,0 +1,203 @@
+//! The findings that a change itself brings, if its base is what runs.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use swarm_plan_core::parallel::in_parallel;
+use swarm_plan_core::plan::diff::{Diff, Object};
+use swarm_plan_core::source::Sources;
+use swarm_plan_core::stack::Stack;
+
+use crate::analysis::outcome::{DeploySign, sign, starts_tasks};
+use crate::analysis::{Depth, Judgment, PlanRequest, Rules, Scope};
+use crate::change::base::Base;
+use crate::change::compare::{judge_after, judge_refused};
+use crate::change::old_state::OldState;
+use crate::change::{Change, Effect, Relation};
+use crate::deploy::footprint::Loaded;
+use crate::deploy::report::{Report, StackReport, Stacks};
+use crate::deploy::{Inputs, StackDeploy, Workspace};
+use crate::rules::framework::change::ChangeFacts;
+use crate::rules::framework::diagnostic::Diagnostic;
+use crate::rules::framework::finding::{Finding, Origin};
+
+/// What a deploy runs into if an earlier version is what runs.
+#[derive(Default)]
+pub(crate) struct Consequences {
+    /// They rest on that assumption, so they are at most warnings, unless the settings raise them.
+    pub findings: Vec<Finding>,
+    /// The findings that comments accept.
+    pub accepted: Vec<Diagnostic>,
+    /// Those of them that are harms which their comments do not name.
+    pub unnamed_harms: Vec<Diagnostic>,
+    /// Whether the deploy stops, or a task cannot run.
+    pub fails: bool,
+    /// The keys of the services of which the deploy starts no task.
+    pub idle: BTreeSet<String>,
+}
+
+impl Consequences {
+    /// Picks the consequences from the `outcome` of a deploy. Findings about the state count only if it `has_nodes`.
+    fn of(outcome: &Judgment, has_nodes: bool) -> Self {
+        let report = &outcome.report;
+        let of_change = report.findings.iter().filter(|it| it.is_consequence());
+        let concerns = outcome.concerns().into_iter().map(|it| it.finding);
+        let of_nodes = concerns.filter(|it| has_nodes && it.origin == Origin::State);
+
+        let changes = outcome.diff.iter().flat_map(Diff::changes);
+        let idle = changes.filter(|it| it.object == Object::Service && !starts_tasks(it));
+
+        Self {
+            findings: of_change.chain(of_nodes).cloned().collect(),
+            accepted: report.silenced.iter().map(|it| it.diagnostic.clone()).collect(),
+            unnamed_harms: report.unnamed_harms.clone(),
+            fails: sign(outcome.diff.as_ref(), outcome.plan.as_ref(), []) == DeploySign::Fails,
+            idle: idle.filter_map(|it| it.key.clone()).collect(),
+        }
+    }
+
+    /// Moves the findings and the unnamed harms to the report of their `stack`, so that it has each fault once.
+    fn move_findings_to(&mut self, stack: &mut StackReport, relation: Relation) {
+        let mut findings = std::mem::take(&mut self.findings);
+        let is_old = |own: &Finding| {
+            relation == Relation::Named
+                || stack.findings.iter().any(|it| !it.is_new && it.is_at_place_of(own))
+        };
+        findings.retain(|it| it.origin == Origin::Change || !is_old(it));
+        findings.retain(|it| !stack.findings.iter().any(|own| it.is_other_end_of(own)));
+
+        let specific = || findings.iter().map(|it| &it.diagnostic).chain(&self.accepted);
+        stack.findings.retain(|own| !specific().any(|it| own.is_covered_by(it)));
+
+        stack.add(findings);
+        stack.unnamed_harms.append(&mut self.unnamed_harms);
+    }
+
+    /// Drops what does not also follow from the `other` parent of a merge, which already has that change.
+    fn keep_shared_with(&mut self, other: &Self) {
+        self.findings.retain(|own| other.findings.iter().any(|it| it.is_at_place_of(own)));
+        self.unnamed_harms.retain(|own| other.unnamed_harms.iter().any(|it| it.span == own.span));
+        self.fails &= other.fails;
+    }
+}
+
+/// Judges a deploy of `inputs` after `old`. `parsed` is the stack if it has been loaded. Unless it `is_simulated`,
+/// only the rules that compare two states run.
+pub(crate) fn consequences(
+    inputs: &Inputs,
+    parsed: Option<(Sources, Stack)>,
+    old: &OldState,
+    is_simulated: bool,
+) -> Consequences {
+    // A running or saved swarm is better evidence, and the usual rules have used it.
+    if inputs.context().running().is_some() {
+        return Consequences::default();
+    }
+
+    let request = PlanRequest { is_brief: true, ..PlanRequest::default() };
+    let simulation = is_simulated.then_some(request);
+    let scope = Scope { rules: Rules::AssumedChange, simulation };
+    let judged = judge_after(inputs, parsed, old, scope, None, |_, outcome, _| {
+        Consequences::of(outcome, inputs.cluster.is_some())
+    });
+
+    judged.unwrap_or_else(|_| Consequences {
+        findings: judge_refused(inputs, old, Rules::AssumedChange, |_, findings| findings)
+            .unwrap_or_default(),
+        fails: true,
+        ..Consequences::default()
+    })
+}
+
+impl Change {
+    /// Adds the consequences to each touched stack of `report`. In a merge, they must follow from every base.
+    /// Returns the rest of them, without the findings, by the indexes of the stacks.
+    pub(crate) fn add_consequences(
+        &self,
+        today: &Stacks,
+        report: &mut Report,
+        facts: &BTreeMap<usize, ChangeFacts>,
+    ) -> BTreeMap<usize, Consequences> {
+        let is_affected = |index: usize| {
+            self.relations[index] >= Relation::Touched
+                || facts.get(&index).is_some_and(ChangeFacts::has_harm)
+        };
+        let affected: Vec<_> =
+            report.stacks.iter_mut().filter(|it| is_affected(it.index)).collect();
+
+        let all = in_parallel(affected, |stack: &mut StackReport| {
+            let index = stack.index;
+            let mut consequences = self.common_consequences(index, today, facts.get(&index))?;
+            consequences.move_findings_to(stack, self.relations[index]);
+            Some((index, consequences))
+        });
+
+        report.settle(&today.baselines);
+        all.into_iter().flatten().collect()
+    }
+
+    /// Returns what follows from every base for the stack with this index, or `None` if the first cannot be compared.
+    fn common_consequences(
+        &self,
+        index: usize,
+        today: &Stacks,
+        facts: Option<&ChangeFacts>,
+    ) -> Option<Consequences> {
+        let after = |base: &Base, history| {
+            let facts = facts.cloned().unwrap_or_default();
+            let effect = Effect { facts, history, ..Effect::default() };
+            base.consequences(index, &today.chosen[index], effect, &today.workspace)
+        };
+
+        let (first, others) = self.bases.split_first()?;
+        let mut common = after(first, self.history(index))?;
+        for other in others.iter().filter_map(|base| after(base, None)) {
+            common.keep_shared_with(&other);
+        }
+        Some(common)
+    }
+}
+
+impl Base {
+    /// Tells the swarms of today's stacks what the touched ones were in this base.
+    pub(super) fn share_earlier_stacks(&self, today: &Stacks, relations: &[Relation]) {
+        for (index, new) in today.chosen.iter().enumerate() {
+            if let Some(in_swarm) = &new.in_swarm
+                && relations[index] >= Relation::Touched
+            {
+                in_swarm.set_earlier(|nodes| {
+                    if let Some(known) = self.version(index).and_then(|it| it.in_swarm.as_ref()) {
+                        return known.shared_member();
+                    }
+                    let old = self.before(index, new);
+                    let member = old.and_then(|it| it.member(nodes, false, &self.stacks.workspace));
+                    member.unwrap_or_default().into()
+                });
+            }
+        }
+    }
+
+    /// Returns the consequences for today's stack `new` with this index, or `None` if a version cannot be read.
+    fn consequences(
+        &self,
+        index: usize,
+        new: &StackDeploy,
+        effect: Effect,
+        today: &Workspace,
+    ) -> Option<Consequences> {
+        let inventories = Arc::clone(&today.inventories);
+        let on_same_nodes = Workspace { inventories, ..self.stacks.workspace.clone() };
+        let mut old = match self.before(index, new) {
+            Some(old) => {
+                OldState::revision(Loaded::read(old, &on_same_nodes).ok()?, "HEAD", Depth::Specs)
+            }
+            None => OldState::absent("HEAD"),
+        };
+        old.effect = Some(effect);
+
+        let Loaded { inputs, sources, stack } = Loaded::read(new.clone(), today).ok()?;
+        old.skip_rejected_versions(&inputs, today);
+        let is_simulated = !old.skip_simulation(&inputs);
+        Some(consequences(&inputs, Some((sources, stack)), &old, is_simulated))
+    }
+}

@@ -1,0 +1,80 @@
+//! Finds the services that a change takes out of their stacks. Their data stays, and another stack may want it.
+
+use std::collections::BTreeSet;
+use std::sync::OnceLock;
+
+use swarm_plan_core::cluster::running::RunningService;
+
+use crate::analysis::contents::running;
+use crate::analysis::{Context, Depth, prepare};
+use crate::deploy::{SharedFiles, StackDeploy, Texts, Workspace, full_path};
+
+/// The services with mounts that a stack had in a revision, and that today's files of it lack.
+#[derive(Debug)]
+pub(crate) struct Departed {
+    old: StackDeploy,
+    files: SharedFiles,
+    today: SharedFiles,
+    kept: Option<BTreeSet<String>>,
+    services: OnceLock<Vec<RunningService>>,
+}
+
+impl Departed {
+    /// Takes the deploy of the stack in the revision with these `files`, and the keys of the services that it has
+    /// `kept`, if they are known.
+    pub(super) fn new(
+        old: StackDeploy,
+        files: Texts,
+        today: Texts,
+        kept: Option<BTreeSet<String>>,
+    ) -> Self {
+        Self {
+            old,
+            files: SharedFiles(files),
+            today: SharedFiles(today),
+            kept,
+            services: OnceLock::new(),
+        }
+    }
+
+    /// Whether a stack file of a revision with these `files` is another today.
+    pub(super) fn has_edit(old: &StackDeploy, files: &Texts, today: &Texts) -> bool {
+        old.files
+            .iter()
+            .any(|it| files.read(&full_path(it)).ok() != today.read(&full_path(it)).ok())
+    }
+
+    /// The first call loads the stack.
+    pub(super) fn services(&self) -> &[RunningService] {
+        self.services.get_or_init(|| {
+            let kept = self.kept.clone().or_else(|| services_today(&self.old, &self.today.0));
+            kept.map(|it| services(&self.old, &self.files.0, &it)).unwrap_or_default()
+        })
+    }
+}
+
+/// Returns the services that today's files of a stack have, or `None` if they cannot be read.
+fn services_today(old: &StackDeploy, today: &Texts) -> Option<BTreeSet<String>> {
+    if old.files.iter().any(|it| today.size(it).is_err()) {
+        return Some(BTreeSet::new());
+    }
+    let mut inputs = old.without_nodes().read_from(&Workspace::of(today.clone())).ok()?;
+    let stack = Some(inputs.load()).filter(|it| !it.is_broken())?;
+    Some(stack.services.into_iter().map(|it| it.name.value).collect())
+}
+
+/// Returns the services with mounts that a stack had among `files`, except the `kept` ones.
+fn services(old: &StackDeploy, files: &Texts, kept: &BTreeSet<String>) -> Vec<RunningService> {
+    let Ok(inputs) = old.without_nodes().read_from(&Workspace::of(files.clone())) else {
+        return Vec::new();
+    };
+
+    let context = Context { depth: Depth::Specs, ..inputs.context() };
+    let mut specs = prepare(&mut inputs.sources.clone(), context).specs;
+    specs.services.retain(|key, spec| {
+        // Whether its ports are still taken depends on how and when its stack is deployed.
+        spec.endpoint_spec = None;
+        !spec.task_template.container_spec.mounts.is_empty() && !kept.contains(key)
+    });
+    running("", &specs).services.into_values().collect()
+}

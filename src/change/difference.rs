@@ -1,0 +1,283 @@
+//! Compares today's report with those of the bases.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use crate::analysis::not_checked::{Kind, NotChecked};
+use crate::analysis::tally::{Entry, is_of_leaks};
+use crate::change::base::{Base, Past};
+use crate::change::departed::Departed;
+use crate::change::history::StackHistory;
+use crate::change::lost::Version;
+use crate::change::{Change, Relation, destination, excuses, lost};
+use crate::deploy::report::{Report, StackReport, Stacks};
+use crate::deploy::{Error, StackDeploy, full_path};
+use crate::repository::disk::ReadAhead;
+use crate::rules;
+use crate::rules::framework::change::{ChangeFacts, LostInput};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Finding;
+
+/// What a change does besides adding findings. The keys are the indexes of today's chosen stacks.
+#[derive(Default)]
+pub(crate) struct Difference {
+    /// The number of errors and warnings that are gone.
+    pub repaired: usize,
+    /// What was not checked before the change either.
+    pub old_gaps: BTreeMap<usize, NotChecked>,
+    /// What follows from comparing the repositories, and not the specs of one stack.
+    pub facts: BTreeMap<usize, ChangeFacts>,
+    /// The labels of the stacks whose earlier version cannot be read, each with the reason.
+    pub unreadable: Vec<(String, Error)>,
+}
+
+/// What a change does to one stack.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Effect {
+    /// Whether it deploys something else, or has a new finding.
+    pub is_touched: bool,
+    /// Its findings, of which the new ones are marked.
+    pub findings: Vec<Finding>,
+    /// Its changed routes, its lost inputs and its new destination.
+    pub facts: ChangeFacts,
+    /// What was not checked before the change either.
+    pub old_gaps: NotChecked,
+    /// The way to its earlier versions, if the base has the stack.
+    pub history: Option<Arc<StackHistory>>,
+}
+
+impl Change {
+    /// Marks the findings of `report` that no base has. Those of a bystander are compared from the level `least` on.
+    /// Also tells today's stacks which services have left the others.
+    pub(crate) fn compare(
+        &mut self,
+        today: &mut Stacks,
+        report: &mut Report,
+        least: Severity,
+    ) -> Difference {
+        self.mark_candidates(report, least);
+
+        let relations = &self.relations;
+        let mut difference = Difference::default();
+        for number in 0..self.bases.len() {
+            let base = &mut self.bases[number];
+            let (earlier, whole) = base.report(today, report, relations);
+            let mut gone = base.subtract(&earlier, &whole, report, relations);
+            // The other parents of a merge only decide which findings are old.
+            if number > 0 {
+                continue;
+            }
+
+            self.unmark_uncovered(&earlier, today, report);
+            let base = &self.bases[number];
+            excuses::confirm_refusals(base, today, &earlier, report);
+            base.drop_unread(&earlier, report, &mut gone);
+            difference.repaired = repaired(&gone, report);
+
+            base.share_earlier_stacks(today, relations);
+            base.add_departed(&earlier, report, today);
+            for (index, routes) in base.routes(&earlier, today, report, relations) {
+                difference.facts.entry(index).or_default().routes = routes;
+            }
+            base.describe(earlier, today, report, &self.paths.searched, &mut difference);
+        }
+
+        self.add_untracked_files(report, &mut difference);
+        self.drop_broken_commands(&mut difference);
+        self.unmark_accepted(report);
+        report.settle(&today.baselines);
+        difference
+    }
+
+    /// Marks each finding as new that the change may have caused. The bases then take back those that they have.
+    fn mark_candidates(&self, report: &mut Report, least: Severity) {
+        for stack in &mut report.stacks {
+            for finding in &mut stack.findings {
+                finding.is_new = match self.relations[stack.index] {
+                    Relation::Apart => false,
+                    // The search for secrets gets only the stack's own files.
+                    Relation::Bystander if self.is_local && is_of_leaks(finding.rule) => false,
+                    Relation::Bystander => finding.severity >= least && !finding.is_accepted,
+                    _ => true,
+                };
+            }
+        }
+    }
+
+    /// Adds the files that the touched stacks need, and that the commit leaves out.
+    fn add_untracked_files(&self, report: &Report, difference: &mut Difference) {
+        if !self.paths.is_commit || !self.has_base() {
+            return;
+        }
+
+        let checkout = &self.paths.searched.checkout;
+        for stack in &report.stacks {
+            if self.relations[stack.index] >= Relation::Touched {
+                let untracked = lost::untracked_files(stack, checkout, &self.paths.root);
+                difference.facts.entry(stack.index).or_default().lost.extend(untracked);
+            }
+        }
+    }
+
+    /// Drops the lost deploys whose command is broken. The finding about the command says why they are lost.
+    fn drop_broken_commands(&self, difference: &mut Difference) {
+        let is_broken = |lost: &LostInput| match lost {
+            LostInput::Command(script) => {
+                self.broken.iter().any(|it| it.script == *script) || self.is_only_unfollowed(script)
+            }
+            _ => false,
+        };
+        for facts in difference.facts.values_mut() {
+            facts.lost.retain(|it| !is_broken(it));
+        }
+    }
+
+    /// Whether a changed script still deploys something, although we can no longer tell what. It gets a `?` for that.
+    fn is_only_unfollowed(&self, script: &str) -> bool {
+        self.gaps.has(Kind::ChangedFiles, &script.into())
+            && self
+                .paths
+                .reach
+                .as_ref()
+                .is_some_and(|it| it.has_unfollowed_deploy(&full_path(script.as_ref())))
+    }
+
+    /// Treats accepted findings as old, unless it was another secret that was accepted.
+    fn unmark_accepted(&self, report: &mut Report) {
+        let compared =
+            report.stacks.iter_mut().filter(|it| self.relations[it.index] < Relation::Named);
+        for finding in compared.flat_map(|stack| &mut stack.findings) {
+            let is_open = !finding.is_accepted || finding.is_other_secret;
+            finding.set_new(finding.is_new && is_open);
+        }
+    }
+}
+
+/// Counts the errors and warnings that are `gone` from today's stacks. Copies count once.
+fn repaired(gone: &[Entry], report: &Report) -> usize {
+    // A new mistake that makes Docker refuse the files can hide the other findings.
+    let is_refusal = |it: &Finding| it.is_new && rules::is_refusal(it.rule, it.severity);
+    let is_repaired = |it: &&Entry| {
+        it.severity >= Severity::Warning
+            && report.stack(it.home as usize).is_some_and(|it| !it.findings.iter().any(is_refusal))
+    };
+    gone.iter().filter(is_repaired).map(|it| (it.rule, it.identity)).collect::<BTreeSet<_>>().len()
+}
+
+impl Base {
+    /// Returns today's stacks that have a report in both states, each after its earlier one.
+    fn pairs<'a>(
+        &self,
+        earlier: &'a Report,
+        report: &'a Report,
+    ) -> impl Iterator<Item = (&'a StackReport, &'a StackReport)> {
+        let stacks = report.stacks.iter();
+        stacks.filter_map(|new| Some((earlier.stack(self.pasts[new.index].index()?)?, new)))
+    }
+
+    /// Removes the findings that may be `gone` only because less of a proxy can be read today.
+    fn drop_unread(&self, earlier: &Report, report: &Report, gone: &mut Vec<Entry>) {
+        let pairs = self.pairs(earlier, report);
+        let obscured = pairs.filter(|(old, new)| new.unread_routing > old.unread_routing);
+        let obscured: BTreeSet<_> = obscured.map(|(_, new)| new.index as u64).collect();
+        gone.retain(|it| !obscured.contains(&it.home));
+    }
+
+    /// Tells each of today's deploys which services have left the other stacks of its swarm.
+    fn add_departed(&self, earlier: &Report, report: &Report, today: &mut Stacks) {
+        let old_files = &self.stacks.workspace.files;
+        let new_files = &today.workspace.files;
+
+        // Each stack comes with the services that it keeps, if they are known.
+        let shrunk =
+            self.shrunk_stacks(earlier, report).map(|(old, kept)| (old, Some(kept.clone())));
+        let removed =
+            self.removed.iter().map(|it| (&self.stacks.chosen[it.index], Some(BTreeSet::new())));
+        let edited = self
+            .unjudged_stacks(earlier, report)
+            .filter(|old| Departed::has_edit(old, old_files, new_files))
+            .map(|old| (old, None));
+
+        let mut departures = Vec::new();
+        for (old, kept) in shrunk.chain(removed).chain(edited) {
+            let services =
+                Departed::new(old.clone(), Arc::clone(old_files), Arc::clone(new_files), kept);
+            departures.push((old.stack_name(), old, Arc::new(services)));
+        }
+
+        for deploy in &mut today.chosen {
+            let mut from_neighbors = Vec::new();
+            for (name, old, services) in &departures {
+                if deploy.stack_name() != *name && !deploy.site().is_apart_from(old.site()) {
+                    from_neighbors.push(Arc::clone(services));
+                }
+            }
+            deploy.edit_change_context(|context| context.departed.extend(from_neighbors));
+        }
+    }
+
+    /// Returns the earlier stacks that have lost a service, each with today's services.
+    fn shrunk_stacks<'a>(
+        &'a self,
+        earlier: &'a Report,
+        report: &'a Report,
+    ) -> impl Iterator<Item = (&'a StackDeploy, &'a BTreeSet<String>)> {
+        self.pairs(earlier, report).filter_map(|(old, new)| {
+            let deploy = self.version(new.index)?;
+            let before = old.services.as_ref()?;
+            let after = new.services.as_ref()?;
+            (!before.is_subset(after)).then_some((deploy, after))
+        })
+    }
+
+    /// Returns the earlier stacks that are not chosen, or that lack a report in one of the two states.
+    fn unjudged_stacks(
+        &self,
+        earlier: &Report,
+        report: &Report,
+    ) -> impl Iterator<Item = &StackDeploy> {
+        let judged: BTreeSet<usize> =
+            self.pairs(earlier, report).map(|(old, _)| old.index).collect();
+        let chosen = self.pasts.iter().filter_map(move |past| match past {
+            Past::Own(index) if !judged.contains(index) => Some(&self.stacks.chosen[*index]),
+            _ => None,
+        });
+        chosen.chain(&self.stacks.others)
+    }
+
+    /// Adds what the `earlier` report says about the gaps of today's stacks.
+    fn describe(
+        &self,
+        earlier: Report,
+        today: &Stacks,
+        report: &Report,
+        searched: &ReadAhead,
+        out: &mut Difference,
+    ) {
+        for (old, new) in self.pairs(&earlier, report) {
+            out.old_gaps.insert(new.index, old.not_checked.clone());
+            if let Some(deploy) = self.version(new.index) {
+                let facts = out.facts.entry(new.index).or_default();
+                let now = &today.chosen[new.index];
+                let before = Version { deploy, report: old };
+                let after = Version { deploy: now, report: new };
+                facts.lost = lost::inputs(before, after, searched, &*self.stacks.workspace.files);
+                if facts.lost.is_empty() {
+                    facts.unread_env_files = lost::unread_env_files(before, after);
+                }
+                // A file that a commit lacks might still have existed when it was deployed.
+                let missing_file = [rules::id::MISSING_FILE, rules::id::ENV_FILE_MISSING];
+                let was_rejected =
+                    |it: &Finding| it.is_rejection() && !missing_file.contains(&it.rule);
+                facts.fixes_rejection = old.findings.iter().any(was_rejected)
+                    && !new.findings.iter().any(Finding::is_rejection);
+                facts.destination = destination::between(deploy, now);
+                facts.earlier_name = deploy.other_inferred_name(now).cloned();
+                facts.adds_removal = deploy.method.removal.is_none();
+            }
+        }
+
+        let label = |(index, error): (usize, _)| (self.stacks.chosen[index].label(), error);
+        out.unreadable = earlier.unreadable.into_iter().map(label).collect();
+    }
+}

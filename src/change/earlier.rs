@@ -1,0 +1,400 @@
+//! The deploys of a repository as they were at a Git revision.
+
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+use rustc_hash::FxHashMap;
+use swarm_plan_core::source::Files;
+use swarm_plan_core::stack::loader::Loss;
+use swarm_plan_core::stack::neighborhood::Neighborhood;
+use swarm_plan_core::stack::unknown::Unknown;
+
+use crate::deploy::{Error, StackDeploy, Texts, Workspace, neighbors};
+use crate::repository::discovery::Origin;
+use crate::repository::discovery::{
+    Deployment, Evidence, Inventories, Project, SettingsCache, Tree, deployed_by, name_of, path,
+};
+use crate::repository::disk::revision::{Revision, TreeSource};
+use crate::repository::disk::{Checkout, history};
+
+/// A repository at a revision. Each of its stacks is matched with at most one of today's.
+pub(crate) struct EarlierProject {
+    revision: Arc<Revision>,
+    project: Project,
+    inventories: Inventories,
+    /// All files of the revision, sorted, as paths from the root.
+    files: Vec<String>,
+    /// The indices of the stacks that are not matched yet.
+    unmatched: BTreeSet<usize>,
+}
+
+/// What identifies a stack across revisions.
+struct Identity {
+    name: String,
+    is_guess: bool,
+    /// Whether the name only comes from an example in a document.
+    is_example: bool,
+    /// The paths from the root of the repository.
+    files: Vec<String>,
+    label: String,
+    env_files: Vec<String>,
+}
+
+/// A reason to take two stacks for versions of each other.
+#[derive(Clone, Copy)]
+enum Likeness {
+    LabelAndFiles,
+    /// They have the same name, files and env files.
+    Inputs,
+    NameAndFiles,
+    /// Both deploys give the same name.
+    KnownName,
+    /// They have the same files, and one of the names is a guess.
+    Files,
+    /// They have the same name, of which one is a guess.
+    Name,
+}
+
+impl Likeness {
+    const STRONGEST_FIRST: [Self; 6] = [
+        Self::LabelAndFiles,
+        Self::Inputs,
+        Self::NameAndFiles,
+        Self::KnownName,
+        Self::Files,
+        Self::Name,
+    ];
+
+    /// The parts that must be equal.
+    fn key(self, stack: &Identity) -> (&str, &[String]) {
+        match self {
+            Self::LabelAndFiles => (&stack.label, &stack.files),
+            Self::Inputs | Self::NameAndFiles => (&stack.name, &stack.files),
+            Self::KnownName | Self::Name => (&stack.name, &[]),
+            Self::Files => ("", &stack.files),
+        }
+    }
+
+    fn applies(self, old: &Identity, new: &Identity) -> bool {
+        match self {
+            Self::LabelAndFiles | Self::NameAndFiles => true,
+            Self::Inputs => old.env_files == new.env_files,
+            Self::KnownName => !old.is_guess && !new.is_guess,
+            Self::Files => old.is_guess || new.is_guess || old.is_example || new.is_example,
+            Self::Name => old.is_guess || new.is_guess,
+        }
+    }
+}
+
+fn git_failed(error: &std::io::Error) -> Error {
+    Error::Invalid(format!("cannot run git: {error}"))
+}
+
+/// Opens a tree of the repository at `root`, to compare it with the `later` one.
+///
+/// # Errors
+///
+/// If Git cannot run, or does not know the revision.
+pub(crate) fn revision(
+    later: &Checkout,
+    root: &Path,
+    source: &TreeSource,
+) -> Result<Revision, Error> {
+    let opened = Revision::before(later, root, source.clone()).map_err(|it| git_failed(&it))?;
+    let name = if let TreeSource::Commit(name) = source { name } else { "HEAD" };
+    opened.ok_or_else(|| Error::Invalid(history::why_unknown(root, name)))
+}
+
+impl EarlierProject {
+    /// Finds the stacks of the repository at `root` in a revision. `settings` replaces the nearest
+    /// settings file. The corrections in the settings of a `later` project apply to the revision too.
+    ///
+    /// # Errors
+    ///
+    /// If Git cannot run, does not know the revision, or the settings cannot be read.
+    pub(crate) fn open(
+        root: &Path,
+        name: &str,
+        settings: Option<PathBuf>,
+        later: Option<&Project>,
+    ) -> Result<Self, Error> {
+        let revision = revision(&Checkout::WorkTree, root, &TreeSource::Commit(name.to_owned()))?;
+        Self::of(root, Arc::new(revision), settings, later)
+    }
+
+    /// Like [`Self::open`], for a revision that is open.
+    pub(super) fn of(
+        root: &Path,
+        revision: Arc<Revision>,
+        settings: Option<PathBuf>,
+        later: Option<&Project>,
+    ) -> Result<Self, Error> {
+        let files =
+            revision.files_with_submodules().map_err(|it| Error::Invalid(it.to_string()))?;
+        let tree = Tree::new(root.to_owned(), files.clone(), &*revision);
+        let project = Project::open_before(&tree, SettingsCache::new(settings), later)?;
+        if let Some(path) = revision.lost.get() {
+            return Err(Error::Invalid(revision.lacks(path).to_string()));
+        }
+        let unmatched = (0..project.stacks.len()).collect();
+        Ok(Self { revision, project, inventories: Inventories::default(), files, unmatched })
+    }
+
+    /// The files of the revision.
+    pub(crate) fn texts(&self) -> Texts {
+        self.revision.clone()
+    }
+
+    /// The result of the search for stacks.
+    pub(crate) fn project(&self) -> &Project {
+        &self.project
+    }
+
+    /// The deploys of all stacks of the revision, with absolute paths. Fails if their settings cannot be read.
+    pub(super) fn deploys(&mut self) -> Result<Vec<StackDeploy>, Error> {
+        (0..self.project.stacks.len()).map(|it| self.deploy(it)).collect()
+    }
+
+    /// The neighbors of each stack of the revision. Fails if their settings cannot be read.
+    pub(crate) fn neighbors(&mut self, today: &Workspace) -> Result<Vec<Neighborhood>, Error> {
+        let workspace = Workspace { memory: Arc::default(), ..today.with_files(self.texts()) };
+        let mut deploys = self.deploys()?;
+        neighbors::swarms(&mut deploys, &[], &workspace);
+        Ok(deploys.into_iter().map(|it| it.neighbors).collect())
+    }
+
+    /// The index of the stack that had most of the files of `new`, if any had one.
+    pub(super) fn sharing_a_file(&self, new: &StackDeploy) -> Option<usize> {
+        let files = self.old_paths(new);
+        let shared = |it: &Deployment| it.files.iter().filter(|it| files.contains(it)).count();
+        let counts = self.project.stacks.iter().map(shared).enumerate();
+        let (index, count) = counts.max_by_key(|(_, count)| *count)?;
+        (count > 0).then_some(index)
+    }
+
+    /// A deploy like `new` of the files that it had in the revision, if all existed. Fails if their settings cannot
+    /// be read.
+    pub(super) fn loose(&mut self, new: &StackDeploy) -> Result<Option<StackDeploy>, Error> {
+        let files = self.old_paths(new);
+        if files.iter().any(|it| self.files.binary_search(it).is_err()) {
+            return Ok(None);
+        }
+        let files = files.iter().map(|it| self.project.path(it)).collect();
+        let old = StackDeploy { files, ..new.clone() };
+        old.configured_in(&mut self.project, &mut self.inventories, &*self.revision).map(Some)
+    }
+
+    /// The paths from the root that the stack files of a deploy had in the revision.
+    #[expect(clippy::disallowed_methods, reason = "paths are relative to where the user is")]
+    fn old_paths(&self, deploy: &StackDeploy) -> Vec<String> {
+        let absolute = deploy.files.iter().filter_map(|it| std::path::absolute(it).ok());
+        let old = |path: String| match self.files.binary_search(&path) {
+            Ok(_) => path,
+            Err(_) => self
+                .revision
+                .staged()
+                .renamed
+                .get(&path)
+                .or_else(|| self.moved_from(&path))
+                .cloned()
+                .unwrap_or(path),
+        };
+        absolute.map(|it| old(self.project.relative(&it))).collect()
+    }
+
+    /// Returns the removed stack file that had the same name and content as a new one. Git only knows staged moves.
+    fn moved_from(&self, new: &str) -> Option<&String> {
+        let today = self.revision.later();
+        let files = self.project.stacks.iter().flat_map(|stack| &stack.files);
+        let mut removed = files.filter(|old| {
+            path::name(old) == path::name(new) && !today.has(&self.project.path(old))
+        });
+        removed.find(|old| {
+            self.revision.read(&self.project.path(old)).ok()
+                == today.read(&self.project.path(new)).ok()
+        })
+    }
+
+    /// The earlier version of a deploy that is paired with the stack at `index`; `None` if the stack is new. If the
+    /// user `names_stacks`, their files count even if nothing deployed them then.
+    ///
+    /// A deploy whose name is unknown gets the name that its files were deployed with.
+    ///
+    /// # Errors
+    ///
+    /// If the settings of the revision cannot be read.
+    pub(crate) fn version(
+        &mut self,
+        index: Option<usize>,
+        new: &mut StackDeploy,
+        names_stacks: bool,
+    ) -> Result<Option<StackDeploy>, Error> {
+        let old = match index {
+            Some(index) => Some(self.deploy(index)?),
+            None if names_stacks => self.loose(new)?,
+            None => None,
+        };
+        new.name = new.name.take().or_else(|| old.as_ref()?.name.clone());
+        Ok(old.map(|it| it.described_like(new).before(new, &new.stack_name())))
+    }
+
+    /// Like [`Self::pair`], but first forgets all matches.
+    pub(crate) fn pair_again(&mut self, deploys: &[StackDeploy]) -> Vec<Option<usize>> {
+        self.unmatched = (0..self.project.stacks.len()).collect();
+        self.pair(deploys)
+    }
+
+    /// Returns the index of the earlier stack for each of today's, and marks these stacks as matched.
+    /// Better evidence is used first, so that a new stack cannot take the past of another one.
+    pub(super) fn pair(&mut self, deploys: &[StackDeploy]) -> Vec<Option<usize>> {
+        let today: Vec<_> = deploys.iter().map(|it| self.identity_today(it)).collect();
+        let earlier: Vec<_> =
+            (0..self.project.stacks.len()).map(|it| self.identity_at(it)).collect();
+
+        let mut matches = vec![None; today.len()];
+        for evidence in Likeness::STRONGEST_FIRST {
+            let mut candidates: FxHashMap<_, Vec<usize>> = FxHashMap::default();
+            for &index in &self.unmatched {
+                candidates.entry(evidence.key(&earlier[index])).or_default().push(index);
+            }
+
+            for (new, found) in today.iter().zip(&mut matches).filter(|(_, found)| found.is_none())
+            {
+                let Some(indices) = candidates.get_mut(&evidence.key(new)) else { continue };
+                let position = indices.iter().position(|it| evidence.applies(&earlier[*it], new));
+                *found = position.map(|it| indices.remove(it));
+            }
+            self.unmatched = candidates.into_values().flatten().collect();
+        }
+        matches
+    }
+
+    /// The identity of one of today's deploys, with the paths that its stack files had in the revision.
+    #[expect(clippy::disallowed_methods, reason = "paths are relative to where the user is")]
+    fn identity_today(&self, deploy: &StackDeploy) -> Identity {
+        let env_files = deploy.all_env_files().filter_map(|it| std::path::absolute(it).ok());
+        Identity {
+            name: deploy.stack_name(),
+            is_guess: deploy.name.is_none(),
+            is_example: deploy.evidence == Evidence::Described,
+            files: self.old_paths(deploy),
+            label: deploy.label(),
+            env_files: env_files.map(|it| self.project.relative(&it)).collect(),
+        }
+    }
+
+    /// The identity of the revision's stack at an index.
+    fn identity_at(&self, index: usize) -> Identity {
+        let stack = &self.project.stacks[index];
+        Identity {
+            name: name_of(&self.project.root, stack).unwrap_or_default(),
+            is_guess: stack.name.is_none(),
+            is_example: matches!(stack.from, Origin::Deployed { .. })
+                && deployed_by(&stack.from).is_none(),
+            files: stack.files.clone(),
+            label: self.project.label(index),
+            env_files: stack.env_files.clone(),
+        }
+    }
+
+    /// The indexes of the unmatched stacks that have a file below an absolute directory.
+    pub(super) fn unmatched_below(&self, directory: &Path) -> Vec<usize> {
+        let is_below = |it: &String| self.project.path(it).starts_with(directory);
+        self.unmatched
+            .iter()
+            .copied()
+            .filter(|it| self.project.stacks[*it].files.iter().any(is_below))
+            .collect()
+    }
+
+    /// The deploy of the stack at an index. Fails if its settings cannot be read.
+    pub(super) fn deploy(&mut self, index: usize) -> Result<StackDeploy, Error> {
+        let directory = self.project.folder(&self.project.stacks[index]);
+        let configuration = self.project.configuration(&directory, &*self.revision)?;
+        let mut deploy = StackDeploy::found(
+            &self.project,
+            &self.project.stacks[index],
+            configuration.as_deref(),
+        );
+        deploy.find_nodes(&directory, &mut self.inventories, &*self.revision);
+        Ok(deploy)
+    }
+}
+
+impl StackDeploy {
+    /// Adds what the settings of `new` say about its deploy, if they did not say it before. Settings only
+    /// describe a deploy, so writing them changes nothing.
+    pub(super) fn described_like(mut self, new: &Self) -> Self {
+        let is_listed = |it: &Self| matches!(it.from, Some(Origin::Settings { .. }));
+        if self.settings.is_none() && new.settings.is_some() {
+            self.method.tool = new.method.tool;
+        }
+
+        if is_listed(new) && !is_listed(&self) {
+            if self.from == Some(Origin::Look) {
+                self.sourced.clone_from(&new.sourced);
+                self.method.clone_from(&new.method);
+            }
+            for (name, value) in &new.method.variables {
+                self.method.variables.entry(name.clone()).or_insert_with(|| value.clone());
+            }
+            self.env_files.clone_from(&new.env_files);
+            self.from.clone_from(&new.from);
+        }
+        self
+    }
+
+    /// Makes this deploy the old side of a comparison with `new`, whose stack is called `name`.
+    /// Both sides then have the same rules, nodes and neighbors, so that their findings differ
+    /// only because of the files.
+    pub(crate) fn before(mut self, new: &Self, name: &str) -> Self {
+        // We know that Docker didn't get a variable that `sudo` dropped.
+        let lost = &self.method.lost_variables;
+        let was_dropped =
+            |name: &String| lost.iter().any(|it| it.cause == Loss::Sudo && it.name == *name);
+        self.given.names.extend(new.given.names.iter().filter(|it| !was_dropped(it)).cloned());
+        self.rendering.placeholders.extend(new.rendering.placeholders.iter().cloned());
+        if self.rendering.rewritten_by.is_none() {
+            self.rendering.rewritten_by.clone_from(&new.rendering.rewritten_by);
+        }
+
+        Self {
+            name: Some(name.to_owned()),
+            strict: new.strict,
+            // The same variables must be unknown on both sides, or every use would be a change.
+            unknown: Unknown {
+                variables: new.unknown.variables,
+                is_name_inferred: new.is_name_inferred(),
+                ..self.unknown.clone()
+            },
+            levels: new.levels.clone(),
+            nodes: new.nodes.clone(),
+            neighbors: new.neighbors.clone(),
+            in_swarm: new.in_swarm.clone(),
+            node_signs: new.node_signs,
+            created_earlier: Arc::clone(&new.created_earlier),
+            ..self
+        }
+    }
+
+    /// Whether this deploy, the old side of a comparison, runs like `new` if the files that they read
+    /// have the same content.
+    pub(crate) fn has_same_inputs(&self, new: &Self) -> bool {
+        let unknown = |it: &Self| Unknown {
+            candidates: None,
+            name: false,
+            is_name_inferred: false,
+            shared: false,
+            ..it.unknown.clone()
+        };
+
+        self.files == new.files
+            && self.sourced == new.sourced
+            && self.env_files == new.env_files
+            && self.given == new.given
+            && self.method == new.method
+            && self.rendering == new.rendering
+            && unknown(self) == unknown(new)
+    }
+}

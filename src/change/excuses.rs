@@ -1,0 +1,110 @@
+//! Takes from a new fault the doubts that only an old one deserves.
+
+use swarm_plan_core::parallel::in_parallel;
+
+use crate::change::Relation;
+use crate::change::base::{Base, Past};
+use crate::deploy::footprint::{Footprint, Purpose};
+use crate::deploy::report::{Report, Stacks};
+use crate::deploy::{StackDeploy, Workspace};
+use crate::repository::discovery::ingress_ports;
+use crate::rules::framework::assumption::Assumption;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Finding;
+use crate::rules::framework::rule::Stops;
+
+/// Ties a stack to those whose port the change gives it. Unrelated stacks with a common port are otherwise taken to be
+/// in different swarms.
+pub(super) fn keep_swarms(base: &mut Base, today: &mut Stacks, relations: &[Relation]) {
+    for at in stacks_with_disputed_ports(base, today, relations) {
+        if let Some(Past::Own(old)) = base.pasts.get(at) {
+            base.stacks.chosen[*old].has_disputed_port = true;
+        }
+        if let Some(deploy) = today.chosen.iter_mut().chain(&mut today.others).nth(at) {
+            deploy.has_disputed_port = true;
+        }
+    }
+}
+
+/// Returns the stacks that gain a port, and those that publish it and had no port in common with them. The indexes
+/// count today's chosen stacks, and then the others.
+fn stacks_with_disputed_ports(base: &Base, today: &Stacks, relations: &[Relation]) -> Vec<usize> {
+    let deploys: Vec<_> = today.chosen.iter().chain(&today.others).collect();
+    let have_one_script =
+        deploys.iter().all(|it| it.script().is_some() && it.script() == deploys[0].script());
+    if deploys.len() < 2 || have_one_script {
+        return Vec::new();
+    }
+
+    let published_ports = |deploy: &StackDeploy, workspace: &Workspace| {
+        let (footprint, ..) = Footprint::load(deploy, Purpose::None, workspace);
+        ingress_ports(&footprint.stack)
+    };
+    let touched = (0..relations.len()).filter(|index| relations[*index] == Relation::Touched);
+    let gains = in_parallel(touched.collect(), |index| {
+        let new = published_ports(deploys[index], &today.workspace);
+        if new.is_empty() {
+            return None;
+        }
+        let old = published_ports(base.version(index)?, &base.stacks.workspace);
+        let gains_port = !new.is_subset(&old);
+        gains_port.then_some((index, old, new))
+    });
+    if gains.iter().all(Option::is_none) {
+        return Vec::new();
+    }
+
+    let published = in_parallel(deploys, |deploy| published_ports(deploy, &today.workspace));
+    let mut disputed = Vec::new();
+    for (gainer, old, new) in gains.into_iter().flatten() {
+        for (owner, owned) in published.iter().enumerate() {
+            let is_newly_shared = owned.is_disjoint(&old) && !owned.is_disjoint(&new);
+            if owner != gainer && is_newly_shared {
+                disputed.extend([gainer, owner]);
+            }
+        }
+    }
+    disputed
+}
+
+/// Whether the assumption is that a step of the deploy does not repair the file before Docker gets it.
+fn is_about_repair(assumption: &Assumption) -> bool {
+    matches!(assumption, Assumption::NotRepairedBy(_))
+}
+
+/// Whether Docker refuses the file as it is written.
+fn is_refusal(finding: &Finding) -> bool {
+    let stops_deploy = finding.stops == Stops::Deploy && finding.is_certain;
+    stops_deploy || finding.assumptions.iter().any(is_about_repair)
+}
+
+/// Turns new refusals into errors if Docker accepted the earlier file as it stood. The steps of its deploy had nothing
+/// to repair then, so they are unlikely to repair these.
+pub(super) fn confirm_refusals(base: &Base, today: &Stacks, earlier: &Report, report: &mut Report) {
+    for stack in &mut report.stacks {
+        let Past::Own(old) = base.pasts[stack.index] else { continue };
+        let deploy = &today.chosen[stack.index];
+        // The owner says that this program changes the files, so it can also repair what is new.
+        if deploy.rendering.rewritten_by.is_some() {
+            continue;
+        }
+
+        let has_same_steps = base.stacks.chosen[old].unknown.steps == deploy.unknown.steps;
+        let was_accepted = earlier.stack(old).is_some_and(|it| !it.findings.iter().any(is_refusal));
+        if !has_same_steps || !was_accepted {
+            continue;
+        }
+
+        for finding in &mut stack.findings {
+            let is_only_doubt = matches!(&finding.assumptions[..], [only] if is_about_repair(only));
+            if finding.is_new && is_only_doubt {
+                finding.assumptions.clear();
+                finding.severity = Severity::Error;
+                finding.is_certain = true;
+                finding.note(
+                    "That is unlikely: before this change, Docker accepted the file as it stood.",
+                );
+            }
+        }
+    }
+}

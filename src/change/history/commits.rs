@@ -1,0 +1,107 @@
+//! Opens earlier commits once for all stacks, and reads a stack's version from them.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::{Path, PathBuf};
+use std::sync::{Arc, Mutex, OnceLock, PoisonError};
+
+use swarm_plan_core::source::Files;
+
+use crate::change::earlier::EarlierProject;
+use crate::deploy::footprint::Loaded;
+use crate::deploy::{Inputs, StackDeploy, full_path};
+use crate::repository::disk::revision::Revision;
+
+/// The commits of one repository that have been opened so far.
+pub(super) struct OpenCommits {
+    /// The absolute path of the repository.
+    pub root: PathBuf,
+    /// The file of `--settings`.
+    settings: Option<PathBuf>,
+    by_hash: Mutex<BTreeMap<String, Option<Arc<OpenCommit>>>>,
+}
+
+/// The files of a commit, and its stacks.
+pub(super) struct OpenCommit {
+    pub tree: Arc<Revision>,
+    /// The result of discovery, which runs on first use.
+    project: OnceLock<Option<Mutex<EarlierProject>>>,
+}
+
+impl OpenCommits {
+    pub(super) fn new(root: &Path, settings: Option<PathBuf>) -> Self {
+        Self { root: root.to_owned(), settings, by_hash: Mutex::default() }
+    }
+
+    /// Returns the commit with this hash. Calls `open` unless another search has already opened it.
+    pub(super) fn get(
+        &self,
+        hash: &str,
+        open: impl FnOnce() -> Option<Revision>,
+    ) -> Option<Arc<OpenCommit>> {
+        let mut opened = self.by_hash.lock().unwrap_or_else(PoisonError::into_inner);
+        let commit = opened.entry(hash.to_owned()).or_insert_with(|| {
+            log::debug!("opening commit {hash:.8}");
+            Some(Arc::new(OpenCommit { tree: Arc::new(open()?), project: OnceLock::new() }))
+        });
+        commit.clone()
+    }
+
+    /// Runs discovery to learn how a commit deploys the stack of a `later` version. If the commit has no such stack,
+    /// its files are assumed to be deployed like the later ones.
+    ///
+    /// This is slow, so use it only if one of the [`deploy_files`] differs, or a stack file is missing.
+    pub(super) fn discover(&self, commit: &OpenCommit, later: &Inputs) -> StackDeploy {
+        let project = commit.project.get_or_init(|| {
+            let tree = Arc::clone(&commit.tree);
+            EarlierProject::of(&self.root, tree, self.settings.clone(), None).ok().map(Mutex::new)
+        });
+        let found = project.as_ref().and_then(|project| {
+            let mut project = project.lock().unwrap_or_else(PoisonError::into_inner);
+            let index = project.pair_again(std::slice::from_ref(&later.deploy)).pop()??;
+            project.deploy(index).ok()
+        });
+
+        let Some(mut deploy) = found else { return later.deploy.clone() };
+        // Discovery does not know the options on our command line.
+        deploy.requested_flags = later.deploy.requested_flags;
+        for path in later.deploy.env_files.iter().map(|it| full_path(it)) {
+            if !deploy.env_files.contains(&path) && commit.tree.size(&path).is_ok() {
+                deploy.env_files.push(path);
+            }
+        }
+        comparable(deploy.described_like(&later.deploy), later)
+    }
+}
+
+impl OpenCommit {
+    /// Counts the stack files of a deploy that this commit does not have.
+    pub(super) fn missing_stack_files(&self, deploy: &StackDeploy) -> usize {
+        deploy.files.iter().filter(|it| self.tree.size(&full_path(it)).is_err()).count()
+    }
+}
+
+/// Makes a deploy the old side of a `later` one. It keeps its own rule levels, which decided whether it passed CI.
+pub(super) fn comparable(deploy: StackDeploy, later: &Inputs) -> StackDeploy {
+    StackDeploy { levels: deploy.levels.clone(), ..deploy.before(&later.deploy, &later.name) }
+}
+
+/// Returns the absolute paths of the files from which discovery learns how a stack is deployed and checked.
+pub(super) fn deploy_files(deploy: &StackDeploy) -> BTreeSet<PathBuf> {
+    let of_runs = deploy.routes.iter().flat_map(|it| deploy.script_reads.of_run(&it.run));
+    let of_scripts = of_runs.chain(deploy.script()).chain(deploy.method.values_file.as_deref());
+    let others = deploy.sourced.iter().cloned().chain(deploy.configuration_files());
+
+    let mut files: BTreeSet<_> = of_scripts.map(|it| deploy.root.join(it)).collect();
+    files.extend(others.map(|it| full_path(&it)));
+    for stack_file in &deploy.files {
+        files.remove(&full_path(stack_file));
+    }
+    files
+}
+
+/// Returns the absolute paths of all files that determine what a deploy sends to the swarm.
+pub(super) fn input_files(loaded: &Loaded) -> BTreeSet<PathBuf> {
+    let mut files = deploy_files(&loaded.inputs.deploy);
+    files.extend(loaded.inputs.needed_files(&loaded.stack));
+    files
+}

@@ -1,0 +1,117 @@
+//! Repeats in CI the findings of earlier commits that failed it. They are still on the branch, so the deploy after the
+//! next successful job would apply them.
+
+use std::collections::BTreeMap;
+
+use crate::change::Effect;
+use crate::change::history::rejected::Acceptance;
+use crate::change::history::timeline::{
+    BASE, FailureFilter, FailureKey, MAX_VERSIONS, NEW, VersionTimeline,
+};
+use crate::change::history::uncertain::conditional_warning;
+use crate::deploy::{Inputs, StackDeploy, Workspace};
+use crate::repository::disk::history::MAX_LOOK_BACK;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Finding;
+
+/// The number of commits for which a finding is repeated. The rest of the listed history shows whether the failing
+/// commit was itself a revert.
+const MAX_AGE: usize = MAX_LOOK_BACK - MAX_VERSIONS;
+
+impl Effect {
+    /// Adds the findings of earlier commits that fail at the level `fail_on`, and were neither reverted nor accepted.
+    /// Returns the highest level among them.
+    pub(crate) fn add_undeployed_findings(
+        &mut self,
+        new: &StackDeploy,
+        workspace: &Workspace,
+        fail_on: Severity,
+    ) -> Option<Severity> {
+        let history = self.history.clone()?;
+        let new = new.clone().read_from(workspace).ok()?;
+        let filter = FailureFilter::from_level(fail_on.max(Severity::Warning));
+        let mut timeline = VersionTimeline::new(&new, &history, filter)?;
+
+        // A running swarm is better evidence, and a version that Docker rejects deploys nothing.
+        if new.context().running().is_some()
+            || timeline.versions[NEW].acceptance == Acceptance::Rejected
+        {
+            return None;
+        }
+
+        let marked = self.mark_findings_of_rejected_base(&mut timeline, &new, fail_on);
+        let repeated = repeated_warnings(&mut timeline);
+        let highest = repeated.iter().map(|it| it.severity).max().max(marked);
+
+        self.is_touched |= highest.is_some();
+        self.findings.extend(repeated);
+        highest
+    }
+
+    /// Treats the findings that came with a rejected base as new, because this change is the first to deploy them.
+    /// Returns the highest level among them.
+    fn mark_findings_of_rejected_base(
+        &mut self,
+        timeline: &mut VersionTimeline,
+        new: &Inputs,
+        fail_on: Severity,
+    ) -> Option<Severity> {
+        let are_added = timeline.added_since_deployable(new, &self.findings)?;
+        let mut highest = None;
+        for (finding, is_added) in self.findings.iter_mut().zip(are_added) {
+            if is_added && !finding.is_new && !finding.is_accepted && finding.severity >= fail_on {
+                finding.set_new(true);
+                highest = highest.max(Some(finding.severity));
+            }
+        }
+        highest
+    }
+}
+
+/// Returns a warning for each unresolved failure. The team might have deployed its commit manually, so it is no error.
+fn repeated_warnings(timeline: &mut VersionTimeline) -> Vec<Finding> {
+    let mut warnings = Vec::new();
+    for (failure, (old, failed)) in unresolved_failures(timeline) {
+        let commit = &timeline.step_after(failed + 1).commit;
+        let condition = format!("commit {commit:.8} fails this check; if it is not deployed yet");
+
+        let findings = timeline.reportable_transition(old).failures;
+        for (_, finding) in findings.iter().filter(|(key, _)| *key == failure) {
+            let mut warning = conditional_warning(finding, &condition);
+            if finding.can_be_planned() {
+                warning.help("revert that change, unless it is already deployed");
+            } else {
+                warning.help(format!(
+                    "revert that change\n\
+                     or, if it is already deployed, add `# swarm-plan: ignore[{}] REASON` \
+                     above this line",
+                    finding.name_in_comment()
+                ));
+            }
+            warnings.push(warning);
+        }
+    }
+    warnings
+}
+
+/// Returns the failures of earlier commits that every later version still has. Each comes with the indexes of the last
+/// version without it and of the first version with it.
+fn unresolved_failures(timeline: &mut VersionTimeline) -> BTreeMap<FailureKey, (usize, usize)> {
+    let mut unresolved = BTreeMap::new();
+    let Some(mut newer) = timeline.previous(NEW) else { return unresolved };
+
+    while newer < BASE + MAX_VERSIONS
+        && let Some(older) = timeline.previous(newer)
+        && timeline.versions[older].age <= MAX_AGE
+    {
+        for (failure, _) in timeline.transition(older, newer).failures.clone() {
+            if timeline.all_fail_after(older, NEW, &failure)
+                && timeline.restored_by(newer, &failure).is_none()
+            {
+                unresolved.entry(failure).or_insert((older, newer));
+            }
+        }
+        newer = older;
+    }
+    unresolved
+}

@@ -1,0 +1,221 @@
+//! Finds the commit that a running service was deployed from, and the fields in which it differs from that commit.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::Path;
+use std::sync::Mutex;
+
+use swarm_plan_core::cluster::Cluster;
+use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome};
+use swarm_plan_core::source::clean;
+use swarm_plan_core::swarm::convert::IMAGE_LABEL;
+
+use crate::analysis::manual_changes::History;
+use crate::analysis::{Context, Depth, Prepared, prepare};
+use crate::change::history::recent::{CommitLabel, RecentVersions};
+use crate::deploy::footprint::Loaded;
+use crate::deploy::{Inputs, StackDeploy, drift};
+use crate::models::manual_change::{
+    IMAGE_PATH, ServiceHistories, ServiceHistory, is_same_image, is_setting,
+};
+
+/// The source of the running version of a service.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub enum Origin {
+    /// The files are not tracked by Git, or the clone lacks their history.
+    #[default]
+    Unknown,
+    /// The service matches this revision, which was committed on `day`.
+    Revision { id: String, day: String },
+    /// The service matches no revision of the files.
+    ByHand,
+    /// The service matches none of this many recent revisions. Older ones were not searched.
+    NotIn(usize),
+}
+
+/// What the history says about one running service or config.
+pub(crate) struct Provenance {
+    pub origin: Origin,
+    history: ServiceHistory,
+}
+
+/// Looks for the commits whose deploys gave the services and configs with these `names` their state in `swarm`.
+pub(crate) fn search(
+    deploy: &StackDeploy,
+    swarm: &Cluster,
+    names: &[&str],
+) -> BTreeMap<String, Provenance> {
+    let Some(mut versions) = RecentVersions::of(deploy) else { return BTreeMap::new() };
+    let mut matches: BTreeMap<_, _> = names.iter().map(|it| (*it, BestMatch::default())).collect();
+
+    while matches.values().any(|it| it.exact.is_none())
+        && let Some((commit, version)) = versions.next()
+    {
+        for (name, comparison) in compare(version, swarm) {
+            if let Some(best) = matches.get_mut(name.as_str()).filter(|it| it.exact.is_none()) {
+                best.add(comparison, &commit);
+            }
+        }
+    }
+
+    let unmatched = std::cell::LazyCell::new(|| versions.origin_of_unmatched());
+    let finish = |(name, best): (&str, BestMatch)| {
+        (name.to_owned(), best.into_provenance(|| Origin::clone(&unmatched)))
+    };
+    matches.into_iter().map(finish).collect()
+}
+
+impl History for Inputs {
+    fn of_services(&self, swarm: &Cluster, services: &[&str]) -> ServiceHistories {
+        if self.in_editor {
+            return ServiceHistories::new();
+        }
+
+        let found = search(&self.deploy, swarm, services);
+        found.into_iter().map(|(name, it)| (name, it.history)).collect()
+    }
+}
+
+/// How a running service or config compares with one commit.
+struct CommitComparison {
+    /// The API paths of the fields that certainly differ, except for the image.
+    other_fields: BTreeSet<String>,
+    /// Whether the commit has the running image. `None` if its image is set at deploy time.
+    has_image: Option<bool>,
+    /// Whether the commit might have the image that was last deployed, which Docker records in a label.
+    has_deployed_image: bool,
+    /// Whether it also differs in values that Git does not store.
+    differs_outside_git: bool,
+}
+
+/// The commits so far that are most like a running service or config.
+#[derive(Default)]
+struct BestMatch {
+    exact: Option<CommitLabel>,
+    /// The smallest number of differing fields, and the fields that differ in every commit with that number.
+    closest: Option<(usize, BTreeSet<String>)>,
+    /// The newest commit with the running image.
+    with_image: Option<CommitLabel>,
+    has_unknown_image: bool,
+    has_reached_deployed_image: bool,
+    differs_outside_git: bool,
+}
+
+impl BestMatch {
+    /// Adds the comparison with the next older commit.
+    fn add(&mut self, comparison: CommitComparison, commit: &CommitLabel) {
+        let CommitComparison { other_fields, has_image, has_deployed_image, differs_outside_git } =
+            comparison;
+        self.has_unknown_image |= has_image.is_none();
+        if has_image == Some(true) {
+            self.with_image.get_or_insert_with(|| commit.clone());
+        }
+
+        let is_exact = other_fields.is_empty() && has_image != Some(false);
+        if is_exact {
+            self.exact = Some(commit.clone());
+            self.differs_outside_git = differs_outside_git;
+        }
+
+        // A service that was scaled to 1 is not explained by an old release that also had one replica. Newer commits
+        // do count, because an undo restores the image and keeps their other settings.
+        let is_superseded = self.has_reached_deployed_image && !has_deployed_image;
+        self.has_reached_deployed_image |= has_deployed_image;
+        if is_exact || !is_superseded {
+            self.keep_closest(other_fields);
+        }
+    }
+
+    fn keep_closest(&mut self, fields: BTreeSet<String>) {
+        match &mut self.closest {
+            Some((count, _)) if *count < fields.len() => {}
+            Some((count, known)) if *count == fields.len() => {
+                known.retain(|it| fields.contains(it));
+            }
+            _ => self.closest = Some((fields.len(), fields)),
+        }
+    }
+
+    /// Ends the search. `unmatched` returns the origin of a service that no commit explains.
+    fn into_provenance(self, unmatched: impl FnOnce() -> Origin) -> Provenance {
+        let fields = self.closest.map(|(_, fields)| fields);
+        let are_fields_committed = fields.as_ref().is_some_and(BTreeSet::is_empty);
+        let has_image = self.with_image.is_some();
+
+        let commit = self.exact.or(self.with_image.filter(|_| are_fields_committed));
+        let origin =
+            commit.map_or_else(unmatched, |CommitLabel { id, day }| Origin::Revision { id, day });
+
+        // Finding a value is proof in any clone, but not finding it means nothing in a shallow one.
+        let is_complete = origin != Origin::Unknown && fields.is_some();
+        let is_image_decided = has_image || is_complete && !self.has_unknown_image;
+        let history = ServiceHistory {
+            uncommitted_fields: fields.filter(|_| is_complete || are_fields_committed),
+            has_image: is_image_decided.then_some(has_image),
+        };
+        let origin = if self.differs_outside_git { Origin::Unknown } else { origin };
+        Provenance { origin, history }
+    }
+}
+
+/// Compares the services and configs of the swarm with a committed version. Returns nothing if Docker rejects that.
+fn compare(version: Loaded, swarm: &Cluster) -> Vec<(String, CommitComparison)> {
+    let Loaded { inputs, mut sources, stack } = version;
+    let stack = Mutex::new(Some(stack));
+    let context = Context { loaded: Some(&stack), depth: Depth::Specs, ..inputs.context_on(swarm) };
+    let prepared = prepare(&mut sources, context);
+    let Some(diff) = prepared.diff() else { return Vec::new() };
+
+    let existing = diff.changes().filter(|it| {
+        matches!(it.object, Object::Service | Object::Config)
+            && !matches!(it.outcome, Outcome::Create | Outcome::Delete)
+    });
+    existing.map(|it| (it.name.clone(), compare_object(it, &diff, &prepared, &inputs))).collect()
+}
+
+fn compare_object(
+    change: &Change,
+    diff: &Diff,
+    prepared: &Prepared,
+    inputs: &Inputs,
+) -> CommitComparison {
+    let differing = drift::certain_fields(change).filter(|it| is_setting(it));
+    let mut paths: BTreeSet<_> = differing.map(|it| it.path.clone()).collect();
+    let is_image_different = paths.remove(IMAGE_PATH);
+    let (outside_git, other_fields): (BTreeSet<_>, _) =
+        paths.into_iter().partition(|it| is_from_outside_git(it, change, prepared, inputs));
+
+    let spec = change.key.as_ref().and_then(|it| prepared.specs.services.get(it));
+    let image = spec.and_then(|it| it.labels.get(IMAGE_LABEL)).filter(|it| !it.contains("${"));
+    let running = diff.running.services.get(&change.name).map(|it| &it.spec);
+    let known = image.zip(running).filter(|_| change.object == Object::Service);
+
+    // With `--resolve-image never`, Docker keeps a manually set image, so the diff alone would call it the same.
+    let has_image = known
+        .map(|(image, running)| is_same_image(image, &running.task_template.container_spec.image));
+    CommitComparison {
+        other_fields,
+        has_image: if is_image_different { Some(false) } else { has_image },
+        has_deployed_image: known
+            .is_none_or(|(image, it)| it.labels.get(IMAGE_LABEL) == Some(image)),
+        differs_outside_git: !outside_git.is_empty(),
+    }
+}
+
+/// Whether a field might come from an ignored or encrypted file. Every commit seems to have today's content of such a
+/// file, so an edit to `env_file: .env` would otherwise look like a manual change to the service.
+fn is_from_outside_git(field: &str, change: &Change, prepared: &Prepared, inputs: &Inputs) -> bool {
+    let stack = &prepared.stack;
+    let is_ignored = |path: &Path| inputs.tree().is_ignored(path);
+    let field = field.strip_prefix("TaskTemplate.ContainerSpec.").unwrap_or(field);
+
+    if field.starts_with("Env") {
+        let service = change.key.as_ref().and_then(|it| stack.service(it));
+        let directory = inputs.working_dir.join(&stack.working_dir);
+        let mut files = service.into_iter().flat_map(|it| it.env_file.iter());
+        return files.any(|it| is_ignored(&clean(&directory.join(&it.value))));
+    }
+
+    // Some tools put a hash of the content into the name of a secret or config.
+    let is_of_object = ["Secrets", "Configs", "Data"].iter().any(|it| field.starts_with(it));
+    is_of_object && inputs.object_files(stack).iter().any(|it| is_ignored(it))
+}

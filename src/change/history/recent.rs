@@ -1,0 +1,223 @@
+//! Lists the recently committed versions of a stack, including those on merged branches.
+
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::path::{Path, PathBuf};
+use std::sync::{Arc, Mutex, PoisonError};
+
+use swarm_plan_core::source::Files;
+use swarm_plan_core::stack::environment::Environment;
+
+use crate::change::history::Origin;
+use crate::change::history::commits::{OpenCommit, OpenCommits, deploy_files, input_files};
+use crate::deploy::footprint::Loaded;
+use crate::deploy::{Inputs, StackDeploy, Texts, Workspace, full_path};
+use crate::repository::discovery;
+use crate::repository::disk::Disk;
+use crate::repository::disk::history::is_shallow;
+use crate::repository::disk::revision::{Revision, recent};
+
+/// The maximum number of commits to open for one stack.
+const MAX_REVISIONS: usize = 30;
+
+/// The number of commits to list at first. The swarm usually runs one of them, and listing more can make Git read the
+/// whole history.
+const FIRST_REVISIONS: usize = 2;
+
+/// The short hash and the date of a commit.
+#[derive(Clone)]
+pub(super) struct CommitLabel {
+    pub id: String,
+    pub day: String,
+}
+
+/// A repository whose commits all share the Git processes of `head`.
+struct SearchedRepository {
+    head: Revision,
+    commits: OpenCommits,
+}
+
+impl SearchedRepository {
+    /// Opens the repository of a deploy, once per process. Returns `None` if it has no commits.
+    fn of(deploy: &StackDeploy) -> Option<Arc<Self>> {
+        type RootAndSettings = (PathBuf, Option<PathBuf>);
+        static OPEN: Mutex<BTreeMap<RootAndSettings, Option<Arc<SearchedRepository>>>> =
+            Mutex::new(BTreeMap::new());
+
+        let directory = deploy.directory().ok()?;
+        let key = (discovery::root_of(&directory, &Disk), named_settings(deploy, &directory));
+
+        let mut open = OPEN.lock().unwrap_or_else(PoisonError::into_inner);
+        let repository = open.entry(key).or_insert_with_key(|(root, settings)| {
+            let head = Revision::open(root, "HEAD").ok()??;
+            Some(Arc::new(Self { head, commits: OpenCommits::new(root, settings.clone()) }))
+        });
+        repository.clone()
+    }
+}
+
+/// Returns the settings file of a deploy if discovery would not find it, as with `--settings ci/production.toml`.
+fn named_settings(deploy: &StackDeploy, directory: &Path) -> Option<PathBuf> {
+    let file = deploy.settings.as_ref()?;
+    let is_found = file.path.ends_with("swarm-plan.toml") && directory.starts_with(&file.folder);
+    (!is_found).then(|| file.path.clone())
+}
+
+/// The versions of a stack in the commits that touch its inputs, newest first.
+pub(super) struct RecentVersions {
+    repository: Arc<SearchedRepository>,
+    /// The version that was read last. The next one is probably deployed in the same way.
+    later: Inputs,
+    /// The commit of that version, until it has been checked for renamed files.
+    later_commit: Option<Arc<OpenCommit>>,
+    /// The absolute paths of the inputs of all versions so far.
+    files: BTreeSet<PathBuf>,
+    pending: VecDeque<CommitLabel>,
+    /// Whether `pending` has all remaining commits that touch `files`.
+    is_listed: bool,
+    seen: BTreeSet<String>,
+    has_version: bool,
+}
+
+impl RecentVersions {
+    /// Returns `None` if the stack cannot be read from a Git repository.
+    pub(super) fn of(deploy: &StackDeploy) -> Option<Self> {
+        if !deploy.is_repeatable() || deploy.exported.is_some() {
+            return None;
+        }
+
+        let repository = SearchedRepository::of(deploy)?;
+        // Every commit would seem to have today's content of an ignored file, or of one outside the repository.
+        let is_outside_git =
+            |it: &PathBuf| !it.starts_with(&repository.commits.root) || Disk.is_ignored(it);
+        if deploy.files.iter().any(|it| is_outside_git(&full_path(it))) {
+            return None;
+        }
+
+        let mut today = Loaded::read(deploy.without_nodes(), &Workspace::disk()).ok()?;
+        distrust_defaults(&mut today);
+        Some(Self {
+            repository,
+            files: input_files(&today),
+            later: today.inputs,
+            later_commit: None,
+            pending: VecDeque::new(),
+            is_listed: false,
+            seen: BTreeSet::new(),
+            has_version: false,
+        })
+    }
+
+    /// Returns the origin of a service that matches none of the versions, once all have been read.
+    pub(super) fn origin_of_unmatched(&self) -> Origin {
+        if !self.has_version {
+            Origin::Unknown
+        } else if self.seen.len() >= MAX_REVISIONS {
+            Origin::NotIn(MAX_REVISIONS)
+        } else if is_shallow(&self.repository.commits.root) {
+            Origin::Unknown
+        } else {
+            Origin::ByHand
+        }
+    }
+
+    fn next_commit(&mut self) -> Option<CommitLabel> {
+        while self.pending.is_empty() {
+            if self.is_listed {
+                self.follow_renames();
+            }
+            if self.is_listed {
+                return None;
+            }
+            self.list_commits();
+        }
+        self.pending.pop_front()
+    }
+
+    fn list_commits(&mut self) {
+        let root = &self.repository.commits.root;
+        let files: Vec<_> = self.files.iter().filter(|it| it.starts_with(root)).cloned().collect();
+        let limit = if self.seen.is_empty() { FIRST_REVISIONS } else { MAX_REVISIONS };
+        let commits = recent(root, &files, limit).unwrap_or_default();
+
+        self.is_listed = commits.len() < limit || limit == MAX_REVISIONS;
+        let unseen = commits.into_iter().filter(|(id, _)| !self.seen.contains(id));
+        self.pending = unseen.map(|(id, day)| CommitLabel { id, day }).collect();
+    }
+
+    /// Continues with the earlier names of the stack files, if the oldest commit so far has renamed them.
+    fn follow_renames(&mut self) {
+        let Some(commit) = self.later_commit.take() else { return };
+        let renamed = commit.tree.renamed_files();
+        for path in &mut self.later.deploy.files {
+            if let Some(earlier) = renamed.get(&full_path(path)) {
+                path.clone_from(earlier);
+                self.is_listed &= !self.files.insert(earlier.clone());
+            }
+        }
+    }
+
+    /// Reads the stack as a commit deploys it, with its own scripts, variables and settings.
+    fn read(&mut self, id: &str) -> Option<Loaded> {
+        let repository = Arc::clone(&self.repository);
+        let commit = repository.commits.get(id, || repository.head.other_commit(id))?;
+        if commit.missing_stack_files(&self.later.deploy) > 0 {
+            self.follow_renames();
+        }
+
+        let differs = |it: &PathBuf| commit.tree.read(it).ok() != self.later.tree().read(it).ok();
+        let deploy = if deploy_files(&self.later.deploy).iter().any(differs) {
+            repository.commits.discover(&commit, &self.later)
+        } else {
+            self.later.deploy.clone()
+        };
+        let version = read_committed_values(&deploy, commit.tree.clone())?;
+
+        for file in input_files(&version) {
+            self.is_listed &= !self.files.insert(file);
+        }
+        self.later = version.inputs.clone();
+        self.later_commit = Some(commit);
+        self.has_version = true;
+        Some(version)
+    }
+}
+
+impl Iterator for RecentVersions {
+    type Item = (CommitLabel, Loaded);
+
+    fn next(&mut self) -> Option<Self::Item> {
+        while self.seen.len() < MAX_REVISIONS {
+            let commit = self.next_commit()?;
+            self.seen.insert(commit.id.clone());
+            if let Some(version) = self.read(&commit.id) {
+                return Some((commit, version));
+            }
+        }
+        None
+    }
+}
+
+/// Makes variables unknown in commits that do not set them, if today's deploy does or might. With `${MODE:-slow}` and
+/// `MODE` in the shell, an earlier deploy probably did not use the default either.
+fn distrust_defaults(today: &mut Loaded) {
+    let deploy = &mut today.inputs.deploy;
+    let has_unread_env_file = !deploy.method.absent_env_files.is_empty()
+        || deploy.method.pipeline.as_ref().is_some_and(|it| !it.absent_env_files.is_empty());
+
+    let variables = today.stack.variables.iter().filter(|it| it.is_set || has_unread_env_file);
+    deploy.given.names.extend(variables.map(|it| it.name.clone()));
+}
+
+/// Loads a deploy without today's shell and the env files that Git does not store, which say nothing about the values
+/// of an earlier deploy.
+fn read_committed_values(deploy: &StackDeploy, tree: Texts) -> Option<Loaded> {
+    let is_stored = |path: &Path| tree.is_tracked(path) && !tree.is_ignored(path);
+    let mut old = deploy.without_nodes().with_unknown_variables();
+    old.env_files.retain(|it| is_stored(&full_path(it)));
+    old.sourced.retain(|it| is_stored(&full_path(it)));
+    let values = &mut Arc::make_mut(&mut old.method.loaded).values;
+    values.retain(|_, (file, _)| is_stored(&deploy.root.join(&*file)));
+
+    let workspace = Workspace { variables: Environment::default(), ..Workspace::of(tree) };
+    Loaded::read(old, &workspace).ok()
+}

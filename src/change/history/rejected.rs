@@ -1,0 +1,215 @@
+//! Replaces a base that Docker rejects with the last version that could have been deployed.
+
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+use swarm_plan_core::source::{Files, Named, Span};
+use swarm_plan_core::stack::model::text;
+use swarm_plan_core::stack::{Fact, FileObject, Problem, Stack, Step};
+use swarm_plan_core::swarm::convert::Existing;
+
+use crate::analysis::{self, Context, Depth, Rules, Scope};
+use crate::change::Effect;
+use crate::change::history::StackHistory;
+use crate::change::history::timeline::{BASE, FailureFilter, NEW, VersionTimeline};
+use crate::change::old_state::OldState;
+use crate::deploy::footprint::Loaded;
+use crate::deploy::{Inputs, Workspace};
+use crate::repository::disk::{Disk, clean, is_in_index};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Finding;
+use crate::rules::framework::rule::Stops;
+
+/// How far Docker gets with a version of a stack, whatever was deployed before it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Acceptance {
+    /// It stops before it updates any service.
+    Rejected,
+    /// The manager rejects a service, possibly after others were updated.
+    Partial,
+    Accepted,
+}
+
+impl Acceptance {
+    /// Judges the stack files of a state as `check` does. Only a certain error counts.
+    pub(super) fn of(state: &OldState) -> Self {
+        let suspect = state.stack.as_ref().filter(|it| it.may_be_rejected);
+        let Some(inputs) = suspect.and_then(|it| it.inputs.as_ref()) else { return Self::Accepted };
+
+        // Today's inventory does not say which external objects existed then.
+        let inputs = &Inputs { cluster: None, existing: Existing::default(), ..inputs.clone() };
+        let mut sources = inputs.sources.clone();
+        let context = Context { depth: Depth::Surroundings, in_swarm: None, ..inputs.context() };
+        let prepared = analysis::prepare(&mut sources, context);
+        let scope = Scope { rules: Rules::Verdict, simulation: None };
+        let mut errors = analysis::judge(&prepared, &sources, scope).report.findings;
+        errors.retain(|it| it.is_certain && it.stops == Stops::Deploy);
+
+        let of_problem = |problem: &Problem| {
+            let step = problem.refusal.as_ref()?.step;
+            // A mistake in the YAML can be reported on another line than the one that Docker names.
+            let is_certain =
+                errors.iter().any(|it| step < Step::Networks || overlap(it.span, problem.span));
+            let is_partial = step == Step::Manager && problem.service.is_some();
+            (is_certain && !lacks_untracked_file(problem)).then_some(if is_partial {
+                Self::Partial
+            } else {
+                Self::Rejected
+            })
+        };
+        prepared.stack.problems.iter().filter_map(of_problem).min().unwrap_or(Self::Accepted)
+    }
+}
+
+fn overlap(one: Span, other: Span) -> bool {
+    one.source == other.source && one.start() <= other.end() && other.start() <= one.end()
+}
+
+/// Whether a problem is about a file that is untracked or ignored today. The deploy probably had that file too.
+fn lacks_untracked_file(problem: &Problem) -> bool {
+    let (Fact::FileUnreadable { path, .. } | Fact::EnvFileMissing { path, .. }) = &problem.fact
+    else {
+        return false;
+    };
+    let path = clean(Path::new(path));
+    (Disk.size(&path).is_ok() || Disk.is_ignored(&path)) && !is_in_index(&path)
+}
+
+/// What a change is compared with if it fixes a version that Docker rejects.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum FixedRejection {
+    /// The last version that could have been deployed. Holds the short hash of its commit.
+    ComparedWith(String),
+    /// The rejected version, because the history has no other.
+    WithoutHistory,
+}
+
+impl FixedRejection {
+    /// Returns the sentence that names the compared commit.
+    pub(crate) fn note(&self) -> Option<String> {
+        let Self::ComparedWith(commit) = self else { return None };
+        Some(format!("Compared with commit {commit}, the last version that Docker accepts."))
+    }
+}
+
+impl OldState {
+    /// If Docker rejects this base but not the `new` version, replaces it with the last deployable version. Git is
+    /// only asked in that case, so ordinary commits stay fast.
+    pub(crate) fn skip_rejected_versions(&mut self, new: &Inputs, workspace: &Workspace) {
+        let Some(history) = self.edited_history().cloned() else { return };
+        let is_rejected = Acceptance::of(self) == Acceptance::Rejected;
+        if !is_rejected && !self.has_object_renamed_in(new, workspace) {
+            return;
+        }
+
+        let Some(mut timeline) = history.timeline_of_errors(new) else { return };
+        if timeline.versions[NEW].acceptance == Acceptance::Rejected {
+            return;
+        }
+
+        let index =
+            if is_rejected { timeline.previous(BASE) } else { timeline.before_rejected_update() };
+        if let Some(index) = index
+            && let Some(mut state) = timeline.reportable_state(index, new)
+        {
+            let history = Some(Arc::new(timeline.history_from(index)));
+            state.effect = self.effect.take().map(|it| Effect { history, ..it });
+            state.fixed_rejection = Some(FixedRejection::ComparedWith(state.running.name.clone()));
+            *self = state;
+        } else if is_rejected {
+            self.fixed_rejection = Some(FixedRejection::WithoutHistory);
+        }
+    }
+
+    /// Returns the earlier versions, if the state is the base of a change to its stack.
+    pub(super) fn edited_history(&self) -> Option<&Arc<StackHistory>> {
+        self.effect.as_ref()?.history.as_ref().filter(|it| it.is_edited)
+    }
+
+    /// Whether `new` renames a config or secret without editing its file. That is how people fix a commit that Docker
+    /// rejected for changing the content under the old name.
+    fn has_object_renamed_in(&self, new: &Inputs, workspace: &Workspace) -> bool {
+        let Some(old) = self.stack.as_ref().filter(|it| !it.object_names.is_empty()) else {
+            return false;
+        };
+        let Some(old_files) = old.files() else { return false };
+
+        let (_, stack) = workspace.memory.load(new);
+        new.object_names(&stack).iter().any(|(file, name)| {
+            old.object_names.get(file).is_some_and(|it| it != name)
+                && old_files.read(file).ok() == new.tree().read(file).ok()
+        })
+    }
+}
+
+impl Inputs {
+    /// Returns the name, or else the key, of each config and secret, by the absolute path of its file.
+    pub(in crate::change) fn object_names(&self, stack: &Stack) -> BTreeMap<PathBuf, String> {
+        let entry = |object: &Named<FileObject>| {
+            let file = clean(&self.working_dir.join(&object.value.file.as_ref()?.value));
+            let name = match text(object.value.name.as_ref()) {
+                "" => object.name.value.as_str(),
+                name => name,
+            };
+            Some((file, name.to_owned()))
+        };
+        stack.configs.iter().chain(&stack.secrets).filter_map(entry).collect()
+    }
+}
+
+impl StackHistory {
+    fn timeline_of_errors(&self, new: &Inputs) -> Option<VersionTimeline<'_>> {
+        VersionTimeline::new(new, self, FailureFilter::from_level(Severity::Error))
+    }
+
+    /// Returns for each finding of `new` whether the last deployable version lacks it. Returns `None` unless Docker
+    /// rejects the base, and the history has such a version.
+    pub(crate) fn added_since_deployable(
+        &self,
+        new: &Inputs,
+        findings: &[Finding],
+    ) -> Option<Vec<bool>> {
+        self.timeline_of_errors(new)?.added_since_deployable(new, findings)
+    }
+}
+
+impl VersionTimeline<'_> {
+    /// See [`StackHistory::added_since_deployable`].
+    pub(super) fn added_since_deployable(
+        &mut self,
+        new: &Inputs,
+        findings: &[Finding],
+    ) -> Option<Vec<bool>> {
+        if self.versions[BASE].acceptance != Acceptance::Rejected {
+            return None;
+        }
+
+        let index = self.previous(BASE)?;
+        let deployable = self.reportable_state(index, new)?.stack?;
+        Some(deployable.findings().matches(findings.iter().map(|it| (0, it))).are_new)
+    }
+
+    /// Returns the version before the base if Docker rejects the update from it to the base, but not to the new one.
+    fn before_rejected_update(&mut self) -> Option<usize> {
+        let previous = self.previous(BASE)?;
+        if !self.stops_early(previous, BASE) || self.stops_early(previous, NEW) {
+            return None;
+        }
+
+        let failures = self.transition(previous, BASE).failures.clone();
+        let is_revert = failures.iter().any(|(key, _)| self.restored_by(BASE, key).is_some());
+        (!is_revert).then_some(previous)
+    }
+
+    /// Reads a version as the old side of a report, with the rules and nodes of the `new` one.
+    fn reportable_state(&self, index: usize, new: &Inputs) -> Option<OldState> {
+        let old = &self.versions[index].loaded.inputs;
+        let mut deploy = old.deploy.clone().before(&new.deploy, &new.name);
+        deploy.lookups = new.deploy.lookups.clone();
+
+        let workspace = Workspace::of(Arc::clone(&new.disk.0)).with_files(Arc::clone(&old.disk.0));
+        let name = format!("{:.8}", self.step_after(index).parent);
+        Some(OldState::revision(Loaded::read(deploy, &workspace).ok()?, &name, Depth::Secrets))
+    }
+}

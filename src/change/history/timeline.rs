@@ -1,0 +1,339 @@
+//! Walks back from the base of a change through the versions of a stack, and decides which could have been deployed.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::fmt;
+use std::path::{Path, PathBuf};
+use std::sync::{Arc, OnceLock};
+
+use swarm_plan_core::plan::diff::{Change, Diff, Object, Stage};
+
+use crate::analysis::Depth;
+use crate::change::compare::judge_versions;
+use crate::change::history::commits::{OpenCommits, comparable, deploy_files, input_files};
+use crate::change::history::rejected::Acceptance;
+use crate::change::old_state::OldState;
+use crate::deploy::footprint::Loaded;
+use crate::deploy::{Inputs, StackDeploy, Texts, Workspace};
+use crate::repository::disk::history::{self, Step};
+use crate::repository::disk::revision::Revision;
+use crate::rules;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::{Finding, Origin};
+use crate::rules::framework::rule::Subjects;
+
+/// The maximum number of versions that one search goes back.
+pub(super) const MAX_VERSIONS: usize = 20;
+
+/// The index of the version after which the search for a revert checks whether it is worth continuing.
+const LAST_LIKELY_REVERT: usize = 4;
+
+/// The indexes of the two sides of the change in a [`VersionTimeline`].
+pub(super) const NEW: usize = 0;
+pub(super) const BASE: usize = 1;
+
+/// The commits that lead to the base of a change. All stacks share them.
+pub(crate) struct BaseBranch {
+    base: Arc<Revision>,
+    /// Newest first, listed on first use.
+    steps: OnceLock<Vec<Step>>,
+    commits: OpenCommits,
+}
+
+impl BaseBranch {
+    /// `root` is the absolute path of the repository, and `settings` the file of `--settings`.
+    pub(crate) fn new(root: &Path, base: Arc<Revision>, settings: Option<PathBuf>) -> Self {
+        Self { base, steps: OnceLock::new(), commits: OpenCommits::new(root, settings) }
+    }
+
+    fn steps(&self) -> &[Step] {
+        let list = |tip| history::steps_to(&self.commits.root, tip);
+        self.steps.get_or_init(|| self.base.commit().map(list).unwrap_or_default())
+    }
+}
+
+/// The version of a stack that a change is compared with, from which the earlier ones can be read.
+pub(crate) struct StackHistory {
+    branch: Arc<BaseBranch>,
+    /// The deploy of that version, with its own settings.
+    deploy: StackDeploy,
+    files: Texts,
+    /// The number of commits between that version and the base.
+    age: usize,
+    /// Whether the change touches an input of the stack.
+    pub(super) is_edited: bool,
+}
+
+impl StackHistory {
+    /// Starts at the `deploy` of the base.
+    pub(crate) fn new(branch: Arc<BaseBranch>, deploy: StackDeploy, is_edited: bool) -> Self {
+        Self { files: branch.base.clone(), branch, deploy, age: 0, is_edited }
+    }
+}
+
+impl fmt::Debug for StackHistory {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "StackHistory({:?}~{})", self.branch.base, self.age)
+    }
+}
+
+/// Identifies a finding about a change, in any pair of versions.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct FailureKey {
+    rule: &'static str,
+    /// The name of the affected object in the swarm, or else of the things that were removed.
+    subject: Vec<String>,
+}
+
+impl FailureKey {
+    pub(super) fn of(finding: &Finding, diff: &Diff) -> Self {
+        let object = changed_object(finding, diff).map(|it| vec![it.name.clone()]);
+        Self { rule: finding.rule, subject: object.unwrap_or_else(|| finding.losses.clone()) }
+    }
+}
+
+/// Returns the change of the object that a finding is about.
+pub(super) fn changed_object<'a>(finding: &Finding, diff: &'a Diff) -> Option<&'a Change> {
+    diff.changes().find(|change| match &finding.service {
+        Some(_) => change.object == Object::Service && change.key == finding.service,
+        None => change.span == Some(finding.span),
+    })
+}
+
+/// The result of deploying one version after another.
+#[derive(Default)]
+pub(super) struct Transition {
+    pub failures: Vec<(FailureKey, Finding)>,
+    /// Whether Docker stops before it updates any service.
+    stops_early: bool,
+}
+
+impl Transition {
+    pub(super) fn has(&self, failure: &FailureKey) -> bool {
+        self.failures.iter().any(|(key, _)| key == failure)
+    }
+}
+
+/// The findings that count as failures in a search.
+pub(super) struct FailureFilter {
+    pub rules: BTreeSet<&'static str>,
+    pub least: Severity,
+    /// How much of each version these rules need.
+    pub depth: Depth,
+}
+
+impl FailureFilter {
+    /// Selects all findings about a change from the level `least` on.
+    pub(super) fn from_level(least: Severity) -> Self {
+        let rules = rules::about(Subjects::CHANGES).map(|it| it.id);
+        let rules = rules.filter(|it| !rules::traits(it).is_of_repository).collect();
+        Self { rules, least, depth: Depth::Surroundings }
+    }
+}
+
+/// A stack as one commit has it.
+pub(super) struct StackVersion {
+    pub loaded: Loaded,
+    /// The result of deploying it.
+    pub state: OldState,
+    pub acceptance: Acceptance,
+    /// The number of commits between the last one that has it and the base.
+    pub age: usize,
+}
+
+impl StackVersion {
+    fn read(mut deploy: StackDeploy, files: Texts, age: usize, depth: Depth) -> Option<Self> {
+        // The files and services that today's change touches say nothing about an earlier pair of versions.
+        deploy.edit_change_context(|context| {
+            context.reach = None;
+            context.departed.clear();
+        });
+        let loaded = Loaded::read(deploy, &Workspace::of(files)).ok()?;
+        let state = OldState::revision(loaded.clone(), "", depth);
+        Some(Self { acceptance: Acceptance::of(&state), loaded, state, age })
+    }
+}
+
+/// The versions of a stack, newest first: the new one, the base, and those before it. They are read on demand.
+pub(super) struct VersionTimeline<'a> {
+    branch: &'a Arc<BaseBranch>,
+    filter: FailureFilter,
+    pub versions: Vec<StackVersion>,
+    /// The absolute paths of the inputs of the base and of the older versions so far.
+    files: BTreeSet<PathBuf>,
+    is_exhausted: bool,
+    /// By the indexes of the old and the new version.
+    transitions: BTreeMap<(usize, usize), Transition>,
+}
+
+impl<'a> VersionTimeline<'a> {
+    /// Returns `None` if a side of the change cannot be read.
+    pub(super) fn new(
+        new: &Inputs,
+        history: &'a StackHistory,
+        filter: FailureFilter,
+    ) -> Option<Self> {
+        let read = |deploy: &StackDeploy, files: &Texts| {
+            StackVersion::read(deploy.without_nodes(), Arc::clone(files), history.age, filter.depth)
+        };
+        let base = read(&comparable(history.deploy.clone(), new), &history.files)?;
+
+        Some(Self {
+            branch: &history.branch,
+            files: input_files(&base.loaded),
+            versions: vec![read(&new.deploy, &new.disk.0)?, base],
+            filter,
+            is_exhausted: false,
+            transitions: BTreeMap::new(),
+        })
+    }
+
+    /// Returns the index of the newest version before `index` that Docker accepts to at least this degree.
+    pub(super) fn deployable_before(&mut self, index: usize, least: Acceptance) -> Option<usize> {
+        for older in index + 1..=index + MAX_VERSIONS {
+            if older == self.versions.len() {
+                self.read_older()?;
+            }
+            if self.versions[older].acceptance >= least {
+                return Some(older);
+            }
+        }
+        None
+    }
+
+    /// Returns the index of the newest version before `index` that could have updated a service.
+    pub(super) fn previous(&mut self, index: usize) -> Option<usize> {
+        self.deployable_before(index, Acceptance::Partial)
+    }
+
+    /// Returns the index of the version to which the one at `index` returns, if all between them have this `failure`.
+    pub(super) fn restored_by(&mut self, index: usize, failure: &FailureKey) -> Option<usize> {
+        let mut oldest_skipped = None;
+        let mut restored = self.previous(index)?;
+        while self.transition(restored, index).has(failure) {
+            if index == NEW && restored == LAST_LIKELY_REVERT && self.is_base_established(failure) {
+                return None;
+            }
+            oldest_skipped = Some(restored);
+            restored = self.previous(restored).filter(|it| *it <= index + 1 + MAX_VERSIONS)?;
+        }
+
+        let oldest_skipped = oldest_skipped?;
+        // To revert a revert is to try the failed change again.
+        let is_revert = self.all_fail_after(restored, index + 1, failure)
+            && self.restored_by(oldest_skipped, failure).is_none();
+        is_revert.then_some(restored)
+    }
+
+    /// Whether the oldest version within reach is like the base: the base can follow it, and the new version cannot.
+    /// After twenty patch releases of PostgreSQL 16, this shows that 17 is no revert without reading them all.
+    fn is_base_established(&self, failure: &FailureKey) -> bool {
+        let oldest = self.before(&self.versions[BASE], MAX_VERSIONS);
+        oldest.is_some_and(|oldest| {
+            let fails = |it: usize| {
+                judge(&oldest.state, &self.versions[it].loaded, &self.filter).has(failure)
+            };
+            fails(NEW) && !fails(BASE)
+        })
+    }
+
+    /// Whether each version since `old`, up to `newest`, has a failure if it is deployed after `old`. A version that
+    /// accepts the failure with a comment does not, so it counts as deployed.
+    pub(super) fn all_fail_after(
+        &mut self,
+        old: usize,
+        newest: usize,
+        failure: &FailureKey,
+    ) -> bool {
+        (newest..old).all(|new| {
+            self.versions[new].acceptance == Acceptance::Rejected
+                || self.transition(old, new).has(failure)
+        })
+    }
+
+    /// Whether Docker stops before it updates any service, if one version is deployed after another.
+    pub(super) fn stops_early(&mut self, old: usize, new: usize) -> bool {
+        self.transition(old, new).stops_early
+    }
+
+    /// Judges one version after another. No report may quote the findings, because their secrets are not located.
+    pub(super) fn transition(&mut self, old: usize, new: usize) -> &Transition {
+        let judge = || judge(&self.versions[old].state, &self.versions[new].loaded, &self.filter);
+        self.transitions.entry((old, new)).or_insert_with(judge)
+    }
+
+    /// Judges the new version after an older one, for a report.
+    pub(super) fn reportable_transition(&self, old: usize) -> Transition {
+        let old = OldState::revision(self.versions[old].loaded.clone(), "", Depth::Secrets);
+        let new = &self.versions[NEW].loaded;
+
+        let mut transition = judge(&old, new, &self.filter);
+        // The versions are read without an inventory, so only the stack files have the same IDs as in the report.
+        transition.failures.retain(|(_, it)| new.inputs.files.contains(&it.span.source));
+        transition
+    }
+
+    /// Returns the commit that replaced a version before the base. Its parent is the last commit with that version.
+    pub(super) fn step_after(&self, index: usize) -> &'a Step {
+        &self.branch.steps()[self.versions[index].age - 1]
+    }
+
+    /// Returns the history that starts at a version.
+    pub(super) fn history_from(&self, index: usize) -> StackHistory {
+        let StackVersion { loaded: Loaded { inputs, .. }, age, .. } = &self.versions[index];
+        StackHistory {
+            branch: Arc::clone(self.branch),
+            deploy: inputs.deploy.clone(),
+            files: Arc::clone(&inputs.disk.0),
+            age: *age,
+            is_edited: true,
+        }
+    }
+
+    /// Adds the next older version, or returns `None` if there is none.
+    fn read_older(&mut self) -> Option<()> {
+        let version = if self.is_exhausted { None } else { self.before(self.versions.last()?, 1) };
+        self.is_exhausted = version.is_none();
+
+        let version = version?;
+        self.files.extend(input_files(&version.loaded));
+        self.versions.push(version);
+        Some(())
+    }
+
+    /// Reads the version that is `distance` versions older than a `later` one, or else the oldest.
+    fn before(&self, later: &StackVersion, distance: usize) -> Option<StackVersion> {
+        let BaseBranch { base, commits, .. } = &**self.branch;
+        let steps = self.branch.steps();
+        let touching = (later.age..steps.len()).filter(|it| steps[*it].touches(&self.files));
+        let index = touching.take(distance).last()?;
+        let undone = &steps[later.age..=index];
+        let step = &steps[index];
+        let commit = commits.get(&step.parent, || base.before_steps(&steps[..=index]))?;
+
+        let later = &later.loaded.inputs;
+        let missing = commit.missing_stack_files(&later.deploy);
+        let creates_stack = missing == later.deploy.files.len() && !step.may_rename();
+        if creates_stack {
+            return None;
+        }
+
+        let deploy_files = deploy_files(&later.deploy);
+        let deploy = if missing > 0 || undone.iter().any(|it| it.touches(&deploy_files)) {
+            commits.discover(&commit, later)
+        } else {
+            later.deploy.clone()
+        };
+        StackVersion::read(deploy, commit.tree.clone(), index + 1, self.filter.depth)
+    }
+}
+
+fn judge(old: &OldState, new: &Loaded, filter: &FailureFilter) -> Transition {
+    let judged = judge_versions(old, new, &filter.rules, |diff, mut findings| {
+        findings.retain(|it| it.origin == Origin::Change && it.severity >= filter.least);
+        Transition {
+            failures: findings.into_iter().map(|it| (FailureKey::of(&it, diff), it)).collect(),
+            stops_early: diff.halt.is_some_and(|it| it.stage < Stage::Services || it.before),
+        }
+    });
+    judged.unwrap_or_default()
+}

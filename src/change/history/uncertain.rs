@@ -1,0 +1,171 @@
+//! Turns findings into warnings if they depend on whether the base was deployed.
+//!
+//! That is uncertain if the change reverts a commit that failed CI, or fixes one that Docker stops partway through.
+
+use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome};
+use swarm_plan_core::swarm::spec::Specs;
+
+use crate::analysis::{Depth, Judgment};
+use crate::change::history::StackHistory;
+use crate::change::history::rejected::Acceptance;
+use crate::change::history::timeline::{
+    BASE, FailureFilter, FailureKey, NEW, VersionTimeline, changed_object,
+};
+use crate::change::old_state::OldState;
+use crate::deploy::Inputs;
+use crate::rules::framework::acceptance;
+use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::finding::{Finding, Origin};
+use crate::rules::framework::rule::Stops;
+
+/// The corrections for a base that might not be what runs.
+pub(in crate::change) struct UncertainBase {
+    /// They replace the findings at the same locations.
+    pub warnings: Vec<Finding>,
+    /// The specs of the base, without the updates that Docker has probably rejected.
+    pub specs: Specs,
+}
+
+impl UncertainBase {
+    /// Checks the `outcome` of deploying `new` after `old` against the history. Git is only asked if one of them fails.
+    pub(in crate::change) fn find(
+        new: &Inputs,
+        old: &OldState,
+        outcome: &Judgment,
+    ) -> Option<Self> {
+        let history = old.edited_history()?;
+        let diff = outcome.diff.as_ref()?;
+        let findings = &outcome.report.findings;
+        let is_partial = Acceptance::of(old) == Acceptance::Partial;
+        if !is_partial && !findings.iter().any(would_fail) {
+            return None;
+        }
+
+        let mut base = Self { warnings: Vec::new(), specs: old.specs().clone() };
+        base.add_reverts(new, history, diff, findings);
+        if is_partial {
+            base.add_partial_deploy(new, history, diff, findings);
+        }
+        (!base.warnings.is_empty()).then_some(base)
+    }
+
+    /// Adds a warning for each failure that only undoes commits which failed the same check.
+    fn add_reverts(
+        &mut self,
+        new: &Inputs,
+        history: &StackHistory,
+        diff: &Diff,
+        findings: &[Finding],
+    ) {
+        let failing = findings.iter().filter(|it| would_fail(it));
+        let rules = failing.clone().map(|it| it.rule).collect();
+        let filter = FailureFilter { rules, least: Severity::Error, depth: Depth::Specs };
+        let Some(mut timeline) = VersionTimeline::new(new, history, filter) else { return };
+
+        for finding in failing {
+            let Some(restored) = timeline.restored_by(NEW, &FailureKey::of(finding, diff)) else {
+                continue;
+            };
+            let condition = format!(
+                "this reverts {:.8}, which fails this check and probably never ran; if it did",
+                timeline.step_after(restored).commit
+            );
+            self.add_warning(finding, &condition);
+            self.restore(changed_object(finding, diff), timeline.versions[restored].state.specs());
+        }
+    }
+
+    /// Also compares with the last version that Docker accepts in full. A finding against only one is a warning.
+    fn add_partial_deploy(
+        &mut self,
+        new: &Inputs,
+        history: &StackHistory,
+        diff: &Diff,
+        findings: &[Finding],
+    ) {
+        let filter = FailureFilter::from_level(Severity::Warning);
+        let Some(mut timeline) = VersionTimeline::new(new, history, filter) else { return };
+        if timeline.versions[NEW].acceptance != Acceptance::Accepted {
+            return;
+        }
+        let Some(complete) = timeline.deployable_before(BASE, Acceptance::Accepted) else { return };
+        let after_complete = timeline.reportable_transition(complete);
+
+        for finding in findings.iter().filter(|it| would_fail(it)) {
+            let key = FailureKey::of(finding, diff);
+            if timeline.transition(BASE, NEW).has(&key) && !after_complete.has(&key) {
+                self.add_warning(
+                    finding,
+                    "Docker stops partway through the previous version; if it got this far",
+                );
+                self.restore(
+                    changed_object(finding, diff),
+                    timeline.versions[complete].state.specs(),
+                );
+            }
+        }
+
+        let condition = format!(
+            "Docker stops partway through the previous version; if commit {:.8} still runs",
+            timeline.step_after(complete).parent
+        );
+        for (_, finding) in &after_complete.failures {
+            if !findings.iter().any(|it| it.is_at_place_of(finding)) {
+                self.add_warning(finding, &condition);
+            }
+        }
+    }
+
+    fn add_warning(&mut self, finding: &Finding, condition: &str) {
+        if !self.warnings.iter().any(|it| it.is_at_place_of(finding)) {
+            let mut warning = conditional_warning(finding, condition);
+            warning.help("run `swarm-plan diff --live` to compare with what is running");
+            self.warnings.push(warning);
+        }
+    }
+
+    /// If Docker would reject a `change`, gives its object the spec that it had in the `earlier` version.
+    fn restore(&mut self, change: Option<&Change>, earlier: &Specs) {
+        let Some(change) = change.filter(|it| it.outcome == Outcome::Fails) else { return };
+        let specs = &mut self.specs;
+        let name = &change.name;
+        match change.object {
+            Object::Service => {
+                let service = earlier.services.iter().find(|(_, spec)| spec.name == *name);
+                specs.services.retain(|_, it| it.name != *name);
+                specs.services.extend(service.map(|(key, spec)| (key.clone(), spec.clone())));
+            }
+            Object::Config => {
+                specs.configs.retain(|it| it.name != *name);
+                specs.configs.extend(earlier.configs.iter().find(|it| it.name == *name).cloned());
+            }
+            Object::Secret => {
+                specs.secrets.retain(|it| it.name != *name);
+                specs.secrets.extend(earlier.secrets.iter().find(|it| it.name == *name).cloned());
+            }
+            // Docker updates no network.
+            Object::Network => {}
+        }
+    }
+}
+
+/// Whether a finding about a change fails `diff`. The hook reports the same finding as a warning.
+fn would_fail(finding: &Finding) -> bool {
+    finding.origin == Origin::Change
+        && (finding.severity == Severity::Error || finding.stops != Stops::Nothing)
+}
+
+/// Returns a warning that a finding applies under a `condition`, which starts the message.
+pub(super) fn conditional_warning(finding: &Finding, condition: &str) -> Finding {
+    let message = format!("{condition}, {}", finding.message());
+    let mut warning = finding.clone();
+    warning.diagnostic = Diagnostic::new(finding.rule, Severity::Warning, finding.span, message);
+    warning.service.clone_from(&finding.service);
+    warning.is_certain = false;
+    warning.stops = Stops::Nothing;
+
+    if finding.can_be_planned() {
+        warning.note(acceptance::advice(&finding.name_in_comment()));
+    }
+    warning
+}

@@ -1,0 +1,197 @@
+//! The findings of a change that belong to none of today's stacks: about a command, a template or a removed stack.
+
+use std::cell::LazyCell;
+use std::path::{Path, PathBuf};
+
+use swarm_plan_core::source::{Files, Sources, Span, decode};
+use swarm_plan_core::swarm::spec::Specs;
+
+use crate::analysis::not_checked::Kind;
+use crate::analysis::partial::finding_in_file;
+use crate::analysis::{Context, Depth, prepare};
+use crate::change::lost::BrokenCommand;
+use crate::change::reach::deploy_start;
+use crate::change::{Change, Request};
+use crate::deploy::report::{StackReport, Stacks};
+use crate::deploy::{StackDeploy, full_path, relative};
+use crate::repository::discovery::{Inventories, Project};
+use crate::rules;
+use crate::rules::advice::Action;
+use crate::rules::framework::change::ChangeDoubt;
+use crate::rules::framework::change::ScriptError;
+use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+
+/// One such finding, in the form of the report of a stack.
+#[derive(Clone, Debug)]
+pub(crate) struct LooseFinding {
+    /// Stands for the file, and has its settings.
+    pub deploy: StackDeploy,
+    pub report: StackReport,
+}
+
+/// A finding before its level is known.
+struct Draft {
+    diagnostic: Diagnostic,
+    doubt: ChangeDoubt,
+    /// The label of the stack that it was about, if there was one.
+    stack: Option<String>,
+    file: PathBuf,
+    /// Starts at 1.
+    line: usize,
+}
+
+impl Change {
+    /// Returns the findings about the broken `commands`, the removed stacks, and the changed files among the gaps.
+    pub(super) fn loose_findings(
+        &self,
+        request: &Request,
+        today: &Stacks,
+        project: &mut Project,
+    ) -> Vec<LooseFinding> {
+        let broken = self.broken.iter().filter(|it| !it.is_generated);
+        let mut drafts: Vec<_> = broken.map(Draft::of_broken_command).collect();
+        drafts.extend(self.orphaned_stacks(today));
+        drafts.extend(self.unknown_effects(project));
+
+        drafts.into_iter().filter_map(|it| it.decide(request, project)).collect()
+    }
+
+    /// Returns a finding for each removed stack that no command deploys any longer.
+    fn orphaned_stacks(&self, today: &Stacks) -> Vec<Draft> {
+        let remaining = LazyCell::new(|| {
+            today.chosen.iter().map(|it| (it, specs(it, today))).collect::<Vec<_>>()
+        });
+        let is_still_deployed =
+            |file: &PathBuf| self.broken.iter().any(|it| file == Path::new(&it.file));
+
+        let mut drafts = Vec::new();
+        for (old, may_keep_name) in self.removed() {
+            let Some(file) = old.files.last() else { continue };
+            if old.files.iter().any(is_still_deployed) {
+                continue;
+            }
+
+            let swarm = (!may_keep_name).then(|| old.swarm().cloned().unwrap_or_default());
+            let action = Action::RemoveOrphanedStack {
+                specs: &specs(old, &self.bases[0].stacks),
+                others: &neighbors(old, &remaining),
+            };
+            // Another file may still deploy a stack of this name, and the label tells the two apart.
+            let name = if may_keep_name { old.label() } else { old.stack_name() };
+            let diagnostic = rules::orphaned_stack(&name, swarm.as_deref(), &action);
+            drafts.push(Draft {
+                diagnostic,
+                doubt: ChangeDoubt::Other,
+                stack: Some(old.label()),
+                file: file.clone(),
+                line: 1,
+            });
+        }
+        drafts
+    }
+
+    /// Returns a finding for each changed file whose effect on the deploys is unknown.
+    fn unknown_effects(&self, project: &Project) -> Vec<Draft> {
+        let changed_files = self.gaps.iter().filter(|(kind, _)| *kind == Kind::ChangedFiles);
+
+        let mut drafts = Vec::new();
+        for gap in changed_files.flat_map(|(_, gaps)| gaps) {
+            let file = PathBuf::from(&gap.name);
+            let inside = project.relative(&full_path(&file));
+            let error = self.paths.reach.as_ref().and_then(|it| it.script_error(&inside));
+            let (diagnostic, doubt) = rules::unknown_effect(gap.name.clone(), error);
+            drafts.push(Draft {
+                diagnostic,
+                doubt,
+                stack: None,
+                file,
+                line: error.map_or(1, ScriptError::line),
+            });
+        }
+        drafts
+    }
+}
+
+/// Returns the specs of one of the `stacks`, or none if its files cannot be read.
+fn specs(deploy: &StackDeploy, stacks: &Stacks) -> Specs {
+    let Ok(inputs) = deploy.without_nodes().read_from(&stacks.workspace) else {
+        return Specs::default();
+    };
+    prepare(&mut inputs.sources.clone(), Context { depth: Depth::Specs, ..inputs.context() }).specs
+}
+
+/// Returns the services that are deployed to the same swarm as a removed stack, by their full names.
+fn neighbors(removed: &StackDeploy, remaining: &[(&StackDeploy, Specs)]) -> Specs {
+    let stacks = remaining.iter().filter(|(deploy, _)| deploy.swarm() == removed.swarm());
+    let services = stacks.flat_map(|(_, specs)| specs.services.values());
+    Specs {
+        services: services.map(|it| (it.name.clone(), it.clone())).collect(),
+        ..Specs::default()
+    }
+}
+
+impl Draft {
+    fn of_broken_command(command: &BrokenCommand) -> Self {
+        let BrokenCommand { script, line, file, new_name, stack, is_certain, .. } = command;
+        let mut diagnostic = rules::missing_stack_file(script, file, new_name.as_deref());
+        if *is_certain {
+            diagnostic.at_least(Severity::Error);
+        }
+        Self {
+            diagnostic,
+            doubt: ChangeDoubt::Other,
+            stack: stack.clone(),
+            file: script.into(),
+            line: *line,
+        }
+    }
+
+    /// Places the finding on its line, and applies the settings and ignore comments of its file. Returns `None` if
+    /// they silence it.
+    fn decide(mut self, request: &Request, project: &mut Project) -> Option<LooseFinding> {
+        let name = self.file.display().to_string();
+        let path = full_path(&self.file);
+        let label = self.stack.unwrap_or_else(|| name.clone());
+        let files = &request.searched.checkout;
+        let text = files.read(&path).ok().and_then(|it| decode(it).ok()).unwrap_or_default();
+
+        // The file belongs to no stack, so a deploy of just this file provides the levels of the rules.
+        let bare =
+            StackDeploy { files: vec![path], name: Some(label.clone()), ..StackDeploy::default() };
+        let mut deploy =
+            bare.clone().configured_in(project, &mut Inventories::default(), files).unwrap_or(bare);
+        (request.apply_options)(&mut deploy);
+
+        let mut sources = Sources::default();
+        let id = sources.add(name, text);
+        let source = sources.get(id);
+        let line = self.line.min(source.lines()).saturating_sub(1);
+        let range = source.line_range(line);
+        self.diagnostic.span = Span::new(id, range.start, range.end);
+        let mut finding = finding_in_file(self.diagnostic, &sources, &deploy.levels)?;
+        finding.doubt = self.doubt;
+
+        // The secrets of such a file are not located, so a report gets only the words of the deploy command.
+        let (before, command) = split_command(&source.text[range]);
+        // Padding keeps the command at its line and column.
+        let padding = "\n".repeat(line) + &" ".repeat(before.chars().count());
+        finding.span = Span::new(id, padding.len(), padding.len() + command.len());
+        let text = format!("{padding}{command}\n");
+        sources.replace(id, text);
+
+        Some(LooseFinding {
+            deploy: deploy.map_paths(relative),
+            report: StackReport::of_file(label, sources, finding),
+        })
+    }
+}
+
+/// Returns the text before `stack deploy` in a line, and that command as far as it has only plain words.
+fn split_command(line: &str) -> (&str, &str) {
+    let words: Vec<_> = line.split(' ').collect();
+    let Some(first) = deploy_start(&words) else { return ("", "") };
+    let start = words[..first].iter().map(|word| word.len() + 1).sum();
+    let command =
+        line[start..].split(['&', '|', ';', '#', '<', '>', '(', '`']).next().unwrap_or_default();
+    (&line[..start], command.trim_end())
+}

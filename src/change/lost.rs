@@ -1,0 +1,374 @@
+//! Finds the inputs that a change takes from a deploy. What cannot be read has no findings, so such a change would
+//! otherwise look harmless.
+
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
+
+use memchr::memmem;
+use swarm_plan_core::source::Files;
+
+use crate::analysis::not_checked::{Kind, NotChecked};
+use crate::change::earlier::EarlierProject;
+use crate::change::prose::is_document;
+use crate::change::reach::required::{is_optional, is_required};
+use crate::deploy::report::StackReport;
+use crate::deploy::{StackDeploy, full_path, relative};
+use crate::repository::discovery::{AbsentFile, Evidence, Origin, Project};
+use crate::repository::disk::revision::Revision;
+use crate::repository::disk::{Checkout, ReadAhead};
+use crate::rules::framework::change::{LostInput, UnreadEnvFile};
+
+fn shown(path: &Path) -> String {
+    relative(path.to_owned()).display().to_string()
+}
+
+/// Whether a file of the repository at `root` is missing, and not left out of Git on purpose.
+fn is_missing(checkout: &Checkout, root: &Path, path: &Path) -> bool {
+    path.starts_with(root)
+        && !path.starts_with(root.join("~"))
+        && !checkout.has(path)
+        && !checkout.is_ignored(path)
+}
+
+/// Returns the files that a stack needs, and that Git neither has nor ignores. No clone can deploy it.
+pub(super) fn untracked_files(
+    stack: &StackReport,
+    checkout: &Checkout,
+    root: &Path,
+) -> Vec<LostInput> {
+    let files = stack.files.iter().filter(|it| it.starts_with(root) && checkout.size(it).is_ok());
+    let (added, others): (Vec<_>, Vec<_>) = files.partition(|it| {
+        checkout.is_in_git(it) || it.canonicalize().is_ok_and(|it| checkout.is_in_git(&it))
+    });
+
+    // A stack without a tracked file is part of the commit only if it was found there.
+    let is_part = !added.is_empty() || checkout.tree_of(root).is_some();
+    let others = others.into_iter().filter(|it| is_part && !checkout.is_ignored(it));
+    others.map(|it| LostInput::Untracked(shown(it))).collect()
+}
+
+/// A command that deploys a missing file. Paths are as the user sees them.
+pub(super) struct BrokenCommand {
+    pub script: String,
+    /// Starts at 1.
+    pub line: usize,
+    pub file: String,
+    /// The path of the file, if the change renames it.
+    pub new_name: Option<String>,
+    /// The label of the stack that had the file; `None` if the change edits the command instead.
+    pub stack: Option<String>,
+    /// Whether the change removes the file, and the command certainly fails without it.
+    pub is_certain: bool,
+    /// Whether the script writes the file first, so that the command can still work.
+    pub is_generated: bool,
+}
+
+/// Returns the commands of `today` that deploy a missing file, unless they did so in vain before.
+pub(super) fn broken_commands(
+    earlier: &EarlierProject,
+    base: &Revision,
+    today: &Project,
+) -> Vec<BrokenCommand> {
+    let mut commands: Vec<_> = today
+        .absent
+        .iter()
+        .filter_map(|command| broken_command(command, earlier.project(), base, today))
+        .collect();
+
+    // Several targets or jobs can reach one command.
+    commands.dedup_by(|later, first| {
+        let is_same =
+            later.script == first.script && later.line == first.line && later.file == first.file;
+        first.is_certain |= is_same && later.is_certain;
+        is_same
+    });
+    commands
+}
+
+/// Describes a command that names an absent file, if it is the change since `before` that breaks it.
+fn broken_command(
+    command: &AbsentFile,
+    before: &Project,
+    base: &Revision,
+    today: &Project,
+) -> Option<BrokenCommand> {
+    // Either the change removes the file of a stack, or it makes the command name a file that does not exist.
+    let removed = before.stacks.iter().enumerate().find_map(|(index, stack)| {
+        let file = stack.files.iter().find(|it| command.is(it))?;
+        Some((index, file))
+    });
+    let is_newly_needed = || {
+        command.is_needed
+            && !before.absent.iter().any(|it| it.path() == command.path())
+            && !is_in_generated_directory(command, base, today)
+            && !is_found_from_other_directory(command, today)
+    };
+    let (stack, file) = match removed {
+        Some((index, file)) => (Some(before.label(index)), file.as_str()),
+        None if is_newly_needed() => (None, command.path()),
+        None => return None,
+    };
+    if !is_missing(base.later(), &today.root, &today.path(file)) {
+        return None;
+    }
+
+    let renamed = base.staged().renamed.iter().find(|(_, old)| *old == file);
+    let is_relative = !command.path().starts_with(['/', '~']);
+    let is_certain = stack.is_some()
+        && command.is_needed
+        && is_relative
+        && is_required(file, &command.script, &today.root, base, base.later());
+
+    Some(BrokenCommand {
+        script: shown(&today.path(&command.script)),
+        line: command.line,
+        file: shown(&today.path(file)),
+        new_name: renamed.map(|(new, _)| shown(&today.path(new))),
+        stack,
+        is_certain,
+        is_generated: command.is_generated,
+    })
+}
+
+/// Whether the same command finds its file when we follow another of its callers. We have then probably just guessed the
+/// wrong working directory for this one.
+fn is_found_from_other_directory(command: &AbsentFile, today: &Project) -> bool {
+    let origin = Origin::Deployed { path: command.script.clone(), line: command.line };
+    let mut files = today.stacks.iter().filter(|it| it.from == origin).flat_map(|it| &it.files);
+    files.any(|file| file.contains('/') && Path::new(command.path()).ends_with(file))
+}
+
+/// Whether the script already used the directory of the file, although the repository lacks it. Some step must create it.
+fn is_in_generated_directory(command: &AbsentFile, base: &Revision, today: &Project) -> bool {
+    let Some((directory, _)) = command.path().rsplit_once('/') else { return false };
+    if base.later().has(&today.path(directory)) {
+        return false;
+    }
+
+    let script = base.read(&today.path(&command.script)).unwrap_or_default();
+    let script = String::from_utf8_lossy(&script);
+    let mut words = script.split([' ', '\t', '\n', '"', '\'', '=']);
+    words.any(|word| Path::new(word.trim_start_matches("./")).starts_with(directory))
+}
+
+impl NotChecked {
+    /// Adds the files that broken commands lack.
+    pub(super) fn add_commands(&mut self, commands: &[BrokenCommand]) {
+        for BrokenCommand { script, line, file, stack, .. } in commands {
+            let kind = if stack.is_some() { Kind::RemovedFiles } else { Kind::LostInputs };
+            self.add(kind, [format!("{file} ({script}:{line})")]);
+        }
+    }
+
+    /// Adds the inputs that the stack with this `label` loses.
+    pub(crate) fn add_lost(&mut self, inputs: &[LostInput], label: &str) {
+        for input in inputs {
+            match input {
+                LostInput::File(path) | LostInput::RequiredFile(path) => {
+                    self.add(Kind::LostInputs, [path]);
+                }
+                LostInput::Untracked(path) => self.add(Kind::UntrackedFiles, [path]),
+                LostInput::Variable(name) => self.add(Kind::LostInputs, [format!("${name}")]),
+                LostInput::Command(script) => {
+                    self.add(Kind::LostInputs, [format!("the deploy of {label} in {script}")]);
+                }
+            }
+        }
+    }
+}
+
+/// A stack before or after the change.
+#[derive(Clone, Copy)]
+pub(super) struct Version<'a> {
+    pub deploy: &'a StackDeploy,
+    pub report: &'a StackReport,
+}
+
+impl Version<'_> {
+    /// Returns the env files that the deploy loads, but that do not exist.
+    fn absent_env_files(self, root: &Path) -> BTreeSet<PathBuf> {
+        let method = &self.deploy.method;
+        let of_compose = method.pipeline.iter().flat_map(|it| &it.absent_env_files);
+        of_compose.chain(&method.absent_env_files).map(|it| root.join(it)).collect()
+    }
+
+    /// Returns its absent env files that are not among the `known` ones of the `other` version.
+    fn absent_env_files_beyond(
+        self,
+        known: &BTreeSet<PathBuf>,
+        other: Version,
+    ) -> BTreeSet<PathBuf> {
+        let mut files = &self.absent_env_files(&self.deploy.root) - known;
+        // A `.env` outside Git moves together with the folder of its stack.
+        if self.deploy.files != other.deploy.files {
+            files.retain(|file| known.iter().all(|it| it.file_name() != file.file_name()));
+        }
+        files
+    }
+
+    /// Returns the files that the report lists as not checked.
+    fn unchecked_files(self) -> BTreeSet<PathBuf> {
+        let of_files = self.report.not_checked.iter().filter(|(kind, _)| *kind == Kind::Files);
+        of_files.flat_map(|(_, gaps)| gaps).map(|it| full_path(Path::new(&it.name))).collect()
+    }
+}
+
+/// Returns the files, variables and commands that the deploy of a stack had, and lacks today. The stacks
+/// were found in the `searched` files, and `base` has those before the change.
+pub(super) fn inputs(
+    old: Version,
+    new: Version,
+    searched: &ReadAhead,
+    base: &dyn Files,
+) -> Vec<LostInput> {
+    // A document shows one way to deploy, and need not show all of it.
+    let is_described = [old, new].iter().any(|it| it.deploy.evidence == Evidence::Described);
+
+    // A lost file explains a lost command, and both explain lost variables. Only the cause is reported.
+    let files = lost_files(old, new, is_described, searched, base);
+    if !files.is_empty() {
+        return files;
+    }
+
+    // Files that the user names with `-c` say nothing about what the script deploys.
+    if let (Some(script), None) = (old.deploy.script(), new.deploy.script())
+        && !new.deploy.is_stray
+    {
+        return vec![LostInput::Command(shown(&new.deploy.root.join(script)))];
+    }
+
+    let gains_unknown_variables = new.deploy.given.others && !old.deploy.given.others;
+    if is_described || gains_unknown_variables {
+        return Vec::new();
+    }
+    lost_variables(old, new)
+}
+
+/// Returns the files that the deploy still refers to, and that are missing since the change.
+/// A deploy that only `is_described` in a document need not show all its env files.
+fn lost_files(
+    old: Version,
+    new: Version,
+    is_described: bool,
+    searched: &ReadAhead,
+    base: &dyn Files,
+) -> Vec<LostInput> {
+    let root = &new.deploy.root;
+    let checkout = &searched.checkout;
+
+    let unloaded = if is_described {
+        BTreeSet::new()
+    } else {
+        new.absent_env_files_beyond(&old.absent_env_files(root), old)
+    };
+    let newly_unchecked = &new.unchecked_files() - &old.unchecked_files();
+
+    let mut files = unloaded.clone();
+    files.retain(|file| {
+        !base.committed(file).is_empty() || !is_optional_for(new.deploy, file, checkout)
+    });
+    files.extend(newly_unchecked.intersection(&old.report.files).cloned());
+    files.extend(removed_but_named(old.deploy, new.deploy, searched));
+    files.retain(|it| is_missing(checkout, root, it));
+
+    let lost = |file: &PathBuf| {
+        if unloaded.contains(file) && fails_without(file, new.deploy, base, checkout) {
+            LostInput::RequiredFile(shown(file))
+        } else {
+            LostInput::File(shown(file))
+        }
+    };
+    files.iter().map(lost).collect()
+}
+
+/// Whether a deploy loads an env file only if that exists.
+fn is_optional_for(deploy: &StackDeploy, file: &Path, checkout: &Checkout) -> bool {
+    let name = file.file_name().unwrap_or_default().to_string_lossy();
+    let callers = deploy.routes.iter().filter_map(|it| it.run.split(' ').next());
+    let libraries = deploy.method.loaded.files.iter().map(|it| it.path.as_str());
+    callers.chain(deploy.script()).chain(libraries).any(|script| {
+        let text = checkout.read(&deploy.root.join(script)).unwrap_or_default();
+        is_optional(&name, script, &String::from_utf8_lossy(&text))
+    })
+}
+
+/// Returns the env files outside the repository that only one version of a deploy loads, if the stack has variables.
+pub(super) fn unread_env_files(old: Version, new: Version) -> Vec<UnreadEnvFile> {
+    if new.report.variables.is_empty() || old.deploy.script().and(new.deploy.script()).is_none() {
+        return Vec::new();
+    }
+
+    let root = &new.deploy.root;
+
+    let mut files = Vec::new();
+    for (own, other, is_loaded_now) in [(new, old, true), (old, new, false)] {
+        let mut of_other = other.absent_env_files(root);
+        of_other.extend(other.deploy.all_env_files().map(|it| full_path(it)));
+        let unread = own.absent_env_files_beyond(&of_other, other);
+        files.extend(unread.iter().map(|file| UnreadEnvFile { path: shown(file), is_loaded_now }));
+    }
+    files
+}
+
+/// Returns the removed script of `old` if a caller still names it, and its removed env files that the script of `new`
+/// names.
+fn removed_but_named(old: &StackDeploy, new: &StackDeploy, searched: &ReadAhead) -> Vec<PathBuf> {
+    let root = &new.root;
+    let checkout = &searched.checkout;
+    let mut files = Vec::new();
+
+    if let Some(script) = old.script().map(|it| root.join(it))
+        && !checkout.has(&script)
+        && searched
+            .paths()
+            .iter()
+            .any(|caller| !is_document(caller) && is_named_by(&script, caller, root, checkout))
+    {
+        files.push(script);
+    }
+
+    if let Some(script) = new.script().map(|it| root.join(it)) {
+        let removed = old.all_env_files().map(|it| full_path(it)).filter(|it| !checkout.has(it));
+        files.extend(removed.filter(|file| is_named_by(file, &script, root, checkout)));
+    }
+    files
+}
+
+/// Whether the `base` has an env file without which the script of `deploy` certainly fails.
+fn fails_without(file: &Path, deploy: &StackDeploy, base: &dyn Files, checkout: &Checkout) -> bool {
+    let Some(script) = deploy.script() else { return false };
+    let root = &deploy.root;
+
+    !base.committed(file).is_empty()
+        && is_named_by(file, &root.join(script), root, checkout)
+        && is_required(&file.to_string_lossy().replace('\\', "/"), script, root, base, checkout)
+}
+
+/// Returns the variables that had a value, and that nothing sets today.
+fn lost_variables(old: Version, new: Version) -> Vec<LostInput> {
+    let mut lost = Vec::new();
+    for (name, is_set) in &new.report.variables {
+        let was_set = old.report.variables.get(name) == Some(&true);
+        if was_set && !is_set && !new.deploy.given.names.contains(name) {
+            lost.push(LostInput::Variable(name.clone()));
+        }
+    }
+    lost
+}
+
+/// Whether `script` names `file` by its path from `root`.
+fn is_named_by(file: &Path, script: &Path, root: &Path, checkout: &Checkout) -> bool {
+    let name = file.strip_prefix(root).unwrap_or(file).to_string_lossy();
+    checkout.read(script).is_ok_and(|text| names(&text, &name))
+}
+
+/// Whether a script has a path as a word of its own, outside a comment.
+fn names(script: &[u8], path: &str) -> bool {
+    let is_in_path = |it: &u8| it.is_ascii_alphanumeric() || b"./-_".contains(it);
+    memmem::find_iter(script, path).any(|at| {
+        let before = script[..at].rsplit(|it| *it == b'\n').next().unwrap_or_default();
+        !before.contains(&b'#')
+            && !before.strip_suffix(b"./").unwrap_or(before).last().is_some_and(is_in_path)
+            && !script.get(at + path.len()).is_some_and(is_in_path)
+    })
+}

@@ -1,0 +1,302 @@
+//! A change to a repository: the report of today's files, minus the report of its base.
+//!
+//! The hook, `check --new` and `diff --git` all get their answers here. If an input of a stack
+//! has changed, the whole swarm is judged, and the base is judged as far as they have findings to show.
+
+mod base;
+pub(crate) mod compare;
+mod consequences;
+mod context;
+mod departed;
+mod destination;
+mod difference;
+pub(crate) mod earlier;
+mod excuses;
+pub(crate) mod history;
+mod loose;
+mod lost;
+pub(crate) mod old_state;
+mod outside_git;
+mod paths;
+pub(crate) mod prose;
+mod reach;
+mod repair;
+pub(crate) mod review;
+mod routes;
+mod subtract;
+mod uncovered;
+mod unfollowed;
+mod unshown;
+mod unused_inputs;
+mod written;
+
+pub(crate) use consequences::{Consequences, consequences};
+pub(crate) use difference::Effect;
+pub(crate) use loose::LooseFinding;
+pub(crate) use unshown::{SkippedEdits, edits_of_skipped_file};
+
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+use swarm_plan_core::parallel::in_parallel;
+
+use crate::analysis::not_checked::{Kind, NotChecked};
+use crate::change::base::Base;
+use crate::change::earlier::EarlierProject;
+use crate::change::history::{BaseBranch, StackHistory};
+use crate::change::lost::BrokenCommand;
+use crate::change::paths::ChangedPaths;
+use crate::deploy::report::Stacks;
+use crate::deploy::{Error, Memory, StackDeploy, Texts, relative};
+use crate::repository::discovery::Project;
+use crate::repository::disk::ReadAhead;
+use crate::repository::disk::revision::{Revision, TreeSource};
+
+/// What a command wants to compare. All paths are absolute, unless they are as the user typed them.
+pub(crate) struct Request<'a> {
+    /// The trees that the change starts from: none without Git, and several in a merge.
+    pub bases: Vec<TreeSource>,
+    /// With `--changed PATH…`, the paths that count as changed. Otherwise Git decides.
+    pub given: Option<BTreeSet<PathBuf>>,
+    /// Whether the change is a commit, of which untracked files are no part.
+    pub is_commit: bool,
+    /// Whether any edit of the script that deploys a stack touches it.
+    pub counts_scripts: bool,
+    /// The directory whose stacks are compared; `None` if the user names the stacks.
+    pub directory: Option<PathBuf>,
+    /// The files of `--settings`, `--nodes` and `--baseline`.
+    pub settings: Option<PathBuf>,
+    pub nodes: Option<PathBuf>,
+    pub baseline: Option<PathBuf>,
+    /// The files through which today's stacks were found.
+    pub searched: Arc<ReadAhead>,
+    /// Applies the other options of the command line to a stack.
+    pub apply_options: &'a dyn Fn(&mut StackDeploy),
+}
+
+impl Request<'_> {
+    /// Opens the tree of each base in the repository at `root`.
+    fn open_revisions(&self, today: &Stacks, root: &Path) -> Result<Vec<Arc<Revision>>, Error> {
+        let unversioned = paths::unversioned(self, today);
+        let mut revisions = Vec::new();
+        for source in &self.bases {
+            let revision = earlier::revision(&self.searched.checkout, root, source)?;
+            revisions.push(Arc::new(revision.with_unversioned(unversioned.clone())));
+        }
+        Ok(revisions)
+    }
+}
+
+/// How close a change comes to a stack.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Relation {
+    /// Its findings are those of the base, or it is no part of the commit.
+    Apart,
+    /// It reads the same, but the rest of the repository has changed.
+    Bystander,
+    /// It deploys the same, but with other settings, policies or nodes, or from another script.
+    Reconfigured,
+    /// It is new, it is deployed in another way, or a path that it reads has changed.
+    Touched,
+    /// There is no base, or the hook got one of its stack files although that is unchanged. All its findings count.
+    Named,
+}
+
+/// The difference between the bases and today's tree.
+pub(crate) struct Change {
+    paths: ChangedPaths,
+    /// Empty if there is no base, or nothing to compare.
+    bases: Vec<Base>,
+    /// The relation to each of today's chosen stacks.
+    pub relations: Vec<Relation>,
+    /// Whether a bystander differs from its earlier version only in its neighbors.
+    is_local: bool,
+    /// The inputs that the change loses, and that belong to none of these stacks.
+    pub gaps: NotChecked,
+    broken: Vec<BrokenCommand>,
+    /// The commits that lead to the first base.
+    branch: Option<Arc<BaseBranch>>,
+    /// The findings that belong to none of these stacks. Empty if the user names the stacks.
+    pub loose: Vec<LooseFinding>,
+}
+
+impl Change {
+    /// Relates `today`'s stacks, which were found in `project`, to the bases. Stacks get the names that only a base
+    /// knows, and those of a base are added if their files still exist.
+    ///
+    /// # Errors
+    ///
+    /// If Git cannot read a base, or its settings cannot be read.
+    pub(crate) fn open(
+        request: &Request,
+        today: &mut Stacks,
+        project: &mut Project,
+    ) -> Result<Self, Error> {
+        let revisions = request.open_revisions(today, &project.root)?;
+        let mut change = Self::of_paths(request, revisions.first().cloned(), today, project);
+        today.workspace.memory = Arc::new(Memory::of_whole_stacks());
+        change.relate_by_paths(today);
+
+        // Searching a base is costly, and needless if the change can reach no stack.
+        if change.reaches_a_stack() || change.paths.may_alter_search() {
+            change.add_bases(revisions, request, today, project)?;
+            // The first base can have added stacks.
+            change.relate_by_paths(today);
+            change.relate_to_first_base(today);
+        }
+
+        // A stack of the base is still checked if today's search skips its file.
+        let checked_files = || today.chosen.iter().flat_map(|it| &it.files);
+        change.gaps.remove_files(|file| checked_files().any(|it| it == file));
+        change.gaps.add_commands(&change.broken);
+
+        if request.directory.is_some() {
+            change.loose = change.loose_findings(request, today, project);
+        } else {
+            change.broken.clear();
+        }
+        Ok(change)
+    }
+
+    /// Finds the paths that differ from `base`. Those whose effect on the deploys is unknown become gaps.
+    fn of_paths(
+        request: &Request,
+        base: Option<Arc<Revision>>,
+        today: &mut Stacks,
+        project: &Project,
+    ) -> Self {
+        let branch = base
+            .clone()
+            .map(|it| Arc::new(BaseBranch::new(&project.root, it, request.settings.clone())));
+        let mut paths = ChangedPaths::new(request, &project.root, base);
+        let mut unread = paths.trace(project, &mut today.chosen);
+        unread.retain(|file| request.directory.as_ref().is_some_and(|it| file.starts_with(it)));
+
+        let mut gaps = NotChecked::default();
+        gaps.add(
+            Kind::ChangedFiles,
+            unread.into_iter().map(|it| relative(it).display().to_string()),
+        );
+
+        Self {
+            paths,
+            bases: Vec::new(),
+            relations: Vec::new(),
+            is_local: false,
+            gaps,
+            broken: Vec::new(),
+            branch,
+            loose: Vec::new(),
+        }
+    }
+
+    /// Searches each revision for its stacks, and pairs them with those of `today`.
+    fn add_bases(
+        &mut self,
+        revisions: Vec<Arc<Revision>>,
+        request: &Request,
+        today: &mut Stacks,
+        project: &mut Project,
+    ) -> Result<(), Error> {
+        for revision in revisions {
+            let earlier = EarlierProject::of(
+                &project.root,
+                Arc::clone(&revision),
+                request.settings.clone(),
+                Some(project),
+            )?;
+
+            // In a merge, only the first parent decides what is broken or removed.
+            let base = if self.bases.is_empty() {
+                self.is_local = earlier.project().has_deploys_of(project);
+                self.broken = lost::broken_commands(&earlier, &revision, project);
+                Base::new(earlier, request, today, Some(project))?
+            } else {
+                Base::new(earlier, request, today, None)?
+            };
+            self.bases.push(base);
+        }
+        Ok(())
+    }
+
+    /// Raises the relations of the stacks that the first base deploys or judges in another way, and of their neighbors.
+    fn relate_to_first_base(&mut self, today: &mut Stacks) {
+        let Some(base) = self.bases.first_mut() else { return };
+        for (at, relation) in self.relations.iter_mut().enumerate() {
+            *relation =
+                base.relation(at, &today.chosen[at], &*today.workspace.files).max(*relation);
+        }
+
+        base.reuse(today, |at| self.relations[at] == Relation::Apart);
+        excuses::keep_swarms(base, today, &self.relations);
+
+        // The stacks that are not chosen were not asked what they read.
+        self.is_local &= today.others.is_empty() && !self.relations.contains(&Relation::Bystander);
+        self.add_bystanders(today);
+    }
+
+    /// Makes each stack a bystander whose swarm may have changed.
+    fn add_bystanders(&mut self, today: &Stacks) {
+        let changed = (0..today.chosen.len()).filter(|it| self.relations[*it] > Relation::Apart);
+        let changed: Vec<_> = changed
+            .flat_map(|it| self.bases[0].version(it).into_iter().chain([&today.chosen[it]]))
+            .collect();
+
+        for (relation, deploy) in self.relations.iter_mut().zip(&today.chosen) {
+            if self.paths.leave_out(deploy) {
+                *relation = Relation::Apart;
+            } else if !self.is_local
+                || !changed.iter().all(|it| it.site().is_apart_from(deploy.site()))
+            {
+                *relation = Relation::Bystander.max(*relation);
+            }
+        }
+    }
+
+    /// Adds the relations that follow from what the stacks read, for those that have none yet.
+    fn relate_by_paths(&mut self, today: &Stacks) {
+        let open = today.chosen[self.relations.len()..].iter().collect();
+        let paths = &self.paths;
+        self.relations.extend(in_parallel(open, |it| paths.relation(it, &today.workspace)));
+    }
+
+    fn reaches_a_stack(&self) -> bool {
+        self.relations.iter().any(|it| *it > Relation::Apart)
+    }
+
+    /// Whether there is a commit to compare with.
+    pub(crate) fn has_base(&self) -> bool {
+        self.paths.base.is_some()
+    }
+
+    /// Whether the change adds, edits or removes a file.
+    pub(crate) fn edits(&self, path: &Path) -> bool {
+        self.paths.has(path) && self.paths.differs(path)
+    }
+
+    /// The files of the first base, if there is one.
+    pub(crate) fn files(&self) -> Option<Texts> {
+        self.paths.base.clone().map(|it| it as Texts)
+    }
+
+    /// Returns the deploy that the chosen stack `new` with this index follows, or `None` if the stack is new.
+    pub(crate) fn before(&self, index: usize, new: &StackDeploy) -> Option<StackDeploy> {
+        self.bases.first()?.before(index, new)
+    }
+
+    /// Returns the history of the chosen stack with this index, if the first base has that stack.
+    pub(crate) fn history(&self, index: usize) -> Option<Arc<StackHistory>> {
+        let deploy = self.bases.first()?.version(index)?.clone();
+        let is_edited = self.relations[index] >= Relation::Touched;
+        Some(Arc::new(StackHistory::new(self.branch.clone()?, deploy, is_edited)))
+    }
+
+    /// Returns the stacks that the change removes, each with whether a deploy may still have its name.
+    pub(crate) fn removed(&self) -> impl Iterator<Item = (&StackDeploy, bool)> {
+        let base = self.bases.first().into_iter();
+        base.flat_map(|base| {
+            base.removed.iter().map(|it| (&base.stacks.chosen[it.index], it.may_keep_name))
+        })
+    }
+}

@@ -1,0 +1,308 @@
+//! The state that a deploy is compared with.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::PathBuf;
+use std::sync::{LazyLock, OnceLock};
+
+use swarm_plan_core::cluster::Cluster;
+use swarm_plan_core::cluster::running::Running;
+use swarm_plan_core::hidden::Hidden;
+use swarm_plan_core::plan::diff::Diff;
+use swarm_plan_core::source::{Files, Sources};
+use swarm_plan_core::stack::Fact;
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::stack::derived::Derived;
+use swarm_plan_core::stack::environment::Environment;
+use swarm_plan_core::stack::refused::Refused as Refusal;
+use swarm_plan_core::swarm::facts::SpecFacts;
+use swarm_plan_core::swarm::spec::Specs;
+use swarm_plan_core::swarm::validate;
+
+use crate::analysis::Depth;
+use crate::analysis::contents::running;
+use crate::analysis::swarm::StackInSwarm;
+use crate::analysis::swarm::earlier::EarlierSwarm;
+use crate::analysis::tally::Tally;
+use crate::analysis::{self, Contents, Context};
+use crate::change::Effect;
+use crate::change::history::FixedRejection;
+use crate::deploy::Inputs;
+use crate::deploy::footprint::Loaded;
+use crate::deploy::refused::Refused;
+use crate::models::traefik::route_change::OtherStacks;
+
+/// What runs before a deploy. It belongs to one inventory.
+#[derive(Debug)]
+pub(crate) struct OldState {
+    pub running: Running,
+    /// The stack files that `running` was derived from; `None` for a real swarm.
+    pub stack: Option<OldStack>,
+    /// The new findings and lost inputs of the stack, if the state is a revision of its repository.
+    pub effect: Option<Effect>,
+    /// The other stacks of the revision. Set only if they may also have changed and `effect` is `None`.
+    pub others: Option<OtherStacks>,
+    /// Set if Docker rejects the base of a change, but not the new version.
+    pub fixed_rejection: Option<FixedRejection>,
+    /// The nodes with `running` on them, built on first use.
+    swarm: OnceLock<Cluster>,
+    /// The same with the other stacks of the swarm, if the state comes from stack files.
+    earlier: OnceLock<EarlierSwarm>,
+}
+
+/// An earlier version of the stack files.
+#[derive(Debug, Default)]
+pub(crate) struct OldStack {
+    pub sources: Sources,
+    pub hidden: Hidden,
+    /// Whether Docker refuses the files, so that they were never deployed.
+    pub is_refused: bool,
+    /// Whether Docker might reject the files at any step, including for a missing config or secret file.
+    pub(super) may_be_rejected: bool,
+    /// See [`Inputs::object_names`].
+    pub(super) object_names: BTreeMap<PathBuf, String>,
+    /// Its proxies with their files.
+    pub routing: Derived,
+    /// As much of its specs as can be made, also if Docker refuses the files.
+    specs: Specs,
+    facts: SpecFacts,
+    /// `None` if the stack did not exist.
+    pub(super) inputs: Option<Inputs>,
+    /// The findings of `inputs`, analyzed on first use.
+    findings: OnceLock<Tally<'static>>,
+}
+
+impl OldStack {
+    /// The files among which the stack was read; `None` if it did not exist.
+    pub(super) fn files(&self) -> Option<&dyn Files> {
+        Some(self.inputs.as_ref()?.tree())
+    }
+
+    /// Passes the difference between files that Docker refuses and a `new` version to `work`, as if both were valid.
+    pub(crate) fn with_edits<T>(
+        &self,
+        new: &analysis::Prepared,
+        work: impl FnOnce(&Diff) -> T,
+    ) -> T {
+        work(&new.compare_with(&running("", &self.specs), &self.facts))
+    }
+
+    /// Returns the state, called `name`, that the valid parts of the files would give.
+    pub(super) fn as_if_accepted(&self, name: &str) -> OldState {
+        let mut specs = self.specs.clone();
+        // A key with the wrong indentation can look like a service, and one with an invalid name has never run.
+        specs.services.retain(|key, it| {
+            !it.task_template.container_spec.image.is_empty()
+                && key.chars().all(|it| it.is_ascii_alphanumeric() || "._-".contains(it))
+        });
+        OldState::of_files(name, Self { specs, facts: self.facts.clone(), ..Self::default() })
+    }
+
+    /// The variables of the deploy; `None` if the stack did not exist.
+    pub(crate) fn environment(&self) -> Option<&Environment> {
+        Some(&self.inputs.as_ref()?.environment)
+    }
+
+    pub(super) fn findings(&self) -> &Tally<'static> {
+        self.findings.get_or_init(|| {
+            let Some(inputs) = &self.inputs else { return Tally::default() };
+            // The new side always has a cluster, so the same rules must run here.
+            let cluster =
+                Cluster { running: None, ..inputs.cluster.as_deref().cloned().unwrap_or_default() };
+            let mut sources = inputs.sources.clone();
+            let analyzed =
+                analysis::findings_of(vec![(&mut sources, inputs.context_on(&cluster))]).pop();
+            Tally::of(&analyzed.unwrap_or_default().report.findings)
+        })
+    }
+}
+
+impl OldState {
+    /// A running or saved swarm.
+    pub(crate) fn swarm(running: Running) -> Self {
+        Self {
+            running,
+            stack: None,
+            effect: None,
+            others: None,
+            fixed_rejection: None,
+            swarm: OnceLock::new(),
+            earlier: OnceLock::new(),
+        }
+    }
+
+    /// A revision, called `name`, that does not have the stack.
+    pub(crate) fn absent(name: &str) -> Self {
+        Self::of_files(name, OldStack::default())
+    }
+
+    /// The result of deploying earlier stack files, called `name` in reports. `shared` has the
+    /// absolute paths of configs and secrets whose earlier content is unknown.
+    ///
+    /// # Errors
+    ///
+    /// If Docker refuses the files.
+    pub(crate) fn deployed(
+        inputs: &Inputs,
+        name: &str,
+        shared: &BTreeSet<PathBuf>,
+    ) -> Result<Self, Box<Refused>> {
+        let (state, refused) = Self::prepared(inputs, None, name, shared, Depth::Secrets);
+        refused.map_or(Ok(state), Err)
+    }
+
+    /// Like [`Self::deployed`]. Uses the `loaded` stack and its sources, if given, instead of loading them again.
+    fn prepared(
+        inputs: &Inputs,
+        loaded: Option<(Sources, Stack)>,
+        name: &str,
+        shared: &BTreeSet<PathBuf>,
+        depth: Depth,
+    ) -> (Self, Option<Box<Refused>>) {
+        let (mut sources, stack) = inputs.to_prepare(loaded);
+        let contents = Contents::Earlier(shared);
+        let empty = Cluster::default();
+        let context =
+            Context { contents, depth, loaded: Some(&stack), ..inputs.context_on(&empty) };
+        let mut prepared = analysis::prepare(&mut sources, context);
+
+        let hidden = secrets(inputs, &sources, &prepared.stack, depth);
+        let routing = prepared.stack.surroundings.routing.clone();
+        remove_impossible(&mut prepared.specs, &prepared.stack);
+        let specs = std::mem::take(&mut prepared.specs);
+        let facts = std::mem::take(&mut prepared.facts);
+
+        let object_names = inputs.object_names(&prepared.stack);
+        let is_missing = |it: &PathBuf| !shared.contains(it) && inputs.tree().size(it).is_err();
+        let may_be_rejected = prepared.verdict.is_some() || object_names.keys().any(is_missing);
+        let refused = Refused::unless(prepared, &sources).err();
+
+        let is_refused = refused.is_some();
+        let inputs = Some(inputs.clone());
+        let findings = OnceLock::new();
+        let stack = OldStack {
+            sources,
+            hidden,
+            is_refused,
+            may_be_rejected,
+            object_names,
+            routing,
+            specs,
+            facts,
+            inputs,
+            findings,
+        };
+        (Self::of_files(name, stack), refused)
+    }
+
+    /// The stack files of the revision `name`. If Docker refuses them, they were never deployed. Unless the `depth`
+    /// includes their secrets, no report may quote them.
+    pub(crate) fn revision(loaded: Loaded, name: &str, depth: Depth) -> Self {
+        let Loaded { mut inputs, sources, stack } = loaded;
+        let mut unversioned = inputs.object_files(&stack);
+        unversioned.retain(|path| inputs.tree().is_ignored(path));
+
+        let loaded = (!inputs.in_editor).then_some((sources, stack));
+        if inputs.in_editor {
+            inputs = inputs.with_unknown_variables();
+        }
+        let (state, _) = Self::prepared(&inputs, loaded, name, &unversioned, depth);
+        state
+    }
+
+    fn of_files(name: &str, stack: OldStack) -> Self {
+        let deployed = if stack.is_refused { &Specs::default() } else { &stack.specs };
+        let running = running(name, deployed);
+        Self { stack: Some(stack), ..Self::swarm(running) }
+    }
+
+    /// Returns this revision with the `specs` that its history has shown to run.
+    pub(super) fn corrected(&self, specs: Specs) -> Self {
+        let mut stack = OldStack { specs, facts: self.facts().clone(), ..OldStack::default() };
+        if let Some(own) = &self.stack {
+            stack.sources = own.sources.clone();
+            stack.hidden = own.hidden.clone();
+            stack.routing = own.routing.clone();
+            stack.inputs.clone_from(&own.inputs);
+        }
+        Self {
+            effect: self.effect.clone(),
+            fixed_rejection: self.fixed_rejection.clone(),
+            ..Self::of_files(&self.running.name, stack)
+        }
+    }
+
+    /// The facts about the running services that only their stack files have.
+    pub(super) fn facts(&self) -> &SpecFacts {
+        self.stack.as_ref().filter(|it| !it.is_refused).map_or(SpecFacts::NONE, |it| &it.facts)
+    }
+
+    /// The specs that the stack files have deployed.
+    pub(super) fn specs(&self) -> &Specs {
+        static NONE: LazyLock<Specs> = LazyLock::new(Specs::default);
+        self.stack.as_ref().filter(|it| !it.is_refused).map_or(&NONE, |it| &it.specs)
+    }
+
+    /// Leaves the old tasks unplaced if the deploy of `inputs` has the same specs. Returns whether it has.
+    pub(crate) fn skip_simulation(&mut self, inputs: &Inputs) -> bool {
+        let in_swarm = inputs.deploy.in_swarm.as_ref();
+        let same = in_swarm.and_then(|it| EarlierSwarm::unless_changed(self.specs(), it));
+        same.is_some_and(|it| self.earlier.set(it).is_ok())
+    }
+
+    /// Returns `None` for a real swarm, and without an inventory.
+    fn earlier(&self, inputs: &Inputs) -> Option<&EarlierSwarm> {
+        let nodes = self.stack.as_ref().and(inputs.cluster.as_ref())?;
+        Some(self.earlier.get_or_init(|| {
+            EarlierSwarm::new(self.specs(), &inputs.sources, &inputs.context(), nodes)
+        }))
+    }
+
+    /// Returns the place of a deploy among the others that follow these stack files.
+    pub(super) fn place(&self, inputs: &Inputs) -> Option<StackInSwarm> {
+        Some(self.earlier(inputs)?.place(inputs.deploy.in_swarm.as_ref()?))
+    }
+
+    /// The swarm before a deploy: the nodes, if they are known, with the tasks that run on them.
+    pub(super) fn on(&self, inputs: &Inputs) -> &Cluster {
+        self.swarm.get_or_init(|| {
+            let mut cluster = inputs.cluster.as_deref().cloned().unwrap_or_default();
+            if let Some(earlier) = self.earlier(inputs) {
+                cluster = earlier.part(self.specs(), cluster);
+            }
+
+            let mut running = self.running.clone();
+            if let Some(old) = self.stack.as_ref().and_then(|it| it.inputs.as_ref()) {
+                old.rename_earlier_versions(&mut running, inputs);
+            }
+            for service in
+                inputs.deploy.change_context().departed.iter().flat_map(|it| it.services())
+            {
+                running
+                    .services
+                    .entry(service.spec.name.clone())
+                    .or_insert_with(|| service.clone());
+            }
+            Cluster { running: Some(Box::new(running)), ..cluster }
+        })
+    }
+}
+
+/// Locates the secrets of a stack, if it was prepared to that depth.
+fn secrets(inputs: &Inputs, sources: &Sources, stack: &Stack, depth: Depth) -> Hidden {
+    if depth == Depth::Secrets { inputs.secrets(sources, stack) } else { Hidden::default() }
+}
+
+/// Removes the objects that no manager can have created, so that their repair is not taken for an update.
+fn remove_impossible(specs: &mut Specs, stack: &Stack) {
+    for problem in stack.problems.iter().filter(|it| it.refusal.is_some()) {
+        match &problem.fact {
+            Fact::Refused { reason: Refusal::Subnet { .. }, .. } => {
+                specs.networks.retain(|_, it| validate::network(it).is_empty());
+            }
+            Fact::Refused { reason: Refusal::ServiceName(_), .. } => {
+                specs.services.retain(|key, _| problem.service.as_ref() != Some(key));
+            }
+            _ => {}
+        }
+    }
+}

@@ -1,0 +1,193 @@
+//! What a comparison with a revision cannot know: the earlier values of the caller's variables, and the earlier
+//! content of filtered files. Today's stand in for both.
+
+use std::cell::LazyCell;
+use std::collections::BTreeSet;
+use std::path::PathBuf;
+
+use swarm_plan_core::cluster::running::{Content, Running};
+use swarm_plan_core::source::{Files, Named, Sources, Span, decode};
+use swarm_plan_core::stack::model::{FileObject, text};
+use swarm_plan_core::stack::{Stack, VariableUse};
+use swarm_plan_core::swarm::convert::id_of;
+use swarm_plan_core::swarm::spec::{Data, ServiceSpec};
+use swarm_plan_core::value::interpolation::substitute;
+
+use crate::deploy::outside_values::text_at;
+use crate::deploy::report::StackReport;
+use crate::deploy::{Inputs, StackDeploy, full_path, variables};
+use crate::deployers::shell_file;
+use crate::repository::disk::{Disk, is_in_index};
+
+impl Inputs {
+    /// Finds the edits since `old` that have no effect: the repository has a new value or default for a variable, but
+    /// the caller overrides it. Returns the first use of each such variable.
+    pub(crate) fn overridden_edits(&self, stack: &Stack, old: &Self) -> Vec<VariableUse> {
+        let shell = variables::of_process();
+        let may_be_overridden = |used: &&VariableUse| {
+            let caller_may_set =
+                shell.contains_key(&used.name) || !self.deploy.env_files.is_empty();
+            let value = self.environment.get(&used.name);
+            caller_may_set && value.is_some() && value == old.environment.get(&used.name)
+        };
+        let passed = self.passed_variables(stack);
+        let mut uses: Vec<_> =
+            stack.variables.iter().chain(&passed).filter(may_be_overridden).cloned().collect();
+        if uses.is_empty() {
+            return uses;
+        }
+
+        let before = old.committed_variables();
+        let after = self.committed_variables();
+        let old_uses = if uses.iter().any(|it| it.has_default) {
+            old.clone().load().variables
+        } else {
+            Vec::new()
+        };
+
+        let mut seen = BTreeSet::new();
+        uses.retain(|used| {
+            let is_edited = match (before.get(&used.name), after.get(&used.name)) {
+                (None, None) => used.has_default && self.has_new_default(used, &old_uses, old),
+                // The repository now writes down what the caller passes.
+                (None, after) => after != self.environment.get(&used.name),
+                (before, after) => before != after,
+            };
+            is_edited && seen.insert(used.name.clone())
+        });
+        uses
+    }
+
+    /// Whether `old` had a default for this variable at the same key, and it was another one.
+    fn has_new_default(&self, new: &VariableUse, old_uses: &[VariableUse], old: &Self) -> bool {
+        let mut olds = old_uses
+            .iter()
+            .filter(|it| it.has_default && it.name == new.name && it.path == new.path)
+            .peekable();
+        olds.peek().is_some()
+            && olds.all(|it| default(&old.sources, it.span) != default(&self.sources, new.span))
+    }
+
+    /// Gives another name to each config and secret in `running` whose content `new` edits, if its name has a value
+    /// from outside Git. In `config-${VERSION}`, the variable is there to differ between deploys.
+    pub(super) fn rename_earlier_versions(&self, running: &mut Running, new: &Self) {
+        let has_objects = !running.configs.is_empty() || !running.secrets.is_empty();
+        let is_committed = |it: &PathBuf| !self.tree().committed(&full_path(it)).is_empty();
+        if !has_objects
+            || !self.may_have_variable_names()
+            || !self.deploy.files.iter().any(is_committed)
+        {
+            return;
+        }
+
+        let before = self.clone().load();
+        let after = LazyCell::new(|| new.clone().load());
+        let committed = LazyCell::new(|| self.committed_variables());
+        let is_hidden = self.deploy.has_hidden_values(self.tree());
+        let is_outside =
+            |variable: &str, value: &String| is_hidden || committed.get(variable) != Some(value);
+
+        for (is_secret, objects, olds) in [
+            (false, &mut running.configs, &before.configs),
+            (true, &mut running.secrets, &before.secrets),
+        ] {
+            for old in olds {
+                let Some(earlier) = self.earlier_name(old, &before, is_outside) else { continue };
+                let name = text(old.value.name.as_ref());
+                let news = if is_secret { &after.secrets } else { &after.configs };
+                let is_edited = objects.get(name).is_some_and(|object| {
+                    matches!(object.content, Content::Hash(..))
+                        && new.content_of(news, name).is_some_and(|it| it != object.content)
+                });
+
+                if is_edited && let Some(object) = objects.remove(name) {
+                    for service in running.services.values_mut() {
+                        rename_references(&mut service.spec, is_secret, name, &earlier);
+                    }
+                    objects.insert(earlier, object);
+                }
+            }
+        }
+    }
+
+    /// Whether a line has a variable next to `name` or an anchor. This is much cheaper than loading the stack.
+    fn may_have_variable_names(&self) -> bool {
+        let mut lines = self.files.iter().flat_map(|it| self.sources.get(*it).text.lines());
+        lines.any(|it| it.contains('$') && (it.contains("name") || it.contains('&')))
+    }
+
+    /// Returns the name of an object with `${old VARIABLE}` in place of the first value that `is_outside` Git.
+    fn earlier_name(
+        &self,
+        object: &Named<FileObject>,
+        stack: &Stack,
+        is_outside: impl Fn(&str, &String) -> bool,
+    ) -> Option<String> {
+        let name = object.value.name.as_ref()?;
+        let mut uses = stack.variables.iter().filter(|it| it.place.span == name.span());
+        uses.find_map(|used| {
+            let value = self.environment.get(&used.name).filter(|it| !it.is_empty())?;
+            let (start, end) = name.value.rsplit_once(value)?;
+            is_outside(&used.name, value).then(|| format!("{start}${{old {}}}{end}", used.name))
+        })
+    }
+
+    /// Reads the file of the config or secret with this `name`.
+    fn content_of(&self, objects: &[Named<FileObject>], name: &str) -> Option<Content> {
+        let object = objects.iter().find(|it| text(it.value.name.as_ref()) == name)?;
+        let bytes = self.tree().read(&self.working_dir.join(&object.file.as_ref()?.value)).ok()?;
+        Some(Content::of(&Data::new(&bytes)))
+    }
+}
+
+/// Makes a service use the config or secret `to` wherever it uses `from`.
+fn rename_references(service: &mut ServiceSpec, is_secret: bool, from: &str, to: &str) {
+    let container = &mut service.task_template.container_spec;
+    let references: Vec<_> = if is_secret {
+        container.secrets.iter_mut().map(|it| (&mut it.name, &mut it.id)).collect()
+    } else {
+        container.configs.iter_mut().map(|it| (&mut it.name, &mut it.id)).collect()
+    };
+
+    for (name, id) in references.into_iter().filter(|(name, _)| *name == from) {
+        to.clone_into(name);
+        *id = id_of(to);
+    }
+}
+
+/// Returns the value of an expression such as `${TAG:-1}` if no variable is set.
+fn default(sources: &Sources, span: Span) -> Option<String> {
+    substitute(text_at(sources, span)?, &|_| None).result.ok()
+}
+
+impl StackReport {
+    /// Returns the values that a comparison of its `deploy` with a `revision` takes to be the same. `old` is the deploy in
+    /// that revision.
+    pub(crate) fn assumed_values(
+        &self,
+        deploy: &StackDeploy,
+        old: &StackDeploy,
+        revision: &dyn Files,
+    ) -> BTreeSet<String> {
+        let text_of =
+            |path: &PathBuf, files: &dyn Files| decode(files.read(&full_path(path)).ok()?).ok();
+        let is_outside = |file: &&PathBuf| {
+            let path = full_path(file);
+            revision.is_ignored(&path) || revision.size(&path).is_err() && !is_in_index(&path)
+        };
+
+        let mut names = self.outside_values.clone();
+        for text in deploy.all_env_files().filter(is_outside).filter_map(|it| text_of(it, &Disk)) {
+            let assigned = shell_file::as_meant(&text).assignments.into_iter().map(|it| it.name);
+            names.extend(assigned.filter(|it| self.variables.contains_key(it)));
+        }
+
+        // A variable that is new in the stack had no value.
+        if !names.is_empty() {
+            let old_text: String =
+                old.files.iter().filter_map(|it| text_of(it, revision)).collect();
+            names.retain(|it| old_text.contains(it));
+        }
+        names
+    }
+}

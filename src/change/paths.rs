@@ -1,0 +1,274 @@
+//! The paths that a change has, and whether a stack reads one of them.
+
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
+use std::sync::{Arc, Mutex, PoisonError};
+
+use rustc_hash::FxHashMap;
+use swarm_plan_core::source::Files;
+use swarm_plan_core::stack::Stack;
+
+use crate::change::reach::Reach;
+use crate::change::unused_inputs::edits_only_unused_variables;
+use crate::change::{Relation, Request, prose};
+use crate::deploy::report::{Reads, Stacks};
+use crate::deploy::{Inputs, StackDeploy, Workspace, full_path};
+use crate::repository::discovery::{Origin, Project};
+use crate::repository::disk::revision::Revision;
+use crate::repository::disk::{Question, ReadAhead};
+
+/// The paths that differ from a base, or those that the user gives in their place.
+pub(super) struct ChangedPaths {
+    /// The absolute path of the repository.
+    pub root: PathBuf,
+    pub base: Option<Arc<Revision>>,
+    pub is_commit: bool,
+    /// The files through which today's stacks were found.
+    pub searched: Arc<ReadAhead>,
+    /// Set by [`Self::trace`], if a changed file can reach a deploy.
+    pub reach: Option<Arc<Reach>>,
+    given: Option<BTreeSet<PathBuf>>,
+    counts_scripts: bool,
+    is_merge: bool,
+    /// Set by [`Self::trace`].
+    has_several_stacks: bool,
+    /// The given documents whose commands are those of the base.
+    prose: BTreeSet<PathBuf>,
+    /// The files that were compared with the base. Many stacks ask for the same.
+    compared: Mutex<FxHashMap<PathBuf, bool>>,
+}
+
+/// Returns the untracked files that describe today's swarm, and that the change does not add.
+pub(super) fn unversioned(request: &Request, today: &Stacks) -> BTreeSet<PathBuf> {
+    let named = [&request.settings, &request.nodes, &request.baseline].into_iter().flatten();
+    let mut files: BTreeSet<_> = named.map(|it| full_path(it)).collect();
+    if request.is_commit {
+        let found = today.chosen.iter().flat_map(StackDeploy::configuration_files);
+        files.extend(found.map(|it| full_path(&it)));
+    }
+
+    let is_given = |file: &PathBuf| request.given.as_ref().is_some_and(|it| it.contains(file));
+    files.retain(|file| !is_given(file) && !request.searched.checkout.is_in_git(file));
+    files
+}
+
+/// Whether `path` is a document whose commands are those that it has in `base`.
+fn is_prose_edit(path: &Path, root: &Path, base: &Revision) -> bool {
+    let Ok(inside) = path.strip_prefix(root) else { return false };
+    if !prose::is_document(inside) {
+        return false;
+    }
+
+    let old = base.show(&inside.to_string_lossy().replace('\\', "/"));
+    let new = base.later().read(path);
+    matches!((old, new), (Ok(old), Ok(new)) if prose::has_same_commands(&old, &new))
+}
+
+impl ChangedPaths {
+    /// Takes the paths of the request, adds the staged ones that pre-commit leaves out, and notes which only edit prose.
+    pub(super) fn new(request: &Request, root: &Path, base: Option<Arc<Revision>>) -> Self {
+        let mut given = request.given.clone();
+        let is_merge = request.bases.len() > 1;
+        if let Some((given, base)) = given.as_mut().zip(base.as_ref()) {
+            // In a merge, pre-commit passes only the files that both sides have edited.
+            let unpassed = if is_merge { &base.staged().changed } else { &base.staged().unpassed };
+            given.extend(unpassed.iter().map(|it| root.join(it)));
+        }
+
+        let is_prose =
+            |path: &&PathBuf| base.as_ref().is_some_and(|it| is_prose_edit(path, root, it));
+        Self {
+            prose: given.iter().flatten().filter(is_prose).cloned().collect(),
+            root: root.to_owned(),
+            is_commit: request.is_commit,
+            searched: Arc::clone(&request.searched),
+            counts_scripts: request.counts_scripts || base.is_none(),
+            base,
+            given,
+            is_merge,
+            has_several_stacks: false,
+            reach: None,
+            compared: Mutex::default(),
+        }
+    }
+
+    /// Whether a file or the target of its link counts as changed.
+    pub(super) fn has(&self, path: &Path) -> bool {
+        let Some(given) = &self.given else { return self.differs(path) };
+        // A given directory is a submodule, or stands for its files.
+        let is_given = |path: &Path| path.ancestors().any(|it| given.contains(it));
+        is_given(&full_path(path)) || path.canonicalize().is_ok_and(|it| is_given(&it))
+    }
+
+    /// Whether the work tree or the index has another file than the base.
+    pub(super) fn differs(&self, path: &Path) -> bool {
+        let Some(base) = &self.base else { return true };
+        let mut compared = self.compared.lock().unwrap_or_else(PoisonError::into_inner);
+        *compared.entry(full_path(path)).or_insert_with_key(|path| {
+            let Ok(inside) = path.strip_prefix(&self.root) else {
+                // Only a directory has its own version of the files above it.
+                return base.commit().is_none() && base.differs(path);
+            };
+            base.differs(path)
+                || base.staged().changed.contains(&inside.to_string_lossy().replace('\\', "/"))
+        })
+    }
+
+    /// Tells the deploys which changed files may reach them. Returns the absolute paths of those that reach a deploy
+    /// that is no stack.
+    #[expect(clippy::disallowed_methods, reason = "the hook is given paths of the work tree")]
+    pub(super) fn trace(
+        &mut self,
+        project: &Project,
+        deploys: &mut [StackDeploy],
+    ) -> BTreeSet<PathBuf> {
+        let Some(base) = &self.base else { return BTreeSet::new() };
+        if self.is_only_prose() {
+            return BTreeSet::new();
+        }
+
+        let mut changed = base.staged().changed.clone();
+        match &self.given {
+            Some(given) if !given.iter().any(|it| it.is_dir()) => changed.extend(
+                given.iter().filter(|it| it.starts_with(&self.root)).map(|it| project.relative(it)),
+            ),
+            _ => changed.extend(base.unstaged(&project.overview.files)),
+        }
+        changed.retain(|it| self.given.is_none() || self.has(&project.path(it)));
+
+        self.has_several_stacks = project.stacks.len() > 1;
+        let changed_files = Arc::new(changed.iter().map(|it| project.path(it)).collect());
+        self.reach = Reach::new(project, deploys, base, changed).map(Arc::new);
+        for deploy in deploys {
+            deploy.edit_change_context(|context| {
+                context.reach.clone_from(&self.reach);
+                context.changed_files = Some(Arc::clone(&changed_files));
+            });
+        }
+        self.reach.as_ref().map(|it| it.of_gaps(project)).unwrap_or_default()
+    }
+
+    fn is_only_prose(&self) -> bool {
+        self.given.as_ref() == Some(&self.prose)
+    }
+
+    /// Whether a given path is in a directory.
+    fn is_given_below(&self, directory: &Path) -> bool {
+        let Some(given) = &self.given else { return false };
+        let mut names = [full_path(directory)].into_iter().chain(directory.canonicalize());
+        self.has(directory)
+            || names
+                .any(|own| given.range(own.clone()..).next().is_some_and(|it| it.starts_with(own)))
+    }
+
+    /// Whether a search for stacks can find others in the base than today.
+    #[expect(clippy::disallowed_methods, reason = "the hook is given paths of the work tree")]
+    pub(super) fn may_alter_search(&self) -> bool {
+        let Some(base) = &self.base else { return false };
+        let alters = |it: &PathBuf| {
+            !base.later().has(it)
+                || it.is_dir()
+                || !base.is_tracked(it)
+                || self.searched.has_read(it) && self.differs(it)
+        };
+        self.given.as_ref().is_none_or(|given| given.difference(&self.prose).any(alters))
+    }
+
+    /// Whether a stack is no part of the commit: nothing deploys it, and Git does not know its files.
+    pub(super) fn leave_out(&self, deploy: &StackDeploy) -> bool {
+        let is_outside = |it: &PathBuf| {
+            !(self.searched.checkout.is_in_git(&full_path(it))
+                || self.given.is_some() && self.has(it))
+        };
+        self.is_commit && deploy.script().is_none() && deploy.files.iter().all(is_outside)
+    }
+
+    /// Returns the relation that follows from the paths that a stack reads.
+    pub(super) fn relation(&self, deploy: &StackDeploy, workspace: &Workspace) -> Relation {
+        let relation = self.closest_relation(deploy, workspace);
+        match self.base {
+            Some(_) => relation,
+            // With nothing to compare, either all findings of a stack count or none.
+            None if relation > Relation::Bystander => Relation::Named,
+            None => Relation::Apart,
+        }
+    }
+
+    /// Looks for a changed path among the stack files and the script, and then among the other inputs of a deploy.
+    fn closest_relation(&self, deploy: &StackDeploy, workspace: &Workspace) -> Relation {
+        let mut stack_files = deploy.files.iter().filter(|it| self.has(it)).peekable();
+        let has_script = match &deploy.from {
+            Some(Origin::Deployed { path, .. }) if self.counts_scripts => {
+                self.has(&deploy.root.join(path))
+            }
+            _ => false,
+        };
+        if stack_files.peek().is_some() || has_script || !deploy.is_repeatable() {
+            let names_unchanged_file = !self.is_merge && stack_files.any(|it| !self.differs(it));
+            return if names_unchanged_file { Relation::Named } else { Relation::Touched };
+        }
+
+        let is_reconfigured = deploy.configuration_files().any(|it| self.has(&it));
+        let by_reads = self.of_reads(deploy, &Reads::of(deploy, workspace));
+        if is_reconfigured { by_reads.max(Relation::Reconfigured) } else { by_reads }
+    }
+
+    fn of_reads(&self, deploy: &StackDeploy, reads: &Reads) -> Relation {
+        let questions = reads.record.questions();
+        let relations = questions.filter_map(|(question, path)| {
+            let relation = self.of_question(question, path)?;
+            let is_for_others = self.has_several_stacks
+                && self.base.as_ref().is_some_and(|base| {
+                    edits_only_unused_variables(path, deploy, &**base, base.later())
+                });
+            Some(if is_for_others { Relation::Bystander } else { relation })
+        });
+        let relation = relations.max().unwrap_or(Relation::Apart);
+
+        if relation < Relation::Touched
+            && let Some((inputs, stack)) = &reads.stack
+            && self.has_unread_input(inputs, stack)
+        {
+            return Relation::Touched;
+        }
+        relation
+    }
+
+    /// Returns the relation to a stack that asks this about `path`, if the change can alter the answer.
+    fn of_question(&self, question: Question, path: &Path) -> Option<Relation> {
+        match question {
+            Question::Hint => self.has(path).then_some(Relation::Bystander),
+            Question::IsIgnored => {
+                let mut above =
+                    path.ancestors().skip(1).take_while(|it| it.starts_with(&self.root));
+                above.any(|it| self.has(&it.join(".gitignore"))).then_some(Relation::Bystander)
+            }
+            Question::Names => {
+                let old = self.base.iter().flat_map(|it| it.file_names(path));
+                let mut names = self.searched.file_names(path).into_iter().chain(old);
+                names.any(|it| self.has(&path.join(it))).then_some(Relation::Touched)
+            }
+            Question::Content | Question::Size | Question::IsTracked => {
+                self.has(path).then_some(Relation::Touched)
+            }
+        }
+    }
+
+    /// Whether a file has changed that only the deploy or a container reads.
+    fn has_unread_input(&self, inputs: &Inputs, stack: &Stack) -> bool {
+        let old = self.base.as_deref().map(|it| it as &dyn Files);
+        let mut mounts = inputs.mounted(stack, old, &|_| false).into_iter();
+        if mounts.any(|it| it.starts_with(&self.root) && self.is_given_below(&it)) {
+            return true;
+        }
+
+        let Some(base) = old else { return false };
+        if self.is_only_prose() {
+            return false;
+        }
+
+        let is_given = self.given.is_some();
+        let changed = inputs.unfollowed_changes(stack, base, &|_| is_given);
+        changed.iter().any(|it| !is_given || self.has(Path::new(it)))
+    }
+}

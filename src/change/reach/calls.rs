@@ -1,0 +1,98 @@
+//! Finds the changed calls of deploy scripts that discovery could not follow.
+//!
+//! In `ssh manager "cd /srv/shop && ./up.sh market"`, the argument can be the name of the stack. Both sides of the
+//! comparison then look the same, although the deploy has changed.
+
+use std::collections::BTreeSet;
+use std::path::Path;
+
+use crate::change::reach::Reach;
+use crate::change::reach::names::references;
+use crate::change::reach::outline::command::ParsedCommand;
+use crate::change::reach::outline::{Effect, Outline, Statement};
+use crate::repository::discovery::kind::{Kind, kind};
+use crate::repository::discovery::path;
+
+/// What decides the effect of one call.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct CallSignature<'a> {
+    text: &'a str,
+    launchers: u64,
+    /// The values that the same file gives to the variables in the call.
+    values: BTreeSet<&'a str>,
+}
+
+impl Reach {
+    /// Whether the change edits a command of `script` that calls a deploy script, and that was not followed.
+    pub(super) fn has_changed_call(&self, script: &str) -> bool {
+        if self.runs.contains(script) || self.is_illustration(script) {
+            return false;
+        }
+        let versions = self.versions(script);
+        if !versions.is_script
+            || !versions.differ()
+            || !self.may_name_deploy_script(versions.text())
+        {
+            return false;
+        }
+
+        // A first call is just another way to start the deploy that we know.
+        let old = self.unfollowed_calls(script, &versions.outlines()[0]);
+        !old.is_empty() && !self.unfollowed_calls(script, versions.outline()).is_subset(&old)
+    }
+
+    /// Whether `script` has a deploy command whose stack file was not found.
+    pub(in crate::change) fn has_unfollowed_deploy(&self, script: &Path) -> bool {
+        self.overview.gaps.iter().any(|gap| self.root.join(&gap.script) == script)
+    }
+
+    /// A quick test that saves parsing most scripts.
+    fn may_name_deploy_script(&self, text: &str) -> bool {
+        let mut scripts = self.deploying.iter().chain(&self.runs);
+        scripts.any(|it| kind(it) != Some(Kind::Shell) || text.contains(path::name(it)))
+    }
+
+    fn unfollowed_calls<'a>(
+        &self,
+        script: &str,
+        outline: &'a Outline,
+    ) -> BTreeSet<CallSignature<'a>> {
+        let mut calls = BTreeSet::new();
+        for statement in outline.statements.iter().filter(|it| self.calls_deploy(script, it)) {
+            let part = statement.scope.part.as_deref().unwrap_or_default();
+            if self.runs.contains(&format!("{script} {part}")) {
+                continue;
+            }
+
+            let variables = references(&statement.text);
+            let assignments =
+                variables.iter().flat_map(|name| outline.at(outline.values.get(name)));
+            calls.insert(CallSignature {
+                text: &statement.text,
+                launchers: statement.scope.launchers,
+                values: assignments.map(|it| it.text.as_str()).collect(),
+            });
+        }
+        calls
+    }
+
+    /// Whether a statement of `script` runs a file that deploys a stack.
+    fn calls_deploy(&self, script: &str, statement: &Statement) -> bool {
+        if statement.effect == Effect::Value
+            || !statement.commands.iter().any(ParsedCommand::may_run_script)
+        {
+            return false;
+        }
+
+        self.named(script, statement).files.iter().any(|callee| {
+            if self.runs.contains(callee)
+                || self.deploying.contains(callee) && kind(callee) == Some(Kind::Shell)
+            {
+                return true;
+            }
+            // `make test` uses the same Makefile as `make deploy`.
+            let mut arguments = statement.commands.iter().flat_map(ParsedCommand::arguments);
+            arguments.any(|target| self.runs.contains(&format!("{callee} {target}")))
+        })
+    }
+}

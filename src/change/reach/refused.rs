@@ -1,0 +1,118 @@
+//! Finds the changed scripts of a deploy that a shell refuses. What they deploy is then not known.
+
+use std::collections::BTreeSet;
+
+use swarm_plan_core::shell::{parse, without_comment};
+use swarm_plan_core::source::{Files, conflict};
+use swarm_plan_core::value::shell::is_shell;
+
+use crate::change::reach::Reach;
+use crate::change::reach::outline::Outline;
+use crate::change::reach::outline::syntax_error::{SyntaxError, line_index};
+use crate::repository::discovery::kind::{Kind, kind};
+use crate::repository::discovery::{mentions_deploy, path};
+use crate::repository::disk::is_stored_with_cr;
+use crate::rules::framework::change::ScriptError;
+
+impl Reach {
+    /// Returns why a shell can no longer run a script on the way to a deploy, if the change causes that.
+    pub(in crate::change) fn script_error(&self, file: &str) -> Option<ScriptError> {
+        if kind(file).is_none() && !self.sourced.contains(file) {
+            return None;
+        }
+
+        let error = match self.first_error(file) {
+            Some(line) => ScriptError::Syntax { line },
+            None => ScriptError::CarriageReturn { line: self.new_carriage_return(file)? },
+        };
+        self.leads_to_deploy(file).then_some(error)
+    }
+
+    /// Returns the first line, counted from 1, that ends in CRLF in a shell script that had no such line before.
+    fn new_carriage_return(&self, file: &str) -> Option<usize> {
+        if !self.sourced.contains(file) && !is_for_shell(file, self.versions(file).text()) {
+            return None;
+        }
+
+        let first_in = |tree: &dyn Files| {
+            let bytes = tree.read_hint(&self.root.join(file)).ok()?;
+            // A carriage return does no harm at the end of a comment, except in the `#!` line.
+            let breaks =
+                |line: &str| line.starts_with("#!") || without_comment(line).trim() == line.trim();
+            String::from_utf8_lossy(&bytes)
+                .split('\n')
+                .position(|line| line.ends_with('\r') && breaks(line))
+        };
+        let index = first_in(self.base.later())?;
+        // With `core.autocrlf`, only the work tree has CRLF, and the server gets a script that works.
+        (first_in(&*self.base).is_none() && is_stored_with_cr(&self.root, file))
+            .then_some(index + 1)
+    }
+
+    fn first_error(&self, file: &str) -> Option<usize> {
+        let versions = self.versions(file);
+        let text = versions.text();
+        if !versions.differ() {
+            return None;
+        }
+        if let Some(index) = conflict::first_line(text) {
+            // The stacks that it still deploys have a finding for that.
+            return (!self.is_of_known_deploy(file)).then_some(index + 1);
+        }
+        if self.sourced.contains(file) || kind(file) == Some(Kind::Shell) {
+            return syntax_error(file, text);
+        }
+        if !versions.is_script || !versions.any(mentions_deploy) || text.contains("pwsh") {
+            return None;
+        }
+
+        // The commands of a pipeline or a target may be for another shell, so only more errors count.
+        let errors = errors_near_deploys(versions.outline());
+        let old_errors = errors_near_deploys(&versions.outlines()[0]);
+        errors.get(old_errors.len()).map(|it| it.line(text))
+    }
+
+    fn is_of_known_deploy(&self, file: &str) -> bool {
+        self.deploying.contains(file) || self.runs.contains(file) || self.sourced.contains(file)
+    }
+
+    fn leads_to_deploy(&self, file: &str) -> bool {
+        if self.is_of_known_deploy(file) {
+            return true;
+        }
+
+        // The error can hide the command, or the call of the script that has it.
+        let versions = self.versions(file);
+        let calls_deploy = self.deploying.iter().any(|it| versions.mentions(path::name(it)));
+        if !self.is_illustration(file) && (calls_deploy || versions.any(mentions_deploy)) {
+            return true;
+        }
+
+        let runs = self.runs.iter().map(|it| it.split_once(' ').unwrap_or((it, "")));
+        let starts = runs.map(|(script, job)| (script.to_owned(), job.to_owned())).collect();
+        self.way(&starts).stations.contains_key(file)
+    }
+}
+
+/// Returns the syntax errors of the jobs or targets that deploy.
+fn errors_near_deploys(outline: &Outline) -> Vec<&SyntaxError> {
+    // An open quote swallows the deploy command, which is then only a part of a word.
+    let deploying = outline.statements.iter().filter(|it| mentions_deploy(&it.text));
+    let parts: BTreeSet<_> = deploying.map(|it| &it.scope.part).collect();
+    outline.refused.iter().filter(|it| parts.contains(&it.part)).collect()
+}
+
+/// Returns the line, counted from 1, of the first syntax error in a file for a POSIX shell or Bash.
+fn syntax_error(file: &str, text: &str) -> Option<usize> {
+    if !is_for_shell(file, text) {
+        return None;
+    }
+    Some(line_index(text, parse(text).error?) + 1)
+}
+
+fn is_for_shell(file: &str, text: &str) -> bool {
+    match text.lines().next().and_then(|it| it.strip_prefix("#!")) {
+        Some(line) => line.split_whitespace().any(|it| is_shell(it) && !it.ends_with("zsh")),
+        None => path::name(file).split('.').skip(1).any(|it| matches!(it, "sh" | "bash" | "env")),
+    }
+}

@@ -1,0 +1,122 @@
+//! A file before and after the change.
+
+use std::collections::BTreeSet;
+use std::sync::{Mutex, OnceLock};
+
+use rustc_hash::FxHashMap;
+use swarm_plan_core::shell::without_comment;
+
+use crate::change::reach::outline::Outline;
+use crate::change::reach::purpose::is_script;
+use crate::change::reach::remembered;
+
+/// The size in bytes of the largest file of settings whose values are all kept to find the changed ones.
+const MAX_OUTLINED: usize = 64 << 10;
+
+/// The versions of a file, the old one first. An unchanged file has only one. One that is absent or too large is empty.
+#[derive(Debug)]
+pub(super) struct Versions {
+    pub path: String,
+    texts: Vec<String>,
+    pub is_script: bool,
+    /// Whether it is a file of Compose or Kubernetes, whose variables are those of containers.
+    pub has_own_variables: bool,
+    outlines: OnceLock<Vec<Outline>>,
+    /// The answers of [`Self::changes`].
+    changes: Mutex<FxHashMap<String, bool>>,
+}
+
+impl Versions {
+    /// `old` is `None` if the file has not changed. A change of its comments is none.
+    pub(super) fn new(path: &str, old: Option<String>, new: String) -> Self {
+        let old = old.filter(|it| it.is_empty() || !lines(it).eq(lines(&new)));
+        let texts: Vec<_> = old.into_iter().chain([new]).collect();
+        let has_containers = |text: &String| {
+            ["\nservices:", "\napiVersion:"]
+                .iter()
+                .any(|it| text.starts_with(&it[1..]) || text.contains(it))
+        };
+        let is_script = texts.iter().any(|it| is_script(path, it));
+
+        Self {
+            path: path.to_owned(),
+            is_script,
+            has_own_variables: !is_script && texts.iter().any(has_containers),
+            texts,
+            outlines: OnceLock::new(),
+            changes: Mutex::default(),
+        }
+    }
+
+    pub(super) fn differ(&self) -> bool {
+        self.texts.len() > 1
+    }
+
+    pub(super) fn is_new(&self) -> bool {
+        self.texts[0].is_empty()
+    }
+
+    pub(super) fn text(&self) -> &str {
+        &self.texts[self.texts.len() - 1]
+    }
+
+    pub(super) fn outlines(&self) -> &[Outline] {
+        let read = |text: &String| Outline::of(&self.path, text, self.is_script);
+        self.outlines.get_or_init(|| self.texts.iter().map(read).collect())
+    }
+
+    /// Returns the outline after the change.
+    pub(super) fn outline(&self) -> &Outline {
+        &self.outlines()[self.texts.len() - 1]
+    }
+
+    /// Whether a test holds for the text of one of the versions.
+    pub(super) fn any(&self, test: impl Fn(&str) -> bool) -> bool {
+        self.texts.iter().any(|it| test(it))
+    }
+
+    /// Whether one of the versions has a text.
+    pub(super) fn mentions(&self, text: &str) -> bool {
+        self.any(|it| it.contains(text))
+    }
+
+    /// Whether the file sets a variable after the change.
+    pub(super) fn sets(&self, name: &str) -> bool {
+        self.mentions(name) && self.outline().values.contains_key(name)
+    }
+
+    /// Whether a changed line sets a variable.
+    pub(super) fn changes(&self, name: &str) -> bool {
+        let [old, new] = &self.texts[..] else { return false };
+        remembered(&self.changes, name, || {
+            if !self.is_script && !self.mentions(name) {
+                return false;
+            }
+            if self.is_script || old.len().max(new.len()) <= MAX_OUTLINED {
+                return !self.outlines()[0].agrees_on(name, self.outline());
+            }
+
+            // A file of data can have a million keys, so only the wanted one is kept.
+            !Outline::of_name(old, name).agrees_on(name, &Outline::of_name(new, name))
+        })
+    }
+
+    /// Like [`Self::changes`], for any of several variables.
+    pub(super) fn changes_any(&self, names: &BTreeSet<String>) -> bool {
+        names.iter().any(|it| self.changes(it))
+    }
+
+    /// Whether each changed line sets a variable whose name is in upper case.
+    pub(super) fn only_sets_variables(&self) -> bool {
+        let [old, new] = [&self.texts[0], self.text()].map(|it| lines(it).collect::<BTreeSet<_>>());
+        old != new
+            && old.symmetric_difference(&new).all(|line| {
+                let assignment = line.trim_start_matches("export ").split_once(['=', ':']);
+                assignment.is_some_and(|(name, _)| !name.contains(char::is_lowercase))
+            })
+    }
+}
+
+fn lines(text: &str) -> impl Iterator<Item = &str> {
+    text.lines().map(without_comment).filter(|it| !it.is_empty())
+}

@@ -1,0 +1,195 @@
+//! Compares the routes of each swarm once, and gives each difference to the stack that causes it.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::stack::neighbors::Neighbors;
+
+use crate::change::Relation;
+use crate::change::base::{Base, Past};
+use crate::deploy::footprint::Loaded;
+use crate::deploy::report::{Report, StackReport, Stacks};
+use crate::deploy::{StackDeploy, Workspace};
+use crate::models::reach::Proxy;
+use crate::models::traefik;
+use crate::models::traefik::route_change::{self, RouteChange};
+use crate::models::traefik::side::Side;
+use crate::rules::framework::finding::Finding;
+use crate::rules::framework::rule::Stops;
+
+/// The changed routes, by the indexes of today's stacks that cause them.
+type Changes = BTreeMap<usize, Vec<RouteChange>>;
+
+/// A stack whose labels or proxies may have changed.
+struct Edited<'a> {
+    name: String,
+    deploy: &'a StackDeploy,
+    report: &'a StackReport,
+    /// Its earlier report; `None` if it is new.
+    earlier: Option<&'a StackReport>,
+}
+
+/// Loads a stack with its proxies and its neighbors.
+fn load(deploy: &StackDeploy, workspace: &Workspace) -> Option<(Stack, Neighbors)> {
+    let Loaded { inputs, mut stack, .. } = Loaded::read(deploy.clone(), workspace).ok()?;
+    stack.surroundings.routing = traefik::read(&stack, &deploy.method.builds, inputs.tree());
+    stack.surroundings.neighborhood = deploy.neighbors.clone().into();
+    stack.surroundings.stack_name = inputs.name;
+    Some((stack, deploy.neighbors.all()))
+}
+
+impl StackDeploy {
+    /// Whether the deploy removes the services that have left the files.
+    pub(crate) fn removes_left_services(&self) -> bool {
+        self.flags().prunes() || self.method.removal.is_some()
+    }
+}
+
+impl Base {
+    /// Returns what the change does to the routes. A new finding of `report` takes over those that it takes down.
+    pub(super) fn routes(
+        &self,
+        earlier: &Report,
+        today: &Stacks,
+        report: &mut Report,
+        relations: &[Relation],
+    ) -> Changes {
+        let touched = report.stacks.iter().filter(|it| relations[it.index] == Relation::Touched);
+        let mut open: Vec<_> = touched.filter_map(|it| self.edited(it, earlier, today)).collect();
+        // A proxy can serve several environments, so the swarms are first seen from the other stacks.
+        open.sort_by_key(|it| it.report.routing.is_some());
+
+        let mut changes = Changes::new();
+        while let Some(stack) = open.pop() {
+            self.compare_swarm(&stack, &mut open, today, &mut changes);
+        }
+
+        for stack in &mut report.stacks {
+            let deploy = &today.chosen[stack.index];
+            for finding in stack.findings.iter_mut().filter(|it| it.is_new) {
+                let near = changes
+                    .iter_mut()
+                    .filter(|(at, _)| !today.chosen[**at].site().is_apart_from(deploy.site()));
+                finding.explain(&deploy.stack_name(), near.flat_map(|(_, routes)| routes));
+            }
+        }
+        changes
+    }
+
+    /// Returns the stack of `report`, unless its routes are certainly the same, or cannot be compared.
+    fn edited<'a>(
+        &self,
+        report: &'a StackReport,
+        earlier: &'a Report,
+        today: &'a Stacks,
+    ) -> Option<Edited<'a>> {
+        let earlier = match self.pasts[report.index] {
+            Past::Own(index) => Some(earlier.stack(index)?),
+            _ => None,
+        };
+
+        let is_same =
+            report.routing.is_some() && report.routing == earlier.map_or(Some(0), |it| it.routing);
+        // Docker does not get a file that it refuses, and the mistake can hide the labels.
+        let is_refused = |it: &Finding| it.is_new && it.stops == Stops::Deploy && it.is_certain;
+        if is_same || report.findings.iter().any(is_refused) {
+            return None;
+        }
+
+        let deploy = &today.chosen[report.index];
+        Some(Edited { name: deploy.stack_name(), deploy, report, earlier })
+    }
+
+    /// Compares the swarm of `stack`, and takes the stacks that it covers out of those that are still `open`.
+    fn compare_swarm<'a>(
+        &self,
+        stack: &Edited<'a>,
+        open: &mut Vec<Edited<'a>>,
+        today: &Stacks,
+        out: &mut Changes,
+    ) {
+        let Some((files, neighbors)) = load(stack.deploy, &today.workspace) else { return };
+        let earlier =
+            self.version(stack.report.index).and_then(|it| load(it, &self.stacks.workspace));
+        let new = Side::of_files(&files, &stack.name, &neighbors);
+        let old = match &earlier {
+            Some((files, neighbors)) => Side::of_files(files, &stack.name, neighbors),
+            None => new.without_stack(),
+        };
+
+        // A new stack has no neighbors in the base, so its old side says nothing about them.
+        let covered = if earlier.is_some() {
+            take_covered(open, &stack.name, &new, &neighbors)
+        } else {
+            Vec::new()
+        };
+        let stacks: BTreeMap<&str, &Edited> =
+            covered.iter().chain([stack]).map(|it| (it.name.as_str(), it)).collect();
+        let is_pruned =
+            |name: &str| stacks.get(name).is_some_and(|it| it.deploy.removes_left_services());
+
+        // Each change is reported by the stack that causes it, or else by the one that owns the route.
+        for mut change in route_change::between(&old, new, &is_pruned) {
+            let cause = change.cause.as_ref().map_or(&stack.name, |it| &it.stack);
+            let owner = change.route.owner.as_ref().and_then(|it| stacks.get(it.stack.as_str()));
+            // If the cause is in another chosen stack, the comparison of its swarm reports it.
+            let is_elsewhere = || {
+                open.iter().any(|it| it.name == *cause)
+                    || out.values().flatten().any(|it| it.cause == change.cause)
+            };
+            let holder = match (stacks.get(cause.as_str()), owner) {
+                (Some(causing), _) => causing,
+                (None, Some(owner)) if !is_elsewhere() => owner,
+                (None, _) => continue,
+            };
+
+            // A lost route comes from the earlier files, so it can contain their secrets.
+            if change.is_loss() {
+                for earlier in owner.into_iter().chain([holder]).filter_map(|it| it.earlier) {
+                    change.hide(earlier.hidden());
+                }
+            }
+            out.entry(holder.report.index).or_default().push(change);
+        }
+    }
+}
+
+/// Takes the stacks out of `open` that have the same routing table as the one with this `name`, `side` and `neighbors`.
+fn take_covered<'a>(
+    open: &mut Vec<Edited<'a>>,
+    name: &str,
+    side: &Side,
+    neighbors: &Neighbors,
+) -> Vec<Edited<'a>> {
+    let proxy_stacks: BTreeSet<String> = side.proxy_ids().into_iter().map(|it| it.stack).collect();
+
+    let namesakes = count_names(neighbors);
+    let has_same_table = |other: &mut Edited| {
+        let is_unique_neighbor = other.name != name
+            && namesakes.get(other.name.as_str()) == Some(&1)
+            && other.deploy.qualifier.is_none();
+        if !is_unique_neighbor {
+            return false;
+        }
+
+        let its_neighbors = &other.deploy.neighbors;
+        let has_same_proxies = its_neighbors
+            .services(Proxy::Traefik)
+            .all(|proxy| proxy_stacks.contains(&proxy.stack.name));
+        let sees_more_stacks = || its_neighbors.all().0.len() > neighbors.0.len();
+        has_same_proxies && (other.report.routing.is_some() || !sees_more_stacks())
+    };
+    open.extract_if(.., has_same_table).collect()
+}
+
+/// Counts how many of the neighboring stacks have each name.
+fn count_names(Neighbors(neighbors): &Neighbors) -> BTreeMap<&str, usize> {
+    let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
+    for neighbor in neighbors {
+        // A copy with other variables has only the names of its services here.
+        if neighbor.stack.services.iter().any(|it| it.service.image.is_some()) {
+            *counts.entry(&neighbor.stack.name).or_default() += 1;
+        }
+    }
+    counts
+}

@@ -1,0 +1,188 @@
+//! Judges a base as far as is needed, and subtracts its findings from today's.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use rustc_hash::FxHashSet;
+
+use crate::analysis::tally::{Entry, Tally, is_of_leaks};
+use crate::change::Relation;
+use crate::change::base::{Base, Past};
+use crate::deploy::report::{Options, Report, StackReport, Stacks};
+use crate::models::subject::Subject;
+use crate::rules::framework::finding::Finding;
+
+/// The findings of a base. The home of each is the index of today's stack in which it is looked for.
+#[derive(Default)]
+struct EarlierFindings {
+    listed: Tally<'static>,
+    accepted: Tally<'static>,
+    /// The home and the subject of each accepted secret.
+    accepted_secrets: FxHashSet<(u64, u64)>,
+}
+
+impl EarlierFindings {
+    /// The home of the findings of a stack that is missing today.
+    const NO_HOME: u64 = u64::MAX;
+
+    fn add(&mut self, home: u64, finding: &Finding, can_leave: bool) {
+        if !finding.is_accepted {
+            self.listed.add(home, finding, can_leave);
+            return;
+        }
+
+        self.accepted.add(home, finding, can_leave);
+        if is_of_leaks(finding.rule) {
+            self.accepted_secrets.extend(finding.identities.iter().map(|it| (home, it.subject)));
+        }
+    }
+}
+
+impl Base {
+    /// Returns as much of the base's report as decides which findings of today's are new, and the indexes of the
+    /// stacks for which all rules ran.
+    pub(super) fn report(
+        &mut self,
+        today: &Stacks,
+        report: &Report,
+        relations: &[Relation],
+    ) -> (Report, BTreeSet<usize>) {
+        let compared: Vec<_> =
+            report.stacks.iter().filter(|it| relations[it.index] < Relation::Named).collect();
+        let whole = self.needing_all_rules(&compared, relations);
+        let wanted = self.wanted_rules(&compared);
+        self.share_lookups(&compared, today);
+
+        let saved_levels: Vec<_> = self.stacks.chosen.iter().map(|it| it.levels.clone()).collect();
+        // A baseline would take the findings of the other rules for moved.
+        if self.stacks.baselines.is_empty() {
+            for (index, rules) in wanted.iter().filter(|(index, _)| !whole.contains(index)) {
+                self.stacks.chosen[*index].levels.run_only(rules.clone());
+            }
+        }
+
+        let options = Options { is_compared: true, ..Options::default() };
+        let earlier =
+            self.stacks.report(|it| whole.contains(&it) || wanted.contains_key(&it), options);
+
+        for (old, levels) in self.stacks.chosen.iter_mut().zip(saved_levels) {
+            old.levels = levels;
+        }
+        (earlier, whole)
+    }
+
+    /// Returns the indexes of the earlier stacks that have no version today, or one that is more than a bystander.
+    fn needing_all_rules(
+        &self,
+        compared: &[&StackReport],
+        relations: &[Relation],
+    ) -> BTreeSet<usize> {
+        let mut indexes: BTreeSet<usize> = (0..self.stacks.chosen.len()).collect();
+        for past in &self.pasts {
+            if let Past::Own(index) = past {
+                indexes.remove(index);
+            }
+        }
+
+        let changed = compared.iter().filter(|it| relations[it.index] > Relation::Bystander);
+        indexes.extend(changed.filter_map(|it| self.pasts[it.index].index()));
+        indexes
+    }
+
+    /// Returns the rules of the findings that may be new, by the index of the earlier stack that may have them.
+    fn wanted_rules(&self, compared: &[&StackReport]) -> BTreeMap<usize, BTreeSet<&'static str>> {
+        let mut wanted: BTreeMap<usize, BTreeSet<&'static str>> = BTreeMap::new();
+        let mut conflicts: BTreeMap<&str, BTreeSet<&'static str>> = BTreeMap::new();
+        for stack in compared {
+            let Some(index) = self.pasts[stack.index].index() else { continue };
+            for finding in stack.findings.iter().filter(|it| it.is_new) {
+                wanted.entry(index).or_default().insert(finding.rule);
+                if let Some(Subject::Shared { stacks, .. }) = finding.conflict() {
+                    for name in stacks {
+                        conflicts.entry(name).or_default().insert(finding.rule);
+                    }
+                }
+            }
+        }
+
+        // The base can have a conflict on its other side.
+        for (index, old) in self.stacks.chosen.iter().enumerate() {
+            if let Some(rules) = conflicts.get(old.stack_name().as_str()) {
+                wanted.entry(index).or_default().extend(rules);
+            }
+        }
+        wanted
+    }
+
+    /// Lets the earlier stacks look up what today's do, so that both are judged on the same facts.
+    fn share_lookups(&mut self, compared: &[&StackReport], today: &Stacks) {
+        for stack in compared {
+            let Some(index) = self.pasts[stack.index].index() else { continue };
+            let old = &mut self.stacks.chosen[index];
+            let new = &today.chosen[stack.index];
+            old.lookups.clone_from(&new.lookups);
+            old.images = new.images;
+        }
+    }
+
+    /// Collects the `earlier` findings that those of `report` can match. All rules ran for the stacks in `whole`.
+    fn earlier_findings(
+        &self,
+        earlier: &Report,
+        whole: &BTreeSet<usize>,
+        report: &Report,
+    ) -> EarlierFindings {
+        let findings_of =
+            |index: usize| earlier.stack(index).into_iter().flat_map(|it| &it.findings);
+        let mut all = EarlierFindings::default();
+
+        for (home, past) in self.pasts.iter().enumerate() {
+            let Some(index) = past.index() else { continue };
+            if report.stack(home).is_none() {
+                continue;
+            }
+            let is_own = matches!(past, Past::Own(_));
+            for finding in findings_of(index) {
+                let can_leave = is_own && (whole.contains(&index) || finding.conflict().is_some());
+                all.add(home as u64, finding, can_leave);
+            }
+        }
+
+        let paired: BTreeSet<_> = self.pasts.iter().filter_map(|it| it.index()).collect();
+        for finding in whole.difference(&paired).copied().flat_map(findings_of) {
+            all.add(EarlierFindings::NO_HOME, finding, true);
+        }
+        all
+    }
+
+    /// Marks the findings of `report` as old that the `earlier` report has. Returns those that are gone.
+    pub(super) fn subtract(
+        &self,
+        earlier: &Report,
+        whole: &BTreeSet<usize>,
+        report: &mut Report,
+        relations: &[Relation],
+    ) -> Vec<Entry<'static>> {
+        let EarlierFindings { listed, accepted, accepted_secrets: secrets } =
+            self.earlier_findings(earlier, whole, report);
+        let findings = || {
+            let stacks = report.stacks.iter();
+            stacks.flat_map(|stack| stack.findings.iter().map(|it| (stack.index as u64, it)))
+        };
+        let listed = listed.matches(findings());
+        let accepted = accepted.matches(findings());
+
+        let mut verdicts = listed.are_new.into_iter().zip(accepted.are_new);
+        for stack in &mut report.stacks {
+            let home = stack.index as u64;
+            for (finding, (is_new, is_other)) in stack.findings.iter_mut().zip(&mut verdicts) {
+                finding.is_new &= is_new || relations[stack.index] == Relation::Named;
+                // A baseline has nothing of a secret, so only the base knows which one it has accepted.
+                finding.is_other_secret = finding.is_new
+                    && is_other
+                    && is_of_leaks(finding.rule)
+                    && finding.identities.iter().any(|it| secrets.contains(&(home, it.subject)));
+            }
+        }
+        listed.gone
+    }
+}

@@ -1,0 +1,58 @@
+//! Keeps findings old if the base had them too, but a mistake such as wrong indentation hid them.
+
+use crate::change::base::Past;
+use crate::change::{Change, Relation};
+use crate::deploy::report::{Report, StackReport, Stacks};
+use crate::rules;
+use crate::rules::framework::finding::Finding;
+
+impl Change {
+    /// Marks the findings of `report` as old that only became visible. `earlier` is the report of the first base.
+    pub(super) fn unmark_uncovered(&self, earlier: &Report, today: &Stacks, report: &mut Report) {
+        for stack in &mut report.stacks {
+            let Past::Own(index) = self.bases[0].pasts[stack.index] else { continue };
+            let Some(old) = earlier.stack(index).filter(|it| it.is_malformed) else {
+                continue;
+            };
+            let has_new_finding = stack.findings.iter().any(|it| it.is_new);
+            if self.relations[stack.index] != Relation::Touched || !has_new_finding {
+                continue;
+            }
+
+            let are_added = self.added_since_deployable(stack, today).unwrap_or_else(|| {
+                stack.findings.iter().map(|it| !was_hidden(it, stack, old)).collect()
+            });
+            for (finding, is_added) in stack.findings.iter_mut().zip(are_added) {
+                finding.is_new &= is_added;
+            }
+        }
+    }
+
+    fn added_since_deployable(&self, stack: &StackReport, today: &Stacks) -> Option<Vec<bool>> {
+        let new = today.chosen[stack.index].clone().read_from(&today.workspace).ok()?;
+        self.history(stack.index)?.added_since_deployable(&new, &stack.findings)
+    }
+}
+
+/// Decides without a history whether a finding is old: the base has its line, and a mistake that could hide it.
+fn was_hidden(finding: &Finding, new: &StackReport, old: &StackReport) -> bool {
+    let source = new.sources.get(finding.span.source);
+    let Some((_, old_source)) = old.sources.all().find(|(_, it)| it.name == source.name) else {
+        return false;
+    };
+
+    // With wrong indentation, a service can become a key of the one above it, and a key can become a service.
+    let is_in_both = |name: &&String| {
+        [old, new].iter().all(|it| it.services.as_ref().is_some_and(|all| all.contains(*name)))
+    };
+    let own_service = finding.service.as_ref().filter(is_in_both);
+    let mut mistakes = old.findings.iter().filter(|it| rules::is_refusal(it.rule, it.severity));
+    let could_be_hidden = mistakes.any(|mistake| {
+        let services = mistake.service.as_ref().filter(is_in_both).zip(own_service);
+        services.is_none_or(|(broken, own)| broken == own)
+    });
+
+    let line = source.text[source.line_range(source.line_of(finding.span.start()))].trim();
+    let count = |text: &str| text.lines().filter(|it| it.trim() == line).count();
+    could_be_hidden && count(&old_source.text) >= count(&source.text)
+}

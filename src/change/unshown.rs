@@ -1,0 +1,197 @@
+//! Finds the edits of stack files that a comparison of specs does not show, so that none passes as "no changes".
+
+use std::cell::LazyCell;
+use std::collections::{BTreeMap, BTreeSet};
+
+use swarm_plan_core::plan::diff::{Diff, Field, Object, Outcome};
+use swarm_plan_core::source::{SourceId, Sources, Span};
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::value::interpolation::substitute;
+
+use crate::analysis::{Context, Depth, prepare};
+use crate::change::written::{self, YamlText};
+use crate::deploy::{Inputs, StackDeploy, Texts, Workspace};
+use crate::rules::framework::change::{UnshownEdit, WrittenEdit, WrittenLine};
+
+impl Inputs {
+    /// Returns the edits since `old` that are not in the `diff`, although they might affect the deploy of `stack`.
+    pub(super) fn unshown_edits(&self, stack: &Stack, old: &Self, diff: &Diff) -> Vec<UnshownEdit> {
+        // If Docker gets the files as they are, it either understands a line or rejects it, which is a finding.
+        let is_preprocessed = !stack.unknown.is_final() || !stack.unknown.marks.is_empty();
+        let old_stack = LazyCell::new(|| {
+            prepare(&mut old.sources.clone(), Context { depth: Depth::Specs, ..old.context() })
+                .stack
+        });
+
+        let mut unshown = Vec::new();
+        for (before, after) in self.versions_of_files(old) {
+            let variables = self.changed_optional_variables(before.text, after.text);
+            if !is_preprocessed && variables.is_empty() {
+                continue;
+            }
+
+            let file = self.shown_path(self.sources.get(after.id).name.clone().into());
+            for edit in written::edits(before, after) {
+                let is_unread = is_preprocessed
+                    && !is_shown_by_key(&edit, diff)
+                    && !is_shown_at_line(&edit, diff)
+                    && (has_unread_line(&edit.added, after, stack)
+                        || has_unread_line(&edit.removed, before, &old_stack));
+                if is_unread {
+                    unshown.push(UnshownEdit { file: file.clone(), edit, variables: Vec::new() });
+                    continue;
+                }
+
+                let edit = with_same_values(edit, before, after);
+                let variables = used_in(&edit, before, after, &variables);
+                if !variables.is_empty() {
+                    unshown.push(UnshownEdit { file: file.clone(), edit, variables });
+                }
+            }
+        }
+        unshown
+    }
+
+    /// Pairs each stack file with the one of `old` that has its name, or else its position.
+    fn versions_of_files<'a>(&'a self, old: &'a Self) -> Vec<(YamlText<'a>, YamlText<'a>)> {
+        let text = |inputs: &'a Self, id: SourceId| YamlText {
+            id,
+            text: &inputs.sources.get(id).text,
+            secrets: &[],
+        };
+
+        let mut pairs = Vec::new();
+        for (position, &id) in self.files.iter().enumerate() {
+            let namesake =
+                old.files.iter().find(|it| old.sources.get(**it).name == self.sources.get(id).name);
+            let renamed = old.files.get(position).filter(|_| old.files.len() == self.files.len());
+            pairs.extend(namesake.or(renamed).map(|&earlier| (text(old, earlier), text(self, id))));
+        }
+        pairs
+    }
+
+    /// Returns the unset variables with a default that one version of a file uses more often than the other.
+    fn changed_optional_variables<'t>(&self, old: &'t str, new: &'t str) -> Vec<&'t str> {
+        let mut balance: BTreeMap<&str, isize> = BTreeMap::new();
+        for (text, weight) in [(old, -1), (new, 1)] {
+            for name in optional_variables(text) {
+                *balance.entry(name).or_default() += weight;
+            }
+        }
+        balance.retain(|name, uses| *uses != 0 && !self.environment.contains_key(*name));
+        balance.into_keys().collect()
+    }
+}
+
+/// Returns the name in each `${NAME:-default}` and `${NAME-default}` of a text.
+fn optional_variables(text: &str) -> impl Iterator<Item = &str> {
+    text.split("${").skip(1).filter_map(|rest| {
+        let (name, operator) =
+            rest.split_at(rest.find(|it: char| !it.is_ascii_alphanumeric() && it != '_')?);
+        operator.trim_start_matches(':').starts_with('-').then_some(name)
+    })
+}
+
+/// Keeps the lines of an edit that read the same in both versions while no variable is set.
+fn with_same_values(mut edit: WrittenEdit, old: YamlText, new: YamlText) -> WrittenEdit {
+    let with_defaults = |line: &WrittenLine, file: YamlText| {
+        let text = file.text[line.span.range()].replace(['"', '\''], "");
+        substitute(&text, &|_| None).result.unwrap_or_else(|_| text.clone())
+    };
+
+    let before: BTreeSet<_> = edit.removed.iter().map(|it| with_defaults(it, old)).collect();
+    let after: BTreeSet<_> = edit.added.iter().map(|it| with_defaults(it, new)).collect();
+    edit.removed.retain(|it| after.contains(&with_defaults(it, old)));
+    edit.added.retain(|it| before.contains(&with_defaults(it, new)));
+    edit
+}
+
+/// Returns those of the `variables` that the lines of an edit use.
+fn used_in(edit: &WrittenEdit, old: YamlText, new: YamlText, variables: &[&str]) -> Vec<String> {
+    let removed = edit.removed.iter().map(|line| &old.text[line.span.range()]);
+    let added = edit.added.iter().map(|line| &new.text[line.span.range()]);
+    let used = removed.chain(added).flat_map(optional_variables);
+    used.filter(|name| variables.binary_search(name).is_ok()).map(str::to_owned).collect()
+}
+
+/// Whether one of the `lines` of a `file` has a placeholder, or was skipped when `stack` was loaded.
+fn has_unread_line(lines: &[WrittenLine], file: YamlText, stack: &Stack) -> bool {
+    let rejected = stack.problems.iter().filter(|it| it.refusal.is_some()).chain(&stack.incomplete);
+    let unparsed = stack.files.iter().flat_map(|it| &it.document.guessed).copied();
+    let skipped = rejected.map(|problem| problem.span).chain(unparsed);
+
+    lines.iter().any(|line| {
+        let text = &file.text[line.span.range()];
+        // An unknown key such as `include` is skipped with all that is below it.
+        let is_affected = |span: Span| overlap(span, line.span) || line.parents.contains(&span);
+        text.starts_with("{%")
+            || stack.unknown.marks.iter().any(|mark| text.contains(mark))
+            || skipped.clone().any(is_affected)
+    })
+}
+
+fn overlap(one: Span, other: Span) -> bool {
+    one.source == other.source && one.start() < other.end() && other.start() < one.end()
+}
+
+/// Whether a changed field comes from one of the added lines.
+fn is_shown_at_line(edit: &WrittenEdit, diff: &Diff) -> bool {
+    // A removed field has the span of its parent.
+    let fields = diff.changes().flat_map(|it| &it.fields).filter(|it| it.new.is_some());
+    fields
+        .filter_map(|it| it.span)
+        .any(|span| edit.added.iter().any(|line| overlap(line.span, span)))
+}
+
+/// Whether the diff creates or removes the object of an edit, or changes the setting that the edit is under.
+fn is_shown_by_key(edit: &WrittenEdit, diff: &Diff) -> bool {
+    let [section, name, settings @ ..] = &edit.keys[..] else { return false };
+    let is_service = section == "services";
+    let mut changes = diff.changes().filter(|it| (it.object == Object::Service) == is_service);
+    let Some(change) = changes.find(|it| it.key.as_ref() == Some(name)) else {
+        // The object is gone, has a placeholder in its name, or shows only in the services that use it, as a volume does.
+        return !diff.is_empty() || !diff.left.is_empty();
+    };
+
+    let depth = if settings.first().is_some_and(|it| it == "deploy") { 2 } else { 1 };
+    let setting = settings[..depth.min(settings.len())].join(".");
+    let has_setting = |field: &Field| !is_service || field.name.starts_with(&setting);
+    change.outcome == Outcome::Create || change.fields.iter().any(has_setting)
+}
+
+/// The edits of a file that belongs to no stack. Their secrets are masked.
+pub(crate) struct SkippedEdits {
+    /// The path as the user sees it.
+    pub file: String,
+    pub edits: Vec<WrittenEdit>,
+    /// The new version, which the added lines point into.
+    pub sources: Sources,
+}
+
+/// Returns the edits of a file that has services but belongs to no stack. Returns `None` for
+/// other files, because we cannot locate their secrets, and for a file that only one of the trees has.
+pub(crate) fn edits_of_skipped_file(file: &str, old: &Texts, new: &Texts) -> Option<SkippedEdits> {
+    let read = |tree: &Texts| {
+        let deploy = StackDeploy { files: vec![file.into()], ..StackDeploy::default() };
+        let inputs = deploy.read_from(&Workspace::of(tree.clone())).ok()?;
+        let id = *inputs.files.first()?;
+        if !inputs.sources.get(id).text.lines().any(|line| line.starts_with("services:")) {
+            return None;
+        }
+
+        let mut sources = inputs.sources.clone();
+        let stack = prepare(&mut sources, inputs.context()).stack;
+        let secrets = inputs.secrets(&sources, &stack).spans;
+        Some((id, sources, secrets))
+    };
+
+    let versions = [read(old)?, read(new)?];
+    let [before, after] = versions.each_ref().map(|(id, sources, secrets)| YamlText {
+        id: *id,
+        text: &sources.get(*id).text,
+        secrets,
+    });
+    let edits = written::edits(before, after);
+    let [_, (_, sources, _)] = versions;
+    Some(SkippedEdits { file: file.to_owned(), edits, sources })
+}

@@ -1,0 +1,29 @@
+//! Stops a command early if Docker rejects the stack files.
+
+use swarm_plan_core::source::Sources;
+use swarm_plan_core::stack::{Stack, Verdict};
+
+use crate::analysis::Prepared;
+
+/// Stack files that Docker refuses before it changes anything.
+#[derive(Debug)]
+pub(crate) struct Refused {
+    pub sources: Sources,
+    pub stack: Stack,
+    pub verdict: Verdict,
+}
+
+impl Refused {
+    /// Returns a prepared deploy, unless Docker refuses its files.
+    pub(crate) fn unless<'a>(
+        prepared: Prepared<'a>,
+        sources: &Sources,
+    ) -> Result<Prepared<'a>, Box<Self>> {
+        match prepared.refusal().cloned() {
+            None => Ok(prepared),
+            Some(verdict) => {
+                Err(Box::new(Self { sources: sources.clone(), stack: prepared.stack, verdict }))
+            }
+        }
+    }
+}
