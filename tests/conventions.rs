@@ -72,6 +72,16 @@ fn modules_use_only_modules_above_them() {
     }
 }
 
+#[test]
+fn one_module_decides_whether_a_finding_is_new() {
+    let mut deciding = files("src");
+    deciding.retain(|file| read(file).contains(".age = "));
+    assert!(!deciding.is_empty());
+    for file in deciding {
+        assert!(file.starts_with(root().join("src/change/age")), "{} sets an age", file.display());
+    }
+}
+
 /// `src/rules/list.rs` has every rule file and every row of the table of refusals.
 #[test]
 fn rules_are_listed_by_their_files() {

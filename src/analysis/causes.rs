@@ -105,7 +105,7 @@ impl Finding {
     pub(crate) fn is_other_end_of(&self, conflict: &Self) -> bool {
         self.rule == id::PORT_HELD_BY_ANOTHER_SERVICE
             && conflict.rule == id::PORT_CONFLICT
-            && conflict.is_new
+            && conflict.is_new()
             && conflict.related.iter().any(|it| it.span == self.span)
     }
 

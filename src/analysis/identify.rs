@@ -9,7 +9,7 @@ use swarm_plan_core::stack::environment::Environment;
 
 use crate::models::subject::{Subject, step};
 use crate::rules;
-use crate::rules::framework::finding::{Finding, Origin};
+use crate::rules::framework::finding::Finding;
 use crate::rules::framework::identity::{Identity, Marked};
 use crate::rules::framework::paths::Paths;
 use crate::rules::framework::rule::Stops;
@@ -32,7 +32,6 @@ pub(super) fn identify(
 
     for finding in findings {
         let span = finding.span;
-        finding.is_new = finding.origin == Origin::Change;
 
         // Each wrong value needs a correction of its own. Other findings are about the written text.
         if finding.is_certain && finding.stops != Stops::Nothing {

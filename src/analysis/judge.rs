@@ -18,7 +18,7 @@ use crate::analysis::policy;
 use crate::analysis::settings::Levels;
 use crate::analysis::suppressions::{self, Suppressed, classify_unused, directives, take_refused};
 use crate::analysis::unparsed::UnparsedLines;
-use crate::analysis::{Prepared, Request, causes, cluster_rules, manual_changes};
+use crate::analysis::{Prepared, Request, causes, cluster_rules, debug_log, manual_changes};
 use crate::rules;
 use crate::rules::framework::assumption::{self, Assumption, Decision, Standing};
 use crate::rules::framework::change::ChangeFacts;
@@ -316,7 +316,7 @@ impl<'a> Trial<'a, '_> {
         }
 
         let mut findings = found.into_vec();
-        decide_all(&mut findings, levels);
+        decide_all(&mut findings, self.sources, levels);
         findings
     }
 }
@@ -333,7 +333,7 @@ fn explain_and_decide(
         explain_merges(findings, stack, sources);
     }
 
-    decide_all(findings, levels);
+    decide_all(findings, sources, levels);
     explain_invisible(findings, sources);
 }
 
@@ -353,7 +353,7 @@ fn join_by_cause(findings: &mut Vec<Finding>, stack_name: &str, change: Option<&
 }
 
 /// Decides the level of each finding, and removes those that are hidden.
-pub(super) fn decide_all(findings: &mut Vec<Finding>, levels: &Levels) {
+pub(super) fn decide_all(findings: &mut Vec<Finding>, sources: &Sources, levels: &Levels) {
     findings.retain_mut(|finding| {
         let rule = finding.rule;
         let standing = rules::find(rule).map(|entry| Standing {
@@ -362,7 +362,11 @@ pub(super) fn decide_all(findings: &mut Vec<Finding>, levels: &Levels) {
             is_of_absence: rules::is_of_absence(entry.rule),
             is_of_secrets: entry.rule.group == Group::Secrets,
         });
-        assumption::decide(finding, standing, |usual, level| levels.severity(rule, usual, level))
-            == Decision::Shown
+        let reported = finding.severity;
+        let decision = assumption::decide(finding, standing, |usual, level| {
+            levels.severity(rule, usual, level)
+        });
+        debug_log::severity(finding, reported, decision, sources);
+        decision == Decision::Shown
     });
 }

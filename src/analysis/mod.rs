@@ -9,6 +9,7 @@ pub(crate) mod clearance;
 mod cluster_rules;
 mod conflicts;
 pub(crate) mod contents;
+pub(crate) mod debug_log;
 mod defaults;
 mod engine;
 mod filters;

@@ -97,7 +97,7 @@ impl Concern<'_> {
     /// Whether it is a risk that the service had before, and that neither a restart nor a placement brings up.
     fn is_old_risk(self) -> bool {
         self.sign == DeploySign::Risk
-            && !self.finding.is_new
+            && !self.finding.is_new()
             && self.finding.origin != Origin::Restart
             && doubted_service(self.finding).is_none()
     }
@@ -107,11 +107,11 @@ impl Concern<'_> {
 /// running, so a new conflict with it is found twice.
 fn drop_repeated_conflicts(concerns: &mut Vec<Concern>) {
     let key = |finding: &Finding| (finding.rule, finding.span);
-    let new = concerns.iter().filter(|it| it.finding.is_new && it.finding.conflict().is_some());
+    let new = concerns.iter().filter(|it| it.finding.is_new() && it.finding.conflict().is_some());
     let new_signs: FxHashMap<_, _> = new.map(|it| (key(it.finding), it.sign)).collect();
 
     concerns.retain(|Concern { finding, sign }| {
-        finding.is_new || new_signs.get(&key(finding)).is_none_or(|new| new < sign)
+        finding.is_new() || new_signs.get(&key(finding)).is_none_or(|new| new < sign)
     });
 }
 
@@ -285,8 +285,8 @@ fn sign_of_finding(finding: &Finding, fate: Fate) -> DeploySign {
     // A stack that breaks `survive` or `min-available` fails in every command.
     let breaks_policy = entry.is_some_and(|it| it.traits.depends_on_capacity);
     let fails = finding.is_certain && finding.severity == Severity::Error;
-    let is_old_and_untouched = fate == Fate::Stays && !finding.is_new;
-    let adds_outage = finding.is_new && !finding.outages.is_empty();
+    let is_old_and_untouched = fate == Fate::Stays && !finding.is_new();
+    let adds_outage = finding.is_new() && !finding.outages.is_empty();
 
     match finding.stops {
         // The deploy starts none of the tasks that have this problem.
@@ -301,7 +301,7 @@ fn sign_of_finding(finding: &Finding, fate: Fate) -> DeploySign {
         Stops::Deploy | Stops::Tasks => DeploySign::of_concern(fails),
 
         Stops::Nothing if breaks_policy || adds_outage => DeploySign::of_concern(fails),
-        Stops::Nothing if finding.is_new && !is_about_nodes => DeploySign::Risk,
+        Stops::Nothing if finding.is_new() && !is_about_nodes => DeploySign::Risk,
         Stops::Nothing if finding.origin == Origin::Restart => DeploySign::Risk,
         Stops::Nothing if fate == Fate::Restarts && rules::traits(finding.rule).is_of_restart => {
             DeploySign::Risk

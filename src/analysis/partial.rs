@@ -36,14 +36,13 @@ pub(crate) fn finding_in_file(
     finding.identities.push(Identity::of(&subject, Marked::default()));
     finding.subjects.push(subject);
     finding.origin = Origin::Change;
-    finding.is_new = true;
     // The deploy does not get past a certain fault of its script.
     if finding.severity == Severity::Error {
         finding.stated_stops = Some(Stops::Deploy);
     }
 
     let mut findings = vec![finding];
-    decide_all(&mut findings, levels);
+    decide_all(&mut findings, sources, levels);
     let line_of = |span: Span| sources.get(span.source).line_of(span.start());
     suppression::silence(&mut directives(sources, &Stack::default()), line_of, &mut findings);
     findings.pop()
@@ -71,9 +70,6 @@ pub(crate) fn findings_of_diff(diff: &Diff, sources: &Sources) -> Vec<Finding> {
     }
 
     let mut findings = found.into_vec();
-    decide_all(&mut findings, &Levels::default());
-    for finding in &mut findings {
-        finding.is_new = finding.origin == Origin::Change;
-    }
+    decide_all(&mut findings, sources, &Levels::default());
     findings
 }

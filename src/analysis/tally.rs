@@ -12,7 +12,7 @@ use rustc_hash::{FxHashMap, FxHashSet};
 
 use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::{Finding, Origin};
+use crate::rules::framework::finding::Finding;
 use crate::rules::framework::identity::Identity;
 use crate::rules::framework::rule::Subjects;
 
@@ -200,11 +200,8 @@ impl<'a> Tally<'a> {
         Matches { are_new, gone: earlier }
     }
 
-    /// Marks the findings of one stack that the tally [of](Self::of) its earlier version lacks.
-    pub(crate) fn mark_new(&self, findings: &mut [Finding]) {
-        let are_new = self.matches(findings.iter().map(|it| (0, it))).are_new;
-        for (finding, is_new) in findings.iter_mut().zip(are_new) {
-            finding.set_new(is_new && finding.origin != Origin::Restart);
-        }
+    /// Returns for each finding of one stack whether the tally [of](Self::of) its earlier version lacks it.
+    pub(crate) fn lacks(&self, findings: &[Finding]) -> Vec<bool> {
+        self.matches(findings.iter().map(|it| (0, it))).are_new
     }
 }

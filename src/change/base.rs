@@ -8,6 +8,7 @@ use swarm_plan_core::source::Files;
 use swarm_plan_core::stack::unknown::Doubt;
 
 use crate::change::earlier::EarlierProject;
+use crate::change::read::OrLog;
 use crate::change::unused_inputs::StackText;
 use crate::change::{Relation, Request, destination};
 use crate::deploy::report::{Baseline, Stacks};
@@ -213,8 +214,9 @@ fn stacks_of_commit(
         deploy.nodes.take_if(|path| files.size(&full_path(path)).is_err());
     }
 
-    let baselines =
-        Baseline::all(request.baseline.as_deref(), &chosen, &*files).unwrap_or_default();
+    let baselines = Baseline::all(request.baseline.as_deref(), &chosen, &*files)
+        .or_log("the base is checked without its baseline")
+        .unwrap_or_default();
     let memory = Arc::new(Memory::of_whole_stacks());
     let workspace = Workspace { memory, ..Workspace::of(files) };
     Stacks { chosen, others, baselines, workspace }
@@ -248,7 +250,9 @@ fn kept(old: &StackDeploy, today: &Stacks, project: &mut Project) -> Option<Stac
         kept.unknown.doubt = Some(Doubt::GuessedMerge);
     }
 
-    kept.configured_in(project, &mut Inventories::default(), files).ok().map(shown)
+    kept.configured_in(project, &mut Inventories::default(), files)
+        .or_log("a stack that discovery no longer finds counts as removed")
+        .map(shown)
 }
 
 /// Returns whether one of today's deploys may have the name of a removed stack, or `None` if one certainly takes its

@@ -2,8 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use rustc_hash::FxHashSet;
-use swarm_plan_core::plan::diff::{self, Diff, Object};
+use swarm_plan_core::plan::diff::{self, Diff};
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::Stack;
 
@@ -11,68 +10,93 @@ use crate::analysis::Depth;
 use crate::analysis::Rules;
 use crate::analysis::causes::join_routes;
 use crate::analysis::contents::running;
-use crate::analysis::judge::judge_change;
-use crate::analysis::not_checked::{Kind, NotChecked};
-use crate::analysis::outcome::starts_tasks;
 use crate::analysis::swarm::StackInSwarm;
 use crate::analysis::{self, Contents, Context, Judgment, PlanRequest, Prepared, Scope};
+use crate::change::age::deploy::set_ages;
 use crate::change::history::FixedRejection;
 use crate::change::history::uncertain::UncertainBase;
 use crate::change::old_state::OldStack;
 use crate::change::old_state::OldState;
-use crate::change::{repair, review};
+use crate::change::trial::TrialDeploy;
+use crate::change::{debug_log, repair};
+use crate::deploy::Inputs;
 use crate::deploy::footprint::Loaded;
 use crate::deploy::refused::Refused;
-use crate::deploy::{Inputs, lookups};
 use crate::models::traefik::route_change::{self, RouteChange};
-use crate::remote::engine::may_hide_objects;
 use crate::rules;
 use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::Stops;
 
-/// Judges a deploy that follows an old state, and passes the outcome to `work`. With a level in `marks_from`, the
-/// findings from that level on are compared with those of the old state. `parsed` is the stack if it has been loaded.
+/// Judges the deploy of `inputs` after an `old` state, and passes the outcome to `work`. If `compares_from` is set, the
+/// findings of at least that severity are marked as new or existing. `parsed` is the stack if it has been loaded.
 ///
 /// # Errors
 ///
-/// If Docker refuses the new stack files.
+/// If Docker rejects the new stack files.
 pub(crate) fn judge_after<T>(
     inputs: &Inputs,
     parsed: Option<(Sources, Stack)>,
     old: &OldState,
     scope: Scope,
-    marks_from: Option<Severity>,
+    compares_from: Option<Severity>,
     work: impl FnOnce(&Prepared, &Judgment, &Sources) -> T,
 ) -> Result<T, Box<Refused>> {
-    let (mut sources, stack) = inputs.to_prepare(parsed);
-    let in_swarm = old.place(inputs);
-    let context =
-        Context { loaded: Some(&stack), ..context_after(inputs, old, in_swarm.as_ref(), scope) };
-    let prepared = Refused::unless(analysis::prepare(&mut sources, context), &sources)?;
-
-    let mut outcome =
-        judge_change(&prepared, &sources, scope, &|diff| observe(inputs, old, &prepared, diff));
-    let Some(uncertain) = UncertainBase::find(inputs, old, &outcome) else {
-        complete(&mut outcome, inputs, old, &prepared, &sources, marks_from);
-        return Ok(work(&prepared, &outcome, &sources));
+    let finish = |old: &OldState, prepared: &Prepared, mut outcome: Judgment, sources: &Sources| {
+        repair::add_harms(inputs, old, &mut outcome.report.findings);
+        if let Some(least) = compares_from {
+            set_ages(&mut outcome, old, sources, inputs, least);
+            add_outages_to_new_findings(&mut outcome, &prepared.stack);
+        } else {
+            name_compared_commit(&mut outcome.report.findings, old);
+        }
+        debug_log::deploy_outcome(&inputs.deploy, &outcome, sources);
+        work(prepared, &outcome, sources)
     };
 
-    // A part of the base has probably never run, so the deploy follows another state.
-    let old = &old.corrected(uncertain.specs);
-    let mut sources = inputs.sources.clone();
-    let in_swarm = old.place(inputs);
-    let prepared =
-        analysis::prepare(&mut sources, context_after(inputs, old, in_swarm.as_ref(), scope));
-    let mut outcome =
-        judge_change(&prepared, &sources, scope, &|diff| observe(inputs, old, &prepared, diff));
+    deploy_after(inputs, parsed, old, scope, |prepared, outcome, sources| {
+        let Some(uncertain) = UncertainBase::find(inputs, old, &outcome) else {
+            return Ok(finish(old, prepared, outcome, sources));
+        };
 
-    let findings = &mut outcome.report.findings;
-    findings.retain(|finding| !uncertain.warnings.iter().any(|it| it.is_at_place_of(finding)));
-    findings.extend(uncertain.warnings);
-    complete(&mut outcome, inputs, old, &prepared, &sources, marks_from);
-    Ok(work(&prepared, &outcome, &sources))
+        // The history suggests that a part of the base never ran, as when this change reverts a commit that failed CI.
+        // Judge the deploy again after what probably runs, and keep the original errors only as warnings.
+        debug_log::uncertain_base(&uncertain.warnings, sources);
+        let probable = &old.corrected(uncertain.specs);
+        deploy_after(inputs, None, probable, scope, |prepared, mut outcome, sources| {
+            replace_findings(&mut outcome.report.findings, uncertain.warnings);
+            finish(probable, prepared, outcome, sources)
+        })
+    })?
+}
+
+/// Runs the rules for one deploy after `old`, among the other stacks of its swarm.
+fn deploy_after<T>(
+    inputs: &Inputs,
+    parsed: Option<(Sources, Stack)>,
+    old: &OldState,
+    scope: Scope,
+    work: impl FnOnce(&Prepared, Judgment, &Sources) -> T,
+) -> Result<T, Box<Refused>> {
+    let in_swarm = old.place(inputs);
+    let trial = TrialDeploy {
+        inputs,
+        parsed,
+        context: context_after(inputs, old, in_swarm.as_ref(), scope),
+        scope,
+        allows_rejection: false,
+        observe: &|prepared, diff| observe(inputs, old, prepared, diff),
+    };
+    trial
+        .run(work)
+        .inspect_err(|_| debug_log::stack(&inputs.deploy, "Docker rejects the new version"))
+}
+
+/// Adds the `replacements`, and removes the findings that have the same rules and locations.
+fn replace_findings(findings: &mut Vec<Finding>, replacements: Vec<Finding>) {
+    findings.retain(|finding| !replacements.iter().any(|it| it.is_at_place_of(finding)));
+    findings.extend(replacements);
 }
 
 /// Runs some `rules` on one version of a stack after another, and passes their findings to `work`. Returns `None` if
@@ -88,21 +112,24 @@ pub(super) fn judge_versions<T>(
     levels.run_only(rules.clone());
 
     let scope = Scope { rules: Rules::Verdict, simulation: None };
-    let (mut sources, stack) = inputs.to_prepare(Some((new.sources.clone(), new.stack.clone())));
-    let mut context = Context {
-        loaded: Some(&stack),
-        depth: Depth::Surroundings,
-        ..context_after(inputs, old, None, scope)
-    };
+    let mut context = context_after(inputs, old, None, scope);
+    // A search of the history judges many versions, so the slow search for secrets is skipped.
+    context.depth = Depth::Surroundings;
     context.request.levels = &levels;
-    let prepared = Refused::unless(analysis::prepare(&mut sources, context), &sources).ok()?;
 
-    let outcome = judge_change(&prepared, &sources, scope, &|diff| ChangeFacts {
-        is_asked: true,
-        routes: changed_routes(old, &prepared.stack, diff),
-        ..ChangeFacts::default()
-    });
-    Some(work(&outcome.diff?, outcome.report.findings))
+    let trial = TrialDeploy {
+        inputs,
+        parsed: Some((new.sources.clone(), new.stack.clone())),
+        context,
+        scope,
+        allows_rejection: false,
+        observe: &|prepared, diff| ChangeFacts {
+            is_asked: true,
+            routes: changed_routes(old, &prepared.stack, diff),
+            ..ChangeFacts::default()
+        },
+    };
+    trial.run(|_, outcome, _| Some(work(&outcome.diff?, outcome.report.findings))).ok().flatten()
 }
 
 /// Returns the context of a deploy after an old state, in which it has the place `in_swarm`.
@@ -126,33 +153,22 @@ fn context_after<'a>(
     }
 }
 
-/// Adds the harms of a repair to an outcome, and marks its new findings from the level `marks_from` on.
-fn complete(
-    outcome: &mut Judgment,
-    inputs: &Inputs,
-    old: &OldState,
-    prepared: &Prepared,
-    sources: &Sources,
-    marks_from: Option<Severity>,
-) {
-    repair::add_harms(inputs, old, &mut outcome.report.findings);
-    let Some(least) = marks_from else {
-        // Without a report of the whole change, each finding has to say what it was compared with.
-        if let Some(note) = old.fixed_rejection.as_ref().and_then(FixedRejection::note) {
-            for finding in outcome.report.findings.iter_mut().filter(|it| it.is_consequence()) {
-                finding.note(note.clone());
-            }
-        }
-        return;
-    };
-    review::mark_new(outcome, old, sources, inputs, least);
+/// If a rejected base was skipped, adds a note that names the commit used instead. The hook and the editor need it in
+/// each finding, because they print no summary of the change.
+fn name_compared_commit(findings: &mut [Finding], old: &OldState) {
+    let Some(note) = old.fixed_rejection.as_ref().and_then(FixedRejection::note) else { return };
+    for finding in findings.iter_mut().filter(|it| it.is_consequence()) {
+        finding.note(note.clone());
+    }
+}
 
-    if let (Some(diff), Some(change)) = (&outcome.diff, &outcome.report.change) {
-        let findings = &mut outcome.report.findings;
-        join_routes(findings, diff.name, &change.routes, |it| it.is_new);
-        for finding in findings.iter_mut().filter(|it| it.is_new) {
-            finding.cut_off(diff, &prepared.stack);
-        }
+/// Records in each new finding which routes it takes down.
+fn add_outages_to_new_findings(outcome: &mut Judgment, stack: &Stack) {
+    let (Some(diff), Some(change)) = (&outcome.diff, &outcome.report.change) else { return };
+    let findings = &mut outcome.report.findings;
+    join_routes(findings, diff.name, &change.routes, Finding::is_new);
+    for finding in findings.iter_mut().filter(|it| it.is_new()) {
+        finding.cut_off(diff, stack);
     }
 }
 
@@ -168,16 +184,20 @@ pub(crate) fn judge_refused<T>(
         return None;
     }
 
-    let mut sources = inputs.sources.clone();
-    let context = Context { depth: Depth::Surroundings, ..inputs.context_on(old.on(inputs)) };
-    let prepared = analysis::prepare(&mut sources, context);
-
-    let scope = Scope { rules, simulation: None };
-    let outcome =
-        judge_change(&prepared, &sources, scope, &|diff| observe(inputs, old, &prepared, diff));
-    let mut findings = outcome.report.findings;
-    findings.retain(Finding::is_consequence);
-    Some(work(&prepared, findings))
+    let trial = TrialDeploy {
+        inputs,
+        parsed: None,
+        context: Context { depth: Depth::Surroundings, ..inputs.context_on(old.on(inputs)) },
+        scope: Scope { rules, simulation: None },
+        allows_rejection: true,
+        observe: &|prepared, diff| observe(inputs, old, prepared, diff),
+    };
+    let result = trial.run(|prepared, outcome, _| {
+        let mut findings = outcome.report.findings;
+        findings.retain(Finding::is_consequence);
+        work(prepared, findings)
+    });
+    result.ok()
 }
 
 /// Returns what a deploy changes beyond its specs.
@@ -224,12 +244,6 @@ fn changed_routes(old: &OldState, stack: &Stack, diff: &Diff) -> Vec<RouteChange
     routes
 }
 
-/// Returns the keys of the services of which a deploy may start a task.
-fn started_services<'a>(diff: &'a Diff) -> FxHashSet<&'a str> {
-    let services = diff.changes().filter(|it| it.object == Object::Service && starts_tasks(it));
-    services.filter_map(|it| it.key.as_deref()).collect()
-}
-
 /// Judges a deploy whose earlier version, `old_name`, is the same, without reading that version. Passes the
 /// outcome to `work`. `parsed` is the stack if it has been loaded. `reported` are its findings in the report of the
 /// repository.
@@ -272,6 +286,7 @@ pub(crate) fn judge_unchanged<T>(
     }
 
     outcome.report.change = Some(ChangeFacts { is_asked: true, ..ChangeFacts::default() }.into());
+    debug_log::deploy_outcome(&inputs.deploy, &outcome, &sources);
     work(&prepared, &outcome, &sources)
 }
 
@@ -284,64 +299,4 @@ fn rules_behind(findings: &[Finding]) -> BTreeSet<&'static str> {
         }
     }
     ids
-}
-
-/// Returns the checks that could not be made for the services that change.
-pub(crate) fn not_checked(
-    inputs: &Inputs,
-    old: &OldState,
-    stack: &Stack,
-    sources: &Sources,
-    diff: &Diff,
-    change: &ChangeFacts,
-    is_placed: bool,
-) -> NotChecked {
-    let changed = started_services(diff);
-    let mut part = stack.clone();
-    part.services.retain(|it| changed.contains(it.name.value.as_str()));
-    let mut gaps = inputs.not_checked(&part, sources, is_placed);
-
-    // A lookup also decides whether an unchanged service restarts.
-    gaps.add(Kind::ImageLookups, lookups::failures(stack, sources));
-    if may_hide_objects(&old.running.name) {
-        let created = diff.changes().filter(|it| it.outcome == diff::Outcome::Create);
-        gaps.add(Kind::HiddenObjects, created.map(|it| &it.name));
-    }
-    if inputs.deploy.method.tool().has_switches() {
-        add_unknown_switches(&mut gaps, inputs, old, diff);
-    }
-
-    // Both sides have the same name, whatever it is.
-    if old.stack.is_some() {
-        gaps.remove(Kind::StackName);
-    }
-    if changed.is_empty() {
-        for kind in [Kind::ExternalNetworks, Kind::ExternalSecrets, Kind::ExternalConfigs] {
-            gaps.remove(kind);
-        }
-    }
-
-    gaps.add(Kind::ChangedFiles, &change.unfollowed);
-    gaps.add(Kind::ChangedFiles, change.stale_configs.values().flatten());
-    gaps.add_lost(&change.lost, &inputs.deploy.label());
-    let lacks_history = old.fixed_rejection == Some(FixedRejection::WithoutHistory);
-    if lacks_history || old.stack.as_ref().is_some_and(|it| it.is_refused) {
-        gaps.add(Kind::RunningState, [&inputs.name]);
-    }
-    gaps
-}
-
-/// Adds the services whose fate depends on a switch of the deploy tool that is not known.
-fn add_unknown_switches(gaps: &mut NotChecked, inputs: &Inputs, old: &OldState, diff: &Diff) {
-    let flags = inputs.deploy.flags();
-    if flags.prune.is_none() {
-        let left = diff.left.iter().filter(|it| it.object == Object::Service);
-        gaps.add(Kind::PruneSwitch, left.map(|it| &it.name));
-    }
-
-    if flags.resolve_image.is_none() && old.stack.is_none() {
-        let services = diff.changes().filter(|it| it.object == Object::Service);
-        let kept = services.filter(|it| it.outcome < diff::Outcome::Create);
-        gaps.add(Kind::PullSwitch, kept.map(|it| &it.name));
-    }
 }

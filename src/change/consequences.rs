@@ -13,7 +13,8 @@ use crate::analysis::{Depth, Judgment, PlanRequest, Rules, Scope};
 use crate::change::base::Base;
 use crate::change::compare::{judge_after, judge_refused};
 use crate::change::old_state::OldState;
-use crate::change::{Change, Effect, Relation};
+use crate::change::read::OrLog;
+use crate::change::{Change, Effect, Relation, age};
 use crate::deploy::footprint::Loaded;
 use crate::deploy::report::{Report, StackReport, Stacks};
 use crate::deploy::{Inputs, StackDeploy, Workspace};
@@ -61,7 +62,7 @@ impl Consequences {
         let mut findings = std::mem::take(&mut self.findings);
         let is_old = |own: &Finding| {
             relation == Relation::Named
-                || stack.findings.iter().any(|it| !it.is_new && it.is_at_place_of(own))
+                || stack.findings.iter().any(|it| !it.is_new() && it.is_at_place_of(own))
         };
         findings.retain(|it| it.origin == Origin::Change || !is_old(it));
         findings.retain(|it| !stack.findings.iter().any(|own| it.is_other_end_of(own)));
@@ -69,7 +70,7 @@ impl Consequences {
         let specific = || findings.iter().map(|it| &it.diagnostic).chain(&self.accepted);
         stack.findings.retain(|own| !specific().any(|it| own.is_covered_by(it)));
 
-        stack.add(findings);
+        age::add_consequences(stack, findings);
         stack.unnamed_harms.append(&mut self.unnamed_harms);
     }
 
@@ -189,13 +190,16 @@ impl Base {
         let on_same_nodes = Workspace { inventories, ..self.stacks.workspace.clone() };
         let mut old = match self.before(index, new) {
             Some(old) => {
-                OldState::revision(Loaded::read(old, &on_same_nodes).ok()?, "HEAD", Depth::Specs)
+                let loaded = Loaded::read(old, &on_same_nodes)
+                    .or_log("the update from the base is not checked")?;
+                OldState::revision(loaded, "HEAD", Depth::Specs)
             }
             None => OldState::absent("HEAD"),
         };
         old.effect = Some(effect);
 
-        let Loaded { inputs, sources, stack } = Loaded::read(new.clone(), today).ok()?;
+        let Loaded { inputs, sources, stack } =
+            Loaded::read(new.clone(), today).or_log("the update from the base is not checked")?;
         old.skip_rejected_versions(&inputs, today);
         let is_simulated = !old.skip_simulation(&inputs);
         Some(consequences(&inputs, Some((sources, stack)), &old, is_simulated))

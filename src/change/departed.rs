@@ -7,6 +7,7 @@ use swarm_plan_core::cluster::running::RunningService;
 
 use crate::analysis::contents::running;
 use crate::analysis::{Context, Depth, prepare};
+use crate::change::read::{self, OrLog};
 use crate::deploy::{SharedFiles, StackDeploy, Texts, Workspace, full_path};
 
 /// The services with mounts that a stack had in a revision, and that today's files of it lack.
@@ -39,9 +40,7 @@ impl Departed {
 
     /// Whether a stack file of a revision with these `files` is another today.
     pub(super) fn has_edit(old: &StackDeploy, files: &Texts, today: &Texts) -> bool {
-        old.files
-            .iter()
-            .any(|it| files.read(&full_path(it)).ok() != today.read(&full_path(it)).ok())
+        old.files.iter().any(|it| read::differs(&**files, &**today, &full_path(it)))
     }
 
     /// The first call loads the stack.
@@ -58,14 +57,18 @@ fn services_today(old: &StackDeploy, today: &Texts) -> Option<BTreeSet<String>> 
     if old.files.iter().any(|it| today.size(it).is_err()) {
         return Some(BTreeSet::new());
     }
-    let mut inputs = old.without_nodes().read_from(&Workspace::of(today.clone())).ok()?;
+    let mut inputs = old
+        .without_nodes()
+        .read_from(&Workspace::of(today.clone()))
+        .or_log("services that left a stack are not tracked")?;
     let stack = Some(inputs.load()).filter(|it| !it.is_broken())?;
     Some(stack.services.into_iter().map(|it| it.name.value).collect())
 }
 
 /// Returns the services with mounts that a stack had among `files`, except the `kept` ones.
 fn services(old: &StackDeploy, files: &Texts, kept: &BTreeSet<String>) -> Vec<RunningService> {
-    let Ok(inputs) = old.without_nodes().read_from(&Workspace::of(files.clone())) else {
+    let inputs = old.without_nodes().read_from(&Workspace::of(files.clone()));
+    let Some(inputs) = inputs.or_log("services that left a stack are not tracked") else {
         return Vec::new();
     };
 

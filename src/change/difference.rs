@@ -4,12 +4,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use crate::analysis::not_checked::{Kind, NotChecked};
-use crate::analysis::tally::{Entry, is_of_leaks};
+use crate::analysis::tally::Entry;
 use crate::change::base::{Base, Past};
 use crate::change::departed::Departed;
 use crate::change::history::StackHistory;
 use crate::change::lost::Version;
-use crate::change::{Change, Relation, destination, excuses, lost};
+use crate::change::{Change, Relation, debug_log, destination, excuses, lost};
 use crate::deploy::report::{Report, StackReport, Stacks};
 use crate::deploy::{Error, StackDeploy, full_path};
 use crate::repository::disk::ReadAhead;
@@ -47,8 +47,8 @@ pub(crate) struct Effect {
 }
 
 impl Change {
-    /// Marks the findings of `report` that no base has. Those of a bystander are compared from the level `least` on.
-    /// Also tells today's stacks which services have left the others.
+    /// Decides which findings of `report` are new, and collects the other differences from the base. In stacks that the
+    /// change does not edit, only findings of at least the severity `least` are compared.
     pub(crate) fn compare(
         &mut self,
         today: &mut Stacks,
@@ -57,51 +57,45 @@ impl Change {
     ) -> Difference {
         self.mark_candidates(report, least);
 
-        let relations = &self.relations;
-        let mut difference = Difference::default();
-        for number in 0..self.bases.len() {
-            let base = &mut self.bases[number];
-            let (earlier, whole) = base.report(today, report, relations);
-            let mut gone = base.subtract(&earlier, &whole, report, relations);
-            // The other parents of a merge only decide which findings are old.
-            if number > 0 {
-                continue;
-            }
-
-            self.unmark_uncovered(&earlier, today, report);
-            let base = &self.bases[number];
-            excuses::confirm_refusals(base, today, &earlier, report);
-            base.drop_unread(&earlier, report, &mut gone);
-            difference.repaired = repaired(&gone, report);
-
-            base.share_earlier_stacks(today, relations);
-            base.add_departed(&earlier, report, today);
-            for (index, routes) in base.routes(&earlier, today, report, relations) {
-                difference.facts.entry(index).or_default().routes = routes;
-            }
-            base.describe(earlier, today, report, &self.paths.searched, &mut difference);
+        let mut difference = self.compare_with_first_base(today, report);
+        // In a merge, a finding is not new if any parent has it. All else is relative to the first parent.
+        for base in self.bases.iter_mut().skip(1) {
+            let (earlier, fully_checked) = base.report(today, report, &self.relations);
+            base.subtract(&earlier, &fully_checked, report, &self.relations);
         }
 
         self.add_untracked_files(report, &mut difference);
         self.drop_broken_commands(&mut difference);
-        self.unmark_accepted(report);
+        self.finish_ages(report);
         report.settle(&today.baselines);
+        debug_log::ages(report);
         difference
     }
 
-    /// Marks each finding as new that the change may have caused. The bases then take back those that they have.
-    fn mark_candidates(&self, report: &mut Report, least: Severity) {
-        for stack in &mut report.stacks {
-            for finding in &mut stack.findings {
-                finding.is_new = match self.relations[stack.index] {
-                    Relation::Apart => false,
-                    // The search for secrets gets only the stack's own files.
-                    Relation::Bystander if self.is_local && is_of_leaks(finding.rule) => false,
-                    Relation::Bystander => finding.severity >= least && !finding.is_accepted,
-                    _ => true,
-                };
-            }
+    /// Checks the first base, subtracts its findings from `report`, and compares its routes and inputs with today's.
+    fn compare_with_first_base(&mut self, today: &mut Stacks, report: &mut Report) -> Difference {
+        let mut difference = Difference::default();
+        let relations = &self.relations;
+        let Some(base) = self.bases.first_mut() else { return difference };
+
+        // Decide which findings are new, and count those that the change fixes.
+        let (earlier, fully_checked) = base.report(today, report, relations);
+        let mut gone = base.subtract(&earlier, &fully_checked, report, relations);
+        self.unmark_uncovered(&earlier, today, report);
+        let base = &self.bases[0];
+        excuses::confirm_refusals(base, today, &earlier, report);
+        base.drop_unread(&earlier, report, &mut gone);
+        difference.repaired = repaired(&gone, report);
+
+        // Each deploy is later simulated on its own, and needs to know what its neighbors ran before.
+        base.share_earlier_stacks(today, relations);
+        base.add_departed(&earlier, report, today);
+
+        for (index, routes) in base.routes(&earlier, today, report, relations) {
+            difference.facts.entry(index).or_default().routes = routes;
         }
+        base.describe(earlier, today, report, &self.paths.searched, &mut difference);
+        difference
     }
 
     /// Adds the files that the touched stacks need, and that the commit leaves out.
@@ -141,22 +135,12 @@ impl Change {
                 .as_ref()
                 .is_some_and(|it| it.has_unfollowed_deploy(&full_path(script.as_ref())))
     }
-
-    /// Treats accepted findings as old, unless it was another secret that was accepted.
-    fn unmark_accepted(&self, report: &mut Report) {
-        let compared =
-            report.stacks.iter_mut().filter(|it| self.relations[it.index] < Relation::Named);
-        for finding in compared.flat_map(|stack| &mut stack.findings) {
-            let is_open = !finding.is_accepted || finding.is_other_secret;
-            finding.set_new(finding.is_new && is_open);
-        }
-    }
 }
 
 /// Counts the errors and warnings that are `gone` from today's stacks. Copies count once.
 fn repaired(gone: &[Entry], report: &Report) -> usize {
     // A new mistake that makes Docker refuse the files can hide the other findings.
-    let is_refusal = |it: &Finding| it.is_new && rules::is_refusal(it.rule, it.severity);
+    let is_refusal = |it: &Finding| it.is_new() && rules::is_refusal(it.rule, it.severity);
     let is_repaired = |it: &&Entry| {
         it.severity >= Severity::Warning
             && report.stack(it.home as usize).is_some_and(|it| !it.findings.iter().any(is_refusal))

@@ -5,11 +5,11 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use rustc_hash::FxHashMap;
-use swarm_plan_core::source::Files;
 use swarm_plan_core::stack::loader::Loss;
 use swarm_plan_core::stack::neighborhood::Neighborhood;
 use swarm_plan_core::stack::unknown::Unknown;
 
+use crate::change::read;
 use crate::deploy::{Error, StackDeploy, Texts, Workspace, neighbors};
 use crate::repository::discovery::Origin;
 use crate::repository::discovery::{
@@ -211,8 +211,8 @@ impl EarlierProject {
             path::name(old) == path::name(new) && !today.has(&self.project.path(old))
         });
         removed.find(|old| {
-            self.revision.read(&self.project.path(old)).ok()
-                == today.read(&self.project.path(new)).ok()
+            read::bytes(&*self.revision, &self.project.path(old))
+                == read::bytes(today, &self.project.path(new))
         })
     }
 

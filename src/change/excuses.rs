@@ -2,6 +2,7 @@
 
 use swarm_plan_core::parallel::in_parallel;
 
+use crate::analysis::debug_log::rule_and_location;
 use crate::change::Relation;
 use crate::change::base::{Base, Past};
 use crate::deploy::footprint::{Footprint, Purpose};
@@ -97,7 +98,11 @@ pub(super) fn confirm_refusals(base: &Base, today: &Stacks, earlier: &Report, re
 
         for finding in &mut stack.findings {
             let is_only_doubt = matches!(&finding.assumptions[..], [only] if is_about_repair(only));
-            if finding.is_new && is_only_doubt {
+            if finding.is_new() && is_only_doubt {
+                log::debug!(
+                    "{} is an error again, because Docker accepted the file before this change",
+                    rule_and_location(finding, &stack.sources)
+                );
                 finding.assumptions.clear();
                 finding.severity = Severity::Error;
                 finding.is_certain = true;

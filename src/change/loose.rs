@@ -3,7 +3,7 @@
 use std::cell::LazyCell;
 use std::path::{Path, PathBuf};
 
-use swarm_plan_core::source::{Files, Sources, Span, decode};
+use swarm_plan_core::source::{Sources, Span};
 use swarm_plan_core::swarm::spec::Specs;
 
 use crate::analysis::not_checked::Kind;
@@ -11,6 +11,7 @@ use crate::analysis::partial::finding_in_file;
 use crate::analysis::{Context, Depth, prepare};
 use crate::change::lost::BrokenCommand;
 use crate::change::reach::deploy_start;
+use crate::change::read::{self, OrLog};
 use crate::change::{Change, Request};
 use crate::deploy::report::{StackReport, Stacks};
 use crate::deploy::{StackDeploy, full_path, relative};
@@ -114,7 +115,8 @@ impl Change {
 
 /// Returns the specs of one of the `stacks`, or none if its files cannot be read.
 fn specs(deploy: &StackDeploy, stacks: &Stacks) -> Specs {
-    let Ok(inputs) = deploy.without_nodes().read_from(&stacks.workspace) else {
+    let inputs = deploy.without_nodes().read_from(&stacks.workspace);
+    let Some(inputs) = inputs.or_log("the advice about a removed stack omits some services") else {
         return Specs::default();
     };
     prepare(&mut inputs.sources.clone(), Context { depth: Depth::Specs, ..inputs.context() }).specs
@@ -153,13 +155,16 @@ impl Draft {
         let path = full_path(&self.file);
         let label = self.stack.unwrap_or_else(|| name.clone());
         let files = &request.searched.checkout;
-        let text = files.read(&path).ok().and_then(|it| decode(it).ok()).unwrap_or_default();
+        let text = read::text(files, &path).unwrap_or_default();
 
         // The file belongs to no stack, so a deploy of just this file provides the levels of the rules.
         let bare =
             StackDeploy { files: vec![path], name: Some(label.clone()), ..StackDeploy::default() };
-        let mut deploy =
-            bare.clone().configured_in(project, &mut Inventories::default(), files).unwrap_or(bare);
+        let mut deploy = bare
+            .clone()
+            .configured_in(project, &mut Inventories::default(), files)
+            .or_log("a finding about a script gets its default severity")
+            .unwrap_or(bare);
         (request.apply_options)(&mut deploy);
 
         let mut sources = Sources::default();

@@ -11,6 +11,7 @@ use crate::analysis::not_checked::{Kind, NotChecked};
 use crate::change::earlier::EarlierProject;
 use crate::change::prose::is_document;
 use crate::change::reach::required::{is_optional, is_required};
+use crate::change::read;
 use crate::deploy::report::StackReport;
 use crate::deploy::{StackDeploy, full_path, relative};
 use crate::repository::discovery::{AbsentFile, Evidence, Origin, Project};
@@ -145,7 +146,7 @@ fn is_in_generated_directory(command: &AbsentFile, base: &Revision, today: &Proj
         return false;
     }
 
-    let script = base.read(&today.path(&command.script)).unwrap_or_default();
+    let script = read::bytes(base, &today.path(&command.script)).unwrap_or_default();
     let script = String::from_utf8_lossy(&script);
     let mut words = script.split([' ', '\t', '\n', '"', '\'', '=']);
     words.any(|word| Path::new(word.trim_start_matches("./")).starts_with(directory))
@@ -287,7 +288,7 @@ fn is_optional_for(deploy: &StackDeploy, file: &Path, checkout: &Checkout) -> bo
     let callers = deploy.routes.iter().filter_map(|it| it.run.split(' ').next());
     let libraries = deploy.method.loaded.files.iter().map(|it| it.path.as_str());
     callers.chain(deploy.script()).chain(libraries).any(|script| {
-        let text = checkout.read(&deploy.root.join(script)).unwrap_or_default();
+        let text = read::bytes(checkout, &deploy.root.join(script)).unwrap_or_default();
         is_optional(&name, script, &String::from_utf8_lossy(&text))
     })
 }
@@ -359,7 +360,7 @@ fn lost_variables(old: Version, new: Version) -> Vec<LostInput> {
 /// Whether `script` names `file` by its path from `root`.
 fn is_named_by(file: &Path, script: &Path, root: &Path, checkout: &Checkout) -> bool {
     let name = file.strip_prefix(root).unwrap_or(file).to_string_lossy();
-    checkout.read(script).is_ok_and(|text| names(&text, &name))
+    read::bytes(checkout, script).is_some_and(|text| names(&text, &name))
 }
 
 /// Whether a script has a path as a word of its own, outside a comment.

@@ -3,28 +3,31 @@
 //! The hook, `check --new` and `diff --git` all get their answers here. If an input of a stack
 //! has changed, the whole swarm is judged, and the base is judged as far as they have findings to show.
 
+pub(crate) mod age;
 mod base;
 pub(crate) mod compare;
 mod consequences;
 mod context;
+mod debug_log;
 mod departed;
 mod destination;
 mod difference;
 pub(crate) mod earlier;
 mod excuses;
+pub(crate) mod existing_failures;
 pub(crate) mod history;
 mod loose;
 mod lost;
+pub(crate) mod not_checked;
 pub(crate) mod old_state;
 mod outside_git;
 mod paths;
 pub(crate) mod prose;
 mod reach;
+mod read;
 mod repair;
-pub(crate) mod review;
 mod routes;
-mod subtract;
-mod uncovered;
+mod trial;
 mod unfollowed;
 mod unshown;
 mod unused_inputs;
@@ -134,6 +137,7 @@ impl Change {
         project: &mut Project,
     ) -> Result<Self, Error> {
         let revisions = request.open_revisions(today, &project.root)?;
+        debug_log::bases(&revisions);
         let mut change = Self::of_paths(request, revisions.first().cloned(), today, project);
         today.workspace.memory = Arc::new(Memory::of_whole_stacks());
         change.relate_by_paths(today);
@@ -156,6 +160,7 @@ impl Change {
         } else {
             change.broken.clear();
         }
+        debug_log::relations(&change, &today.chosen);
         Ok(change)
     }
 

@@ -6,13 +6,14 @@ use std::collections::BTreeSet;
 use std::path::PathBuf;
 
 use swarm_plan_core::cluster::running::{Content, Running};
-use swarm_plan_core::source::{Files, Named, Sources, Span, decode};
+use swarm_plan_core::source::{Files, Named, Sources, Span};
 use swarm_plan_core::stack::model::{FileObject, text};
 use swarm_plan_core::stack::{Stack, VariableUse};
 use swarm_plan_core::swarm::convert::id_of;
 use swarm_plan_core::swarm::spec::{Data, ServiceSpec};
 use swarm_plan_core::value::interpolation::substitute;
 
+use crate::change::read;
 use crate::deploy::outside_values::text_at;
 use crate::deploy::report::StackReport;
 use crate::deploy::{Inputs, StackDeploy, full_path, variables};
@@ -135,7 +136,7 @@ impl Inputs {
     /// Reads the file of the config or secret with this `name`.
     fn content_of(&self, objects: &[Named<FileObject>], name: &str) -> Option<Content> {
         let object = objects.iter().find(|it| text(it.value.name.as_ref()) == name)?;
-        let bytes = self.tree().read(&self.working_dir.join(&object.file.as_ref()?.value)).ok()?;
+        let bytes = read::bytes(self.tree(), &self.working_dir.join(&object.file.as_ref()?.value))?;
         Some(Content::of(&Data::new(&bytes)))
     }
 }
@@ -169,8 +170,7 @@ impl StackReport {
         old: &StackDeploy,
         revision: &dyn Files,
     ) -> BTreeSet<String> {
-        let text_of =
-            |path: &PathBuf, files: &dyn Files| decode(files.read(&full_path(path)).ok()?).ok();
+        let text_of = |path: &PathBuf, files: &dyn Files| read::text(files, &full_path(path));
         let is_outside = |file: &&PathBuf| {
             let path = full_path(file);
             revision.is_ignored(&path) || revision.size(&path).is_err() && !is_in_index(&path)

@@ -1,42 +1,50 @@
 //! Judges the edits that come with the fix of files that Docker rejects, if the history has no deployable version.
 //! What runs is then unknown, but it is probably the old version without its mistake.
 
-use crate::analysis::judge::judge_change;
-use crate::analysis::{self, Context, Depth, Rules, Scope};
+use swarm_plan_core::source::Sources;
+
+use crate::analysis::{Context, Depth, Rules, Scope};
 use crate::change::old_state::OldState;
+use crate::change::trial::TrialDeploy;
 use crate::deploy::Inputs;
 use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::{Finding, Origin};
 
-/// If Docker refuses the old files, judges the change as if they had been deployed, and adds its harms to `findings`
-/// as warnings.
+/// If Docker rejects the old files, judges the change as if their valid parts had been deployed, and adds the resulting
+/// warnings to `findings`. This catches a commit that both fixes a typo and upgrades PostgreSQL.
 pub(super) fn add_harms(inputs: &Inputs, old: &OldState, findings: &mut Vec<Finding>) {
-    let Some(stack) = old.stack.as_ref().filter(|it| it.is_refused) else { return };
-    let assumed = stack.as_if_accepted(&old.running.name);
+    let Some(rejected) = old.stack.as_ref().filter(|it| it.is_refused) else { return };
+    let assumed = rejected.as_if_accepted(&old.running.name);
 
-    let mut sources = inputs.sources.clone();
-    let context = Context {
-        earlier: assumed.facts(),
-        depth: Depth::Surroundings,
-        ..inputs.context_on(assumed.on(inputs))
+    let trial = TrialDeploy {
+        inputs,
+        parsed: None,
+        context: Context {
+            earlier: assumed.facts(),
+            depth: Depth::Surroundings,
+            ..inputs.context_on(assumed.on(inputs))
+        },
+        scope: Scope { rules: Rules::AssumedChange, simulation: None },
+        allows_rejection: true,
+        observe: &|_, _| ChangeFacts::default(),
     };
-    let prepared = analysis::prepare(&mut sources, context);
-    let scope = Scope { rules: Rules::AssumedChange, simulation: None };
-    let mut harms =
-        judge_change(&prepared, &sources, scope, &|_| ChangeFacts::default()).report.findings;
-
-    // A part of a service that the mistake has hidden only seems to be new.
-    let was_written = |finding: &Finding| {
-        let text =
-            sources.get(finding.span.source).text.get(finding.span.range()).unwrap_or_default();
-        finding.service.is_some() && stack.sources.all().any(|(_, it)| it.text.contains(text))
-    };
-    harms.retain(|harm| {
-        harm.origin == Origin::Change
-            && harm.severity >= Severity::Warning
-            && !was_written(harm)
-            && !findings.iter().any(|known| known.is_at_place_of(harm))
+    let warnings = trial.run(|_, outcome, sources| {
+        let mut warnings = outcome.report.findings;
+        warnings.retain(|warning| {
+            warning.origin == Origin::Change
+                && warning.severity >= Severity::Warning
+                && !points_at_old_text(warning, sources, &rejected.sources)
+                && !findings.iter().any(|known| known.is_at_place_of(warning))
+        });
+        warnings
     });
-    findings.append(&mut harms);
+    findings.extend(warnings.into_iter().flatten());
+}
+
+/// Whether the `old` files already had the setting of a service that a finding points at. If `volumes` was indented
+/// wrongly, for example, its mounts only seem to be new.
+fn points_at_old_text(finding: &Finding, new: &Sources, old: &Sources) -> bool {
+    let text = new.get(finding.span.source).text.get(finding.span.range()).unwrap_or_default();
+    finding.service.is_some() && old.all().any(|(_, file)| file.text.contains(text))
 }

@@ -7,6 +7,7 @@ use swarm_plan_core::stack::neighbors::Neighbors;
 
 use crate::change::Relation;
 use crate::change::base::{Base, Past};
+use crate::change::read::OrLog;
 use crate::deploy::footprint::Loaded;
 use crate::deploy::report::{Report, StackReport, Stacks};
 use crate::deploy::{StackDeploy, Workspace};
@@ -31,7 +32,8 @@ struct Edited<'a> {
 
 /// Loads a stack with its proxies and its neighbors.
 fn load(deploy: &StackDeploy, workspace: &Workspace) -> Option<(Stack, Neighbors)> {
-    let Loaded { inputs, mut stack, .. } = Loaded::read(deploy.clone(), workspace).ok()?;
+    let Loaded { inputs, mut stack, .. } =
+        Loaded::read(deploy.clone(), workspace).or_log("the routes of a stack are not compared")?;
     stack.surroundings.routing = traefik::read(&stack, &deploy.method.builds, inputs.tree());
     stack.surroundings.neighborhood = deploy.neighbors.clone().into();
     stack.surroundings.stack_name = inputs.name;
@@ -66,7 +68,7 @@ impl Base {
 
         for stack in &mut report.stacks {
             let deploy = &today.chosen[stack.index];
-            for finding in stack.findings.iter_mut().filter(|it| it.is_new) {
+            for finding in stack.findings.iter_mut().filter(|it| it.is_new()) {
                 let near = changes
                     .iter_mut()
                     .filter(|(at, _)| !today.chosen[**at].site().is_apart_from(deploy.site()));
@@ -91,7 +93,7 @@ impl Base {
         let is_same =
             report.routing.is_some() && report.routing == earlier.map_or(Some(0), |it| it.routing);
         // Docker does not get a file that it refuses, and the mistake can hide the labels.
-        let is_refused = |it: &Finding| it.is_new && it.stops == Stops::Deploy && it.is_certain;
+        let is_refused = |it: &Finding| it.is_new() && it.stops == Stops::Deploy && it.is_certain;
         if is_same || report.findings.iter().any(is_refused) {
             return None;
         }

@@ -6,12 +6,14 @@ use std::path::{Path, PathBuf};
 
 use indexmap::IndexSet;
 use swarm_plan_core::plan::diff::{Diff, Object, Outcome};
-use swarm_plan_core::source::{Files, clean, decode};
+use swarm_plan_core::source::{Files, clean};
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::model::{Mount, text};
 use swarm_plan_core::stack::unknown::Partial;
 
+use crate::change::debug_log;
 use crate::change::reach::{ScriptedReloads, Unknowns};
+use crate::change::read;
 use crate::deploy::Inputs;
 use crate::deployers::jinja;
 use crate::repository::discovery::{Evidence, Origin, path};
@@ -93,6 +95,14 @@ impl Inputs {
             .extend(self.hidden_changes(stack, old).into_iter().filter(|it| !shown.contains(it)));
         let stale: BTreeSet<_> = facts.stale_configs.values().flatten().collect();
         facts.unfollowed = unknown.into_iter().filter(|it| !stale.contains(it)).collect();
+        for file in &facts.unfollowed {
+            debug_log::stack(
+                &self.deploy,
+                format_args!(
+                    "{file} has changed, and a container or a step of the deploy might use it"
+                ),
+            );
+        }
     }
 
     /// Returns the paths of the changed files that can set a variable, whose old content a Git filter hides, or
@@ -113,8 +123,8 @@ impl Inputs {
 
         let if_altered = |file: &PathBuf| {
             let path = clean(&disk::absolute(file).ok()?);
-            let before = decode(old.read(&path).ok()?).ok()?;
-            let after = decode(self.tree().read(&path).ok()?).ok()?;
+            let before = read::text(old, &path)?;
+            let after = read::text(self.tree(), &path)?;
             (jinja::controlled_lines(&before) != jinja::controlled_lines(&after)).then_some(path)
         };
         self.deploy.files.iter().filter_map(if_altered).collect()
@@ -126,11 +136,7 @@ impl Inputs {
             Some(changed) if old.committed(source).len() > MAX_FILES => {
                 let below =
                     changed.range(source.to_owned()..).take_while(|it| it.starts_with(source));
-                below
-                    .filter(|it| old.read(it).ok() != self.tree().read(it).ok())
-                    .take(most)
-                    .cloned()
-                    .collect()
+                below.filter(|it| read::differs(old, self.tree(), it)).take(most).cloned().collect()
             }
             _ => changes_below(source, old, self.tree()).take(most).collect(),
         }
@@ -256,7 +262,7 @@ impl Inputs {
     fn stack_text_in(&self, tree: &dyn Files) -> Option<String> {
         let read = |file: &PathBuf| {
             let path = clean(&disk::absolute(file).ok()?);
-            decode(tree.read(&path).ok()?).ok()
+            read::text(tree, &path)
         };
         self.deploy.files.iter().map(read).collect()
     }
@@ -314,7 +320,7 @@ fn differs_only_in_comments(path: &Path, old: &dyn Files, new: &dyn Files) -> bo
         !line.is_empty() && (!line.trim_start().starts_with('#') || line.contains("{{"))
     };
     let settings = |files: &dyn Files| -> Option<Vec<String>> {
-        let content = decode(files.read(path).ok()?).ok()?;
+        let content = read::text(files, path)?;
         Some(content.lines().map(str::trim_end).filter(counts).map(str::to_owned).collect())
     };
 

@@ -9,6 +9,7 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::value::interpolation::substitute;
 
 use crate::analysis::{Context, Depth, prepare};
+use crate::change::read::OrLog;
 use crate::change::written::{self, YamlText};
 use crate::deploy::{Inputs, StackDeploy, Texts, Workspace};
 use crate::rules::framework::change::{UnshownEdit, WrittenEdit, WrittenLine};
@@ -173,7 +174,9 @@ pub(crate) struct SkippedEdits {
 pub(crate) fn edits_of_skipped_file(file: &str, old: &Texts, new: &Texts) -> Option<SkippedEdits> {
     let read = |tree: &Texts| {
         let deploy = StackDeploy { files: vec![file.into()], ..StackDeploy::default() };
-        let inputs = deploy.read_from(&Workspace::of(tree.clone())).ok()?;
+        let inputs = deploy
+            .read_from(&Workspace::of(tree.clone()))
+            .or_log("the edits of a skipped file are not shown")?;
         let id = *inputs.files.first()?;
         if !inputs.sources.get(id).text.lines().any(|line| line.starts_with("services:")) {
             return None;

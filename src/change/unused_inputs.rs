@@ -7,8 +7,9 @@ use std::path::Path;
 use std::sync::Arc;
 
 use swarm_plan_core::shell::is_name;
-use swarm_plan_core::source::{Files, decode};
+use swarm_plan_core::source::Files;
 
+use crate::change::read;
 use crate::deploy::{StackDeploy, full_path};
 
 /// The text of a stack's files, in which every variable and network that it uses has to appear.
@@ -96,5 +97,5 @@ pub(super) fn edits_only_unused_variables(
 }
 
 fn text_of(file: &Path, tree: &dyn Files) -> Option<String> {
-    decode(tree.read(&full_path(file)).ok()?).ok()
+    read::text(tree, &full_path(file))
 }

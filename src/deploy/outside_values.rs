@@ -23,7 +23,13 @@ impl Inputs {
         let variables = Environment::default();
         let workspace = Workspace { variables, ..Workspace::of(Arc::clone(&self.disk.0)) };
         let read = variables::of_deploy(&deploy, &self.name, &workspace);
-        read.map_or_else(|_| self.environment.clone(), |(environment, _)| environment)
+        let Ok((environment, _)) = read else {
+            log::debug!(
+                "cannot read the committed env files alone, so all variables count as committed"
+            );
+            return self.environment.clone();
+        };
+        environment
     }
 
     /// Returns the variables that services take over by their bare names, as in `environment: [LEVEL]`.

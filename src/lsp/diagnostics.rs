@@ -10,6 +10,7 @@ use gen_lsp_types::{
 use swarm_plan_core::source::{SourceId, Span};
 
 use crate::analysis::settings::Mistake;
+use crate::change::age;
 use crate::deploy::report::Report;
 use crate::lsp::check::Snapshot;
 use crate::lsp::client::Client;
@@ -69,7 +70,7 @@ fn settled_report(stacks: &[&Snapshot]) -> Report {
     let mut report = Report::default();
     for snapshot in stacks {
         let mut stack = snapshot.report.clone();
-        stack.add(snapshot.consequences().to_vec());
+        age::add_consequences(stack, snapshot.consequences().to_vec());
         report.stacks.push(stack);
     }
 

@@ -159,6 +159,11 @@ pub fn find(id: &str) -> Option<&'static Entry> {
     BY_ID.get(id).copied()
 }
 
+/// Whether the rule with this ID has a check that `matches`.
+pub(crate) fn has_check(id: &str, matches: impl Fn(&framework::rule::Check) -> bool) -> bool {
+    find(id).is_some_and(|it| it.rule.checks().iter().any(matches))
+}
+
 /// The candidate that is closest to a misspelled word.
 pub use crate::models::words::nearest as near;
 

@@ -7,6 +7,7 @@ use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 use swarm_plan_core::source::Files;
 
 use crate::change::earlier::EarlierProject;
+use crate::change::read::OrLog;
 use crate::deploy::footprint::Loaded;
 use crate::deploy::{Inputs, StackDeploy, full_path};
 use crate::repository::disk::revision::Revision;
@@ -41,7 +42,11 @@ impl OpenCommits {
         let mut opened = self.by_hash.lock().unwrap_or_else(PoisonError::into_inner);
         let commit = opened.entry(hash.to_owned()).or_insert_with(|| {
             log::debug!("opening commit {hash:.8}");
-            Some(Arc::new(OpenCommit { tree: Arc::new(open()?), project: OnceLock::new() }))
+            let Some(tree) = open() else {
+                log::debug!("cannot open commit {hash:.8}");
+                return None;
+            };
+            Some(Arc::new(OpenCommit { tree: Arc::new(tree), project: OnceLock::new() }))
         });
         commit.clone()
     }
@@ -53,12 +58,16 @@ impl OpenCommits {
     pub(super) fn discover(&self, commit: &OpenCommit, later: &Inputs) -> StackDeploy {
         let project = commit.project.get_or_init(|| {
             let tree = Arc::clone(&commit.tree);
-            EarlierProject::of(&self.root, tree, self.settings.clone(), None).ok().map(Mutex::new)
+            EarlierProject::of(&self.root, tree, self.settings.clone(), None)
+                .or_log("an earlier commit is assumed to deploy its stacks as the next one does")
+                .map(Mutex::new)
         });
         let found = project.as_ref().and_then(|project| {
             let mut project = project.lock().unwrap_or_else(PoisonError::into_inner);
             let index = project.pair_again(std::slice::from_ref(&later.deploy)).pop()??;
-            project.deploy(index).ok()
+            project
+                .deploy(index)
+                .or_log("an earlier commit is assumed to have the settings of the next one")
         });
 
         let Some(mut deploy) = found else { return later.deploy.clone() };

@@ -3,13 +3,14 @@
 
 use std::collections::BTreeMap;
 
-use crate::change::Effect;
 use crate::change::history::rejected::Acceptance;
 use crate::change::history::timeline::{
     BASE, FailureFilter, FailureKey, MAX_VERSIONS, NEW, VersionTimeline,
 };
 use crate::change::history::uncertain::conditional_warning;
-use crate::deploy::{Inputs, StackDeploy, Workspace};
+use crate::change::read::OrLog;
+use crate::change::{Effect, age};
+use crate::deploy::{StackDeploy, Workspace};
 use crate::repository::disk::history::MAX_LOOK_BACK;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;
@@ -28,7 +29,10 @@ impl Effect {
         fail_on: Severity,
     ) -> Option<Severity> {
         let history = self.history.clone()?;
-        let new = new.clone().read_from(workspace).ok()?;
+        let new = new
+            .clone()
+            .read_from(workspace)
+            .or_log("earlier commits that failed CI are not searched")?;
         let filter = FailureFilter::from_level(fail_on.max(Severity::Warning));
         let mut timeline = VersionTimeline::new(&new, &history, filter)?;
 
@@ -39,31 +43,14 @@ impl Effect {
             return None;
         }
 
-        let marked = self.mark_findings_of_rejected_base(&mut timeline, &new, fail_on);
+        let marked = timeline
+            .added_since_deployable(&new, &self.findings)
+            .and_then(|are_added| age::mark_never_deployed(&mut self.findings, are_added, fail_on));
         let repeated = repeated_warnings(&mut timeline);
         let highest = repeated.iter().map(|it| it.severity).max().max(marked);
 
         self.is_touched |= highest.is_some();
         self.findings.extend(repeated);
-        highest
-    }
-
-    /// Treats the findings that came with a rejected base as new, because this change is the first to deploy them.
-    /// Returns the highest level among them.
-    fn mark_findings_of_rejected_base(
-        &mut self,
-        timeline: &mut VersionTimeline,
-        new: &Inputs,
-        fail_on: Severity,
-    ) -> Option<Severity> {
-        let are_added = timeline.added_since_deployable(new, &self.findings)?;
-        let mut highest = None;
-        for (finding, is_added) in self.findings.iter_mut().zip(are_added) {
-            if is_added && !finding.is_new && !finding.is_accepted && finding.severity >= fail_on {
-                finding.set_new(true);
-                highest = highest.max(Some(finding.severity));
-            }
-        }
         highest
     }
 }

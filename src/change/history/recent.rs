@@ -9,6 +9,7 @@ use swarm_plan_core::stack::environment::Environment;
 
 use crate::change::history::Origin;
 use crate::change::history::commits::{OpenCommit, OpenCommits, deploy_files, input_files};
+use crate::change::read::{self, OrLog};
 use crate::deploy::footprint::Loaded;
 use crate::deploy::{Inputs, StackDeploy, Texts, Workspace, full_path};
 use crate::repository::discovery;
@@ -43,12 +44,14 @@ impl SearchedRepository {
         static OPEN: Mutex<BTreeMap<RootAndSettings, Option<Arc<SearchedRepository>>>> =
             Mutex::new(BTreeMap::new());
 
-        let directory = deploy.directory().ok()?;
+        let directory =
+            deploy.directory().or_log("the history is not searched for the running version")?;
         let key = (discovery::root_of(&directory, &Disk), named_settings(deploy, &directory));
 
         let mut open = OPEN.lock().unwrap_or_else(PoisonError::into_inner);
         let repository = open.entry(key).or_insert_with_key(|(root, settings)| {
-            let head = Revision::open(root, "HEAD").ok()??;
+            let head = Revision::open(root, "HEAD")
+                .or_log("the history is not searched for the running version")??;
             Some(Arc::new(Self { head, commits: OpenCommits::new(root, settings.clone()) }))
         });
         repository.clone()
@@ -93,7 +96,8 @@ impl RecentVersions {
             return None;
         }
 
-        let mut today = Loaded::read(deploy.without_nodes(), &Workspace::disk()).ok()?;
+        let mut today = Loaded::read(deploy.without_nodes(), &Workspace::disk())
+            .or_log("the history is not searched for the running version")?;
         distrust_defaults(&mut today);
         Some(Self {
             repository,
@@ -137,7 +141,9 @@ impl RecentVersions {
         let root = &self.repository.commits.root;
         let files: Vec<_> = self.files.iter().filter(|it| it.starts_with(root)).cloned().collect();
         let limit = if self.seen.is_empty() { FIRST_REVISIONS } else { MAX_REVISIONS };
-        let commits = recent(root, &files, limit).unwrap_or_default();
+        let commits = recent(root, &files, limit)
+            .or_log("Git cannot list the commits of a stack")
+            .unwrap_or_default();
 
         self.is_listed = commits.len() < limit || limit == MAX_REVISIONS;
         let unseen = commits.into_iter().filter(|(id, _)| !self.seen.contains(id));
@@ -164,7 +170,7 @@ impl RecentVersions {
             self.follow_renames();
         }
 
-        let differs = |it: &PathBuf| commit.tree.read(it).ok() != self.later.tree().read(it).ok();
+        let differs = |it: &PathBuf| read::differs(&*commit.tree, self.later.tree(), it);
         let deploy = if deploy_files(&self.later.deploy).iter().any(differs) {
             repository.commits.discover(&commit, &self.later)
         } else {
@@ -219,5 +225,6 @@ fn read_committed_values(deploy: &StackDeploy, tree: Texts) -> Option<Loaded> {
     values.retain(|_, (file, _)| is_stored(&deploy.root.join(&*file)));
 
     let workspace = Workspace { variables: Environment::default(), ..Workspace::of(tree) };
-    Loaded::read(old, &workspace).ok()
+    Loaded::read(old, &workspace)
+        .or_log("a commit is skipped in the search for the running version")
 }

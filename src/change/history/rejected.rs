@@ -11,9 +11,11 @@ use swarm_plan_core::swarm::convert::Existing;
 
 use crate::analysis::{self, Context, Depth, Rules, Scope};
 use crate::change::Effect;
+use crate::change::debug_log;
 use crate::change::history::StackHistory;
 use crate::change::history::timeline::{BASE, FailureFilter, NEW, VersionTimeline};
 use crate::change::old_state::OldState;
+use crate::change::read::{self, OrLog};
 use crate::deploy::footprint::Loaded;
 use crate::deploy::{Inputs, Workspace};
 use crate::repository::disk::{Disk, clean, is_in_index};
@@ -116,8 +118,19 @@ impl OldState {
             let history = Some(Arc::new(timeline.history_from(index)));
             state.effect = self.effect.take().map(|it| Effect { history, ..it });
             state.fixed_rejection = Some(FixedRejection::ComparedWith(state.running.name.clone()));
+            debug_log::stack(
+                &new.deploy,
+                format_args!(
+                    "Docker rejects the base, so commit {} replaces it",
+                    state.running.name
+                ),
+            );
             *self = state;
         } else if is_rejected {
+            debug_log::stack(
+                &new.deploy,
+                "Docker rejects the base, and the history has no version that it accepts",
+            );
             self.fixed_rejection = Some(FixedRejection::WithoutHistory);
         }
     }
@@ -138,7 +151,7 @@ impl OldState {
         let (_, stack) = workspace.memory.load(new);
         new.object_names(&stack).iter().any(|(file, name)| {
             old.object_names.get(file).is_some_and(|it| it != name)
-                && old_files.read(file).ok() == new.tree().read(file).ok()
+                && !read::differs(old_files, new.tree(), file)
         })
     }
 }
@@ -187,7 +200,7 @@ impl VersionTimeline<'_> {
 
         let index = self.previous(BASE)?;
         let deployable = self.reportable_state(index, new)?.stack?;
-        Some(deployable.findings().matches(findings.iter().map(|it| (0, it))).are_new)
+        Some(deployable.findings().lacks(findings))
     }
 
     /// Returns the version before the base if Docker rejects the update from it to the base, but not to the new one.
@@ -210,6 +223,8 @@ impl VersionTimeline<'_> {
 
         let workspace = Workspace::of(Arc::clone(&new.disk.0)).with_files(Arc::clone(&old.disk.0));
         let name = format!("{:.8}", self.step_after(index).parent);
-        Some(OldState::revision(Loaded::read(deploy, &workspace).ok()?, &name, Depth::Secrets))
+        let loaded = Loaded::read(deploy, &workspace)
+            .or_log("the last deployable version cannot be the base")?;
+        Some(OldState::revision(loaded, &name, Depth::Secrets))
     }
 }

@@ -12,6 +12,7 @@ use crate::change::compare::judge_versions;
 use crate::change::history::commits::{OpenCommits, comparable, deploy_files, input_files};
 use crate::change::history::rejected::Acceptance;
 use crate::change::old_state::OldState;
+use crate::change::read::OrLog;
 use crate::deploy::footprint::Loaded;
 use crate::deploy::{Inputs, StackDeploy, Texts, Workspace};
 use crate::repository::disk::history::{self, Step};
@@ -147,7 +148,8 @@ impl StackVersion {
             context.reach = None;
             context.departed.clear();
         });
-        let loaded = Loaded::read(deploy, &Workspace::of(files)).ok()?;
+        let loaded = Loaded::read(deploy, &Workspace::of(files))
+            .or_log("the search of the history stops")?;
         let state = OldState::revision(loaded.clone(), "", depth);
         Some(Self { acceptance: Acceptance::of(&state), loaded, state, age })
     }

@@ -29,6 +29,7 @@ use crate::change::reach::names::references;
 use crate::change::reach::purpose::is_content;
 use crate::change::reach::versions::Versions;
 use crate::change::reach::way::{Call, Way};
+use crate::change::read;
 use crate::deploy::StackDeploy;
 use crate::repository::discovery::kind::{Kind, kind};
 use crate::repository::discovery::{
@@ -141,30 +142,43 @@ impl Reach {
         })
     }
 
-    /// Returns the absolute paths of the changed files that a deploy without a stack reads, and of the changed
-    /// files that were skipped although they might be deployed.
+    /// Returns the absolute paths of the changed files that might affect a deploy for which we have found no stack.
     pub(super) fn of_gaps(&self, project: &Project) -> BTreeSet<PathBuf> {
-        let gaps = &self.overview.gaps;
-        let mut unread = project.declarations.rewriters();
-        unread.extend(project.skipped().filter(|it| it.may_be_deployed).map(|it| it.path));
-        unread.extend(gaps.iter().flat_map(|it| it.reads.iter().cloned()));
-
-        // Discovery opens only files with a telling name. A changed file is worth opening anyway.
-        let read = self
-            .changed
-            .iter()
-            .filter(|it| unread.contains(*it) || self.is_unopened_template(it))
-            .filter(|it| self.versions(it).differ());
-
-        let mut found: BTreeSet<_> = read.map(|it| self.root.join(it)).collect();
-        found.extend(gaps.iter().flat_map(|it| self.of_deploy(&self.unknowns_of(it))));
-        let refused = self.changed.iter().filter(|it| self.script_error(it).is_some());
-        let callers = self.changed_scripts.iter().filter(|it| self.has_changed_call(it));
-        found.extend(refused.chain(callers).map(|it| self.root.join(it)));
+        let unresolved_deploys = &self.overview.gaps;
+        let mut possible_inputs = project.declarations.rewriters();
+        possible_inputs.extend(project.skipped().filter(|it| it.may_be_deployed).map(|it| it.path));
+        possible_inputs.extend(unresolved_deploys.iter().flat_map(|it| it.reads.iter().cloned()));
 
         let excluded = project.left_out.iter().filter(|it| it.reason == Reason::Excluded);
         let excluded: BTreeSet<_> = excluded.map(|it| &it.path).collect();
-        found.retain(|it| !excluded.contains(&project.relative(it)));
+        let mut found = BTreeSet::new();
+        let mut add = |path: PathBuf, reason: &str| {
+            let file = project.relative(&path);
+            if !excluded.contains(&file) && found.insert(path) {
+                log::debug!("the effect of the change to {file} is unknown, because {reason}");
+            }
+        };
+
+        for file in &self.changed {
+            let may_be_input = possible_inputs.contains(file) || self.is_unopened_template(file);
+            if may_be_input && self.versions(file).differ() {
+                add(self.root.join(file), "it might be deployed, or generate a file that is");
+            }
+            if self.script_error(file).is_some() {
+                add(self.root.join(file), "a shell can no longer run it");
+            }
+        }
+        for deploy in unresolved_deploys {
+            for path in self.of_deploy(&self.unknowns_of(deploy)) {
+                add(path, "it feeds a deploy command whose stack file was not found");
+            }
+        }
+        for script in self.changed_scripts.iter().filter(|it| self.has_changed_call(it)) {
+            add(
+                self.root.join(script),
+                "it edits a call of a deploy script that discovery did not follow",
+            );
+        }
         found
     }
 
@@ -251,12 +265,11 @@ impl Reach {
     fn text(&self, files: &dyn Files, file: &str) -> String {
         let path = self.root.join(file);
         if self.base.later().size(&path).is_ok_and(|it| it > MAX_BYTES) {
+            log::debug!("{file} is too large to search for its effect on a deploy");
             return String::new();
         }
 
-        let bytes = files
-            .read_hint(&path)
-            .ok()
+        let bytes = read::if_readable(files.read_hint(&path), &path)
             .filter(|it| it.len() as u64 <= MAX_BYTES)
             .unwrap_or_default();
         let text =

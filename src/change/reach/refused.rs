@@ -9,6 +9,7 @@ use swarm_plan_core::value::shell::is_shell;
 use crate::change::reach::Reach;
 use crate::change::reach::outline::Outline;
 use crate::change::reach::outline::syntax_error::{SyntaxError, line_index};
+use crate::change::read;
 use crate::repository::discovery::kind::{Kind, kind};
 use crate::repository::discovery::{mentions_deploy, path};
 use crate::repository::disk::is_stored_with_cr;
@@ -35,7 +36,8 @@ impl Reach {
         }
 
         let first_in = |tree: &dyn Files| {
-            let bytes = tree.read_hint(&self.root.join(file)).ok()?;
+            let path = self.root.join(file);
+            let bytes = read::if_readable(tree.read_hint(&path), &path)?;
             // A carriage return does no harm at the end of a comment, except in the `#!` line.
             let breaks =
                 |line: &str| line.starts_with("#!") || without_comment(line).trim() == line.trim();

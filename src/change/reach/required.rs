@@ -4,10 +4,11 @@ use std::collections::BTreeSet;
 use std::path::Path;
 
 use swarm_plan_core::image::build::may_equal;
-use swarm_plan_core::source::{Files, decode};
+use swarm_plan_core::source::Files;
 
 use crate::change::reach::names::references;
 use crate::change::reach::outline::{Effect, Outline, Statement};
+use crate::change::read;
 use crate::repository::discovery::path;
 use crate::repository::discovery::programs::Action;
 
@@ -20,9 +21,8 @@ pub(in crate::change) fn is_required(
     old: &dyn Files,
     new: &dyn Files,
 ) -> bool {
-    let read = |files: &dyn Files, file: &str| {
-        files.read(&root.join(file)).ok().and_then(|it| decode(it).ok()).unwrap_or_default()
-    };
+    let read =
+        |files: &dyn Files, file: &str| read::text(files, &root.join(file)).unwrap_or_default();
     let name = path::name(file);
     let text = read(new, script);
 

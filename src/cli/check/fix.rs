@@ -13,7 +13,7 @@ use swarm_plan_core::stack::model::is_true;
 use crate::analysis::Analysis;
 use crate::analysis::fix::{self, Fixed};
 use crate::analysis::tally::Tally;
-use crate::change::Change;
+use crate::change::{Change, age};
 use crate::cli::args::{Color, Global};
 use crate::cli::check::arguments::Arguments;
 use crate::cli::check::change_fixes;
@@ -212,11 +212,11 @@ impl Fixer {
     ) -> Analysis {
         let mut analyzed = inputs.findings(sources);
         if let Some(old) = old {
-            old.mark_new(&mut analyzed.report.findings);
+            age::compare_with(old, &mut analyzed.report.findings);
         }
 
         for finding in &mut analyzed.report.findings {
-            let is_old = old.is_some() && !finding.is_new;
+            let is_old = old.is_some() && !finding.is_new();
             // Another stack with the same file can need the comment.
             let may_be_used = finding.rule == rules::id::UNUSED_IGNORE
                 && shared.contains(&sources.get(finding.span.source).name);
@@ -376,7 +376,7 @@ fn shared_files(stacks: &Stacks) -> BTreeSet<String> {
 }
 
 fn old_findings(stack: &StackReport) -> Tally<'static> {
-    Tally::of(stack.findings.iter().filter(|it| !it.is_new))
+    Tally::of(stack.findings.iter().filter(|it| !it.is_new()))
 }
 
 /// Fails if a file that the fixes change must not be written.

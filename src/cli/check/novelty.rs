@@ -159,7 +159,7 @@ fn reduce_bystanders(report: &mut Report, change: &Change) {
         }
 
         stack.not_checked = NotChecked::default();
-        stack.findings.retain(|it| it.is_new);
+        stack.findings.retain(|it| it.is_new());
         !stack.findings.is_empty()
     });
 }
@@ -180,12 +180,12 @@ pub(super) fn unnamed_harms(report: &Report) -> Vec<String> {
 fn old_failure(stack: &StackReport, deploy: Option<&Consequences>) -> Option<OldFailure> {
     let fails = deploy.is_some_and(|it| it.fails);
     let is_idle = |service: &String| !fails && deploy.is_none_or(|it| it.idle.contains(service));
-    let old = stack.findings.iter().filter(|it| !it.is_new && it.fails_deploy());
+    let old = stack.findings.iter().filter(|it| !it.is_new() && it.fails_deploy());
     let old =
         old.filter(|it| it.stops != Stops::Tasks || !it.service.as_ref().is_some_and(is_idle));
     let worst = old.min_by_key(|it| it.stops != Stops::Deploy);
 
-    let is_new_harm = |it: &Finding| it.is_new && it.severity >= Severity::Warning;
+    let is_new_harm = |it: &Finding| it.is_new() && it.severity >= Severity::Warning;
     if worst.is_none() && (!fails || stack.findings.iter().any(is_new_harm)) {
         return None;
     }

@@ -77,7 +77,7 @@ pub(super) fn for_gate(
     if args.new {
         let findings = sides.pairs.iter().flat_map(|it| &it.effect).flat_map(|it| &it.findings);
         report.old_errors = findings
-            .filter(|it| !it.is_new && it.is_listed() && it.severity == Severity::Error)
+            .filter(|it| !it.is_new() && it.is_listed() && it.severity == Severity::Error)
             .count();
     }
 

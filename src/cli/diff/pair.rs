@@ -42,7 +42,7 @@ impl Pair {
     pub(super) fn is_refusal_excused(&self, args: &Arguments) -> bool {
         let fails = |it: &Finding| it.fails_deploy() || args.fails_on(it.severity);
         let stops = |it: &Finding| it.stops == Stops::Deploy && it.severity >= Severity::Warning;
-        let is_added = |it: &Finding| it.is_new && (fails(it) || stops(it));
+        let is_added = |it: &Finding| it.is_new() && (fails(it) || stops(it));
         args.new && self.effect.as_ref().is_some_and(|it| !it.findings.iter().any(is_added))
     }
 }

@@ -144,7 +144,7 @@ fn judge_and_pair(
             history: change.history(index),
             is_touched: change.relations[index] >= Relation::Touched
                 || difference.facts.get(&index).is_some_and(ChangeFacts::has_harm)
-                || stack.findings.iter().any(|it| it.is_new && it.severity >= least),
+                || stack.findings.iter().any(|it| it.is_new() && it.severity >= least),
             findings: stack.findings,
             old_gaps: difference.old_gaps.remove(&index).unwrap_or_default(),
             facts: difference.facts.remove(&index).unwrap_or_default(),

@@ -83,7 +83,7 @@ fn listing(group: &[Position], is_partial: bool, stacks: &[StackReport]) -> Opti
 
     let mut labels: Vec<_> = group.iter().map(|it| stacks[it.stack].label.clone()).collect();
     labels.dedup();
-    let is_new = group.iter().any(|it| stacks[it.stack].findings[it.finding].is_new);
+    let is_new = group.iter().any(|it| stacks[it.stack].findings[it.finding].is_new());
     Some(Listing { labels, is_partial, is_new })
 }
 

@@ -15,8 +15,7 @@ use crate::models::traefik;
 use crate::models::traefik::side;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Diagnostic;
-use crate::rules::framework::finding::{Finding, Listing, Origin};
-use crate::rules::framework::found::place;
+use crate::rules::framework::finding::{Finding, Listing};
 use crate::rules::framework::suppression::Silenced;
 
 /// The findings of a stack, and the files that they refer to.
@@ -110,24 +109,6 @@ impl StackReport {
         finding.listing =
             Some(Listing { labels: vec![label.clone()], is_partial: false, is_new: true });
         Self { label, sources, findings: vec![finding], ..Self::default() }
-    }
-
-    /// Adds the findings of another analysis of the same files as new, except those that the stack has.
-    pub(crate) fn add(&mut self, mut findings: Vec<Finding>) {
-        findings.retain(|new| {
-            let mut same = self.findings.iter_mut().filter(|it| it.is_at_place_of(new));
-            let Some(known) = same.find(|it| it.severity >= new.severity) else { return true };
-            known.is_new |= new.origin == Origin::Change;
-            false
-        });
-        self.findings.retain(|old| !findings.iter().any(|it| it.is_at_place_of(old)));
-
-        // The other analysis has added the same env files to its sources, in the same order.
-        for finding in &mut findings {
-            finding.is_new = true;
-        }
-        self.findings.extend(findings);
-        self.findings.sort_by(|a, b| place(a).cmp(&place(b)));
     }
 
     /// Returns the name of the file that has a span.

@@ -5,9 +5,10 @@ use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::Stack;
 
 use crate::analysis::{Judgment, PlanRequest, Prepared, Rules, Scope};
-use crate::change::compare::{judge_after, judge_refused, judge_unchanged, not_checked};
+use crate::change::compare::{judge_after, judge_refused, judge_unchanged};
+use crate::change::existing_failures::{ExistingOutage, has_only_old_failures};
+use crate::change::not_checked::not_checked;
 use crate::change::old_state::{OldStack, OldState};
-use crate::change::review::{ExistingOutage, has_only_old_failures};
 use crate::deploy::refused::Refused;
 use crate::deploy::{Inputs, digests, make_names_relative};
 use crate::output::changes::DraftEdits;
@@ -134,7 +135,7 @@ fn review(new: NewSide, old: &OldState, comparison: Comparison, options: Options
                 .report
                 .findings
                 .iter()
-                .any(|it| it.is_new && it.severity >= *level && !outage.explains(it))
+                .any(|it| it.is_new() && it.severity >= *level && !outage.explains(it))
         }),
         is_inventory_half_read: prepared.context.is_inventory_half_read && !diff.is_empty(),
         shares_files: prepared.stack.may_share_files(),
@@ -150,7 +151,7 @@ fn review(new: NewSide, old: &OldState, comparison: Comparison, options: Options
             || old.fixed_rejection.is_some()
             || change.fixes_rejection)
             && diff.succeeds()
-            && !outcome.report.findings.iter().any(|it| it.is_new && it.is_rejection()),
+            && !outcome.report.findings.iter().any(|it| it.is_new() && it.is_rejection()),
     }
 }
 

@@ -5,7 +5,6 @@ use swarm_plan_core::source::Sources;
 
 use crate::analysis::Judgment;
 use crate::analysis::outcome::{Concern, DeploySign};
-use crate::change::review::has_check;
 use crate::deploy::chosen::Rejected;
 use crate::deploy::{Inputs, make_names_relative};
 use crate::output::{self, Checked, ShownConcern, without_secrets};
@@ -128,7 +127,7 @@ fn describe_one(concern: &Concern, finding: Diagnostic, sources: &Sources) -> Sh
         line,
         column,
         breaks: concern.sign == DeploySign::Fails,
-        is_new: concern.finding.is_new,
+        is_new: concern.finding.is_new(),
         is_rejection: concern.finding.is_rejection(),
         caveats,
         docker_error,
@@ -155,6 +154,7 @@ fn describe_one(concern: &Concern, finding: Diagnostic, sources: &Sources) -> Sh
 /// Whether a finding is about a problem that a plan explains.
 fn is_of_placement(finding: &Diagnostic) -> bool {
     rules::traits(finding.rule).is_in_plan
-        || has_check(finding, |it| matches!(it, Check::Cluster(_) | Check::Placement(_)))
-            && !has_check(finding, |it| matches!(it, Check::Change(_)))
+        || rules::has_check(finding.rule, |it| {
+            matches!(it, Check::Cluster(_) | Check::Placement(_))
+        }) && !rules::has_check(finding.rule, |it| matches!(it, Check::Change(_)))
 }

@@ -39,6 +39,33 @@ pub(super) fn decisions(tree: &Tree, project: &Project, facts: &[DeployFacts]) {
         let reason = why_left_out(project, path, reason);
         debug!("discovery leaves out {}, because {reason}", shown(tree, path));
     }
+    unfollowed_commands(tree, project);
+}
+
+/// Logs the deploy commands and scripts that discovery could not follow to a stack.
+fn unfollowed_commands(tree: &Tree, project: &Project) {
+    for part in &project.given_up {
+        let line = part.line.map(|line| format!(":{line}")).unwrap_or_default();
+        debug!("discovery cannot follow {}{line}: {}", shown(tree, &part.path), part.reason);
+    }
+    for command in project.overview.gaps.iter().filter(|it| !it.reads.is_empty()) {
+        debug!(
+            "discovery cannot follow {}:{}: what it deploys is not a readable stack file",
+            shown(tree, &command.script),
+            command.line
+        );
+    }
+}
+
+/// Logs why a call in the script `script` is not followed. `callee` is the called file, if the repository has it.
+pub(super) fn skips_call(tree: &Tree, script: &str, callee: Option<&str>, reason: &str) {
+    if log_enabled!(Level::Debug) {
+        let callee = callee.map_or_else(|| "a script".to_owned(), |file| shown(tree, file));
+        debug!(
+            "discovery does not follow the call of {callee} in {}, because {reason}",
+            shown(tree, script)
+        );
+    }
 }
 
 fn shown(tree: &Tree, file: &str) -> String {

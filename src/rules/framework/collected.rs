@@ -120,7 +120,6 @@ pub(crate) fn merged(mut findings: Vec<Finding>) -> Vec<Finding> {
         // A rule can report a standing fault again for the deploy that runs into it.
         if other.origin == Origin::Change {
             first.origin = other.origin;
-            first.is_new = other.is_new;
         }
 
         first.subjects.append(&mut other.subjects);

@@ -6,6 +6,7 @@ use swarm_plan_core::source::Sources;
 
 use crate::models::calls::route::RouteFault;
 use crate::models::subject::Subject;
+use crate::rules::framework::age::{Age, WhyNew};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::change::ChangeDoubt;
 use crate::rules::framework::copies::{Copies, InFile};
@@ -52,8 +53,8 @@ pub(crate) struct Finding {
     pub is_certain: bool,
     /// Its level in the change that adds it, if it is milder in a stack that already has it.
     pub level_if_added: Option<Severity>,
-    /// Whether the state before a change lacks it.
-    pub is_new: bool,
+    /// Whether a change introduces it, and why.
+    pub age: Age,
     /// Whether a baseline accepts it.
     pub is_accepted: bool,
     /// Whether a change has put its secret in the place of one that a baseline accepts.
@@ -117,7 +118,7 @@ impl Finding {
             unlisted: None,
             is_certain: false,
             level_if_added: None,
-            is_new: false,
+            age: Age::Undecided,
             is_accepted: false,
             is_other_secret: false,
             is_error_in_diff: false,
@@ -143,12 +144,17 @@ impl Finding {
         })
     }
 
-    /// Says whether a change adds it, which can raise its level.
-    pub(crate) fn set_new(&mut self, is_new: bool) {
-        self.is_new = is_new;
-        if is_new {
-            self.diagnostic.severity = self.highest_level();
+    /// Returns its age. A finding of a rule that compares two versions is new without a further comparison.
+    pub(crate) fn final_age(&self) -> Age {
+        match self.age {
+            Age::Undecided if self.origin == Origin::Change => Age::New(WhyNew::CausedByUpdate),
+            age => age,
         }
+    }
+
+    /// Whether the change introduces it.
+    pub(crate) fn is_new(&self) -> bool {
+        matches!(self.final_age(), Age::New(_))
     }
 
     /// Returns the level that it has if a change adds it.

@@ -1,6 +1,7 @@
 //! The types that rules are made of. The public ones are re-exported at the root of the crate.
 
 pub(crate) mod acceptance;
+pub(crate) mod age;
 pub(crate) mod assumption;
 pub(crate) mod captions;
 pub(crate) mod change;

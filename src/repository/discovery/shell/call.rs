@@ -2,6 +2,7 @@
 
 use swarm_plan_core::shell::{Target, Unwrapped, Variables, is_name};
 
+use crate::repository::discovery::debug_log;
 use crate::repository::discovery::kind::{Kind, kind};
 use crate::repository::discovery::path;
 use crate::repository::discovery::placeholder;
@@ -39,18 +40,31 @@ impl Runner<'_, '_> {
             let is_path = command.target == Target::ScriptFile || program.contains(['/', '.']);
             found.filter(|it| is_path && kind(it) == Some(Kind::Shell))
         };
-        let Some((path, text)) = file.as_ref().and_then(|it| Some((it, self.world.script(it)?)))
-        else {
+
+        let log_skipped = |reason| {
+            debug_log::skips_call(self.world.tree, &self.place.path, file.as_deref(), reason)
+        };
+        let Some(path) = &file else {
+            log_skipped("its path was not found from the working directory");
+            return false;
+        };
+        let Some(text) = self.world.script(path) else {
+            log_skipped("that file does not seem to lead to a deploy");
             return false;
         };
         if !is_make && self.is_used_as_filter(text, arguments) {
+            log_skipped("that script only renders files");
             return false;
         }
 
         let call = if is_make { format!("{path} {}", arguments.join(" ")) } else { path.clone() };
         let is_recursive = call == self.place.path || self.facts.calls.contains(&call);
-        let is_too_deep = is_recursive || self.facts.calls.len() >= MAX_CALL_DEPTH;
-        if is_too_deep || !self.facts.budget.spend(state.size() + 8 * text.len()) {
+        if is_recursive || self.facts.calls.len() >= MAX_CALL_DEPTH {
+            log_skipped("it is recursive or nested too deeply");
+            return true;
+        }
+        if !self.facts.budget.spend(state.size() + 8 * text.len()) {
+            log_skipped("the scripts have reached the limit on the work to interpret them");
             return true;
         }
 

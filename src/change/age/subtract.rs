@@ -7,8 +7,10 @@ use rustc_hash::FxHashSet;
 use crate::analysis::tally::{Entry, Tally, is_of_leaks};
 use crate::change::Relation;
 use crate::change::base::{Base, Past};
+use crate::change::read;
 use crate::deploy::report::{Options, Report, StackReport, Stacks};
 use crate::models::subject::Subject;
+use crate::rules::framework::age::WhyExisting;
 use crate::rules::framework::finding::Finding;
 
 /// The findings of a base. The home of each is the index of today's stack in which it is looked for.
@@ -23,6 +25,12 @@ struct EarlierFindings {
 impl EarlierFindings {
     /// The home of the findings of a stack that is missing today.
     const NO_HOME: u64 = u64::MAX;
+
+    /// Whether a finding is about a secret, and the baseline accepted a secret under the same key of this stack.
+    fn has_accepted_secret_at(&self, stack: usize, finding: &Finding) -> bool {
+        let mut keys = finding.identities.iter().map(|it| (stack as u64, it.subject));
+        is_of_leaks(finding.rule) && keys.any(|key| self.accepted_secrets.contains(&key))
+    }
 
     fn add(&mut self, home: u64, finding: &Finding, can_leave: bool) {
         if !finding.is_accepted {
@@ -40,7 +48,7 @@ impl EarlierFindings {
 impl Base {
     /// Returns as much of the base's report as decides which findings of today's are new, and the indexes of the
     /// stacks for which all rules ran.
-    pub(super) fn report(
+    pub(in crate::change) fn report(
         &mut self,
         today: &Stacks,
         report: &Report,
@@ -48,26 +56,32 @@ impl Base {
     ) -> (Report, BTreeSet<usize>) {
         let compared: Vec<_> =
             report.stacks.iter().filter(|it| relations[it.index] < Relation::Named).collect();
-        let whole = self.needing_all_rules(&compared, relations);
+        let fully_checked = self.needing_all_rules(&compared, relations);
         let wanted = self.wanted_rules(&compared);
         self.share_lookups(&compared, today);
 
         let saved_levels: Vec<_> = self.stacks.chosen.iter().map(|it| it.levels.clone()).collect();
         // A baseline would take the findings of the other rules for moved.
         if self.stacks.baselines.is_empty() {
-            for (index, rules) in wanted.iter().filter(|(index, _)| !whole.contains(index)) {
+            for (index, rules) in wanted.iter().filter(|(index, _)| !fully_checked.contains(index))
+            {
                 self.stacks.chosen[*index].levels.run_only(rules.clone());
             }
         }
 
         let options = Options { is_compared: true, ..Options::default() };
-        let earlier =
-            self.stacks.report(|it| whole.contains(&it) || wanted.contains_key(&it), options);
+        let earlier = self
+            .stacks
+            .report(|it| fully_checked.contains(&it) || wanted.contains_key(&it), options);
+
+        for (_, error) in &earlier.unreadable {
+            read::log_error("a stack has no readable base, so its findings count as new", error);
+        }
 
         for (old, levels) in self.stacks.chosen.iter_mut().zip(saved_levels) {
             old.levels = levels;
         }
-        (earlier, whole)
+        (earlier, fully_checked)
     }
 
     /// Returns the indexes of the earlier stacks that have no version today, or one that is more than a bystander.
@@ -94,7 +108,7 @@ impl Base {
         let mut conflicts: BTreeMap<&str, BTreeSet<&'static str>> = BTreeMap::new();
         for stack in compared {
             let Some(index) = self.pasts[stack.index].index() else { continue };
-            for finding in stack.findings.iter().filter(|it| it.is_new) {
+            for finding in stack.findings.iter().filter(|it| it.is_new()) {
                 wanted.entry(index).or_default().insert(finding.rule);
                 if let Some(Subject::Shared { stacks, .. }) = finding.conflict() {
                     for name in stacks {
@@ -124,11 +138,11 @@ impl Base {
         }
     }
 
-    /// Collects the `earlier` findings that those of `report` can match. All rules ran for the stacks in `whole`.
+    /// Collects the `earlier` findings that those of `report` can match. All rules ran for the stacks in `fully_checked`.
     fn earlier_findings(
         &self,
         earlier: &Report,
-        whole: &BTreeSet<usize>,
+        fully_checked: &BTreeSet<usize>,
         report: &Report,
     ) -> EarlierFindings {
         let findings_of =
@@ -142,47 +156,55 @@ impl Base {
             }
             let is_own = matches!(past, Past::Own(_));
             for finding in findings_of(index) {
-                let can_leave = is_own && (whole.contains(&index) || finding.conflict().is_some());
+                let can_leave =
+                    is_own && (fully_checked.contains(&index) || finding.conflict().is_some());
                 all.add(home as u64, finding, can_leave);
             }
         }
 
         let paired: BTreeSet<_> = self.pasts.iter().filter_map(|it| it.index()).collect();
-        for finding in whole.difference(&paired).copied().flat_map(findings_of) {
+        for finding in fully_checked.difference(&paired).copied().flat_map(findings_of) {
             all.add(EarlierFindings::NO_HOME, finding, true);
         }
         all
     }
 
-    /// Marks the findings of `report` as old that the `earlier` report has. Returns those that are gone.
-    pub(super) fn subtract(
+    /// Marks the findings of `report` as existing if the `earlier` report has them too. Returns the earlier findings that
+    /// are gone. `fully_checked` has the indexes of the earlier stacks on which all rules ran.
+    pub(in crate::change) fn subtract(
         &self,
         earlier: &Report,
-        whole: &BTreeSet<usize>,
+        fully_checked: &BTreeSet<usize>,
         report: &mut Report,
         relations: &[Relation],
     ) -> Vec<Entry<'static>> {
-        let EarlierFindings { listed, accepted, accepted_secrets: secrets } =
-            self.earlier_findings(earlier, whole, report);
-        let findings = || {
+        let old = self.earlier_findings(earlier, fully_checked, report);
+        let current_findings = || {
             let stacks = report.stacks.iter();
             stacks.flat_map(|stack| stack.findings.iter().map(|it| (stack.index as u64, it)))
         };
-        let listed = listed.matches(findings());
-        let accepted = accepted.matches(findings());
+        let against_listed = old.listed.matches(current_findings());
+        let against_accepted = old.accepted.matches(current_findings());
 
-        let mut verdicts = listed.are_new.into_iter().zip(accepted.are_new);
+        // Both results have one entry for each finding, in the order of this loop.
+        let mut position = 0;
         for stack in &mut report.stacks {
-            let home = stack.index as u64;
-            for (finding, (is_new, is_other)) in stack.findings.iter_mut().zip(&mut verdicts) {
-                finding.is_new &= is_new || relations[stack.index] == Relation::Named;
-                // A baseline has nothing of a secret, so only the base knows which one it has accepted.
-                finding.is_other_secret = finding.is_new
-                    && is_other
-                    && is_of_leaks(finding.rule)
-                    && finding.identities.iter().any(|it| secrets.contains(&(home, it.subject)));
+            let counts_all_findings = relations[stack.index] == Relation::Named;
+            for finding in &mut stack.findings {
+                let was_listed = !against_listed.are_new[position];
+                let was_accepted = !against_accepted.are_new[position];
+                position += 1;
+
+                if was_listed && !counts_all_findings {
+                    finding.mark_existing(WhyExisting::PresentInBase);
+                }
+                // A baseline stores the location of a password but not its value, so it would also accept a new
+                // password there. Only the base can show that the value has changed.
+                finding.is_other_secret = finding.is_new()
+                    && !was_accepted
+                    && old.has_accepted_secret_at(stack.index, finding);
             }
         }
-        listed.gone
+        against_listed.gone
     }
 }

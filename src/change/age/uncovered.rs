@@ -1,35 +1,51 @@
 //! Keeps findings old if the base had them too, but a mistake such as wrong indentation hid them.
 
 use crate::change::base::Past;
+use crate::change::read::OrLog;
 use crate::change::{Change, Relation};
 use crate::deploy::report::{Report, StackReport, Stacks};
 use crate::rules;
+use crate::rules::framework::age::WhyExisting;
 use crate::rules::framework::finding::Finding;
 
 impl Change {
     /// Marks the findings of `report` as old that only became visible. `earlier` is the report of the first base.
-    pub(super) fn unmark_uncovered(&self, earlier: &Report, today: &Stacks, report: &mut Report) {
+    pub(in crate::change) fn unmark_uncovered(
+        &self,
+        earlier: &Report,
+        today: &Stacks,
+        report: &mut Report,
+    ) {
         for stack in &mut report.stacks {
             let Past::Own(index) = self.bases[0].pasts[stack.index] else { continue };
             let Some(old) = earlier.stack(index).filter(|it| it.is_malformed) else {
                 continue;
             };
-            let has_new_finding = stack.findings.iter().any(|it| it.is_new);
+            let has_new_finding = stack.findings.iter().any(Finding::is_new);
             if self.relations[stack.index] != Relation::Touched || !has_new_finding {
                 continue;
             }
 
-            let are_added = self.added_since_deployable(stack, today).unwrap_or_else(|| {
-                stack.findings.iter().map(|it| !was_hidden(it, stack, old)).collect()
-            });
+            let (are_added, reason) =
+                if let Some(are_added) = self.added_since_deployable(stack, today) {
+                    (are_added, WhyExisting::PresentInDeployableVersion)
+                } else {
+                    let are_added = stack.findings.iter().map(|it| !was_hidden(it, stack, old));
+                    (are_added.collect(), WhyExisting::HiddenInBase)
+                };
             for (finding, is_added) in stack.findings.iter_mut().zip(are_added) {
-                finding.is_new &= is_added;
+                if !is_added {
+                    finding.mark_existing(reason);
+                }
             }
         }
     }
 
     fn added_since_deployable(&self, stack: &StackReport, today: &Stacks) -> Option<Vec<bool>> {
-        let new = today.chosen[stack.index].clone().read_from(&today.workspace).ok()?;
+        let new = today.chosen[stack.index]
+            .clone()
+            .read_from(&today.workspace)
+            .or_log("the last deployable version is not searched")?;
         self.history(stack.index)?.added_since_deployable(&new, &stack.findings)
     }
 }

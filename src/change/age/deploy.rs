@@ -1,0 +1,88 @@
+//! Sets the ages of the findings that `diff` gets from judging the deploy of one stack.
+
+use rustc_hash::FxHashSet;
+use swarm_plan_core::source::Sources;
+
+use crate::analysis::Judgment;
+use crate::change::age::age_in_base;
+use crate::change::age::running::SwarmEdits;
+use crate::change::old_state::{OldStack, OldState};
+use crate::deploy::Inputs;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::{Finding, Origin};
+use crate::rules::framework::suppression::Silenced;
+
+/// Compares the findings of a deploy with the `old` state. Those below the severity `least` can stay undecided.
+pub(in crate::change) fn set_ages(
+    outcome: &mut Judgment,
+    old: &OldState,
+    sources: &Sources,
+    inputs: &Inputs,
+    least: Severity,
+) {
+    let Judgment { diff: Some(diff), report, .. } = outcome else { return };
+    let findings = &mut report.findings;
+
+    if let Some(old_files) = &old.stack {
+        // `Change::compare` has already decided on the findings that `check` reports for this stack.
+        let decided = old.effect.as_ref().map_or(&[][..], |it| &it.findings);
+        compare_remaining(findings, decided, old_files, least);
+        adopt_new_findings(findings, decided, &report.silenced);
+    } else {
+        let edits = SwarmEdits::new(diff, sources, inputs);
+        for finding in findings.iter_mut().filter(|it| it.highest_level() >= least) {
+            let age = if finding.is_new() { finding.age } else { edits.age_of(finding) };
+            finding.settle_age(age);
+        }
+    }
+}
+
+/// Looks in the old files for the findings that are not among the `decided` ones. For example, `check` does not report
+/// a finding that depends on the tasks that already run, and `diff old.yml new.yml` has no decided findings at all.
+fn compare_remaining(
+    findings: &mut [Finding],
+    decided: &[Finding],
+    old: &OldStack,
+    least: Severity,
+) {
+    let decided: FxHashSet<_> = decided.iter().map(|it| (it.rule, it.span)).collect();
+    let needs_comparison = |finding: &Finding| {
+        let is_about_update = matches!(finding.origin, Origin::Change | Origin::Restart);
+        !is_about_update && !decided.contains(&(finding.rule, finding.span))
+    };
+    // Checking the old files is slow, and usually unnecessary.
+    if !findings.iter().any(|it| it.highest_level() >= least && needs_comparison(it)) {
+        return;
+    }
+
+    let are_absent = old.findings().lacks(findings);
+    for (finding, is_absent) in findings.iter_mut().zip(are_absent) {
+        if needs_comparison(finding) {
+            finding.settle_age(age_in_base(is_absent));
+        }
+    }
+}
+
+/// Makes sure that each new one of the `decided` findings is among `findings`, and is marked as new there.
+fn adopt_new_findings(findings: &mut Vec<Finding>, decided: &[Finding], silenced: &[Silenced]) {
+    for new in decided.iter().filter(|it| it.is_new()) {
+        let has_more_specific =
+            findings.iter().any(|it| it.origin == Origin::Change && new.is_covered_by(it))
+                || silenced.iter().any(|it| new.is_covered_by(&it.diagnostic));
+        if has_more_specific {
+            continue;
+        }
+
+        // Among identical findings, take one that has not been marked yet.
+        let is_same = |it: &&mut Finding| it.is_at_place_of(new) && it.subjects == new.subjects;
+        match findings.iter_mut().filter(is_same).min_by_key(|it| it.is_new()) {
+            Some(same) if same.highest_level() >= new.severity => {
+                same.settle_age(new.final_age());
+                same.outages.clone_from(&new.outages);
+                same.effects.clone_from(&new.effects);
+            }
+            Some(milder) => milder.clone_from(new),
+            None => findings.push(new.clone()),
+        }
+    }
+}

@@ -1,0 +1,148 @@
+//! Decides whether a finding is new, and records the reason in its [`Age`]. No other module sets an age.
+//!
+//! For a change in Git, [`Change::compare`] runs these steps on the report of the whole repository:
+//!
+//! 1. [`Change::mark_candidates`] assumes that a finding is new if the change could have caused it.
+//! 2. [`subtract`] takes that back for each finding that a base has too.
+//! 3. [`uncovered`] takes it back if a mistake in the base only hid the finding.
+//! 4. [`Change::finish_ages`] takes it back if the baseline accepts the finding.
+//!
+//! `diff` then judges the deploy of each stack, and [`deploy`] carries the ages over to those findings. A running swarm
+//! has no files to check, so [`running`] has its own method.
+
+pub(super) mod deploy;
+mod running;
+mod subtract;
+mod uncovered;
+
+use crate::analysis::tally::{Tally, is_of_leaks};
+use crate::change::{Change, Relation};
+use crate::deploy::report::{Report, StackReport};
+use crate::rules::framework::age::{Age, WhyExisting, WhyNew};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::{Finding, Origin};
+use crate::rules::framework::found::place;
+
+impl Finding {
+    /// Records the final age. Some rules are only info for an existing stack, and get their full severity if new.
+    fn settle_age(&mut self, age: Age) {
+        self.age = age;
+        if self.is_new() {
+            self.diagnostic.severity = self.highest_level();
+        }
+    }
+
+    /// Turns a candidate into an existing finding. If it already is one, it keeps the first reason.
+    fn mark_existing(&mut self, reason: WhyExisting) {
+        if self.is_new() {
+            self.age = Age::Existing(reason);
+        }
+    }
+}
+
+impl Change {
+    /// Marks each finding as new that the change could have caused. In an unchanged stack, findings below the
+    /// severity `least` are skipped, because each candidate makes its rule run on the base too.
+    pub(super) fn mark_candidates(&self, report: &mut Report, least: Severity) {
+        for stack in &mut report.stacks {
+            for finding in &mut stack.findings {
+                finding.age = self.initial_age(finding, self.relations[stack.index], least);
+            }
+        }
+    }
+
+    fn initial_age(&self, finding: &Finding, relation: Relation, least: Severity) -> Age {
+        match relation {
+            Relation::Apart => Age::Existing(WhyExisting::FilesAreUnchanged),
+            // An edit to another stack can cause a port conflict here, but not a plaintext password.
+            Relation::Bystander if self.is_local && is_of_leaks(finding.rule) => {
+                Age::Existing(WhyExisting::FilesAreUnchanged)
+            }
+            Relation::Bystander if finding.is_accepted => {
+                Age::Existing(WhyExisting::AcceptedByBaseline)
+            }
+            Relation::Bystander if finding.severity < least => {
+                Age::Existing(WhyExisting::TooMildToCompare)
+            }
+            Relation::Bystander | Relation::Reconfigured | Relation::Touched => {
+                Age::New(WhyNew::AbsentFromBase)
+            }
+            Relation::Named => Age::New(WhyNew::WholeStackCounts),
+        }
+    }
+
+    /// Applies the baseline to the remaining candidates, and makes their ages final.
+    pub(super) fn finish_ages(&self, report: &mut Report) {
+        let compared =
+            report.stacks.iter_mut().filter(|it| self.relations[it.index] < Relation::Named);
+        for finding in compared.flat_map(|stack| &mut stack.findings).filter(|it| it.is_new()) {
+            let age = if !finding.is_accepted {
+                finding.age
+            } else if finding.is_other_secret {
+                Age::New(WhyNew::ReplacesAcceptedSecret)
+            } else {
+                Age::Existing(WhyExisting::AcceptedByBaseline)
+            };
+            finding.settle_age(age);
+        }
+    }
+}
+
+/// Sets the ages of one stack's `findings`, given those of its `earlier` version.
+pub(crate) fn compare_with(earlier: &Tally, findings: &mut [Finding]) {
+    let are_absent = earlier.lacks(findings);
+    for (finding, is_absent) in findings.iter_mut().zip(are_absent) {
+        let age = match finding.origin {
+            Origin::Restart => Age::Existing(WhyExisting::CausedByAnyRestart),
+            _ => age_in_base(is_absent),
+        };
+        finding.settle_age(age);
+    }
+}
+
+fn age_in_base(is_absent: bool) -> Age {
+    if is_absent {
+        Age::New(WhyNew::AbsentFromBase)
+    } else {
+        Age::Existing(WhyExisting::PresentInBase)
+    }
+}
+
+/// Adds the findings about deploying a stack after its base to the stack's report, as new ones. If both have a finding
+/// of one rule in one location, the more severe one is kept.
+pub(crate) fn add_consequences(stack: &mut StackReport, consequences: Vec<Finding>) {
+    let age = Age::New(WhyNew::CausedByUpdate);
+    let mut added = Vec::new();
+    for consequence in consequences {
+        let is_duplicate = |known: &&mut Finding| {
+            known.is_at_place_of(&consequence) && known.severity >= consequence.severity
+        };
+        match stack.findings.iter_mut().find(is_duplicate) {
+            Some(known) if consequence.origin == Origin::Change => known.age = age,
+            Some(_) => {}
+            None => added.push(Finding { age, ..consequence }),
+        }
+    }
+
+    stack.findings.retain(|known| !added.iter().any(|it| it.is_at_place_of(known)));
+    // The spans stay valid, because both analyses add the same files to their sources in the same order.
+    stack.findings.extend(added);
+    stack.findings.sort_by(|a, b| place(a).cmp(&place(b)));
+}
+
+/// Marks the findings as new that came with a base that Docker rejects, because this change is the first to deploy
+/// them. `are_added` says which findings the last deployable version lacks. Returns the highest severity among them.
+pub(super) fn mark_never_deployed(
+    findings: &mut [Finding],
+    are_added: Vec<bool>,
+    fail_on: Severity,
+) -> Option<Severity> {
+    let mut highest = None;
+    for (finding, is_added) in findings.iter_mut().zip(are_added) {
+        if is_added && !finding.is_new() && !finding.is_accepted && finding.severity >= fail_on {
+            finding.settle_age(Age::New(WhyNew::NeverDeployed));
+            highest = highest.max(Some(finding.severity));
+        }
+    }
+    highest
+}

@@ -1,0 +1,181 @@
+//! Decides which findings a deploy adds to a running swarm.
+//!
+//! A swarm has no stack files whose findings could be subtracted. So both states are exported as stack files and
+//! checked, and whatever an export omits is missing on both sides. A finding that the exports cannot show is new if it
+//! points at a changed setting.
+
+use std::cell::OnceCell;
+
+use rustc_hash::{FxHashMap, FxHashSet};
+use swarm_plan_core::cluster::running::Running;
+use swarm_plan_core::plan::diff::{self, Change, Diff, Field};
+use swarm_plan_core::source::{Sources, Span};
+use swarm_plan_core::stack::environment::Environment;
+use swarm_plan_core::swarm::convert::{Existing, IMAGE_LABEL};
+
+use crate::analysis::contents::running;
+use crate::analysis::tally::Tally;
+use crate::analysis::{self, Analyzed, Context, Request};
+use crate::change::age::compare_with;
+use crate::deploy::Inputs;
+use crate::deploy::export::Exporter;
+use crate::models::subject::Subject;
+use crate::rules;
+use crate::rules::framework::age::{Age, WhyExisting, WhyNew};
+use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::finding::Finding;
+use crate::rules::framework::rule::{Check, Group};
+
+/// What a deploy edits in a running swarm.
+pub(super) struct SwarmEdits<'a> {
+    diff: &'a Diff<'a>,
+    sources: &'a Sources,
+    inputs: &'a Inputs,
+    /// The keys of the objects that the deploy creates.
+    created: FxHashSet<&'a str>,
+    edited_fields: Vec<&'a Field>,
+    /// Computed on first use, because it runs all rules twice.
+    exports: OnceCell<ExportComparison>,
+}
+
+impl<'a> SwarmEdits<'a> {
+    /// Collects the edits from the `diff` between the swarm and the deploy of `inputs`.
+    pub(super) fn new(diff: &'a Diff<'a>, sources: &'a Sources, inputs: &'a Inputs) -> Self {
+        let mut created = FxHashSet::default();
+        let mut edited_fields = Vec::new();
+        for change in diff.changes() {
+            if change.outcome == diff::Outcome::Create {
+                created.extend(change.key.as_deref());
+            }
+            edited_fields
+                .extend(change.fields.iter().filter(|field| is_edited(change, field, diff)));
+        }
+        Self { diff, sources, inputs, created, edited_fields, exports: OnceCell::new() }
+    }
+
+    /// Decides whether these edits introduce a finding.
+    pub(super) fn age_of(&self, finding: &Finding) -> Age {
+        if self.edited_fields.is_empty() && self.created.is_empty() {
+            return Age::Existing(WhyExisting::NotAtEditedSetting);
+        }
+        if finding.service.as_deref().is_some_and(|key| self.created.contains(key)) {
+            return Age::New(WhyNew::ServiceIsCreated);
+        }
+
+        // A snapshot stores hashes instead of passwords, so the exports would call every password new.
+        let is_about_secret = rules::has_check(finding.rule, |it| matches!(it, Check::Exposure(_)));
+        if !is_about_secret {
+            let exports = self.exports.get_or_init(|| ExportComparison::of(self.diff, self.inputs));
+            if let Some(age) = exports.age_of(finding) {
+                return age;
+            }
+        }
+
+        if self.edits_location_of(finding) {
+            Age::New(WhyNew::AtEditedSetting)
+        } else {
+            Age::Existing(WhyExisting::NotAtEditedSetting)
+        }
+    }
+
+    fn edits_location_of(&self, finding: &Finding) -> bool {
+        // A finding about a whole service, such as a missing health check, points at `image`. A new tag does not cause it.
+        let fields = self
+            .edited_fields
+            .iter()
+            .filter(|field| !is_of_image(field) || is_about_image(finding));
+        fields
+            .filter_map(|field| field.span)
+            .any(|span| is_same_entry(span, finding.span, self.sources))
+    }
+}
+
+/// The result of checking the exports from before and after a deploy.
+#[derive(Default)]
+struct ExportComparison {
+    /// The rules and subjects of the findings that both exports have.
+    in_both: FxHashSet<(&'static str, Subject)>,
+    /// For each rule and service with a finding after the deploy, whether at least one of them is new.
+    has_new_finding: FxHashMap<(&'static str, Option<String>), bool>,
+}
+
+impl ExportComparison {
+    fn of(diff: &Diff, inputs: &Inputs) -> Self {
+        // A snapshot stores hashes of values. Unchanged values are restored, so that they give the same findings.
+        let mut before = diff.running.clone();
+        for spec in diff.specs.services.values() {
+            if let Some(old) = before.services.get_mut(&spec.name) {
+                old.spec = diff::revealed(&old.spec, spec);
+            }
+        }
+
+        let old = analyze_export(before, inputs).report.findings;
+        let mut new = analyze_export(running(diff.name, diff.specs), inputs).report.findings;
+        compare_with(&Tally::of(&old), &mut new);
+
+        let mut comparison = Self::default();
+        for finding in new.iter().filter(|it| it.highest_level() >= Severity::Warning) {
+            let key = (finding.rule, finding.service.clone());
+            *comparison.has_new_finding.entry(key).or_default() |= finding.is_new();
+            if !finding.is_new() {
+                comparison
+                    .in_both
+                    .extend(finding.subjects.iter().map(|it| (finding.rule, it.clone())));
+            }
+        }
+        comparison
+    }
+
+    /// Returns the age of a finding in the real files, or `None` if the export has none for its rule and service.
+    fn age_of(&self, finding: &Finding) -> Option<Age> {
+        let has_new_finding =
+            *self.has_new_finding.get(&(finding.rule, finding.service.clone()))?;
+        let is_in_both =
+            |subject: &Subject| self.in_both.contains(&(finding.rule, subject.clone()));
+        Some(if has_new_finding && !finding.subjects.iter().any(is_in_both) {
+            Age::New(WhyNew::AbsentFromSwarm)
+        } else {
+            Age::Existing(WhyExisting::PresentInSwarm)
+        })
+    }
+}
+
+fn is_about_image(finding: &Diagnostic) -> bool {
+    rules::find(finding.rule).is_some_and(|it| it.rule.group == Group::Image)
+}
+
+/// Whether two spans are in one YAML entry. A finding can be at the key of a value, but a line in flow style has
+/// several entries.
+fn is_same_entry(one: Span, other: Span, sources: &Sources) -> bool {
+    let between = one.end().min(other.end())..one.start().max(other.start());
+    let text = sources.get(one.source).text.get(between).unwrap_or_default();
+    one.source == other.source && !text.contains([',', '\n'])
+}
+
+fn is_of_image(field: &Field) -> bool {
+    field.name == "image" || field.path.contains("Placement.Platforms")
+}
+
+/// Whether a field differs because of the stack file. An image also changes when its tag moves.
+fn is_edited(change: &Change, field: &Field, diff: &Diff) -> bool {
+    let old = diff.running.services.get(&change.name).map(|it| &it.spec);
+    let new = change.key.as_ref().and_then(|key| diff.specs.services.get(key));
+    let [old, new] = [old, new].map(|spec| spec.and_then(|it| it.labels.get(IMAGE_LABEL)));
+    field.outcome != diff::Outcome::Unknown && (!is_of_image(field) || old != new)
+}
+
+/// Exports the stack of `inputs` from a state, and runs the rules on it.
+fn analyze_export(state: Running, inputs: &Inputs) -> Analyzed {
+    let mut sources = inputs.sources.clone();
+    let text = Exporter::with_defaults(state).export(&inputs.name, true);
+    let request = Request {
+        files: &[sources.add("export", text)],
+        environment: &Environment::default(),
+        existing: &Existing::default(),
+        cluster: None,
+        inventory: &[],
+        ..inputs.request()
+    };
+    let context = Context::plain(request, &inputs.deploy.neighbors);
+    analysis::findings_of(vec![(&mut sources, context)]).pop().unwrap_or_default()
+}

@@ -1,0 +1,172 @@
+//! Explains the result of a comparison in the debug log.
+//!
+//! The log has paths, commits, rule IDs, keys and our own words, but no values. A stack is identified by its files,
+//! because its name can come from a variable.
+
+use std::fmt::Display;
+use std::sync::Arc;
+
+use log::{Level, debug, log_enabled};
+use swarm_plan_core::plan::diff::{Diff, Outcome};
+use swarm_plan_core::source::Sources;
+
+use crate::analysis::Judgment;
+use crate::analysis::debug_log::rule_and_location;
+use crate::analysis::outcome::{DeploySign, sign};
+use crate::change::{Change, Relation};
+use crate::deploy::report::Report;
+use crate::deploy::{StackDeploy, relative};
+use crate::repository::disk::revision::Revision;
+use crate::rules::framework::age::Age;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Finding;
+
+/// Logs a statement about one stack.
+pub(super) fn stack(deploy: &StackDeploy, statement: impl Display) {
+    debug!("stack {}: {statement}", files_of(deploy));
+}
+
+fn files_of(deploy: &StackDeploy) -> String {
+    let files: Vec<_> =
+        deploy.files.iter().map(|file| relative(file.clone()).display().to_string()).collect();
+    files.join(" + ")
+}
+
+/// Logs what the change is compared with.
+pub(super) fn bases(revisions: &[Arc<Revision>]) {
+    if revisions.is_empty() {
+        debug!("there is no base, so all findings count as new");
+    }
+    for (index, revision) in revisions.iter().enumerate() {
+        let role = if index == 0 { "the base" } else { "another base of this merge" };
+        match revision.commit() {
+            Some(commit) => debug!("{role} is commit {commit:.8}"),
+            None => debug!("{role} is not a commit, but a directory or the index"),
+        }
+    }
+}
+
+/// Logs how the change affects each of `today`'s stacks, and what it does outside them.
+pub(super) fn relations(change: &Change, today: &[StackDeploy]) {
+    if !log_enabled!(Level::Debug) {
+        return;
+    }
+
+    for (index, (deploy, relation)) in today.iter().zip(&change.relations).enumerate() {
+        let is_added = change.bases.first().is_some_and(|base| base.version(index).is_none());
+        let statement = match relation {
+            Relation::Apart => "the change does not affect it",
+            Relation::Bystander => "it is unchanged, but the rest of the change could affect it",
+            Relation::Reconfigured => "it is unchanged, except for its settings, nodes or script",
+            Relation::Touched if is_added => "the base does not have it",
+            Relation::Touched => "its files or its deploy command have changed",
+            Relation::Named => "all of its findings count",
+        };
+        stack(deploy, statement);
+    }
+    for (deploy, _) in change.removed() {
+        stack(deploy, "only the base has it");
+    }
+    for loose in &change.loose {
+        for finding in &loose.report.findings {
+            debug!(
+                "{} is new, and belongs to no current stack",
+                rule_and_location(finding, &loose.report.sources)
+            );
+        }
+    }
+}
+
+/// Logs why each finding is new or not, except for existing ones at the info level.
+pub(super) fn ages(report: &Report) {
+    if !log_enabled!(Level::Debug) {
+        return;
+    }
+    for stack in &report.stacks {
+        for finding in
+            stack.findings.iter().filter(|it| it.is_new() || it.severity > Severity::Info)
+        {
+            debug!("{} is {}", rule_and_location(finding, &stack.sources), age_of(finding));
+        }
+    }
+}
+
+fn age_of(finding: &Finding) -> String {
+    match finding.final_age() {
+        Age::New(reason) => format!("new, because {}", reason.explanation()),
+        Age::Existing(reason) => format!("not new, because {}", reason.explanation()),
+        Age::Undecided => "not new".to_owned(),
+    }
+}
+
+/// Logs the findings that are only warnings, because the base might not be what runs.
+pub(super) fn uncertain_base(warnings: &[Finding], sources: &Sources) {
+    for warning in warnings {
+        debug!(
+            "{} is only a warning, because the base might never have been deployed in full",
+            rule_and_location(warning, sources)
+        );
+    }
+}
+
+/// Logs what the deploy of a stack changes, and which findings decide its status.
+pub(super) fn deploy_outcome(deploy: &StackDeploy, outcome: &Judgment, sources: &Sources) {
+    if !log_enabled!(Level::Debug) {
+        return;
+    }
+    if let Some(diff) = &outcome.diff {
+        changed_objects(deploy, diff);
+    }
+
+    let concerns = outcome.concerns();
+    for concern in &concerns {
+        let finding = rule_and_location(concern.finding, sources);
+        let status = symbol(concern.sign);
+        stack(
+            deploy,
+            format!("{finding} gives the status {status}; it is {}", age_of(concern.finding)),
+        );
+    }
+
+    let fails_without_findings =
+        sign(outcome.diff.as_ref(), outcome.plan.as_ref(), []) == DeploySign::Fails;
+    if fails_without_findings {
+        stack(deploy, "the status is ✗, because Docker will stop or a task cannot run");
+    } else if concerns.is_empty() {
+        stack(deploy, "the status is ✓, because no finding affects this deploy");
+    }
+}
+
+/// Logs the key of each changed object, and the top-level settings in which it differs.
+fn changed_objects(deploy: &StackDeploy, diff: &Diff) {
+    for change in diff.changes().filter(|it| it.outcome > Outcome::Ignored) {
+        // The rest of a field's name can have a value, as the name of a label can.
+        let is_separator = |character: char| !character.is_alphabetic() && character != '_';
+        let mut settings: Vec<_> = change
+            .fields
+            .iter()
+            .filter_map(|field| field.name.split(is_separator).next())
+            .collect();
+        settings.dedup();
+
+        let key = change.key.as_deref().unwrap_or("without a key");
+        stack(
+            deploy,
+            format!(
+                "{:?} {key} has the outcome {:?}; changed settings: [{}]",
+                change.object,
+                change.outcome,
+                settings.join(", ")
+            ),
+        );
+    }
+}
+
+fn symbol(status: DeploySign) -> char {
+    match status {
+        DeploySign::Works => '✓',
+        DeploySign::Unknown => '?',
+        DeploySign::Risk => '!',
+        DeploySign::Fails => '✗',
+    }
+}

@@ -1,0 +1,106 @@
+//! Recognizes deploys that fail only for reasons that were there before, which `diff --new` lets pass.
+
+use rustc_hash::FxHashSet;
+use swarm_plan_core::cluster::running::VersionState;
+use swarm_plan_core::plan::diff::{self, Change, Diff, Remark};
+use swarm_plan_core::plan::{Cause, Plan, Problem};
+use swarm_plan_core::swarm::spec::Mode;
+
+use crate::analysis::Judgment;
+use crate::analysis::outcome::{DeploySign, failures};
+use crate::rules;
+use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::finding::Finding;
+use crate::rules::framework::rule::{Group, Stops};
+
+/// Whether nothing keeps a deploy from succeeding that did not do so before the change, or that a comment accepts.
+pub(crate) fn has_only_old_failures(outcome: &Judgment) -> bool {
+    let can_fail = |it: &Diagnostic, stops| {
+        it.severity >= Severity::Warning
+            && (stops != Stops::Nothing || rules::traits(it.rule).depends_on_capacity)
+    };
+    let findings = outcome.report.findings.iter();
+    let causes: Vec<_> =
+        findings.filter(|it| can_fail(it, it.stops) || it.fails_deploy()).collect();
+    let has_new_failure =
+        causes.iter().any(|it| it.is_new() && (it.fails_deploy() || it.stops == Stops::Deploy));
+    if has_new_failure {
+        return false;
+    }
+
+    let has_old_failure = causes.iter().any(|it| !it.is_new() && it.fails_deploy());
+    let mut accepted = outcome.report.silenced.iter().map(|it| &it.diagnostic);
+    has_old_failure || accepted.any(|it| can_fail(it, rules::traits(it.rule).stops))
+}
+
+/// The services of a running swarm that are already down, and that a deploy neither changes nor resumes updating.
+#[derive(Debug, Default)]
+pub(crate) struct ExistingOutage<'a> {
+    /// Their keys in the stack file.
+    keys: FxHashSet<&'a str>,
+    /// The keys of the failing services that the deploy scales to zero, which ends their crashes.
+    stopped: FxHashSet<&'a str>,
+}
+
+impl<'a> ExistingOutage<'a> {
+    pub(crate) fn of(diff: &'a Diff) -> Self {
+        let resumes = |it: &Remark| matches!(it, Remark::Resumes { .. } | Remark::MayResume);
+        let is_left_alone = |it: &&Change| it.fields.is_empty() && !it.remarks.iter().any(resumes);
+        let is_down = |change: &&Change| {
+            diff.running.services.get(&change.name).is_some_and(|service| {
+                service.shortfall_among(None, Some(diff.running)).is_some()
+                    || change.remarks.iter().any(|it| matches!(it, Remark::NotRunning { .. }))
+                    || rules::ended_server(service, diff).is_some()
+            })
+        };
+
+        let services = diff.changes().filter(|it| it.object == diff::Object::Service);
+        let down = services.filter(is_left_alone).filter(is_down);
+        let stopped = diff.specs.services.iter().filter(|(_, spec)| {
+            let running = diff.running.services.get(&spec.name);
+            matches!(&spec.mode, Mode::Replicated(it) if it.replicas == Some(0))
+                && running.is_some_and(|it| it.versions().current() == VersionState::Failed)
+        });
+
+        Self {
+            keys: down.filter_map(|it| it.key.as_deref()).collect(),
+            stopped: stopped.map(|(key, _)| key.as_str()).collect(),
+        }
+    }
+
+    /// Whether a finding only says that one of these services does not run, or why.
+    pub(crate) fn explains(&self, finding: &Finding) -> bool {
+        let group = rules::find(finding.rule).map(|it| it.rule.group);
+        let is_about_tasks = match finding.stops {
+            Stops::Deploy => false,
+            Stops::Tasks => true,
+            Stops::Nothing => matches!(group, Some(Group::Rollout | Group::Placement)),
+        };
+        let is_about_clients =
+            finding.can_be_planned() && matches!(group, Some(Group::Network | Group::References));
+
+        finding.service.as_deref().is_some_and(|key| {
+            is_about_tasks && self.keys.contains(key)
+                || is_about_clients && self.stopped.contains(key)
+        })
+    }
+
+    /// Whether there is an outage, and nothing else keeps the deploy from succeeding.
+    pub(crate) fn is_only_failure(&self, outcome: &Judgment) -> bool {
+        !self.keys.is_empty()
+            && outcome.diff.as_ref().is_some_and(Diff::succeeds)
+            && outcome
+                .concerns()
+                .iter()
+                .all(|it| it.sign < DeploySign::Fails || self.explains(it.finding))
+            && outcome
+                .plan
+                .iter()
+                .all(|plan| failures(plan).into_iter().all(|it| self.causes(it, plan)))
+    }
+
+    fn causes(&self, problem: Problem, plan: &Plan) -> bool {
+        matches!(problem.cause, Cause::Pending | Cause::Rejected)
+            && plan.services[problem.at].key.is_some_and(|it| self.keys.contains(it))
+    }
+}

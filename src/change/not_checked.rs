@@ -1,0 +1,80 @@
+//! Lists what a comparison could not check.
+
+use rustc_hash::FxHashSet;
+use swarm_plan_core::plan::diff::{self, Diff, Object};
+use swarm_plan_core::source::Sources;
+use swarm_plan_core::stack::Stack;
+
+use crate::analysis::not_checked::{Kind, NotChecked};
+use crate::analysis::outcome::starts_tasks;
+use crate::change::history::FixedRejection;
+use crate::change::old_state::OldState;
+use crate::deploy::{Inputs, lookups};
+use crate::remote::engine::may_hide_objects;
+use crate::rules::framework::change::ChangeFacts;
+
+/// Returns the checks that could not be made for the services that change.
+pub(crate) fn not_checked(
+    inputs: &Inputs,
+    old: &OldState,
+    stack: &Stack,
+    sources: &Sources,
+    diff: &Diff,
+    change: &ChangeFacts,
+    is_placed: bool,
+) -> NotChecked {
+    let changed = started_services(diff);
+    let mut part = stack.clone();
+    part.services.retain(|it| changed.contains(it.name.value.as_str()));
+    let mut gaps = inputs.not_checked(&part, sources, is_placed);
+
+    // A lookup also decides whether an unchanged service restarts.
+    gaps.add(Kind::ImageLookups, lookups::failures(stack, sources));
+    if may_hide_objects(&old.running.name) {
+        let created = diff.changes().filter(|it| it.outcome == diff::Outcome::Create);
+        gaps.add(Kind::HiddenObjects, created.map(|it| &it.name));
+    }
+    if inputs.deploy.method.tool().has_switches() {
+        add_unknown_switches(&mut gaps, inputs, old, diff);
+    }
+
+    // Both sides have the same name, whatever it is.
+    if old.stack.is_some() {
+        gaps.remove(Kind::StackName);
+    }
+    if changed.is_empty() {
+        for kind in [Kind::ExternalNetworks, Kind::ExternalSecrets, Kind::ExternalConfigs] {
+            gaps.remove(kind);
+        }
+    }
+
+    gaps.add(Kind::ChangedFiles, &change.unfollowed);
+    gaps.add(Kind::ChangedFiles, change.stale_configs.values().flatten());
+    gaps.add_lost(&change.lost, &inputs.deploy.label());
+    let lacks_history = old.fixed_rejection == Some(FixedRejection::WithoutHistory);
+    if lacks_history || old.stack.as_ref().is_some_and(|it| it.is_refused) {
+        gaps.add(Kind::RunningState, [&inputs.name]);
+    }
+    gaps
+}
+
+/// Returns the keys of the services of which a deploy may start a task.
+fn started_services<'a>(diff: &'a Diff) -> FxHashSet<&'a str> {
+    let services = diff.changes().filter(|it| it.object == Object::Service && starts_tasks(it));
+    services.filter_map(|it| it.key.as_deref()).collect()
+}
+
+/// Adds the services whose fate depends on a switch of the deploy tool that is not known.
+fn add_unknown_switches(gaps: &mut NotChecked, inputs: &Inputs, old: &OldState, diff: &Diff) {
+    let flags = inputs.deploy.flags();
+    if flags.prune.is_none() {
+        let left = diff.left.iter().filter(|it| it.object == Object::Service);
+        gaps.add(Kind::PruneSwitch, left.map(|it| &it.name));
+    }
+
+    if flags.resolve_image.is_none() && old.stack.is_none() {
+        let services = diff.changes().filter(|it| it.object == Object::Service);
+        let kept = services.filter(|it| it.outcome < diff::Outcome::Create);
+        gaps.add(Kind::PullSwitch, kept.map(|it| &it.name));
+    }
+}

@@ -1,0 +1,77 @@
+//! Reads inputs that a comparison can do without. If one cannot be read, the debug log says so.
+
+use std::io::{self, ErrorKind};
+use std::path::Path;
+
+use log::debug;
+use swarm_plan_core::source::{Files, decode};
+
+use crate::deploy::Error;
+use crate::repository::disk::shown;
+
+/// Replaces `Result::ok` where an error must leave a trace.
+pub(super) trait OrLog<T> {
+    /// Returns the value, or else logs the `consequence` of doing without it, followed by the error.
+    fn or_log(self, consequence: &str) -> Option<T>;
+}
+
+impl<T> OrLog<T> for Result<T, Error> {
+    fn or_log(self, consequence: &str) -> Option<T> {
+        self.inspect_err(|error| log_error(consequence, error)).ok()
+    }
+}
+
+impl<T> OrLog<T> for io::Result<T> {
+    fn or_log(self, consequence: &str) -> Option<T> {
+        self.inspect_err(|error| debug!("{consequence}: {}", error.kind())).ok()
+    }
+}
+
+/// Logs the `consequence` of an error, followed by its cause.
+pub(super) fn log_error(consequence: &str, error: &Error) {
+    match error {
+        Error::Read { path, source } => {
+            debug!("{consequence}: cannot read {}: {}", shown(path), source.kind())
+        }
+        Error::Decode { path, .. } => debug!("{consequence}: {} is not text", shown(path)),
+        // The first part of such a message names the input. The details can quote it.
+        Error::Invalid(message) => debug!(
+            "{consequence}: invalid input ({})",
+            message.split(": ").next().unwrap_or_default()
+        ),
+    }
+}
+
+/// Returns the result of reading `path`, or `None` if that failed. A file that only one version has is not logged.
+pub(super) fn if_readable(result: io::Result<Vec<u8>>, path: &Path) -> Option<Vec<u8>> {
+    let log = |error: &io::Error| {
+        let is_absent = matches!(
+            error.kind(),
+            ErrorKind::NotFound
+                | ErrorKind::NotADirectory
+                | ErrorKind::InvalidFilename
+                | ErrorKind::InvalidInput
+        );
+        if !is_absent {
+            debug!("cannot read {}, so it counts as missing: {}", shown(path), error.kind());
+        }
+    };
+    result.inspect_err(log).ok()
+}
+
+/// Returns the content of the file at an absolute `path`, unless it is missing or unreadable.
+pub(super) fn bytes(tree: &dyn Files, path: &Path) -> Option<Vec<u8>> {
+    if_readable(tree.read(path), path)
+}
+
+/// Like [`bytes`], for a text file.
+pub(super) fn text(tree: &dyn Files, path: &Path) -> Option<String> {
+    decode(bytes(tree, path)?)
+        .inspect_err(|_| debug!("{} is not text, so it is not analyzed", shown(path)))
+        .ok()
+}
+
+/// Whether two trees have different content at `path`, or only one has a file there.
+pub(super) fn differs(old: &dyn Files, new: &dyn Files, path: &Path) -> bool {
+    bytes(old, path) != bytes(new, path)
+}

@@ -1,0 +1,48 @@
+//! Prepares one version of a stack, and judges its deploy after an earlier state.
+
+use swarm_plan_core::plan::diff::Diff;
+use swarm_plan_core::source::Sources;
+use swarm_plan_core::stack::Stack;
+
+use crate::analysis::judge::judge_change;
+use crate::analysis::{self, Context, Judgment, Prepared, Scope};
+use crate::deploy::Inputs;
+use crate::deploy::refused::Refused;
+use crate::rules::framework::change::ChangeFacts;
+
+/// A simulated deploy.
+pub(super) struct TrialDeploy<'a> {
+    pub inputs: &'a Inputs,
+    /// The stack and its sources, if they have already been loaded.
+    pub parsed: Option<(Sources, Stack)>,
+    /// Includes the state of the swarm before the deploy.
+    pub context: Context<'a>,
+    pub scope: Scope,
+    /// Whether to judge the valid parts of files that Docker rejects, instead of failing.
+    pub allows_rejection: bool,
+    /// Returns what the deploy changes beyond its specs, which the rules about a change need.
+    pub observe: &'a dyn Fn(&Prepared, &Diff) -> ChangeFacts,
+}
+
+impl TrialDeploy<'_> {
+    /// Runs the rules and passes the outcome to `work`. It borrows from local data, so it cannot be returned.
+    ///
+    /// # Errors
+    ///
+    /// If Docker rejects the stack files, unless that is allowed.
+    pub(super) fn run<T>(
+        self,
+        work: impl FnOnce(&Prepared, Judgment, &Sources) -> T,
+    ) -> Result<T, Box<Refused>> {
+        let (mut sources, stack) = self.inputs.to_prepare(self.parsed);
+        let mut prepared =
+            analysis::prepare(&mut sources, Context { loaded: Some(&stack), ..self.context });
+        if !self.allows_rejection {
+            prepared = Refused::unless(prepared, &sources)?;
+        }
+
+        let outcome =
+            judge_change(&prepared, &sources, self.scope, &|diff| (self.observe)(&prepared, diff));
+        Ok(work(&prepared, outcome, &sources))
+    }
+}
