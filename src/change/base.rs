@@ -20,7 +20,7 @@ pub(super) struct Base {
     /// Those are chosen that are the past of one of today's chosen stacks, or that are missing today.
     pub stacks: Stacks,
     /// The past of each of today's chosen stacks.
-    pub pasts: Vec<Past>,
+    pub predecessors: Vec<Past>,
     /// The stacks that are gone today.
     pub removed: Vec<Removed>,
 }
@@ -36,16 +36,16 @@ pub(super) struct Removed {
 /// Where the earlier findings of a stack are. Holds an index into the chosen stacks of the base.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Past {
-    Own(usize),
+    SameStack(usize),
     /// The stack is new, but this one had one of its files.
-    OfFile(usize),
+    SharedFile(usize),
     None,
 }
 
 impl Past {
     pub(super) fn index(self) -> Option<usize> {
         match self {
-            Self::Own(index) | Self::OfFile(index) => Some(index),
+            Self::SameStack(index) | Self::SharedFile(index) => Some(index),
             Self::None => None,
         }
     }
@@ -65,7 +65,8 @@ impl Base {
         mut project: Option<&mut Project>,
     ) -> Result<Self, Error> {
         let mut olds = earlier.deploys()?;
-        let mut pasts = find_pasts(&mut earlier, &mut olds, &mut today.chosen, request)?;
+        let mut predecessors =
+            find_predecessors(&mut earlier, &mut olds, &mut today.chosen, request)?;
         // A stack that exists today must not count as missing, even if it is not chosen.
         earlier.pair(&today.others);
 
@@ -75,7 +76,7 @@ impl Base {
             if let Some(mut kept) = project.as_mut().and_then(|it| kept(&olds[index], today, it)) {
                 (request.apply_options)(&mut kept);
                 today.chosen.push(kept);
-                pasts.push(Past::Own(index));
+                predecessors.push(Past::SameStack(index));
             } else {
                 missing.push(index);
             }
@@ -85,15 +86,18 @@ impl Base {
         let mut removed = Vec::new();
         if let Some(project) = project {
             for &index in &missing {
-                if let Some(may_keep_name) = may_keep_name(&olds[index], today, &pasts, project) {
+                if let Some(may_keep_name) =
+                    may_keep_name(&olds[index], today, &predecessors, project)
+                {
                     removed.push(Removed { index, may_keep_name });
                 }
             }
         }
 
-        let chosen: BTreeSet<_> = pasts.iter().filter_map(|it| it.index()).chain(missing).collect();
+        let chosen: BTreeSet<_> =
+            predecessors.iter().filter_map(|it| it.index()).chain(missing).collect();
         let stacks = stacks_of_commit(olds, &chosen, earlier.texts(), request);
-        let mut base = Self { stacks, pasts, removed };
+        let mut base = Self { stacks, predecessors, removed };
         base.renumber(&chosen);
         Ok(base)
     }
@@ -101,8 +105,8 @@ impl Base {
     /// Turns the indexes among all stacks of the commit into indexes among the `chosen` ones.
     fn renumber(&mut self, chosen: &BTreeSet<usize>) {
         let new_indexes: BTreeMap<usize, usize> = chosen.iter().copied().zip(0..).collect();
-        for past in &mut self.pasts {
-            if let Past::Own(index) | Past::OfFile(index) = past {
+        for past in &mut self.predecessors {
+            if let Past::SameStack(index) | Past::SharedFile(index) = past {
                 *index = new_indexes[index];
             }
         }
@@ -113,7 +117,7 @@ impl Base {
 
     /// Returns the earlier version of today's stack with this index.
     pub(super) fn version(&self, index: usize) -> Option<&StackDeploy> {
-        let Past::Own(own) = self.pasts[index] else { return None };
+        let Past::SameStack(own) = self.predecessors[index] else { return None };
         Some(&self.stacks.chosen[own])
     }
 
@@ -145,7 +149,7 @@ impl Base {
         {
             Relation::Reconfigured
         } else if is_same && old.unknown == new.unknown {
-            Relation::Apart
+            Relation::Unaffected
         } else {
             Relation::Bystander
         }
@@ -160,18 +164,18 @@ impl Base {
 
 /// Returns the past of each of today's `chosen` stacks, with indexes into `olds`. If the user names a stack that the
 /// search of the commit did not find, its earlier version is added to `olds`.
-fn find_pasts(
+fn find_predecessors(
     earlier: &mut EarlierProject,
     olds: &mut Vec<StackDeploy>,
     chosen: &mut [StackDeploy],
     request: &Request,
 ) -> Result<Vec<Past>, Error> {
     let are_named = request.directory.is_none();
-    let mut pasts = Vec::new();
+    let mut predecessors = Vec::new();
     for (mut own, new) in earlier.pair(chosen).into_iter().zip(chosen) {
         if own.is_none()
             && are_named
-            && let Some(loose) = earlier.loose(new)?
+            && let Some(loose) = earlier.deploy_of_same_files(new)?
         {
             own = Some(olds.len());
             olds.push(loose);
@@ -180,13 +184,13 @@ fn find_pasts(
         if let Some(index) = own {
             let old = &mut olds[index];
             new.name = new.name.take().or_else(|| old.name.clone());
-            old.choose_like(new);
-            pasts.push(Past::Own(index));
+            old.copy_selection_from(new);
+            predecessors.push(Past::SameStack(index));
         } else {
-            pasts.push(earlier.sharing_a_file(new).map_or(Past::None, Past::OfFile));
+            predecessors.push(earlier.sharing_a_file(new).map_or(Past::None, Past::SharedFile));
         }
     }
-    Ok(pasts)
+    Ok(predecessors)
 }
 
 /// Prepares the `deploys` of a commit for a report on those with the `wanted` indexes.
@@ -199,7 +203,7 @@ fn stacks_of_commit(
     let mut chosen = Vec::new();
     let mut others = Vec::new();
     for (index, deploy) in deploys.into_iter().enumerate() {
-        let mut deploy = shown(deploy);
+        let mut deploy = with_relative_paths(deploy);
         deploy.nodes = request.nodes.clone().or(deploy.nodes);
         if wanted.contains(&index) {
             (request.apply_options)(&mut deploy);
@@ -223,7 +227,7 @@ fn stacks_of_commit(
 }
 
 /// Returns a deploy with its paths as the user sees them.
-fn shown(mut deploy: StackDeploy) -> StackDeploy {
+fn with_relative_paths(mut deploy: StackDeploy) -> StackDeploy {
     deploy.nodes = deploy.nodes.map(relative);
     deploy.skipped_nodes = deploy.skipped_nodes.map(|it| it.map(relative));
     deploy.map_paths(relative)
@@ -252,7 +256,7 @@ fn kept(old: &StackDeploy, today: &Stacks, project: &mut Project) -> Option<Stac
 
     kept.configured_in(project, &mut Inventories::default(), files)
         .or_log("a stack that discovery no longer finds counts as removed")
-        .map(shown)
+        .map(with_relative_paths)
 }
 
 /// Returns whether one of today's deploys may have the name of a removed stack, or `None` if one certainly takes its
@@ -260,12 +264,12 @@ fn kept(old: &StackDeploy, today: &Stacks, project: &mut Project) -> Option<Stac
 fn may_keep_name(
     old: &StackDeploy,
     today: &Stacks,
-    pasts: &[Past],
+    predecessors: &[Past],
     project: &Project,
 ) -> Option<bool> {
     let is_guess = |it: &StackDeploy| it.name.is_none() || it.unknown.name;
     let name = old.stack_name();
-    let old = shown(old.clone());
+    let old = with_relative_paths(old.clone());
 
     let mut may_keep = is_guess(&old) || !project.given_up.is_empty();
     for (at, new) in today.chosen.iter().chain(&today.others).enumerate() {
@@ -274,7 +278,7 @@ fn may_keep_name(
             return None;
         }
 
-        let is_new = pasts.get(at).is_some_and(|it| !matches!(it, Past::Own(_)));
+        let is_new = predecessors.get(at).is_some_and(|it| !matches!(it, Past::SameStack(_)));
         may_keep |= has_name || is_guess(new) && (is_new || new.script().is_some());
     }
     Some(may_keep)
@@ -287,7 +291,7 @@ impl StackDeploy {
     }
 
     /// Gives this earlier version what follows from the way in which the user has chosen `new`.
-    fn choose_like(&mut self, new: &Self) {
+    fn copy_selection_from(&mut self, new: &Self) {
         if new.has_known_inputs {
             *self = std::mem::take(self).with_known_inputs();
             self.strict |= new.strict;

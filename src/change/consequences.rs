@@ -61,7 +61,7 @@ impl Consequences {
     fn move_findings_to(&mut self, stack: &mut StackReport, relation: Relation) {
         let mut findings = std::mem::take(&mut self.findings);
         let is_old = |own: &Finding| {
-            relation == Relation::Named
+            relation == Relation::CountsInFull
                 || stack.findings.iter().any(|it| !it.is_new() && it.is_at_place_of(own))
         };
         findings.retain(|it| it.origin == Origin::Change || !is_old(it));

@@ -55,12 +55,12 @@ pub(super) fn relations(change: &Change, today: &[StackDeploy]) {
     for (index, (deploy, relation)) in today.iter().zip(&change.relations).enumerate() {
         let is_added = change.bases.first().is_some_and(|base| base.version(index).is_none());
         let statement = match relation {
-            Relation::Apart => "the change does not affect it",
+            Relation::Unaffected => "the change does not affect it",
             Relation::Bystander => "it is unchanged, but the rest of the change could affect it",
             Relation::Reconfigured => "it is unchanged, except for its settings, nodes or script",
             Relation::Touched if is_added => "the base does not have it",
             Relation::Touched => "its files or its deploy command have changed",
-            Relation::Named => "all of its findings count",
+            Relation::CountsInFull => "all of its findings count",
         };
         stack(deploy, statement);
     }

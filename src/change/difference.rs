@@ -81,10 +81,10 @@ impl Change {
         // Decide which findings are new, and count those that the change fixes.
         let (earlier, fully_checked) = base.report(today, report, relations);
         let mut gone = base.subtract(&earlier, &fully_checked, report, relations);
-        self.unmark_uncovered(&earlier, today, report);
+        self.keep_hidden_findings_old(&earlier, today, report);
         let base = &self.bases[0];
         excuses::confirm_refusals(base, today, &earlier, report);
-        base.drop_unread(&earlier, report, &mut gone);
+        base.drop_unverified_fixes(&earlier, report, &mut gone);
         difference.repaired = repaired(&gone, report);
 
         // Each deploy is later simulated on its own, and needs to know what its neighbors ran before.
@@ -94,7 +94,7 @@ impl Change {
         for (index, routes) in base.routes(&earlier, today, report, relations) {
             difference.facts.entry(index).or_default().routes = routes;
         }
-        base.describe(earlier, today, report, &self.paths.searched, &mut difference);
+        base.compare_inputs(earlier, today, report, &self.paths.searched, &mut difference);
         difference
     }
 
@@ -156,11 +156,11 @@ impl Base {
         report: &'a Report,
     ) -> impl Iterator<Item = (&'a StackReport, &'a StackReport)> {
         let stacks = report.stacks.iter();
-        stacks.filter_map(|new| Some((earlier.stack(self.pasts[new.index].index()?)?, new)))
+        stacks.filter_map(|new| Some((earlier.stack(self.predecessors[new.index].index()?)?, new)))
     }
 
     /// Removes the findings that may be `gone` only because less of a proxy can be read today.
-    fn drop_unread(&self, earlier: &Report, report: &Report, gone: &mut Vec<Entry>) {
+    fn drop_unverified_fixes(&self, earlier: &Report, report: &Report, gone: &mut Vec<Entry>) {
         let pairs = self.pairs(earlier, report);
         let obscured = pairs.filter(|(old, new)| new.unread_routing > old.unread_routing);
         let obscured: BTreeSet<_> = obscured.map(|(_, new)| new.index as u64).collect();
@@ -222,15 +222,15 @@ impl Base {
     ) -> impl Iterator<Item = &StackDeploy> {
         let judged: BTreeSet<usize> =
             self.pairs(earlier, report).map(|(old, _)| old.index).collect();
-        let chosen = self.pasts.iter().filter_map(move |past| match past {
-            Past::Own(index) if !judged.contains(index) => Some(&self.stacks.chosen[*index]),
+        let chosen = self.predecessors.iter().filter_map(move |past| match past {
+            Past::SameStack(index) if !judged.contains(index) => Some(&self.stacks.chosen[*index]),
             _ => None,
         });
         chosen.chain(&self.stacks.others)
     }
 
     /// Adds what the `earlier` report says about the gaps of today's stacks.
-    fn describe(
+    fn compare_inputs(
         &self,
         earlier: Report,
         today: &Stacks,

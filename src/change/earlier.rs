@@ -175,7 +175,10 @@ impl EarlierProject {
 
     /// A deploy like `new` of the files that it had in the revision, if all existed. Fails if their settings cannot
     /// be read.
-    pub(super) fn loose(&mut self, new: &StackDeploy) -> Result<Option<StackDeploy>, Error> {
+    pub(super) fn deploy_of_same_files(
+        &mut self,
+        new: &StackDeploy,
+    ) -> Result<Option<StackDeploy>, Error> {
         let files = self.old_paths(new);
         if files.iter().any(|it| self.files.binary_search(it).is_err()) {
             return Ok(None);
@@ -232,7 +235,7 @@ impl EarlierProject {
     ) -> Result<Option<StackDeploy>, Error> {
         let old = match index {
             Some(index) => Some(self.deploy(index)?),
-            None if names_stacks => self.loose(new)?,
+            None if names_stacks => self.deploy_of_same_files(new)?,
             None => None,
         };
         new.name = new.name.take().or_else(|| old.as_ref()?.name.clone());

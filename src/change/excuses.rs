@@ -16,9 +16,9 @@ use crate::rules::framework::rule::Stops;
 
 /// Ties a stack to those whose port the change gives it. Unrelated stacks with a common port are otherwise taken to be
 /// in different swarms.
-pub(super) fn keep_swarms(base: &mut Base, today: &mut Stacks, relations: &[Relation]) {
+pub(super) fn mark_disputed_ports(base: &mut Base, today: &mut Stacks, relations: &[Relation]) {
     for at in stacks_with_disputed_ports(base, today, relations) {
-        if let Some(Past::Own(old)) = base.pasts.get(at) {
+        if let Some(Past::SameStack(old)) = base.predecessors.get(at) {
             base.stacks.chosen[*old].has_disputed_port = true;
         }
         if let Some(deploy) = today.chosen.iter_mut().chain(&mut today.others).nth(at) {
@@ -83,7 +83,7 @@ fn is_refusal(finding: &Finding) -> bool {
 /// to repair then, so they are unlikely to repair these.
 pub(super) fn confirm_refusals(base: &Base, today: &Stacks, earlier: &Report, report: &mut Report) {
     for stack in &mut report.stacks {
-        let Past::Own(old) = base.pasts[stack.index] else { continue };
+        let Past::SameStack(old) = base.predecessors[stack.index] else { continue };
         let deploy = &today.chosen[stack.index];
         // The owner says that this program changes the files, so it can also repair what is new.
         if deploy.rendering.rewritten_by.is_some() {

@@ -19,7 +19,7 @@ use crate::repository::disk::revision::Revision;
 use crate::repository::disk::{Checkout, ReadAhead};
 use crate::rules::framework::change::{LostInput, UnreadEnvFile};
 
-fn shown(path: &Path) -> String {
+fn display_path(path: &Path) -> String {
     relative(path.to_owned()).display().to_string()
 }
 
@@ -45,7 +45,7 @@ pub(super) fn untracked_files(
     // A stack without a tracked file is part of the commit only if it was found there.
     let is_part = !added.is_empty() || checkout.tree_of(root).is_some();
     let others = others.into_iter().filter(|it| is_part && !checkout.is_ignored(it));
-    others.map(|it| LostInput::Untracked(shown(it))).collect()
+    others.map(|it| LostInput::Untracked(display_path(it))).collect()
 }
 
 /// A command that deploys a missing file. Paths are as the user sees them.
@@ -121,10 +121,10 @@ fn broken_command(
         && is_required(file, &command.script, &today.root, base, base.later());
 
     Some(BrokenCommand {
-        script: shown(&today.path(&command.script)),
+        script: display_path(&today.path(&command.script)),
         line: command.line,
-        file: shown(&today.path(file)),
-        new_name: renamed.map(|(new, _)| shown(&today.path(new))),
+        file: display_path(&today.path(file)),
+        new_name: renamed.map(|(new, _)| display_path(&today.path(new))),
         stack,
         is_certain,
         is_generated: command.is_generated,
@@ -194,7 +194,7 @@ impl Version<'_> {
     }
 
     /// Returns its absent env files that are not among the `known` ones of the `other` version.
-    fn absent_env_files_beyond(
+    fn absent_env_files_except(
         self,
         known: &BTreeSet<PathBuf>,
         other: Version,
@@ -235,7 +235,7 @@ pub(super) fn inputs(
     if let (Some(script), None) = (old.deploy.script(), new.deploy.script())
         && !new.deploy.is_stray
     {
-        return vec![LostInput::Command(shown(&new.deploy.root.join(script)))];
+        return vec![LostInput::Command(display_path(&new.deploy.root.join(script)))];
     }
 
     let gains_unknown_variables = new.deploy.given.others && !old.deploy.given.others;
@@ -260,7 +260,7 @@ fn lost_files(
     let unloaded = if is_described {
         BTreeSet::new()
     } else {
-        new.absent_env_files_beyond(&old.absent_env_files(root), old)
+        new.absent_env_files_except(&old.absent_env_files(root), old)
     };
     let newly_unchecked = &new.unchecked_files() - &old.unchecked_files();
 
@@ -274,9 +274,9 @@ fn lost_files(
 
     let lost = |file: &PathBuf| {
         if unloaded.contains(file) && fails_without(file, new.deploy, base, checkout) {
-            LostInput::RequiredFile(shown(file))
+            LostInput::RequiredFile(display_path(file))
         } else {
-            LostInput::File(shown(file))
+            LostInput::File(display_path(file))
         }
     };
     files.iter().map(lost).collect()
@@ -305,8 +305,10 @@ pub(super) fn unread_env_files(old: Version, new: Version) -> Vec<UnreadEnvFile>
     for (own, other, is_loaded_now) in [(new, old, true), (old, new, false)] {
         let mut of_other = other.absent_env_files(root);
         of_other.extend(other.deploy.all_env_files().map(|it| full_path(it)));
-        let unread = own.absent_env_files_beyond(&of_other, other);
-        files.extend(unread.iter().map(|file| UnreadEnvFile { path: shown(file), is_loaded_now }));
+        let unread = own.absent_env_files_except(&of_other, other);
+        files.extend(
+            unread.iter().map(|file| UnreadEnvFile { path: display_path(file), is_loaded_now }),
+        );
     }
     files
 }

@@ -95,7 +95,7 @@ impl Request<'_> {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Relation {
     /// Its findings are those of the base, or it is no part of the commit.
-    Apart,
+    Unaffected,
     /// It reads the same, but the rest of the repository has changed.
     Bystander,
     /// It deploys the same, but with other settings, policies or nodes, or from another script.
@@ -103,7 +103,7 @@ pub(crate) enum Relation {
     /// It is new, it is deployed in another way, or a path that it reads has changed.
     Touched,
     /// There is no base, or the hook got one of its stack files although that is unchanged. All its findings count.
-    Named,
+    CountsInFull,
 }
 
 /// The difference between the bases and today's tree.
@@ -114,7 +114,7 @@ pub(crate) struct Change {
     /// The relation to each of today's chosen stacks.
     pub relations: Vec<Relation>,
     /// Whether a bystander differs from its earlier version only in its neighbors.
-    is_local: bool,
+    only_neighbors_differ: bool,
     /// The inputs that the change loses, and that belong to none of these stacks.
     pub gaps: NotChecked,
     broken: Vec<BrokenCommand>,
@@ -188,7 +188,7 @@ impl Change {
             paths,
             bases: Vec::new(),
             relations: Vec::new(),
-            is_local: false,
+            only_neighbors_differ: false,
             gaps,
             broken: Vec::new(),
             branch,
@@ -214,7 +214,7 @@ impl Change {
 
             // In a merge, only the first parent decides what is broken or removed.
             let base = if self.bases.is_empty() {
-                self.is_local = earlier.project().has_deploys_of(project);
+                self.only_neighbors_differ = earlier.project().has_deploys_of(project);
                 self.broken = lost::broken_commands(&earlier, &revision, project);
                 Base::new(earlier, request, today, Some(project))?
             } else {
@@ -233,25 +233,27 @@ impl Change {
                 base.relation(at, &today.chosen[at], &*today.workspace.files).max(*relation);
         }
 
-        base.reuse(today, |at| self.relations[at] == Relation::Apart);
-        excuses::keep_swarms(base, today, &self.relations);
+        base.reuse(today, |at| self.relations[at] == Relation::Unaffected);
+        excuses::mark_disputed_ports(base, today, &self.relations);
 
         // The stacks that are not chosen were not asked what they read.
-        self.is_local &= today.others.is_empty() && !self.relations.contains(&Relation::Bystander);
+        self.only_neighbors_differ &=
+            today.others.is_empty() && !self.relations.contains(&Relation::Bystander);
         self.add_bystanders(today);
     }
 
     /// Makes each stack a bystander whose swarm may have changed.
     fn add_bystanders(&mut self, today: &Stacks) {
-        let changed = (0..today.chosen.len()).filter(|it| self.relations[*it] > Relation::Apart);
+        let changed =
+            (0..today.chosen.len()).filter(|it| self.relations[*it] > Relation::Unaffected);
         let changed: Vec<_> = changed
             .flat_map(|it| self.bases[0].version(it).into_iter().chain([&today.chosen[it]]))
             .collect();
 
         for (relation, deploy) in self.relations.iter_mut().zip(&today.chosen) {
             if self.paths.leave_out(deploy) {
-                *relation = Relation::Apart;
-            } else if !self.is_local
+                *relation = Relation::Unaffected;
+            } else if !self.only_neighbors_differ
                 || !changed.iter().all(|it| it.site().is_apart_from(deploy.site()))
             {
                 *relation = Relation::Bystander.max(*relation);
@@ -267,7 +269,7 @@ impl Change {
     }
 
     fn reaches_a_stack(&self) -> bool {
-        self.relations.iter().any(|it| *it > Relation::Apart)
+        self.relations.iter().any(|it| *it > Relation::Unaffected)
     }
 
     /// Whether there is a commit to compare with.

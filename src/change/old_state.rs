@@ -167,7 +167,7 @@ impl OldState {
 
         let hidden = secrets(inputs, &sources, &prepared.stack, depth);
         let routing = prepared.stack.surroundings.routing.clone();
-        remove_impossible(&mut prepared.specs, &prepared.stack);
+        remove_uncreatable_objects(&mut prepared.specs, &prepared.stack);
         let specs = std::mem::take(&mut prepared.specs);
         let facts = std::mem::take(&mut prepared.facts);
 
@@ -293,7 +293,7 @@ fn secrets(inputs: &Inputs, sources: &Sources, stack: &Stack, depth: Depth) -> H
 }
 
 /// Removes the objects that no manager can have created, so that their repair is not taken for an update.
-fn remove_impossible(specs: &mut Specs, stack: &Stack) {
+fn remove_uncreatable_objects(specs: &mut Specs, stack: &Stack) {
     for problem in stack.problems.iter().filter(|it| it.refusal.is_some()) {
         match &problem.fact {
             Fact::Refused { reason: Refusal::Subnet { .. }, .. } => {

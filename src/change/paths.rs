@@ -189,8 +189,8 @@ impl ChangedPaths {
         match self.base {
             Some(_) => relation,
             // With nothing to compare, either all findings of a stack count or none.
-            None if relation > Relation::Bystander => Relation::Named,
-            None => Relation::Apart,
+            None if relation > Relation::Bystander => Relation::CountsInFull,
+            None => Relation::Unaffected,
         }
     }
 
@@ -205,7 +205,7 @@ impl ChangedPaths {
         };
         if stack_files.peek().is_some() || has_script || !deploy.is_repeatable() {
             let names_unchanged_file = !self.is_merge && stack_files.any(|it| !self.differs(it));
-            return if names_unchanged_file { Relation::Named } else { Relation::Touched };
+            return if names_unchanged_file { Relation::CountsInFull } else { Relation::Touched };
         }
 
         let is_reconfigured = deploy.configuration_files().any(|it| self.has(&it));
@@ -223,7 +223,7 @@ impl ChangedPaths {
                 });
             Some(if is_for_others { Relation::Bystander } else { relation })
         });
-        let relation = relations.max().unwrap_or(Relation::Apart);
+        let relation = relations.max().unwrap_or(Relation::Unaffected);
 
         if relation < Relation::Touched
             && let Some((inputs, stack)) = &reads.stack

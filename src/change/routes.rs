@@ -85,8 +85,8 @@ impl Base {
         earlier: &'a Report,
         today: &'a Stacks,
     ) -> Option<Edited<'a>> {
-        let earlier = match self.pasts[report.index] {
-            Past::Own(index) => Some(earlier.stack(index)?),
+        let earlier = match self.predecessors[report.index] {
+            Past::SameStack(index) => Some(earlier.stack(index)?),
             _ => None,
         };
 

@@ -70,7 +70,7 @@ fn settled_report(stacks: &[&Snapshot]) -> Report {
     let mut report = Report::default();
     for snapshot in stacks {
         let mut stack = snapshot.report.clone();
-        age::add_consequences(stack, snapshot.consequences().to_vec());
+        age::add_consequences(&mut stack, snapshot.consequences().to_vec());
         report.stacks.push(stack);
     }
 

@@ -53,9 +53,9 @@ impl Change {
 
     fn initial_age(&self, finding: &Finding, relation: Relation, least: Severity) -> Age {
         match relation {
-            Relation::Apart => Age::Existing(WhyExisting::FilesAreUnchanged),
+            Relation::Unaffected => Age::Existing(WhyExisting::FilesAreUnchanged),
             // An edit to another stack can cause a port conflict here, but not a plaintext password.
-            Relation::Bystander if self.is_local && is_of_leaks(finding.rule) => {
+            Relation::Bystander if self.only_neighbors_differ && is_of_leaks(finding.rule) => {
                 Age::Existing(WhyExisting::FilesAreUnchanged)
             }
             Relation::Bystander if finding.is_accepted => {
@@ -67,14 +67,14 @@ impl Change {
             Relation::Bystander | Relation::Reconfigured | Relation::Touched => {
                 Age::New(WhyNew::AbsentFromBase)
             }
-            Relation::Named => Age::New(WhyNew::WholeStackCounts),
+            Relation::CountsInFull => Age::New(WhyNew::WholeStackCounts),
         }
     }
 
     /// Applies the baseline to the remaining candidates, and makes their ages final.
     pub(super) fn finish_ages(&self, report: &mut Report) {
         let compared =
-            report.stacks.iter_mut().filter(|it| self.relations[it.index] < Relation::Named);
+            report.stacks.iter_mut().filter(|it| self.relations[it.index] < Relation::CountsInFull);
         for finding in compared.flat_map(|stack| &mut stack.findings).filter(|it| it.is_new()) {
             let age = if !finding.is_accepted {
                 finding.age

@@ -54,8 +54,11 @@ impl Base {
         report: &Report,
         relations: &[Relation],
     ) -> (Report, BTreeSet<usize>) {
-        let compared: Vec<_> =
-            report.stacks.iter().filter(|it| relations[it.index] < Relation::Named).collect();
+        let compared: Vec<_> = report
+            .stacks
+            .iter()
+            .filter(|it| relations[it.index] < Relation::CountsInFull)
+            .collect();
         let fully_checked = self.needing_all_rules(&compared, relations);
         let wanted = self.wanted_rules(&compared);
         self.share_lookups(&compared, today);
@@ -91,14 +94,14 @@ impl Base {
         relations: &[Relation],
     ) -> BTreeSet<usize> {
         let mut indexes: BTreeSet<usize> = (0..self.stacks.chosen.len()).collect();
-        for past in &self.pasts {
-            if let Past::Own(index) = past {
+        for past in &self.predecessors {
+            if let Past::SameStack(index) = past {
                 indexes.remove(index);
             }
         }
 
         let changed = compared.iter().filter(|it| relations[it.index] > Relation::Bystander);
-        indexes.extend(changed.filter_map(|it| self.pasts[it.index].index()));
+        indexes.extend(changed.filter_map(|it| self.predecessors[it.index].index()));
         indexes
     }
 
@@ -107,7 +110,7 @@ impl Base {
         let mut wanted: BTreeMap<usize, BTreeSet<&'static str>> = BTreeMap::new();
         let mut conflicts: BTreeMap<&str, BTreeSet<&'static str>> = BTreeMap::new();
         for stack in compared {
-            let Some(index) = self.pasts[stack.index].index() else { continue };
+            let Some(index) = self.predecessors[stack.index].index() else { continue };
             for finding in stack.findings.iter().filter(|it| it.is_new()) {
                 wanted.entry(index).or_default().insert(finding.rule);
                 if let Some(Subject::Shared { stacks, .. }) = finding.conflict() {
@@ -130,7 +133,7 @@ impl Base {
     /// Lets the earlier stacks look up what today's do, so that both are judged on the same facts.
     fn share_lookups(&mut self, compared: &[&StackReport], today: &Stacks) {
         for stack in compared {
-            let Some(index) = self.pasts[stack.index].index() else { continue };
+            let Some(index) = self.predecessors[stack.index].index() else { continue };
             let old = &mut self.stacks.chosen[index];
             let new = &today.chosen[stack.index];
             old.lookups.clone_from(&new.lookups);
@@ -149,12 +152,12 @@ impl Base {
             |index: usize| earlier.stack(index).into_iter().flat_map(|it| &it.findings);
         let mut all = EarlierFindings::default();
 
-        for (home, past) in self.pasts.iter().enumerate() {
+        for (home, past) in self.predecessors.iter().enumerate() {
             let Some(index) = past.index() else { continue };
             if report.stack(home).is_none() {
                 continue;
             }
-            let is_own = matches!(past, Past::Own(_));
+            let is_own = matches!(past, Past::SameStack(_));
             for finding in findings_of(index) {
                 let can_leave =
                     is_own && (fully_checked.contains(&index) || finding.conflict().is_some());
@@ -162,7 +165,7 @@ impl Base {
             }
         }
 
-        let paired: BTreeSet<_> = self.pasts.iter().filter_map(|it| it.index()).collect();
+        let paired: BTreeSet<_> = self.predecessors.iter().filter_map(|it| it.index()).collect();
         for finding in fully_checked.difference(&paired).copied().flat_map(findings_of) {
             all.add(EarlierFindings::NO_HOME, finding, true);
         }
@@ -189,7 +192,7 @@ impl Base {
         // Both results have one entry for each finding, in the order of this loop.
         let mut position = 0;
         for stack in &mut report.stacks {
-            let counts_all_findings = relations[stack.index] == Relation::Named;
+            let counts_all_findings = relations[stack.index] == Relation::CountsInFull;
             for finding in &mut stack.findings {
                 let was_listed = !against_listed.are_new[position];
                 let was_accepted = !against_accepted.are_new[position];

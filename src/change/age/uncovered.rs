@@ -10,14 +10,14 @@ use crate::rules::framework::finding::Finding;
 
 impl Change {
     /// Marks the findings of `report` as old that only became visible. `earlier` is the report of the first base.
-    pub(in crate::change) fn unmark_uncovered(
+    pub(in crate::change) fn keep_hidden_findings_old(
         &self,
         earlier: &Report,
         today: &Stacks,
         report: &mut Report,
     ) {
         for stack in &mut report.stacks {
-            let Past::Own(index) = self.bases[0].pasts[stack.index] else { continue };
+            let Past::SameStack(index) = self.bases[0].predecessors[stack.index] else { continue };
             let Some(old) = earlier.stack(index).filter(|it| it.is_malformed) else {
                 continue;
             };

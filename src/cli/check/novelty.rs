@@ -144,7 +144,7 @@ pub(super) fn mark(
 
 /// Whether old findings count too: because the user asks for them or names every stack, or for lack of a base.
 fn counts_all_findings(report: &Report, change: &Change, args: &Arguments) -> bool {
-    let is_named = |it: &StackReport| change.relations[it.index] == Relation::Named;
+    let is_named = |it: &StackReport| change.relations[it.index] == Relation::CountsInFull;
     let are_all_named = !report.stacks.is_empty() && report.stacks.iter().all(is_named);
     args.new.is_none() || !change.has_base() || are_all_named || args.lists_old_findings()
 }
