@@ -1,4 +1,7 @@
-//! Judges the chosen stacks of one swarm together, for `plan` and `ports`.
+//! Judges the stacks that the user has chosen together with the others of their swarm, for `plan` and `ports`.
+//!
+//! To *prepare* a stack is to convert it to service specs as Docker would. To *judge* it is to run the rules on the
+//! result. A [`Member`] is what a stack contributes to the simulation of its swarm: mainly those specs.
 
 use std::sync::{Arc, Mutex};
 
@@ -63,9 +66,10 @@ impl Deploys {
         self.all.iter().filter_map(|(deploy, is_chosen)| is_chosen.then_some(deploy))
     }
 
-    /// Prepares and judges the chosen deploys on the nodes of `cluster`, and passes each that Docker accepts
-    /// to `accept`. If the nodes `are_assumed`, the rules do not see them, as in `check`. Returns the swarm,
-    /// and the stacks that Docker refuses.
+    /// Judges the chosen deploys on the nodes of `cluster`, and calls `on_judged` for each that Docker accepts.
+    /// Returns the swarm, and the chosen stacks that Docker rejects.
+    ///
+    /// `nodes_are_assumed` means that there is no inventory, and `cluster` is a guess. The rules then do not see it.
     ///
     /// # Errors
     ///
@@ -73,79 +77,105 @@ impl Deploys {
     pub(crate) fn judge(
         mut self,
         cluster: Cluster,
-        are_assumed: bool,
-        mut accept: impl FnMut(JudgedStack),
+        nodes_are_assumed: bool,
+        mut on_judged: impl FnMut(JudgedStack),
     ) -> Result<(Arc<Swarm>, Vec<Rejected>), Error> {
         let cluster = Arc::new(cluster);
-        let known = (!are_assumed).then_some(&*cluster);
+        let known_cluster = (!nodes_are_assumed).then_some(&*cluster);
 
-        // The first pass finds what each stack brings to the swarm.
+        // The stacks compete for the same nodes, so the first pass collects the specs of all of them.
         let mut entries = Vec::new();
-        let mut chosen = Vec::new();
+        let mut to_judge = Vec::new();
         let mut rejected = Vec::new();
         for (deploy, is_chosen) in std::mem::take(&mut self.all) {
             if !is_chosen {
-                let member = deploy.member(&cluster, are_assumed, &self.workspace);
-                entries.extend(member.map(|it| deploy.entry(it, self.strongest)));
+                // A stack that was not chosen only takes up room. It is skipped if it cannot be read.
+                let member = deploy.member(&cluster, nodes_are_assumed, &self.workspace);
+                entries.extend(member.map(|member| deploy.entry(member, self.strongest)));
                 continue;
             }
 
             let inputs = deploy.read_for(&cluster, &self.workspace)?;
             let (mut sources, stack) = self.workspace.memory.load(&inputs);
+            // `prepare` takes the stack out of the mutex instead of parsing it again.
             let stack = Mutex::new(Some(stack));
-            let context = Context { loaded: Some(&stack), ..self.context(&inputs, known) };
+            let context = Context { loaded: Some(&stack), ..self.context(&inputs, known_cluster) };
             let prepared = analysis::prepare(&mut sources, context);
+            // A verdict is the error with which Docker rejects the deploy.
             if let Some(verdict) = prepared.verdict.clone() {
                 let errors = errors(&prepared, &sources);
-                if !(self.accepts_missing_objects && lacks_only_objects(&prepared, &errors)) {
+                // If only an external secret is missing, for example, placement and ports are still known.
+                let can_still_judge =
+                    self.accepts_missing_objects && lacks_only_external_objects(&prepared, &errors);
+                if !can_still_judge {
                     let refused = Refused { sources, stack: prepared.stack, verdict };
                     rejected.push(Rejected { inputs, refused, errors });
                     continue;
                 }
             }
 
-            let member = member_of(&prepared, &sources, are_assumed);
+            let member = member_of(&prepared, &sources, nodes_are_assumed);
             let entry = inputs.deploy.entry(member, self.strongest);
-            chosen.push((entries.len(), Arc::clone(&entry.member), inputs));
+            let index_in_swarm = entries.len();
+            to_judge.push((index_in_swarm, Arc::clone(&entry.member), inputs));
             entries.push(entry);
         }
 
         // The second pass judges each chosen stack in the complete swarm.
         let swarm = Swarm::new(entries, Arc::clone(&cluster));
-        for (index, member, inputs) in chosen {
-            self.judge_in_swarm(&inputs, member, &swarm, index, known, &mut accept);
+        for (index, member, inputs) in to_judge {
+            self.judge_in_swarm(&inputs, member, &swarm, index, known_cluster, &mut on_judged);
         }
         Ok((swarm, rejected))
     }
 
-    /// Judges the stack with this `index` in a swarm, and passes it to `accept`.
+    /// Runs the rules on the stack at `index` of `swarm`, and calls `on_judged` with the findings and the stack's
+    /// sign, which says whether its deploy works, is a risk or fails.
+    ///
+    /// `known_cluster` has the nodes of `swarm`, or is `None` if they are only assumed.
     fn judge_in_swarm(
         &self,
         inputs: &Inputs,
         member: Arc<Member>,
         swarm: &Arc<Swarm>,
         index: usize,
-        cluster: Option<&Cluster>,
-        accept: impl FnOnce(JudgedStack),
+        known_cluster: Option<&Cluster>,
+        on_judged: impl FnOnce(JudgedStack),
     ) {
         let (mut sources, stack) = self.workspace.memory.load(inputs);
+        // `prepare` takes the stack out of the mutex instead of parsing it again.
         let stack = Mutex::new(Some(stack));
         let in_swarm = StackInSwarm::new(swarm, index);
         let context = Context {
             loaded: Some(&stack),
             in_swarm: Some(&in_swarm),
+            // `swarm` was built for these same nodes, so its simulation can be reused.
             is_swarm_current: true,
-            ..self.context(inputs, cluster)
+            ..self.context(inputs, known_cluster)
         };
         let prepared = &analysis::prepare(&mut sources, context);
 
         let scope = Scope { rules: Rules::Plan, simulation: None };
         let judgment = &analysis::judge(prepared, &sources, scope);
+        // Concerns are the findings that make the deploy a risk or a failure.
         let concerns = &concerns(judgment);
-        let rejection = prepared.verdict.is_some().then(|| DeploySign::of_concern(true));
-        let signs = concerns.iter().map(|it| it.sign).chain(rejection);
-        let sign = outcome::sign(judgment.diff.as_ref(), None, signs);
-        accept(JudgedStack { inputs, sources: &sources, prepared, concerns, member, index, sign });
+
+        // A stack that Docker rejects gets here if it only lacks external objects. Its deploy still fails.
+        let is_rejected = prepared.verdict.is_some();
+        let rejection_sign = is_rejected.then_some(DeploySign::REFUSED);
+        let signs = concerns.iter().map(|concern| concern.sign).chain(rejection_sign);
+        // The worst sign wins. The caller adds the result of placing the tasks later, for the whole swarm.
+        let placement = None;
+        let sign = outcome::sign(judgment.diff.as_ref(), placement, signs);
+        on_judged(JudgedStack {
+            inputs,
+            sources: &sources,
+            prepared,
+            concerns,
+            member,
+            index,
+            sign,
+        });
     }
 
     /// Returns the context of a chosen deploy. `cluster` is `None` if the nodes are only assumed.
@@ -168,7 +198,7 @@ pub(crate) fn missing_object(problem: &Problem) -> Option<(Object, &str)> {
 
 /// Whether Docker will accept a stack once its external objects exist. The `errors` must name them,
 /// which they do not if the rule is turned off.
-fn lacks_only_objects(prepared: &Prepared, errors: &[Finding]) -> bool {
+fn lacks_only_external_objects(prepared: &Prepared, errors: &[Finding]) -> bool {
     let mut rejections = prepared.stack.problems.iter().filter(|it| it.refusal.is_some());
     let mut blockers = errors.iter().filter(|it| it.stops == Stops::Deploy).peekable();
     rejections.all(|it| missing_object(it).is_some())

@@ -25,27 +25,35 @@ pub(crate) fn reasons(prepared: &Prepared, running: &Running) -> BTreeMap<String
     reasons.collect()
 }
 
-/// Says why the running service (`old`) and its new spec differ in their image, or returns `None` if nothing explains it.
+/// Explains why the running service (`old`) and its `new` spec have the same image tag but not the same digest.
+/// Returns `None` if they differ in another way, or not at all.
+///
+/// A deploy normally pins the tag to its current digest. `lookup` is the registry's answer for the tag, and
+/// `drops_digest` says that this deploy certainly sends the image without a digest.
 fn reason(
     old: &ServiceSpec,
     new: &ServiceSpec,
-    found: &ImageFacts,
+    lookup: &ImageFacts,
     drops_digest: bool,
 ) -> Option<&'static str> {
-    let read = |spec: &ServiceSpec| image::read(&spec.task_template.container_spec.image).ok();
-    let old = read(old)?;
-    let new = read(new)?;
-    let tag = |it: &image::Image| it.tag.as_ref().map_or("latest".to_owned(), |it| it.text.clone());
+    let parse_image =
+        |spec: &ServiceSpec| image::read(&spec.task_template.container_spec.image).ok();
+    let old = parse_image(old)?;
+    let new = parse_image(new)?;
+    let tag = |image: &image::Image| {
+        image.tag.as_ref().map_or("latest".to_owned(), |tag| tag.text.clone())
+    };
     if old.name() != new.name() || tag(&old) != tag(&new) {
-        // The registry is not the cause. `image-overwritten` decides whether this is a manual change.
+        // The registry is not the cause, as after `docker service update --image`. The rule `image-overwritten`
+        // covers that case.
         return None;
     }
 
     Some(match (old.digest, new.digest) {
         (None, Some(_)) => "the service runs without a digest, and the deploy will add one",
         (Some(old), Some(new)) if old.text != new.text => "the tag now points to another image",
-        (Some(_), None) if drops_digest => match found.access {
-            _ if found.is_unreachable => {
+        (Some(_), None) if drops_digest => match lookup.access {
+            _ if lookup.is_unreachable => {
                 "the manager cannot reach the registry, so the deploy will remove the digest, \
                  and nodes might not find the image; `--resolve-image changed` avoids this"
             }

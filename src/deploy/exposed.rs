@@ -1,4 +1,4 @@
-//! Finds the published ports that `check` objects to, for `ports`.
+//! Finds the published ports that `check` reports as a security risk, so that the `ports` command can flag them.
 
 use swarm_plan_core::cluster::firewall::{Ports, Transport};
 use swarm_plan_core::source::Named;
@@ -35,30 +35,36 @@ impl ExposedPort {
     }
 }
 
-/// Runs all rules on a stack, with its settings and its comments, and returns the ports that they object to.
+/// Runs all rules on a stack, and returns the published ports that an error or a warning reports as exposed, such
+/// as that of a database. Findings that settings or ignore comments turn off do not count.
 pub(crate) fn exposed_ports(judged: &JudgedStack) -> Vec<ExposedPort> {
     let stack = &judged.prepared.stack;
-    if stack.services.iter().all(|it| it.ports.is_empty()) {
+    if stack.services.iter().all(|service| service.ports.is_empty()) {
         return Vec::new();
     }
 
     let report = analysis::judge(judged.prepared, judged.sources, Scope::default()).report;
-    let is_objection =
-        |it: &&Finding| it.severity >= Severity::Warning && it.harm() == Harm::Exposure;
+    let reports_exposure = |finding: &&Finding| {
+        finding.severity >= Severity::Warning && finding.harm() == Harm::Exposure
+    };
 
-    let mut found = Vec::new();
-    for finding in report.findings.iter().filter(is_objection) {
-        let Some(service) = finding.service.as_ref().and_then(|it| stack.service(it)) else {
+    let mut exposed = Vec::new();
+    for finding in report.findings.iter().filter(reports_exposure) {
+        let Some(service) = finding.service.as_ref().and_then(|key| stack.service(key)) else {
             continue;
         };
 
         for port in ports_of(finding, service, stack) {
+            // `None` means that Swarm chooses the port, as it does if `published` is 0 or absent.
             let published = match Field::of(&port.published) {
-                Field::Known(it) => u16::try_from(it.value).ok().filter(|it| *it > 0),
+                Field::Known(number) => {
+                    u16::try_from(number.value).ok().filter(|number| *number > 0)
+                }
                 Field::Absent => None,
+                // With `published: ${PORT}` and no known value, we cannot tell which port to flag.
                 Field::Unknown(_) => continue,
             };
-            found.push(ExposedPort {
+            exposed.push(ExposedPort {
                 service: format!("{}_{}", judged.member.name, service.name.value),
                 transport: match port.transport() {
                     "udp" => Transport::Udp,
@@ -71,7 +77,7 @@ pub(crate) fn exposed_ports(judged: &JudgedStack) -> Vec<ExposedPort> {
             });
         }
     }
-    found
+    exposed
 }
 
 /// Returns the ports that a finding points at, or that the setting at which it points opens.

@@ -1,4 +1,6 @@
-//! Loads a stack once: for the other stacks of its swarm, and for its own check.
+//! Loads the *footprint* of a stack: what its neighbors, the other stacks of its swarm, need to know about it.
+//!
+//! Parsing is expensive, so the same load also serves the simulation or the stack's own check where it can.
 
 use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex};
@@ -6,16 +8,15 @@ use std::sync::{Arc, Mutex};
 use swarm_plan_core::source::{Named, Sources};
 use swarm_plan_core::stack::derived::Derived;
 use swarm_plan_core::stack::model::{Text, is_true, text};
-use swarm_plan_core::stack::neighbors::{NeighborStack, of_stack};
+use swarm_plan_core::stack::neighbors::{self, NeighborStack};
 use swarm_plan_core::stack::{FileObject, Stack};
 use swarm_plan_core::swarm::convert::Existing;
 
 use crate::analysis::Depth;
 use crate::analysis::swarm::Member;
 use crate::analysis::{Context, prepare};
-use crate::deploy::{Inputs, StackDeploy, Workspace, is_stdin};
+use crate::deploy::{Inputs, StackDeploy, Workspace};
 use crate::models::traefik;
-use crate::repository::disk::is_handed_over;
 
 /// The size of the largest stack that is kept in memory after it was loaded for its neighbors.
 pub(super) const MAX_KEPT_BYTES: usize = 32 << 10;
@@ -39,34 +40,42 @@ impl Created {
         Self::of(stack, name, true)
     }
 
-    /// Returns either the `external` objects of a stack called `name`, or all its other objects.
-    fn of(stack: &Stack, name: &str, external: bool) -> Self {
-        let name_in_swarm = |key: &str, explicit: Option<&Text>| match text(explicit) {
-            "" => format!("{name}_{key}"),
-            explicit => explicit.to_owned(),
+    /// Returns the names that the networks, secrets and configs of a stack have in the swarm. With `wants_external`,
+    /// these are the objects with `external: true`, and otherwise those that the deploy creates.
+    fn of(stack: &Stack, stack_name: &str, wants_external: bool) -> Self {
+        // Docker prefixes the key with the name of the stack, unless the object has a name of its own. An
+        // external object always has one, because parsing defaults it to the key.
+        let name_in_swarm = |key: &str, own_name: Option<&Text>| match text(own_name) {
+            "" => format!("{stack_name}_{key}"),
+            own_name => own_name.to_owned(),
         };
-        let objects = |declared: &[Named<FileObject>]| {
-            let wanted = declared.iter().filter(|it| is_true(&it.external) == external);
-            wanted.map(|it| name_in_swarm(&it.name, it.value.name.as_ref())).collect()
+        let wanted_names = |declared: &[Named<FileObject>]| {
+            let wanted =
+                declared.iter().filter(|object| is_true(&object.external) == wants_external);
+            wanted
+                .map(|Named { name: key, value }| name_in_swarm(key, value.name.as_ref()))
+                .collect()
         };
 
-        // Docker creates only the networks that services use.
-        let attached = stack.services.iter().flat_map(|it| &it.networks);
-        let mut used: BTreeSet<&str> = attached.map(|it| it.name.as_str()).collect();
-        if stack.services.iter().any(|it| it.networks.is_empty()) {
-            used.insert("default");
+        // Docker creates only the networks that services use. A service without `networks` uses `default`.
+        let attachments = stack.services.iter().flat_map(|service| &service.networks);
+        let mut used_keys: BTreeSet<&str> =
+            attachments.map(|network| network.name.as_str()).collect();
+        if stack.services.iter().any(|service| service.networks.is_empty()) {
+            used_keys.insert("default");
         }
-        let networks = used.into_iter().filter_map(|key| {
-            let declared =
-                stack.networks.iter().find(|it| it.name.value == key).map(|it| &it.value);
-            let is_wanted = declared.is_some_and(|it| is_true(&it.external)) == external;
-            is_wanted.then(|| name_in_swarm(key, declared.and_then(|it| it.name.as_ref())))
+        let networks = used_keys.into_iter().filter_map(|key| {
+            // `default` needs no declaration.
+            let declared = stack.networks.iter().find(|network| network.name.value == key);
+            let is_external = declared.is_some_and(|network| is_true(&network.value.external));
+            let own_name = declared.and_then(|network| network.value.name.as_ref());
+            (is_external == wants_external).then(|| name_in_swarm(key, own_name))
         });
 
         Self {
             networks: networks.collect(),
-            secrets: objects(&stack.secrets),
-            configs: objects(&stack.configs),
+            secrets: wanted_names(&stack.secrets),
+            configs: wanted_names(&stack.configs),
         }
     }
 
@@ -113,6 +122,7 @@ pub(crate) struct Footprint {
 /// The use of a stack after its neighbors know it.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Purpose {
+    /// Only its footprint is needed.
     None,
     /// It takes room on the nodes of its inventory.
     Simulation,
@@ -158,8 +168,7 @@ impl Loaded {
 impl StackDeploy {
     /// Whether its inventory can be read twice, and loading it asks no registry or swarm.
     pub(crate) fn can_load_ahead(&self) -> bool {
-        let is_stream = self.nodes.as_ref().is_some_and(|it| is_stdin(it) || is_handed_over(it));
-        !is_stream && self.lookups.are_off()
+        !self.has_piped_inventory() && self.lookups.are_off()
     }
 }
 
@@ -173,32 +182,48 @@ fn member(inputs: &Inputs, mut sources: Sources, stack: Stack) -> Member {
 }
 
 impl Footprint {
-    /// Loads a stack, unless it comes from a pipe, which can be read only once. For [`Purpose::Check`], also
-    /// returns the stack if its check would load the same.
+    /// Loads the footprint of a deploy. It is empty if the stack cannot be read.
+    ///
+    /// `purpose` says what the caller wants in addition, to avoid parsing the stack again:
+    ///
+    /// - [`Purpose::None`]: nothing.
+    /// - [`Purpose::Simulation`]: the service specs, in the footprint's `member`.
+    /// - [`Purpose::Check`]: the parsed stack, as the second result.
+    ///
+    /// The addition is optional. If it is missing, the caller loads the stack again when it needs it.
     pub(crate) fn load(
         deploy: &StackDeploy,
         purpose: Purpose,
         workspace: &Workspace,
     ) -> (Self, Option<Loaded>) {
-        // Stacks can share their first file, so the last one stands for the stack.
+        // Stacks can share their first file, so messages identify a stack by its last one.
         let Some(last_file) = deploy.files.last() else { return Default::default() };
+        // A stack file from a pipe can be read only once, so it is left for the stack's own check.
         if !deploy.is_repeatable() {
             return Default::default();
         }
 
-        // If the inventory cannot be read here, the neighbors still get the stack without it.
+        // A simulation or check needs the stack together with its node inventory. That is not loaded ahead of
+        // time if the inventory is a pipe, or if loading would look up images over the network.
         let wants_nodes = purpose != Purpose::None && deploy.can_load_ahead();
-        let with_nodes =
-            if wants_nodes { Loaded::read(deploy.clone(), workspace).ok() } else { None };
-        let purpose = if with_nodes.is_some() { purpose } else { Purpose::None };
-        let without_nodes = || Loaded::read(deploy.without_nodes(), workspace).ok();
+        let read = |deploy: StackDeploy, consequence: &str| {
+            Loaded::read(deploy, workspace).inspect_err(|error| error.log(consequence)).ok()
+        };
+        let with_nodes = if wants_nodes {
+            read(deploy.clone(), "retrying a stack without its nodes")
+        } else {
+            None
+        };
+        let has_nodes = with_nodes.is_some();
+        // The footprint itself needs no nodes, so an unreadable inventory does not hide the stack from its neighbors.
+        let without_nodes = || read(deploy.without_nodes(), "a stack is unknown to its neighbors");
         let Some(loaded) = with_nodes.or_else(without_nodes) else {
             return Default::default();
         };
 
         let Loaded { inputs, stack, .. } = &loaded;
         // An editor has absolute paths, which are too long for a message.
-        let file = match last_file.file_name() {
+        let shown_file = match last_file.file_name() {
             Some(name) if inputs.in_editor => name,
             _ => last_file.as_os_str(),
         };
@@ -206,17 +231,18 @@ impl Footprint {
         let created = Created::by_stack(stack, &inputs.name);
         let needed = Created::needed_by(stack, &inputs.name);
         let routing = traefik::read(stack, &inputs.deploy.method.builds, inputs.tree());
-        let is_small = inputs.size() < MAX_KEPT_BYTES;
-        let stack = Arc::new(of_stack(stack, &inputs.name, &file.to_string_lossy()));
-        let footprint = Self { stack, routing, created, needed, member: None };
+        let summary = neighbors::of_stack(stack, &inputs.name, &shown_file.to_string_lossy());
+        let footprint = Self { stack: Arc::new(summary), routing, created, needed, member: None };
 
+        // The caller holds all returned stacks at once, so large ones would take too much memory.
+        let is_small = inputs.size() < MAX_KEPT_BYTES;
         match purpose {
-            Purpose::Simulation => {
+            Purpose::Simulation if has_nodes => {
                 let member = member(&loaded.inputs, loaded.sources, loaded.stack);
                 (Self { member: Some(Arc::new(member)), ..footprint }, None)
             }
-            Purpose::Check if is_small => (footprint, Some(loaded)),
-            Purpose::Check | Purpose::None => (footprint, None),
+            Purpose::Check if has_nodes && is_small => (footprint, Some(loaded)),
+            _ => (footprint, None),
         }
     }
 }

@@ -1,4 +1,4 @@
-//! Connects the lookups to a [`StackDeploy`].
+//! Looks up the images of a [`StackDeploy`], in their registries (`--images`) or through a manager (`--live`).
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -76,7 +76,8 @@ fn read_together(deploys: &[StackDeploy], files: &Texts, quiet: bool) {
 }
 
 impl Inputs {
-    /// Makes the lookups of the deploy, and adds their results and its flags to the environment.
+    /// Records in the environment what the rules need to know about images: the deploy's `--resolve-image` and
+    /// `--with-registry-auth` flags, its `docker login` commands, and the results of lookups if those are turned on.
     pub(crate) fn with_images(mut self) -> Self {
         let flags = self.deploy.flags();
         let lookups = &self.deploy.lookups;
@@ -86,21 +87,25 @@ impl Inputs {
             expiry: login.expiry.clone(),
         });
 
-        // Without a script, the command line of `--live` stands for that of the deploy.
-        let is_flag_absent = lookups.manager.is_some() && self.deploy.script().is_none();
-        let mut known = DeployImages {
+        // A flag that we have not seen is normally unknown. But with `--live` and no deploy script, our own command
+        // line stands for that of the deploy, so a missing `--with-registry-auth` is known to be off.
+        let are_all_flags_known = lookups.manager.is_some() && self.deploy.script().is_none();
+        let default_registry_auth = are_all_flags_known.then_some(false);
+        let mut deploy_images = DeployImages {
             never_resolves: flags.resolve_image == Some(ResolveImage::Never),
             resolves_only_changed: flags.resolve_image == Some(ResolveImage::Changed),
-            with_registry_auth: flags.with_registry_auth.or(is_flag_absent.then_some(false)),
+            with_registry_auth: flags.with_registry_auth.or(default_registry_auth),
             logins: logins.collect(),
             ..DeployImages::default()
         };
 
         if lookups.reads_registries || lookups.manager.is_some() {
+            // The image names come from the parsed stack. Parsing adds files to the sources, so it works on a copy.
             let mut inputs = self.clone();
             let stack = &inputs.load();
-            known.images = images::look_up(Request {
+            deploy_images.images = images::look_up(Request {
                 stack,
+                // An image name that contains a secret must not be sent anywhere.
                 confidential: &Confidential::new(stack, &inputs.sources, &inputs.environment),
                 name: &self.name,
                 flags,
@@ -110,7 +115,7 @@ impl Inputs {
             });
         }
 
-        self.environment = self.environment.with_images(known);
+        self.environment = self.environment.with_images(deploy_images);
         self
     }
 }

@@ -85,9 +85,10 @@ impl Memory {
         );
     }
 
-    /// Loads a stack. Also returns the sources of `inputs`, followed by the env files of the services.
+    /// Parses the stack of `inputs`, or returns a copy from the cache. Also returns the sources of `inputs`, followed
+    /// by the env files of the services.
     pub(crate) fn load(&self, inputs: &Inputs) -> (Sources, Stack) {
-        let load = || {
+        let parse = || {
             let mut sources = inputs.sources.clone();
             let interpolate = true;
             let stack = analysis::load(&mut sources, &inputs.request(), interpolate);
@@ -95,27 +96,31 @@ impl Memory {
         };
 
         let deploy = &inputs.deploy;
-        let is_kept =
+        // Large stacks would take too much memory. The results of image lookups and the text of a stack that was
+        // exported from a swarm do not come from files, so the cache would not notice if they differed.
+        let is_cacheable =
             inputs.size() < MAX_KEPT_BYTES && deploy.lookups.are_off() && deploy.exported.is_none();
+        // Only commands that need each stack several times have this cache.
         let cache = match &self.loaded {
-            Some(cache) if is_kept => cache,
-            _ => return load(),
+            Some(cache) if is_cacheable => cache,
+            _ => return parse(),
         };
 
         let lock_cache = || cache.lock().unwrap_or_else(PoisonError::into_inner);
         let key = key_of(deploy);
-        let known = lock_cache().get(&key).cloned();
-        if let Some(known) = known
-            && known.deploy.loads_like(deploy)
-            && known.stack.release == inputs.environment.release()
+        let cached = lock_cache().get(&key).cloned();
+        // The same files can give another stack with other variables, settings or another Docker release.
+        if let Some(cached) = cached
+            && cached.deploy.has_same_load_inputs(deploy)
+            && cached.stack.release == inputs.environment.release()
         {
-            return (known.sources.clone(), known.stack.clone());
+            return (cached.sources.clone(), cached.stack.clone());
         }
 
-        let (sources, stack) = load();
-        let loaded = Arc::new(WholeStack { deploy: deploy.clone(), sources, stack });
-        lock_cache().insert(key, Arc::clone(&loaded));
-        (loaded.sources.clone(), loaded.stack.clone())
+        let (sources, stack) = parse();
+        let entry = Arc::new(WholeStack { deploy: deploy.clone(), sources, stack });
+        lock_cache().insert(key, Arc::clone(&entry));
+        (entry.sources.clone(), entry.stack.clone())
     }
 
     /// Returns the result of `parse` for the text of an inventory.
@@ -146,8 +151,9 @@ impl Workspace {
         let all = || self.memory.stacks.lock().unwrap_or_else(PoisonError::into_inner);
         let key = (key_of(deploy), Arc::clone(&deploy.created_earlier));
         let known = all().get(&key).cloned();
-        let is_current =
-            |it: &Arc<KeptStack>| it.deploy.loads_like(deploy) && it.record.holds_in(&*self.files);
+        let is_current = |it: &Arc<KeptStack>| {
+            it.deploy.has_same_load_inputs(deploy) && it.record.holds_in(&*self.files)
+        };
         if let Some(known) = known.filter(is_current) {
             return Arc::clone(&known.footprint);
         }
@@ -169,7 +175,7 @@ impl Workspace {
 
 impl StackDeploy {
     /// Whether both deploys give the same stack and specs, if the files that they read are the same.
-    fn loads_like(&self, other: &Self) -> bool {
+    fn has_same_load_inputs(&self, other: &Self) -> bool {
         let has_same_settings = match (&self.settings, &other.settings) {
             (Some(own), Some(other)) => Arc::ptr_eq(own, other) || own.is_same_as(other),
             (own, other) => own.is_none() && other.is_none(),

@@ -82,8 +82,8 @@ pub(crate) struct StackDeploy {
     pub unknown: Unknown,
     /// What the settings say happens to the files. It also holds if all inputs are known.
     pub rendering: Rendering,
-    /// Whether it is in a list with `discover = false`.
-    pub is_declared: bool,
+    /// Whether the settings list the stack, and say with `discover = false` that their list is complete.
+    pub is_in_complete_list: bool,
     /// The place of the evidence for the stack; `None` if the user names it.
     pub from: Option<Origin>,
     pub evidence: Evidence,
@@ -150,23 +150,36 @@ pub(crate) struct StackDeploy {
 pub(crate) struct ListedNodes(pub Option<PathBuf>);
 
 impl StackDeploy {
-    /// The deploy of a stack of a repository, with absolute paths.
+    /// Builds the deploy of a `stack` that discovery found in a repository. All paths are absolute.
+    ///
+    /// Three sources are applied in turn, and a later one wins: what discovery learned from scripts, the general
+    /// settings in `configuration`, and the stack's own entry in the settings file.
     pub(crate) fn found(
         project: &Project,
         stack: &Deployment,
         configuration: Option<&Configuration>,
     ) -> Self {
-        let paths = |all: &[String]| all.iter().map(|it| project.path(it)).collect();
-        let is_listed = matches!(stack.from, Origin::Settings { .. });
+        let absolute = |paths: &[String]| -> Vec<PathBuf> {
+            paths.iter().map(|path| project.path(path)).collect()
+        };
+        let is_from_settings = matches!(stack.from, Origin::Settings { .. });
         let facts = project.facts(stack);
+
+        // Env files that the user names are parsed strictly, while those that a script sources can contain shell
+        // commands. `stack.env_files` holds the first kind for a stack from the settings, and otherwise the second.
+        let (named_env_files, sourced_env_files) = if is_from_settings {
+            (absolute(&stack.env_files), absolute(&facts.sourced))
+        } else {
+            (Vec::new(), absolute(&stack.env_files))
+        };
         let mut deploy = Self {
             node_signs: project.node_signs(stack, &facts),
-            files: paths(&stack.files),
+            files: absolute(&stack.files),
             name: stack.name.clone(),
             id: Some(facts.id),
             qualifier: facts.qualifier,
-            sourced: paths(if is_listed { &facts.sourced } else { &stack.env_files }),
-            env_files: paths(if is_listed { &stack.env_files } else { &[] }),
+            sourced: sourced_env_files,
+            env_files: named_env_files,
             given: stack.given.clone(),
             unknown: facts.unknown,
             root: project.root.clone(),
@@ -184,20 +197,26 @@ impl StackDeploy {
             deploy.configure(configuration);
         }
         if let Some(file) = stack.files.first() {
+            // If this is the old side of a comparison, the new side's placeholders apply too: a commit that
+            // declares `__TAG__` as a placeholder only describes what the deploy has done all along.
             deploy.rendering.placeholders.extend(project.declarations.later_placeholders(file));
-            deploy.is_declared = is_listed && project.declarations.are_complete_at(file);
+            // With `discover = false`, the settings are the complete list of stacks.
+            deploy.is_in_complete_list =
+                is_from_settings && project.declarations.are_complete_at(file);
         }
 
-        // The stack's entry in the settings wins over what the search has found.
-        if let Some(entry) = facts.entry {
+        if let Some(settings_entry) = facts.entry {
             let method = &mut deploy.method;
-            let listed = entry.deploy;
-            method.tool = listed.tool.or(method.tool);
-            method.flags = listed.flags.or(method.flags);
-            method.variables.extend(listed.variables);
-            deploy.rendering.rewritten_by = listed.rewritten_by;
-            let path = |it: String| (!it.is_empty()).then(|| disk::clean(&entry.folder.join(it)));
-            deploy.listed_nodes = listed.nodes.map(|it| ListedNodes(path(it)));
+            let overrides = settings_entry.deploy;
+            method.tool = overrides.tool.or(method.tool);
+            method.flags = overrides.flags.or(method.flags);
+            method.variables.extend(overrides.variables);
+            deploy.rendering.rewritten_by = overrides.rewritten_by;
+            // `nodes = ""` says that this stack has no inventory.
+            let inventory_path = |path: String| {
+                (!path.is_empty()).then(|| disk::clean(&settings_entry.folder.join(path)))
+            };
+            deploy.listed_nodes = overrides.nodes.map(|path| ListedNodes(inventory_path(path)));
         }
         deploy
     }

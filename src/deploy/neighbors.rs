@@ -1,4 +1,7 @@
-//! Finds the stacks that share a swarm, and the order of their deploys.
+//! Finds the stacks that share a swarm, which are each other's *neighbors*, and the order of their deploys.
+//!
+//! A stack's *footprint* is what its neighbors need to know about it: its services and routes, and the networks,
+//! secrets and configs that it creates or needs. The *chosen* stacks are those that the command is about.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
@@ -10,55 +13,60 @@ use crate::deploy::footprint::{Created, Footprint, Loaded, Purpose};
 use crate::deploy::{StackDeploy, Workspace, together};
 use crate::repository::discovery::Origin;
 use crate::repository::discovery::{Home, Member, Site, related_stacks};
-use crate::repository::disk::{absolute, is_handed_over};
+use crate::repository::disk::{absolute, is_handed_over, shown};
 
-/// Gives each deploy its neighbors among `deploys` and `others`, which are the stacks of the repository
-/// that the user has not chosen.
+/// Gives each `chosen` deploy its neighbors, and its place in the simulation that it shares with them. `others` are
+/// the remaining stacks of the repository.
 ///
-/// Unreadable stacks are skipped here, and reported when they are checked. Returns the stacks that
-/// need not be loaded again, by their indexes in `deploys`.
+/// Returns the chosen stacks that were parsed on the way, by index, so that their check need not parse them again.
+/// Unreadable stacks are skipped here, and reported when they are checked.
 pub(crate) fn link(
-    deploys: &mut [StackDeploy],
+    chosen: &mut [StackDeploy],
     others: &[StackDeploy],
     workspace: &Workspace,
 ) -> BTreeMap<usize, Loaded> {
-    if deploys.len() + others.len() < 2 {
+    if chosen.len() + others.len() < 2 {
         return BTreeMap::new();
     }
 
-    let needs_swarms = false;
     let Related { footprints, mut loaded, swarms } =
-        relate(deploys, others, needs_swarms, workspace);
+        assign_neighbors(chosen, others, NeighborGoal::CheckChosen, workspace);
+    // A loaded stack has its own copy of its deploy, made before the neighbors were known.
     for (index, stack) in &mut loaded {
-        stack.update_neighbors(&deploys[*index]);
+        stack.update_neighbors(&chosen[*index]);
     }
 
     // A swarm is a list of indexes into `candidates`, where the chosen deploys come first.
-    let candidates: Vec<&StackDeploy> = deploys.iter().chain(others).collect();
-    let is_chosen = |index: usize| index < deploys.len();
-    let known_member = |index: usize| {
-        let of_other = footprints.get(&index).and_then(|it| it.member.clone());
-        of_other.or_else(|| loaded.get(&index).map(|it| Arc::new(it.member())))
+    let candidates: Vec<&StackDeploy> = chosen.iter().chain(others).collect();
+    let is_chosen = |index: usize| index < chosen.len();
+    // A member holds the service specs to simulate. It comes from the footprint or the parsed stack, if we have one.
+    let loaded_member = |index: usize| {
+        let from_footprint = footprints.get(&index).and_then(|footprint| footprint.member.clone());
+        from_footprint.or_else(|| loaded.get(&index).map(|stack| Arc::new(stack.member())))
     };
-    let strongest = candidates.iter().map(|it| it.evidence).max().unwrap_or_default();
+    // If scripts deploy some stacks, a file that only looks like a stack might not run at all. The simulation
+    // therefore treats stacks with less than the strongest evidence as guesses.
+    let strongest_evidence =
+        candidates.iter().map(|deploy| deploy.evidence).max().unwrap_or_default();
 
     let mut places = Vec::new();
     for swarm in swarms {
-        let members: Vec<_> =
+        let deploys: Vec<_> =
             swarm.iter().map(|&index| (candidates[index], is_chosen(index))).collect();
-        let known = |position: usize| known_member(swarm[position]);
-        let joined = together::join_swarm(&members, &known, strongest, workspace);
-        places.extend(swarm.iter().copied().zip(joined));
+        let member_at = |position: usize| loaded_member(swarm[position]);
+        let places_in_swarm =
+            together::join_swarm(&deploys, &member_at, strongest_evidence, workspace);
+        places.extend(swarm.iter().copied().zip(places_in_swarm));
     }
 
-    for (index, in_swarm) in places {
-        if let Some(deploy) = deploys.get_mut(index) {
-            deploy.in_swarm = in_swarm;
+    // Only the chosen deploys, and their copies in the loaded stacks, need to know their place.
+    for (index, place) in places {
+        if let Some(deploy) = chosen.get_mut(index) {
+            deploy.in_swarm = place;
         }
     }
-    // A loaded stack has its own copy of its deploy.
     for (index, stack) in &mut loaded {
-        stack.inputs.deploy.in_swarm.clone_from(&deploys[*index].in_swarm);
+        stack.inputs.deploy.in_swarm.clone_from(&chosen[*index].in_swarm);
     }
     loaded
 }
@@ -72,7 +80,7 @@ pub(crate) fn swarms(
 ) -> Vec<Vec<usize>> {
     match deploys.len() + others.len() {
         count @ ..2 => vec![(0..count).collect()],
-        _ => relate(deploys, others, true, workspace).swarms,
+        _ => assign_neighbors(deploys, others, NeighborGoal::ListSwarms, workspace).swarms,
     }
 }
 
@@ -84,53 +92,74 @@ struct Related {
     swarms: Vec<Vec<usize>>,
 }
 
-/// Loads the stacks that may share a swarm, and tells the `deploys` their neighbors and the objects that these create.
-fn relate(
-    deploys: &mut [StackDeploy],
+/// What the search for neighbors is for.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum NeighborGoal {
+    /// The chosen stacks are checked next, so only their possible neighbors are loaded.
+    CheckChosen,
+    /// The caller only wants all stacks grouped into swarms, even if they have no inventory.
+    ListSwarms,
+}
+
+/// Gives each `chosen` deploy its neighbors, and the external objects that those create before it is deployed.
+///
+/// Returns the swarms and everything that was loaded to find them. Indexes count through `chosen`, then `others`.
+fn assign_neighbors(
+    chosen: &mut [StackDeploy],
     others: &[StackDeploy],
-    needs_swarms: bool,
+    goal: NeighborGoal,
     workspace: &Workspace,
 ) -> Related {
-    let candidates: Vec<&StackDeploy> = deploys.iter().chain(others).collect();
-    let is_live = deploys.iter().any(|it| it.live.is_some());
-    let members = members(&candidates, is_live, workspace);
+    let candidates: Vec<&StackDeploy> = chosen.iter().chain(others).collect();
+    let is_live = chosen.iter().any(|deploy| deploy.live.is_some());
+    let descriptions = describe_candidates(&candidates, is_live, workspace);
 
-    // A chosen stack is loaded for its own check, and another on the same nodes for the simulation.
-    let inventories: BTreeSet<_> = deploys.iter().filter_map(|it| it.nodes.as_ref()).collect();
-    let is_chosen = |index: usize| index < deploys.len();
+    // The purpose says what to keep of a parsed stack besides its footprint, so that it is parsed only once.
+    let only_lists_swarms = goal == NeighborGoal::ListSwarms;
+    let chosen_inventories: BTreeSet<_> =
+        chosen.iter().filter_map(|deploy| deploy.nodes.as_ref()).collect();
+    let is_chosen = |index: usize| index < chosen.len();
     let purpose_of = |index: usize| match &candidates[index].nodes {
-        _ if needs_swarms => Purpose::None,
+        _ if only_lists_swarms => Purpose::None,
+        // An editor caches only footprints between edits, so it keeps no stack for the check.
         _ if is_chosen(index) && workspace.editor.is_none() => Purpose::Check,
-        Some(nodes) if !is_live && inventories.contains(nodes) => Purpose::Simulation,
+        // This stack takes up room on the nodes of a chosen one. A live swarm already shows its tasks.
+        Some(inventory) if !is_live && chosen_inventories.contains(inventory) => {
+            Purpose::Simulation
+        }
         _ => Purpose::None,
     };
     let load = |index: usize| load_footprint(candidates[index], purpose_of(index), workspace);
 
-    // The search asks for the stacks that it needs, and only those are loaded.
-    let mut footprints = BTreeMap::new();
+    // The search calls back once, with the indexes of the stacks that may be related. Only those are loaded.
+    let mut footprints: BTreeMap<usize, Arc<Footprint>> = BTreeMap::new();
     let mut loaded = BTreeMap::new();
-    let related = related_stacks(Arc::clone(&members), deploys.len(), needs_swarms, |needed| {
-        let results = in_parallel(needed.to_vec(), load);
-        for (&index, (footprint, stack)) in needed.iter().zip(results) {
-            footprints.insert(index, footprint);
-            loaded.extend(stack.map(|stack| (index, stack)));
-        }
-        footprints.values().map(|it: &Arc<Footprint>| Arc::clone(&it.stack)).collect()
-    });
+    let related =
+        related_stacks(Arc::clone(&descriptions), chosen.len(), only_lists_swarms, |needed| {
+            let results = in_parallel(needed.to_vec(), load);
+            for (&index, (footprint, stack)) in needed.iter().zip(results) {
+                footprints.insert(index, footprint);
+                loaded.extend(stack.map(|stack| (index, stack)));
+            }
+            footprints.values().map(|footprint| Arc::clone(&footprint.stack)).collect()
+        });
 
-    let objects = Objects::new(&members, &footprints);
-    // Docker may refuse a service only for lack of an object that an earlier deploy creates.
-    let refused = objects.created_for_refused();
-    let reloaded = in_parallel(refused, |(index, created)| {
+    // Each stack was loaded alone, so a service counts as rejected if it needs an external object that only an
+    // earlier stack creates. Such stacks are loaded again, this time with those objects present.
+    let objects = Objects::new(&descriptions, &footprints);
+    let reloaded = in_parallel(objects.stacks_to_reload(), |(index, created)| {
         let deploy =
             StackDeploy { created_earlier: Arc::new(created), ..candidates[index].clone() };
         let (footprint, _) = load_footprint(&deploy, purpose_of(index), workspace);
         (index, footprint)
     });
 
-    for (index, (deploy, neighbors)) in deploys.iter_mut().zip(related.neighbors).enumerate() {
-        deploy.created_earlier = Arc::new(objects.created(index));
-        neighbors.set_routing(footprints.iter().map(|(other, it)| (*other, it.routing.clone())));
+    for (index, (deploy, neighbors)) in chosen.iter_mut().zip(related.neighbors).enumerate() {
+        deploy.created_earlier = Arc::new(objects.created_before(index));
+        // A Traefik proxy in one stack can route to the services of another.
+        neighbors.set_routing(
+            footprints.iter().map(|(other, footprint)| (*other, footprint.routing.clone())),
+        );
         deploy.neighbors = neighbors;
     }
     footprints.extend(reloaded);
@@ -150,31 +179,41 @@ fn load_footprint(
     (Arc::new(footprint), loaded)
 }
 
-/// Describes the deploys for the search for their swarms, without loading them.
-fn members(deploys: &[&StackDeploy], is_live: bool, workspace: &Workspace) -> Arc<[Member]> {
-    let homes: Vec<Home> = deploys.iter().map(|it| home(it, is_live)).collect();
-    let mentions: Vec<_> = homes.iter().map(|it| mentions(it, workspace)).collect();
-    let has_external = mentions.iter().any(|it| it.external);
+/// Collects the hints from which the search decides which deploys may share a swarm. No stack is parsed.
+/// With `is_live`, all deploys go to the same running swarm.
+fn describe_candidates(
+    deploys: &[&StackDeploy],
+    is_live: bool,
+    workspace: &Workspace,
+) -> Arc<[Member]> {
+    // A home is a stack's name, files, deploy script and inventory.
+    let homes: Vec<Home> = deploys.iter().map(|deploy| home(deploy, is_live)).collect();
+    // To share a network, a stack needs `networks:`, and some stack must refer to a network as `external`.
+    // A text search for these two words is enough to rule that out.
+    let mentions: Vec<_> = homes.iter().map(|home| search_keywords(home, workspace)).collect();
+    let any_mentions_external = mentions.iter().any(|mentions| mentions.external);
 
-    let mut members = Vec::new();
+    let mut candidates = Vec::new();
     for ((home, deploy), mentions) in homes.into_iter().zip(deploys).zip(mentions) {
-        let place = match &deploy.from {
+        let deployed_at = match &deploy.from {
             Some(Origin::Deployed { path, line } | Origin::Settings { path, line }) => {
                 Some((path.clone(), *line))
             }
+            // No command or setting names the stack.
             _ => None,
         };
-        members.push(Member {
+        candidates.push(Member {
             home,
+            // The ways in which scripts deploy the stack.
             routes: deploy.site().routes.to_vec(),
-            may_share_network: mentions.networks && has_external,
+            may_share_network: mentions.networks && any_mentions_external,
             evidence: deploy.evidence,
-            is_declared: deploy.is_declared,
+            is_declared: deploy.is_in_complete_list,
             is_for_development: deploy.node_signs.is_for_development,
-            place,
+            place: deployed_at,
         });
     }
-    members.into()
+    candidates.into()
 }
 
 /// The networks, secrets and configs that deploys create and need.
@@ -199,19 +238,19 @@ impl<'a> Objects<'a> {
     }
 
     /// Returns each deploy with a refused service for which another may create objects, with these objects.
-    fn created_for_refused(&self) -> Vec<(usize, Created)> {
+    fn stacks_to_reload(&self) -> Vec<(usize, Created)> {
         self.footprints
             .iter()
             .filter(|(_, footprint)| {
                 footprint.member.as_ref().is_some_and(|it| it.has_refused_services)
             })
-            .map(|(at, _)| (*at, self.created(*at)))
+            .map(|(at, _)| (*at, self.created_before(*at)))
             .filter(|(_, created)| *created != Created::default())
             .collect()
     }
 
     /// Returns the objects that a deploy needs and that another may create before it.
-    fn created(&self, own: usize) -> Created {
+    fn created_before(&self, own: usize) -> Created {
         let Some(footprint) = self.footprints.get(&own) else { return Created::default() };
         let member = &self.members[own];
         let is_earlier = |at: &usize| {
@@ -260,9 +299,15 @@ struct Mentions {
     external: bool,
 }
 
-fn mentions(home: &Home, workspace: &Workspace) -> Mentions {
+fn search_keywords(home: &Home, workspace: &Workspace) -> Mentions {
     let files = home.files.iter().filter(|it| !it.ends_with("-") && !is_handed_over(it));
-    let texts: Vec<_> = files.filter_map(|it| workspace.files.read(it).ok()).collect();
+    let read = |path: &PathBuf| {
+        let bytes = workspace.files.read(path).inspect_err(|error| {
+            log::debug!("cannot search {} for shared networks: {}", shown(path), error.kind());
+        });
+        bytes.ok()
+    };
+    let texts: Vec<_> = files.filter_map(read).collect();
     let has =
         |word: &str| texts.iter().any(|it| memchr::memmem::find(it, word.as_bytes()).is_some());
     Mentions { networks: has("networks"), external: has("external") }

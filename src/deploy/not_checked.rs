@@ -1,4 +1,6 @@
 //! Finds the checks that would matter for a deploy, but need an input that is unknown.
+//!
+//! Each is a *gap*, which reports list under "Not checked".
 
 use std::path::PathBuf;
 
@@ -79,59 +81,76 @@ impl Inputs {
         gaps.add(Kind::ImageLookups, lookups::failures(stack, sources));
     }
 
-    /// Adds the files that are missing here, or that Docker gets in another form.
+    /// Adds a gap for each file that only the deploy has, or that is changed before Docker gets it.
     fn add_unread_files(&self, stack: &Stack, sources: &Sources, gaps: &mut NotChecked) {
+        // We see only a part of the stack, for example because the deploy merges in a generated file. The gap
+        // names the stack by its first file.
         if stack.unknown.partial.is_some() {
             gaps.add(Kind::PartialStack, self.files.first().map(|id| &sources.get(*id).name));
         }
 
         if stack.unknown.is_template {
             let files = self.files.iter().map(|id| sources.get(*id));
-            let templates =
-                files.filter(|file| stack.unknown.marks.iter().any(|it| file.text.contains(it)));
+            // Of several stack files, only those with a placeholder such as `{{ tag }}` are named.
+            let placeholders = &stack.unknown.marks;
+            let templates = files.filter(|file| {
+                placeholders.iter().any(|placeholder| file.text.contains(placeholder))
+            });
             let cause = "its placeholders are unknown";
             let remedy = Some("check the rendered file with -c");
             gaps.add(
                 Kind::UnreadParts,
-                templates.map(|it| Gap::new(it.name.clone(), cause, remedy)),
+                templates.map(|file| Gap::new(file.name.clone(), cause, remedy)),
             );
         }
 
+        // The settings name a program that edits the stack files before the deploy.
         if let Some(program) = &self.deploy.rendering.rewritten_by {
-            let path = format!("what {program} changes");
+            let subject = format!("what {program} changes");
             let cause = "swarm-plan does not run it";
             let remedy = Some("check its result with -c");
-            gaps.add(Kind::UnreadParts, [Gap::new(path, cause, remedy)]);
+            gaps.add(Kind::UnreadParts, [Gap::new(subject, cause, remedy)]);
         }
 
-        gaps.add(Kind::Files, stack.files_elsewhere.iter().map(|it| self.shown_path(it.into())));
+        // The stack refers to these files, as with `env_file`, but they exist only where it is deployed.
+        gaps.add(
+            Kind::Files,
+            stack.files_elsewhere.iter().map(|path| self.shown_path(path.into())),
+        );
     }
 
-    /// Adds the routes and calls that could not be followed.
+    /// Adds gaps for the traffic that we could not trace: Traefik routes, and calls from one service to another.
     fn add_unread_routing(&self, stack: &Stack, gaps: &mut NotChecked) {
-        let proxies = stack.services.iter().filter_map(|it| traefik::proxy_of(it, stack));
-        let unread = proxies.flat_map(|it| &it.unread).map(|path| GivenUp {
+        // Traefik loads a configuration file that we do not have, so the routes in it are unknown.
+        let proxies = stack.services.iter().filter_map(|service| traefik::proxy_of(service, stack));
+        let missing_files = proxies.flat_map(|proxy| &proxy.unread).map(|path| GivenUp {
             path: self.shown_path(format!("Traefik's {path}").into()),
             line: None,
             reason: "this file was not found in the repository",
         });
-        gaps.add(Kind::UnreadParts, unread);
+        gaps.add(Kind::UnreadParts, missing_files);
 
-        let labeled = stack.services.iter().filter(|it| !it.labels.is_empty());
-        let routed = labeled.filter(|it| traefik::table(stack).routes_containers_of(&it.name));
+        // Routers under `labels`, unlike those under `deploy.labels`, are read from each container by Traefik's Docker
+        // provider. We check such routes only in part, and `reason` lists what is left out.
+        let with_container_labels =
+            stack.services.iter().filter(|service| !service.labels.is_empty());
+        let routed = with_container_labels
+            .filter(|service| traefik::table(stack).routes_containers_of(&service.name));
         gaps.add(
             Kind::UnreadParts,
-            routed.map(|it| GivenUp {
-                path: format!("Traefik's routes to the containers of {}", it.name.value),
+            routed.map(|service| GivenUp {
+                path: format!("Traefik's routes to the containers of {}", service.name.value),
                 line: None,
                 reason: "their node, network and port, and conflicts with other stacks",
             }),
         );
 
-        let configs = calls::config::given_up(stack).into_iter();
+        // A line that we do not understand in a file such as `nginx.conf` might call another service.
+        let unparsed_config_lines = calls::config::given_up(stack).into_iter();
         gaps.add(
             Kind::ConfigCalls,
-            configs.map(|(path, line)| format!("{}:{line}", self.shown_path(path.into()))),
+            unparsed_config_lines
+                .map(|(path, line)| format!("{}:{line}", self.shown_path(path.into()))),
         );
     }
 
@@ -156,33 +175,41 @@ impl Inputs {
         credentials.fold(relative(path).display().to_string(), |text, it| text.replace(it, "***"))
     }
 
-    /// Adds the external networks, secrets and configs of which nothing shows whether they exist.
+    /// Adds a gap for each external network, secret and config whose existence we cannot verify, because the swarm's
+    /// list of such objects is unknown (`None` in `self.existing`).
     fn add_external_objects(&self, stack: &Stack, gaps: &mut NotChecked) {
+        // An object exists if a stack that is deployed earlier creates it. Without `name:`, an external object is
+        // named by its key.
         let may_be_missing = |key: &str, name: &str| {
             let name = if name.is_empty() { key } else { name };
             !self.deploy.created_earlier.contains(name)
         };
 
         if self.existing.networks.is_none() {
-            let external = stack.networks.iter().filter(|network| {
+            let unverified = stack.networks.iter().filter(|network| {
                 let key = network.name.value.as_str();
                 let name = text(network.value.name.as_ref());
-                let is_predefined = PREDEFINED_NETWORKS.iter().any(|it| [key, name].contains(it));
+                // Every node has `host`, `bridge` and `none`.
+                let is_predefined =
+                    PREDEFINED_NETWORKS.iter().any(|predefined| [key, name].contains(predefined));
                 is_true(&network.external) && !is_predefined && may_be_missing(key, name)
             });
-            gaps.add(Kind::ExternalNetworks, external.map(|it| &it.name.value));
+            gaps.add(Kind::ExternalNetworks, unverified.map(|network| &network.name.value));
         }
 
-        let is_external = |object: &&Named<FileObject>| {
+        let is_unverified = |object: &&Named<FileObject>| {
             is_true(&object.external)
                 && may_be_missing(&object.name.value, text(object.value.name.as_ref()))
         };
-        for (kind, known, objects) in [
+        for (kind, names_in_swarm, objects) in [
             (Kind::ExternalSecrets, &self.existing.secrets, &stack.secrets),
             (Kind::ExternalConfigs, &self.existing.configs, &stack.configs),
         ] {
-            if known.is_none() {
-                gaps.add(kind, objects.iter().filter(is_external).map(|it| &it.name.value));
+            if names_in_swarm.is_none() {
+                gaps.add(
+                    kind,
+                    objects.iter().filter(is_unverified).map(|object| &object.name.value),
+                );
             }
         }
     }

@@ -55,33 +55,39 @@ impl Inputs {
         passed.collect()
     }
 
-    /// Returns the variables and placeholders of a stack that the shell or the deploy fills in.
+    /// Returns the names of the variables and placeholders that a stack uses, and whose values come from outside
+    /// Git: from the user's shell, or from the script or pipeline that deploys.
     pub(crate) fn outside_values(&self, stack: &Stack) -> BTreeSet<String> {
-        /// They describe this machine, and no release.
-        const OF_MACHINE: [&str; 3] = ["HOME", "PWD", "USER"];
+        /// Every shell sets these. They describe the machine, and say nothing about what is deployed.
+        const MACHINE_VARIABLES: [&str; 3] = ["HOME", "PWD", "USER"];
 
         let shell = variables::of_process();
+        // The deploy is known to set the variable, but we have no value, as with `export TAG=$(git describe)`.
         let is_set_by_deploy = |name: &String| {
             self.deploy.given.names.contains(name) && !self.environment.contains_key(name)
         };
-        let is_given = |name: &&String| shell.contains_key(*name) || is_set_by_deploy(name);
+        let is_set_outside = |name: &&String| shell.contains_key(*name) || is_set_by_deploy(name);
 
-        let passed = self.passed_variables(stack);
-        // An entry of `environment` without a value takes that of the variable with its name.
-        let bare =
-            stack.services.iter().flat_map(|it| &it.environment).filter(|it| it.value.is_none());
-        let used = stack
+        // A stack uses a variable as `${LEVEL}`, or by its bare name, as in `environment: [LEVEL]`. Loading has
+        // already filled in the bare entries whose variable has a value here.
+        let filled_bare_entries = self.passed_variables(stack);
+        let entries = stack.services.iter().flat_map(|service| &service.environment);
+        let unfilled_bare_entries = entries.filter(|entry| entry.value.is_none());
+        let used_names = stack
             .variables
             .iter()
-            .chain(&passed)
-            .map(|it| &it.name)
-            .chain(bare.map(|it| &it.name.value));
+            .chain(&filled_bare_entries)
+            .map(|variable| &variable.name)
+            .chain(unfilled_bare_entries.map(|entry| &entry.name.value));
 
-        let marks = stack.unknown.shown_marks();
-        used.filter(is_given)
-            .chain(stack.unknown_uses().map(|it| &it.name))
-            .chain(&marks)
-            .filter(|name| !OF_MACHINE.contains(&name.as_str()))
+        // Any other value that only the deploy knows is from outside too, as is a placeholder such as `__TAG__`.
+        let unknown_names = stack.unknown_uses().map(|variable| &variable.name);
+        let placeholders = stack.unknown.shown_marks();
+        used_names
+            .filter(is_set_outside)
+            .chain(unknown_names)
+            .chain(&placeholders)
+            .filter(|name| !MACHINE_VARIABLES.contains(&name.as_str()))
             .cloned()
             .collect()
     }

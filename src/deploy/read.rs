@@ -64,10 +64,14 @@ impl Workspace {
 
     /// Reads a text file. In an editor, an unreadable file gives `None` instead of an error.
     pub(super) fn text(&self, path: &Path, files: &dyn Files) -> Result<Option<String>, Error> {
-        match self.editor {
-            Some(_) => Ok(files.read(path).ok().and_then(|bytes| decode(bytes).ok())),
-            None => read_from(path, files).map(Some),
+        if self.editor.is_none() {
+            return read_from(path, files).map(Some);
         }
+        let text = files.read(path).ok().and_then(|bytes| decode(bytes).ok());
+        if text.is_none() {
+            log::debug!("the editor skips {}, which cannot be read as text", disk::shown(path));
+        }
+        Ok(text)
     }
 
     fn directory(&self, deploy: &StackDeploy) -> Result<PathBuf, Error> {
@@ -140,41 +144,47 @@ impl StackDeploy {
         created.add_to(existing);
     }
 
-    /// Reads the inputs from a workspace.
+    /// Reads everything that the analysis of this deploy needs: its variables, its stack files and its nodes.
+    /// Also looks up its images, if that is turned on.
     ///
     /// # Errors
     ///
-    /// As [`StackDeploy::read`], but never in an editor.
+    /// If a stack file, an env file or the inventory cannot be read. An editor skips such files instead.
     pub(crate) fn read_from(mut self, workspace: &Workspace) -> Result<Inputs, Error> {
         let working_dir = workspace.directory(&self)?;
         let name = self.name.clone().unwrap_or_else(|| self.default_name(&working_dir));
-        let (environment, given_up) = variables::of_deploy(&self, &name, workspace)?;
+        let (environment, unread_env_lines) = variables::of_deploy(&self, &name, workspace)?;
 
         let mut sources = Sources::default();
         let files = self.read_stack_files(workspace, &mut sources)?;
 
+        // Text such as `{{ tag }}` or `__TAG__` is replaced before Docker sees it, so it is recorded as unknown.
+        // A file's name, the settings or Jinja statements can show that the file has such placeholders.
         let environment = variables::with_templates(environment, &sources);
         let environment = variables::with_rendering(environment, &self.rendering, &sources);
         let environment = variables::with_jinja(environment, &self, &sources);
 
         let nodes = self.read_nodes(workspace, &mut sources)?;
-        let (cluster, inventory) =
-            nodes.map(|it| (Arc::clone(&it.cluster), it.problems.clone())).unzip();
+        let (cluster, inventory_problems) =
+            nodes.map(|nodes| (Arc::clone(&nodes.cluster), nodes.problems.clone())).unzip();
+        // The networks, secrets and configs that exist when the deploy starts.
         let existing = self.existing_in(cluster.as_deref());
-        let release = self.levels.docker(cluster.as_deref());
+        let docker_version = self.levels.docker(cluster.as_deref());
+        // From here on, all output masks the secret variables of this stack.
         stream::add_stack(&name, &environment, &sources);
 
         let inputs = Inputs {
             sources,
             files,
             name,
-            environment: environment.with_release(release).with_today(disk::clock::today()),
+            // Rules compare the date with end-of-life dates.
+            environment: environment.with_release(docker_version).with_today(disk::clock::today()),
             working_dir,
             disk: super::inputs::SharedFiles(Arc::clone(&workspace.files)),
             cluster,
-            inventory: inventory.unwrap_or_default(),
+            inventory: inventory_problems.unwrap_or_default(),
             existing,
-            given_up,
+            given_up: unread_env_lines,
             in_editor: workspace.editor.is_some(),
             deploy: self,
         };
@@ -245,8 +255,10 @@ impl StackDeploy {
     pub(crate) fn read_shared_paths(&mut self, workspace: &Workspace) {
         // A stream can be read only once.
         let file = self.nodes.as_ref().filter(|it| !is_stdin(it) && !disk::is_handed_over(it));
-        if let Some(Ok(text)) = file.map(|it| read_from(it, &*workspace.inventories)) {
-            self.parse_nodes(SourceId::default(), &text, workspace);
+        let Some(file) = file else { return };
+        match read_from(file, &*workspace.inventories) {
+            Ok(text) => _ = self.parse_nodes(SourceId::default(), &text, workspace),
+            Err(error) => error.log("the inventory's `shared-paths` are unknown"),
         }
     }
 }

@@ -1,4 +1,7 @@
-//! Puts the deploys of one swarm together, so that they are simulated together.
+//! Puts the deploys of one swarm together, so that their tasks compete for the same nodes in one simulation.
+//!
+//! A [`Member`] is what a stack contributes to that simulation: mainly its service specs. The nodes come from an
+//! inventory file, from a saved snapshot, or from the running swarm (`--live`).
 
 use std::sync::{Arc, Mutex};
 
@@ -21,6 +24,11 @@ impl StackDeploy {
         !self.files.iter().any(|it| is_stdin(it) || is_handed_over(it))
     }
 
+    /// Whether the inventory comes from standard input or a shell's `<(…)`.
+    pub(super) fn has_piped_inventory(&self) -> bool {
+        self.nodes.as_ref().is_some_and(|path| is_stdin(path) || is_handed_over(path))
+    }
+
     /// Returns the entry of the stack in a swarm. `strongest` is the strongest evidence of the repository.
     pub(crate) fn entry(&self, member: impl Into<Arc<Member>>, strongest: Evidence) -> Entry {
         let run = self.script().and(self.routes.first()).map(|it| it.run.clone());
@@ -38,7 +46,11 @@ impl StackDeploy {
             return None;
         }
 
-        let inputs = self.clone().read_for(cluster, workspace).ok()?;
+        let inputs = self
+            .clone()
+            .read_for(cluster, workspace)
+            .inspect_err(|error| error.log("a stack is left out of the simulation"))
+            .ok()?;
         let (mut sources, stack) = workspace.memory.load(&inputs);
         let stack = Mutex::new(Some(stack));
         let prepared = prepare(
@@ -58,54 +70,71 @@ pub(super) fn member_of(prepared: &Prepared, sources: &Sources, are_assumed: boo
     member
 }
 
-/// Puts the deploys on the nodes of the first chosen one, and returns the place of each in that swarm. All places are
-/// `None` if the nodes are unknown.
+/// Builds one simulated swarm from `deploys`, on the nodes of the first one that the user has chosen. Returns each
+/// deploy's place in that swarm, or `None` for a deploy that takes no part in it.
 ///
-/// Each deploy comes with whether the user has chosen it. A running swarm already shows the others, so they are left
-/// out there. `known` takes the index of a deploy, and returns its member if that is already loaded.
+/// Each deploy is paired with whether the user has chosen it. `loaded_member` returns the member for an index of
+/// `deploys` if it is already loaded. A stack with less than the repository's `strongest_evidence` of being deployed
+/// is marked as a guess.
 pub(super) fn join_swarm(
     deploys: &[(&StackDeploy, bool)],
-    known: &(dyn Fn(usize) -> Option<Arc<Member>> + Sync),
-    strongest: Evidence,
+    loaded_member: &(dyn Fn(usize) -> Option<Arc<Member>> + Sync),
+    strongest_evidence: Evidence,
     workspace: &Workspace,
 ) -> Vec<Option<StackInSwarm>> {
-    let mut places = vec![None; deploys.len()];
-    let Some((first, _)) = deploys.iter().find(|(_, is_chosen)| *is_chosen) else { return places };
-    let is_stream = first.nodes.as_ref().is_some_and(|it| is_stdin(it) || is_handed_over(it));
-    if deploys.len() < 2 || is_stream || first.is_stray {
-        return places;
+    let no_places = || vec![None; deploys.len()];
+    let Some((chosen, _)) = deploys.iter().find(|(_, is_chosen)| *is_chosen) else {
+        return no_places();
+    };
+    // With `-c experiment.yml`, nothing says that the repository's stacks run on the same nodes as that file.
+    let is_unrelated_to_repository = chosen.is_stray;
+    // A pipe can be read only once, so it is left for the stack's own check.
+    if deploys.len() < 2 || chosen.has_piped_inventory() || is_unrelated_to_repository {
+        return no_places();
     }
 
-    // A deploy without files reads only the nodes.
-    let nodes = StackDeploy {
-        nodes: first.nodes.clone(),
-        live: first.live.clone(),
+    // A deploy without stack files reads only the nodes. The stack's own check reports it if that fails.
+    let nodes_only = StackDeploy {
+        nodes: chosen.nodes.clone(),
+        live: chosen.live.clone(),
         ..StackDeploy::default()
     };
-    let Ok(mut inputs) = nodes.read_from(workspace) else { return places };
-    let Some(cluster) = inputs.cluster.take() else { return places };
-    let is_live = match Inventory::new(Some(&cluster), first.node_signs) {
-        Inventory::Assumed(_) => return places,
-        inventory => matches!(inventory, Inventory::Live(_)),
+    let Ok(mut node_inputs) = nodes_only.read_from(workspace) else { return no_places() };
+    let Some(cluster) = node_inputs.cluster.take() else { return no_places() };
+    let includes_running_stacks = match Inventory::new(Some(&cluster), chosen.node_signs) {
+        // The running swarm, or a snapshot of it.
+        Inventory::Live(_) => true,
+        Inventory::Given(_) => false,
+        // The cluster lists no nodes to place tasks on.
+        Inventory::Assumed(_) => return no_places(),
     };
-    let shared_paths =
-        if first.live.is_some() { &first.shared_paths } else { &inputs.deploy.shared_paths };
 
-    let joining = deploys.iter().enumerate().filter(|(_, (_, is_chosen))| *is_chosen || !is_live);
-    let joined: Vec<usize> = joining.map(|(index, _)| index).collect();
+    // Only an inventory file says which directories all nodes mount. `--live` replaces that file, so in that case
+    // they were saved in the deploy beforehand.
+    let shared_paths =
+        if chosen.live.is_some() { &chosen.shared_paths } else { &node_inputs.deploy.shared_paths };
+
+    // If the cluster shows what really runs, the files of the stacks that were not chosen are not needed.
+    let joining = deploys
+        .iter()
+        .enumerate()
+        .filter(|(_, (_, is_chosen))| *is_chosen || !includes_running_stacks);
+    let joining_indexes: Vec<usize> = joining.map(|(index, _)| index).collect();
     let nodes_are_assumed = false;
-    let entries = in_parallel(joined.clone(), |index| {
+    let entries = in_parallel(joining_indexes.clone(), |index| {
         let (deploy, _) = deploys[index];
-        if let Some(member) = known(index) {
-            return deploy.entry(member, strongest);
+        if let Some(member) = loaded_member(index) {
+            return deploy.entry(member, strongest_evidence);
         }
         let deploy = StackDeploy { shared_paths: shared_paths.clone(), ..deploy.clone() };
+        // An unreadable stack joins without services.
         let member = deploy.member(&cluster, nodes_are_assumed, workspace).unwrap_or_default();
-        deploy.entry(member, strongest)
+        deploy.entry(member, strongest_evidence)
     });
 
     let swarm = Swarm::new(entries, cluster);
-    for (position, index) in joined.into_iter().enumerate() {
+    let mut places: Vec<Option<StackInSwarm>> = no_places();
+    for (position, index) in joining_indexes.into_iter().enumerate() {
         places[index] = Some(StackInSwarm::new(&swarm, position));
     }
     places
@@ -118,7 +147,11 @@ pub(crate) fn assumed_nodes<'a>(
 ) -> AssumedNodes {
     let deploys: Vec<_> = deploys.into_iter().filter(|it| it.is_repeatable()).collect();
     let load = |it: &StackDeploy| {
-        let inputs = it.without_nodes().read_from(workspace).ok()?;
+        let inputs = it
+            .without_nodes()
+            .read_from(workspace)
+            .inspect_err(|error| error.log("the assumed nodes ignore a stack"))
+            .ok()?;
         let (_, stack) = workspace.memory.load(&inputs);
         Some((stack, it.node_signs))
     };

@@ -1,4 +1,7 @@
-//! The variables of a deploy: those of the shell, and those of its env files.
+//! Collects the variables that Docker interpolates into a stack: those of the shell, and those of env files.
+//!
+//! The user *names* an env file with `--env-file` or in the settings. A deploy script *sources* or *loads* one, as in
+//! `. ./prod.env`. Lines that we cannot interpret are collected as [`GivenUp`], and reported under "Not checked".
 
 use std::collections::BTreeMap;
 use std::env;
@@ -27,45 +30,55 @@ use crate::repository::disk::{self, Disk, shown};
 use crate::secrecy::mask::stream;
 
 /// The most variables of env files that refer to each other in a chain.
-const MAX_CHAIN: usize = 4;
+const MAX_REFERENCE_CHAIN: usize = 4;
 
-/// The variables that Docker would see. The shell wins over the env files that the user names,
-/// these over the values that a script exports, and those over the env files that it sources.
+/// Returns the variables that Docker would see in a deploy, together with what is unknown about its inputs.
 ///
-/// Also returns the first line of each sourced file that may set a variable in a way that is not followed.
+/// Also returns the first line of each sourced file that may set a variable in a way that we cannot interpret.
 pub(super) fn of_deploy(
     deploy: &StackDeploy,
-    name: &str,
+    stack_name: &str,
     workspace: &Workspace,
 ) -> Result<(Environment, Vec<GivenUp>), Error> {
-    let mut given_up = Vec::new();
-    let mut environment = merged(&deploy.sourced, deploy, workspace, &mut given_up)?;
+    let mut unread_lines = Vec::new();
+    let mut environment = merge_variables(&deploy.sourced, deploy, workspace, &mut unread_lines)?;
 
+    // A shell misreads some lines: `PASSWORD=ab;cd` sets only `ab`. Such a fragment can be too short to be
+    // recognized and masked in reports, so the variable is dropped.
     let misread = misread_files(deploy, &environment, &*workspace.files);
-    if misread.iter().any(|it| !it.cut_secrets.is_empty()) {
-        environment = without_cut_secrets(&environment, &misread, workspace);
+    if misread.iter().any(|file| !file.cut_secrets.is_empty()) {
+        environment = without_truncated_secrets(&environment, &misread, workspace);
     }
 
-    // No deploy command was found, so nothing says that the `.env` next to the stack is read.
-    if deploy.from == Some(Origin::Look) && !deploy.sourced.is_empty() {
-        environment =
-            environment.assuming_more_than(&merged(&[], deploy, workspace, &mut Vec::new())?);
+    // Without a deploy command, we only guess that the `.env` next to the stack is sourced. The variables that
+    // would be unset without it are marked as assumed.
+    let has_no_deploy_command = deploy.from == Some(Origin::Look);
+    if has_no_deploy_command && !deploy.sourced.is_empty() {
+        let without_sourced_files = merge_variables(&[], deploy, workspace, &mut Vec::new())?;
+        environment = environment.assuming_more_than(&without_sourced_files);
     }
 
+    // In strict mode, nothing is unknown: a variable or file that is absent here is absent in the deploy too.
     let mut unknown = if deploy.strict {
         Unknown { is_strict: true, ..Unknown::default() }
     } else {
         deploy.unknown.clone()
     };
-    unknown.is_named = deploy.name.is_some() && !deploy.unknown.name;
+    // In both modes, rules need to know whether the stack's name was stated or derived from a path.
+    let is_name_guessed = deploy.unknown.name;
+    unknown.is_named = deploy.name.is_some() && !is_name_guessed;
     unknown.is_name_inferred = deploy.is_name_inferred();
-    environment = environment.with_unknown(unknown);
-    let environment = environment.with(deploy.given.clone());
-    Ok((deploy.method.environment(misread, environment, &deploy.root, name), given_up))
+
+    // Variables such as CI secrets have no value here, but must not be reported as unset.
+    let set_at_deploy_time = deploy.given.clone();
+    let environment = environment.with_unknown(unknown).with(set_at_deploy_time);
+    // The deploy tool adds its own variables and its way of loading the stack, which records the misread lines.
+    let environment = deploy.method.environment(misread, environment, &deploy.root, stack_name);
+    Ok((environment, unread_lines))
 }
 
 /// Leaves out the passwords of which a shell reads only the start. No report may show that, so they count as unknown.
-fn without_cut_secrets(
+fn without_truncated_secrets(
     environment: &Environment,
     misread: &[MisreadFile],
     workspace: &Workspace,
@@ -114,30 +127,37 @@ pub(super) fn with_templates(environment: Environment, files: &Sources) -> Envir
     environment.with_unknown(unknown)
 }
 
-/// Adds the statements and expressions of those stack files that are Jinja templates.
+/// Finds the stack files that Jinja renders before the deploy, and records their `{% … %}` and `{{ … }}` in the
+/// environment as *marks*: text that is replaced before Docker sees it, and whose value is therefore unknown.
 pub(super) fn with_jinja(
     mut environment: Environment,
     deploy: &StackDeploy,
     files: &Sources,
 ) -> Environment {
-    let is_listed = matches!(deploy.from, Some(Origin::Settings { .. }));
+    let is_listed_in_settings = matches!(deploy.from, Some(Origin::Settings { .. }));
     for (id, file) in files.all() {
-        let mut parts = jinja::unread_parts(&file.text);
-        if parts.is_empty() {
+        // Statements include comments and whole `{% else %}` branches, which cannot be read as YAML either.
+        let mut statements = jinja::unread_parts(&file.text);
+        if statements.is_empty() {
             continue;
         }
 
-        // A plain stack file can have Jinja in a string, for an application that renders it.
+        // A plain stack file can have Jinja in a string, for an application that renders it. So we need another
+        // sign: a name such as `stack.yml.j2`, a deploy that is known to replace Jinja, or a file that the settings
+        // call a stack although it is not valid YAML.
         let mut unknown = Unknown::clone(environment.unknown());
+        let is_jinja = |mark: &String| mark.starts_with("{{") || mark.starts_with("{%");
+        let is_invalid_yaml = || !yaml::parse(id, &file.text).errors.is_empty();
         let is_rendered = is_template(&file.name)
-            || unknown.marks.iter().any(|it| it.starts_with("{{") || it.starts_with("{%"))
-            || (is_listed && !yaml::parse(id, &file.text).errors.is_empty());
+            || unknown.marks.iter().any(is_jinja)
+            || (is_listed_in_settings && is_invalid_yaml());
         if is_rendered {
-            parts.sort_unstable();
-            parts.dedup();
+            statements.sort_unstable();
+            statements.dedup();
             unknown.is_template = true;
-            unknown.marks.extend(parts.into_iter().map(str::to_owned));
-            unknown.marks.extend(template_marks(&file.text));
+            unknown.marks.extend(statements.into_iter().map(str::to_owned));
+            let expressions = template_marks(&file.text);
+            unknown.marks.extend(expressions);
             environment = environment.with_unknown(unknown);
         }
     }
@@ -153,10 +173,15 @@ fn misread_files(
     let is_relative = deploy.files.first().is_some_and(|it| it.is_relative());
     MisreadFile::among(&deploy.method.loaded, environment, |file| {
         let path = deploy.root.join(file);
-        let bytes = bytes(&path, disk).ok()?;
+        let bytes = bytes(&path, disk)
+            .inspect_err(|error| error.log("the lines of an env file are not checked"))
+            .ok()?;
         // Decoding UTF-16 drops the mark, which a shell sees.
         let mark = if matches!(bytes[..], [0xfe | 0xff, ..]) { "\u{feff}" } else { "" };
-        let text = mark.to_owned() + &decode(bytes).ok()?;
+        let decoded = decode(bytes).inspect_err(|_| {
+            log::debug!("cannot decode {}, so its lines are not checked", shown(&path));
+        });
+        let text = mark.to_owned() + &decoded.ok()?;
         Some((if is_relative { relative(path) } else { path }.display().to_string(), text))
     })
 }
@@ -201,7 +226,9 @@ impl Inputs {
 
     /// Returns the assignments of an env file in order, without those that the user's shell overrides.
     fn assignments_in(&self, path: &Path) -> Vec<(String, EnvFileLocation)> {
-        let text = script_text(path, self.tree()).unwrap_or_default();
+        let text = script_text(path, self.tree())
+            .inspect_err(|error| error.log("values are not traced to an env file"))
+            .unwrap_or_default();
         let is_of_compose = self.deploy.method.pipeline.is_some();
         let parsed =
             if is_of_compose { env_file::parse(&text) } else { shell_file::as_meant(&text) };
@@ -227,7 +254,7 @@ impl VariableOrigins for Inputs {
         self.deploy.all_env_files().collect()
     }
 
-    /// Applies the same precedence as [`merged`].
+    /// Applies the same precedence as [`merge_variables`].
     fn env_file_locations(&self) -> BTreeMap<String, EnvFileLocation> {
         let deploy = &self.deploy;
         let mut locations = BTreeMap::new();
@@ -255,32 +282,39 @@ pub(crate) fn of_process() -> Environment {
     PROCESS.get_or_init(read).clone()
 }
 
-/// Reads all sources of variables, from the weakest to the strongest.
-fn merged(
+/// Merges all sources of variables. A later source overrides an earlier one:
+///
+/// 1. Env files that Git ignores, if the deploy is compared with a running swarm.
+/// 2. The `sourced` files, and the other env files that the deploy script loads.
+/// 3. Values that the script or the deploy tool sets itself, as in `export TAG=1.4`.
+/// 4. Env files that the user names.
+/// 5. The user's shell.
+fn merge_variables(
     sourced: &[PathBuf],
     deploy: &StackDeploy,
     workspace: &Workspace,
-    given_up: &mut Vec<GivenUp>,
+    unread_lines: &mut Vec<GivenUp>,
 ) -> Result<Environment, Error> {
-    let ignored = ignored_env_files(deploy, &*workspace.files);
-    if sourced.is_empty() && deploy.env_files.is_empty() && ignored.is_empty() {
+    let git_ignored = ignored_env_files(deploy, &*workspace.files);
+    // Without env files there is nothing to merge. The caller adds the script's own values as defaults.
+    if sourced.is_empty() && deploy.env_files.is_empty() && git_ignored.is_empty() {
         return Ok(workspace.variables.clone());
     }
 
     let mut reader = Reader { deploy, workspace, variables: BTreeMap::new() };
-    for path in &ignored {
-        reader.read(path, Some(given_up))?;
+    for path in &git_ignored {
+        reader.read(path, Some(unread_lines))?;
     }
     // A file that Git ignores may have secrets, so its values are masked in the output.
-    reader.variables.values().for_each(|it| stream::add_ignored_value(it));
+    reader.variables.values().for_each(|value| stream::add_ignored_value(value));
 
     for path in sourced {
-        reader.read_sourced(path, given_up)?;
+        reader.read_sourced(path, unread_lines)?;
     }
-    reader.add_loaded(given_up);
+    reader.add_script_env_files(unread_lines);
     reader.variables.extend(deploy.method.variables.clone());
     for path in &deploy.env_files {
-        reader.read_named(path, given_up)?;
+        reader.read_named(path, unread_lines)?;
     }
 
     let mut variables = reader.variables;
@@ -296,7 +330,10 @@ fn ignored_env_files(deploy: &StackDeploy, files: &dyn Files) -> Vec<PathBuf> {
 
     let of_compose = deploy.method.pipeline.iter().flat_map(|it| &it.absent_env_files);
     let absent = of_compose.chain(&deploy.method.absent_env_files).map(|it| deploy.root.join(it));
-    absent.filter(|it| files.is_ignored(it) && text(it, files).is_ok()).collect()
+    let is_readable = |path: &Path| {
+        text(path, files).inspect_err(|error| error.log("skipping a Git-ignored env file")).is_ok()
+    };
+    absent.filter(|path| files.is_ignored(path) && is_readable(path)).collect()
 }
 
 /// Returns the ways in which the scripts of a deploy load a file.
@@ -342,43 +379,48 @@ impl Reader<'_> {
         Ok(())
     }
 
-    /// Adds the variables of an env file. The first line that cannot be read is recorded in `given_up`, or is an error
-    /// without that list.
-    fn read(&mut self, path: &Path, given_up: Option<&mut Vec<GivenUp>>) -> Result<(), Error> {
+    /// Adds the variables of an env file.
+    ///
+    /// With `unread_lines`, lines that cannot be parsed are skipped, and the first that matters is recorded there.
+    /// Without it, such a line is an error.
+    fn read(&mut self, path: &Path, unread_lines: Option<&mut Vec<GivenUp>>) -> Result<(), Error> {
         let Self { deploy, workspace, .. } = *self;
         let text = match text(path, &*workspace.files) {
-            Err(_) if workspace.editor.is_some() => return Ok(()),
+            // An editor keeps checking the stack file, even if an env file is missing.
+            Err(error) if workspace.editor.is_some() => {
+                error.log("the editor skips an env file");
+                return Ok(());
+            }
             other => other?,
         };
 
-        let is_of_compose = deploy.method.pipeline.is_some();
-        let file = if is_of_compose { env_file::parse(&text) } else { shell_file::as_meant(&text) };
-        if let Some(given_up) = given_up {
-            let first = file
-                .given_up
+        // In `docker compose config | docker stack deploy -c -`, Compose reads the file, with its own syntax.
+        let is_read_by_compose = deploy.method.pipeline.is_some();
+        let file =
+            if is_read_by_compose { env_file::parse(&text) } else { shell_file::as_meant(&text) };
+        let unparsed_lines = &file.given_up;
+        if let Some(unread_lines) = unread_lines {
+            // Compose rejects any such line. In a shell, `source other.env` matters, but `echo done` does not.
+            let first_relevant = unparsed_lines
                 .iter()
-                .find(|it| is_of_compose || may_set_variables(&text[it.range.clone()]));
-            let reason = if is_of_compose {
+                .find(|line| is_read_by_compose || may_set_variables(&text[line.range.clone()]));
+            let reason = if is_read_by_compose {
                 "Compose rejects this line"
             } else {
                 "only lines with `NAME=value` are read"
             };
-            given_up.extend(first.map(|it| GivenUp {
-                path: shown(path),
-                line: Some(it.line),
-                reason,
-            }));
-        } else if let Some(unread) = file.given_up.first() {
-            return Err(Error::Invalid(format!(
-                "{}:{}: {}",
-                shown(path),
-                unread.line,
-                unread.reason
-            )));
+            if let Some(unread) = first_relevant {
+                unread_lines.push(GivenUp { path: shown(path), line: Some(unread.line), reason });
+            }
+        } else if let Some(unread) = unparsed_lines.first() {
+            let message = format!("{}:{}: {}", shown(path), unread.line, unread.reason);
+            return Err(Error::Invalid(message));
         }
 
-        let values = file.values(|name, earlier| self.value_of(name, earlier));
-        self.variables.extend(values.into_iter().map(|(it, value)| (it.name.clone(), value)));
+        // The callback resolves references, such as `$HOST` in `URL=https://$HOST`.
+        let values = file.values(|name, earlier_in_file| self.value_of(name, earlier_in_file));
+        self.variables
+            .extend(values.into_iter().map(|(assignment, value)| (assignment.name.clone(), value)));
         Ok(())
     }
 
@@ -400,81 +442,101 @@ impl Reader<'_> {
         formula.value()
     }
 
-    /// Adds the values that scripts load, as a shell gets them.
-    fn add_loaded(&mut self, given_up: &mut Vec<GivenUp>) {
-        self.add_loaded_values();
+    /// Adds the variables of the env files that the deploy script loads, with the damage that a byte order mark (BOM)
+    /// or Windows line endings do in a shell. Lines that the user should know about go to `unread_lines`.
+    fn add_script_env_files(&mut self, unread_lines: &mut Vec<GivenUp>) {
+        self.evaluate_script_assignments();
 
         let deploy = self.deploy;
         for file in &deploy.method.loaded.files {
             let path = deploy.root.join(&file.path);
-            let mut report = |line, reason| {
-                given_up.push(GivenUp {
+            let mut note_line = |line, reason| {
+                unread_lines.push(GivenUp {
                     path: shown(&relative(path.clone())),
                     line: Some(line),
                     reason,
                 });
             };
 
+            // The file has a shell command whose effect we could not follow.
             if let Some(line) = file.unread_line {
-                report(line, "this command might set any variable");
+                note_line(line, "this command might set any variable");
             }
 
-            if let Some(lost) = lost_to_encoding(file, &path, &*self.workspace.files) {
-                if lost.is_empty() {
-                    report(
+            // A shell takes `<BOM>TAG=1` for a command, so the first line of such a file sets nothing.
+            if let Some(lost_names) = variables_lost_to_bom(file, &path, &*self.workspace.files) {
+                // The rule `env-line-misread` covers a lost assignment. If the first line has none, as in
+                // `<BOM># comment`, only this note tells the user about the BOM.
+                if lost_names.is_empty() {
+                    note_line(
                         1,
                         "a shell treats its byte order mark as a command; save it as plain UTF-8",
                     );
                 }
-                let is_lost = |name: &String| lost.contains(name) && comes_from(file, name, deploy);
+                // A variable survives if its final value comes from another file.
+                let is_lost =
+                    |name: &String| lost_names.contains(name) && comes_from(file, name, deploy);
                 self.variables.retain(|name, _| !is_lost(name));
             }
 
+            // With CRLF line endings, `TAG=1` sets `TAG` to "1\r".
             if let Some(line) = self.append_carriage_returns(file, &path) {
-                report(line, "the shell keeps the CR at the end of the value");
+                note_line(line, "the shell keeps the CR at the end of the value");
             }
         }
     }
 
-    /// Evaluates the loaded values. Those that refer to other variables can get them from this process.
-    fn add_loaded_values(&mut self) {
+    /// Evaluates the assignments in the env files that the deploy script loads, and adds their values.
+    ///
+    /// Each right-hand side is a formula: plain text, or text with references that the script alone did not resolve,
+    /// as in `DATA=$HOME/data`. A variable whose references cannot be resolved here either is left out.
+    fn evaluate_script_assignments(&mut self) {
         let Self { deploy, workspace, .. } = *self;
-        let mut known = BTreeMap::new();
-        let mut pending = Vec::new();
-        for (name, (_, formula)) in &deploy.method.loaded.values {
-            if let Some(value) = formula.value() {
-                known.insert(name.clone(), value);
+        let shell = &workspace.variables;
+
+        // Plain values are added last, so that in `A=$B` followed by `B=1`, `A` does not see the later `B`.
+        let mut added_last = BTreeMap::new();
+        let mut unresolved = Vec::new();
+        for (name, (_file, formula)) in &deploy.method.loaded.values {
+            if let Some(plain_text) = formula.value() {
+                added_last.insert(name.clone(), plain_text);
             } else {
-                pending.push((name, formula));
+                unresolved.push((name, formula));
             }
         }
 
-        // Each round can use the values that the one before has found.
-        for _ in 0..MAX_CHAIN {
-            pending.retain(|(name, formula)| {
-                let outer = |name: &str| {
-                    workspace.variables.get(name).or_else(|| self.variables.get(name)).cloned()
+        // The assignments are sorted by name, so a chain such as `A=$B/a` with `B=$HOME/b` takes several rounds.
+        for _ in 0..MAX_REFERENCE_CHAIN {
+            unresolved.retain(|(name, formula)| {
+                let lookup = |referenced: &str| {
+                    shell.get(referenced).or_else(|| self.variables.get(referenced)).cloned()
                 };
-                let Some(value) = formula.with(&outer).and_then(|it| it.value()) else {
-                    return true;
-                };
-                self.variables.insert((*name).clone(), value);
-                false
+                let resolved = formula.with(&lookup).and_then(|filled| filled.value());
+                let is_still_unresolved = resolved.is_none();
+                if let Some(value) = resolved {
+                    self.variables.insert((*name).clone(), value);
+                }
+                is_still_unresolved
             });
         }
 
-        // If all variables of the deploy are known, the others are empty.
-        if !deploy.unknown.variables {
-            let or_empty =
-                |name: &str| Some(workspace.variables.get(name).cloned().unwrap_or_default());
-            for (name, formula) in pending.into_iter().filter(|(name, _)| !deploy.given.holds(name))
-            {
-                if let Some(value) = formula.with(&or_empty).and_then(|it| it.value()) {
-                    known.insert(name.clone(), value);
+        // If the deploy has no variables that we cannot see, the remaining references are unset. A shell expands
+        // those to nothing, so `DATA=$ROOT/data` becomes `/data`.
+        let are_all_variables_known = !deploy.unknown.variables;
+        if are_all_variables_known {
+            let shell_or_empty =
+                |referenced: &str| Some(shell.get(referenced).cloned().unwrap_or_default());
+            for (name, formula) in unresolved {
+                let is_known_only_at_deploy_time = deploy.given.holds(name);
+                if !is_known_only_at_deploy_time
+                    && let Some(value) =
+                        formula.with(&shell_or_empty).and_then(|filled| filled.value())
+                {
+                    added_last.insert(name.clone(), value);
                 }
             }
         }
-        self.variables.append(&mut known);
+        self.variables.append(&mut added_last);
     }
 
     /// Appends a CR to each value in which the shell keeps one. Returns the line of the first.
@@ -507,7 +569,7 @@ fn comes_from(file: &LoadedFile, variable: &str, deploy: &StackDeploy) -> bool {
 
 /// If a sourced file starts with a byte order mark, returns the variables of its first line. A shell takes that line
 /// for a command.
-fn lost_to_encoding(file: &LoadedFile, path: &Path, files: &dyn Files) -> Option<Vec<String>> {
+fn variables_lost_to_bom(file: &LoadedFile, path: &Path, files: &dyn Files) -> Option<Vec<String>> {
     if !file.is_sourced() {
         return None;
     }

@@ -1,4 +1,7 @@
-//! Writes the keys of a service that describe its container.
+//! Converts the container spec of a running service back to the keys of a stack file.
+//!
+//! Defaults are left out: `add` skips empty values, `optional` skips `None`, and `text` skips the default that is its
+//! last argument. Values that go through `variables` have their passwords replaced by `${NAME}` references.
 
 use std::collections::BTreeMap;
 
@@ -72,8 +75,10 @@ impl<'w> ServiceWriter<'w, '_> {
     /// Adds the health check, the labels and the settings of the container runtime.
     pub(super) fn add_runtime(&mut self, service: &mut Mapping) {
         let container = self.container();
-        service
-            .optional("healthcheck", container.healthcheck.as_ref().map(|it| self.healthcheck(it)));
+        service.optional(
+            "healthcheck",
+            container.healthcheck.as_ref().map(|check| self.healthcheck(check)),
+        );
         service.add(
             "labels",
             self.variables.map(&objects::own_labels(&container.labels), Context::Label),
@@ -92,9 +97,9 @@ impl<'w> ServiceWriter<'w, '_> {
         service.add("sysctls", self.variables.map(&container.sysctls, Context::Other));
         service.add("ulimits", Item::Map(container.ulimits.iter().map(ulimit).collect()));
 
-        // Docker refuses duplicates.
+        // A running service can have the same host twice, but Docker rejects duplicates in a stack file.
         let hosts: IndexSet<&String> = container.hosts.iter().collect();
-        service.add("extra_hosts", Item::List(hosts.iter().map(|it| host(it)).collect()));
+        service.add("extra_hosts", Item::List(hosts.iter().map(|line| extra_host(line)).collect()));
         if let Some(dns) = &container.dns_config {
             service.add("dns", value::list(&dns.nameservers));
             service.add("dns_search", value::list(&dns.search));
@@ -146,12 +151,15 @@ impl<'w> ServiceWriter<'w, '_> {
     fn mount(&mut self, mount: &Mount) -> Item {
         // The Engine treats a mount without a type as a bind mount.
         let kind = if mount.kind.is_empty() { "bind" } else { &mount.kind };
-        let is_declared = match kind {
+        let is_named_volume = match kind {
+            // A volume without a source is anonymous.
             "volume" => !mount.source.is_empty(),
+            // `group:NAME` selects any CSI volume of a group.
             "cluster" => !mount.source.starts_with("group:"),
             _ => false,
         };
-        let source = if is_declared {
+        // A service refers to a named volume by its key in the top-level `volumes` section.
+        let source = if is_named_volume {
             self.objects.volume(&mount.source, mount.volume_options.as_ref(), self.variables)
         } else {
             mount.source.clone()
@@ -169,7 +177,7 @@ impl<'w> ServiceWriter<'w, '_> {
         long.text("source", &source, "");
         long.insert("target", literal(&mount.target));
         long.add("read_only", Item::Bool(mount.read_only));
-        // The options have the same key as the type.
+        // Options go under the name of the type, as in `tmpfs: {size: …}`. A named pipe uses those of `bind`.
         long.add(if kind == "npipe" { "bind" } else { kind }, options.into_item());
         long.into_item()
     }
@@ -219,7 +227,7 @@ fn ulimit(limit: &Ulimit) -> (String, Item) {
 }
 
 /// Converts a line of a hosts file, `ADDRESS NAME`, to `NAME:ADDRESS`.
-fn host(line: &str) -> Item {
+fn extra_host(line: &str) -> Item {
     let (address, name) = line.split_once(' ').unwrap_or((line, ""));
     literal(&format!("{name}:{address}"))
 }

@@ -15,24 +15,31 @@ use crate::deploy::export::service::ServiceWriter;
 use crate::deploy::export::value::{self, Mapping, literal, number};
 
 impl ServiceWriter<'_, '_> {
-    /// Returns the `deploy` section of the service.
+    /// Converts the spec of a running service to its `deploy` section, without the values that are Docker's defaults:
+    /// `mode: replicated`, `replicas: 1` and `endpoint_mode: vip`.
     pub(super) fn deploy(&mut self) -> Item {
         let spec = self.spec;
         let task = &self.spec.task_template;
         let (mode, replicas) = match &spec.mode {
-            Mode::Replicated(mode) => ("", mode.replicas),
+            Mode::Replicated(mode) => ("replicated", mode.replicas),
             Mode::Global(_) => ("global", None),
             Mode::ReplicatedJob(job) => {
+                // A stack file has only `replicas`, from which Docker sets both numbers.
                 ("replicated-job", job.total_completions.or(job.max_concurrent))
             }
             Mode::GlobalJob(_) => ("global-job", None),
         };
 
         let mut deploy = Mapping::default();
-        deploy.text("mode", mode, "");
-        deploy.optional("replicas", replicas.filter(|it| *it != 1).map(number));
-        deploy.text("endpoint_mode", spec.endpoint_spec.as_ref().map_or("", |it| &it.mode), "vip");
+        deploy.text("mode", mode, "replicated");
+        deploy.optional("replicas", replicas.filter(|count| *count != 1).map(number));
+        deploy.text(
+            "endpoint_mode",
+            spec.endpoint_spec.as_ref().map_or("", |endpoint| &endpoint.mode),
+            "vip",
+        );
 
+        // A deploy always sends these two sections, so `add` can omit them if they are empty.
         if let Some(section) = &task.placement {
             deploy.add("placement", placement(section));
         }
@@ -40,12 +47,15 @@ impl ServiceWriter<'_, '_> {
             deploy.add("resources", resources(section));
         }
 
+        // `optional` keeps a section that the service has, even if it is empty.
         deploy.optional("restart_policy", task.restart_policy.as_ref().map(restart_policy));
         deploy.optional("update_config", spec.update_config.as_ref().map(update_config));
         deploy.optional("rollback_config", spec.rollback_config.as_ref().map(update_config));
 
+        // `docker stack deploy` adds the namespace and image labels itself.
         let mut labels = objects::own_labels(&spec.labels);
         labels.remove(IMAGE_LABEL);
+        // Passwords in labels are replaced by variables.
         deploy.add("labels", self.variables.map(&labels, Context::Label));
         deploy.into_item()
     }

@@ -37,6 +37,9 @@ pub(crate) const HEADER: &str = "# Exported by swarm-plan";
 /// The maximum width of a comment, in characters.
 const COMMENT_WIDTH: usize = 100;
 
+/// The indentation of the comments at the top of the file.
+const NO_INDENT: usize = 0;
+
 /// Exports the stacks of one swarm.
 pub(crate) struct Exporter {
     running: Running,
@@ -115,26 +118,30 @@ impl Exporter {
         let mut variables =
             if show_secrets { Variables::disabled() } else { Variables::new(&services) };
         let mut draft = self.draft(stack, &services, &mut variables);
-        // A password can also appear where nothing marks it as one.
-        if variables.search_everywhere() {
+        // The first draft finds passwords by their context, as in `DB_PASSWORD=…`. The same text can also appear
+        // where nothing marks it as a password, so a second draft replaces it everywhere.
+        let has_passwords_to_search = variables.search_everywhere();
+        if has_passwords_to_search {
             draft = self.draft(stack, &services, &mut variables);
         }
 
         // Loading the draft again shows where it differs from what runs.
-        let plain = draft.print(&BTreeMap::new());
+        let without_comments = draft.print(&BTreeMap::new());
         let environment = variables.environment().with_release(self.release);
-        let differences = verify::differences(&plain, stack, &environment, &self.running);
+        let differences =
+            verify::differences(&without_comments, stack, &environment, &self.running);
 
         let mut text = self.header(stack, &variables);
-        if differences.is_none() {
-            comment(
+        let is_rejected_by_docker = differences.is_none();
+        if is_rejected_by_docker {
+            append_comment(
                 "Docker rejects a value of this file. `swarm-plan check` shows which.",
-                0,
+                NO_INDENT,
                 &mut text,
             );
         }
 
-        // Each service gets its notes, and then its differences, as comments.
+        // The comments above a service start with general notes, such as an unfinished update. Its differences follow.
         let mut comments = differences.unwrap_or_default();
         for name in draft.services.keys() {
             let notes = self.notes.get(name).into_iter().flatten().cloned();
@@ -172,28 +179,31 @@ impl Exporter {
             .to_string();
         // A line break in the name of the stack would end the comment.
         let deploy = escaped(&deploy).replace(['\n', '\u{2028}', '\u{2029}'], " ");
+        // The file may be printed in CI, so secrets are masked, and text that a runner would obey is escaped.
         let deploy = stream::for_log(&deploy);
         let mut text = format!(
             "{HEADER}. To deploy it and keep the images that run now:\n\
              #   {deploy}\n"
         );
 
+        // These variables replace the passwords of the services.
         let names = variables.names();
         if !names.is_empty() {
             let list = names.join(", ");
-            comment(
+            append_comment(
                 &format!(
                     "Set these variables first (`--show-secrets` exports their values): {list}"
                 ),
-                0,
+                NO_INDENT,
                 &mut text,
             );
         }
 
+        // A proxy in front of the Docker socket can deny access to the list of networks.
         if self.running.unseen.networks {
-            comment(
+            append_comment(
                 "The manager does not show its networks, so they are external and named by id.",
-                0,
+                NO_INDENT,
                 &mut text,
             );
         }
@@ -212,7 +222,7 @@ impl Draft {
         for (name, entry) in &self.services {
             text.push('\n');
             for line in comments.get(name).into_iter().flatten() {
-                comment(line, 2, &mut text);
+                append_comment(line, 2, &mut text);
             }
             let printed = section("services", Item::Map(vec![entry.clone()]));
             text.push_str(printed.strip_prefix("services:\n").unwrap_or(&printed));
@@ -231,7 +241,7 @@ fn stack_of(spec: &ServiceSpec) -> Option<&str> {
 }
 
 /// Appends a wrapped comment that is indented by `indent` spaces.
-fn comment(text: &str, indent: usize, out: &mut String) {
+fn append_comment(text: &str, indent: usize, out: &mut String) {
     let mut lines: Vec<String> = Vec::new();
     let text = stream::for_log(text);
     for word in text.split_whitespace().map(escaped) {

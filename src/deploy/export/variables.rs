@@ -139,33 +139,46 @@ impl Variables {
         value::command(words.collect())
     }
 
-    /// Escapes `value`, and replaces `ranges` and all other recognizable passwords in it.
+    /// Returns `value` with each password replaced by `${VARIABLE:?}`, which fails the deploy if it is unset. Any
+    /// other `$` is doubled, so that Docker does not interpolate it.
+    ///
+    /// `name` is the key that has this value, or empty for a word of a command. `ranges` are the byte ranges of the
+    /// passwords that the caller has already found.
     fn replace(&mut self, name: &str, value: &str, mut ranges: Vec<Range<usize>>) -> String {
+        // Add what is recognizable by format, such as `postgres://user:PASSWORD@db`, and passwords from other values.
         ranges.extend(secret::shapes(value));
-        ranges.extend(self.finder.iter().flat_map(|it| it.find_iter(value)).map(|it| it.range()));
-        ranges.retain(|it| !it.is_empty() && value.get(it.clone()).is_some());
-        ranges.sort_unstable_by_key(|it| it.start);
+        ranges.extend(
+            self.finder
+                .iter()
+                .flat_map(|finder| finder.find_iter(value))
+                .map(|found| found.range()),
+        );
+        // A range that is out of bounds or splits a character cannot be replaced.
+        ranges.retain(|range| !range.is_empty() && value.get(range.clone()).is_some());
+        ranges.sort_unstable_by_key(|range| range.start);
 
         let mut text = String::new();
-        let mut done = 0;
+        let mut copied_up_to = 0;
         let mut ranges = ranges.into_iter().peekable();
         while let Some(mut range) = ranges.next() {
             // Passwords that overlap become one variable.
-            while let Some(next) = ranges.next_if(|it| it.start < range.end) {
+            while let Some(next) = ranges.next_if(|next| next.start < range.end) {
                 range.end = range.end.max(next.end);
             }
 
-            let suggestion = match name {
+            let suggested_name = match name {
                 // Neither a word of a command nor the `test` of a health check has a useful name.
                 "" | "test" => format!("{}_PASSWORD", self.service),
+                // The whole value is secret: `API_KEY: ${API_KEY:?}`.
                 _ if range.len() == value.len() => name.to_owned(),
+                // Only a part is: `DB_URL: postgres://user:${DB_URL_PASSWORD:?}@db`.
                 _ => format!("{name}_PASSWORD"),
             };
-            let variable = self.variable(&suggestion, &value[range.clone()]);
-            text.extend([&escape(&value[done..range.start]), "${", &variable, ":?}"]);
-            done = range.end;
+            let variable = self.variable(&suggested_name, &value[range.clone()]);
+            text.extend([&escape(&value[copied_up_to..range.start]), "${", &variable, ":?}"]);
+            copied_up_to = range.end;
         }
-        text + &escape(&value[done..])
+        text + &escape(&value[copied_up_to..])
     }
 
     /// Returns the variable of a password. A new one is named `suggestion` if that is free.

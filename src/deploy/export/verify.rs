@@ -24,8 +24,11 @@ impl Files for NoFiles {
     }
 }
 
-/// Returns the comments for each service, by its name in the swarm, or `None` if Docker refuses the file.
-/// The comments name keys and never values.
+/// Simulates a deploy of the exported file `text` as the stack `name`, and describes what it would change in the
+/// `running` services. `environment` has the passwords that the export replaced by variables.
+///
+/// Returns comments for each service, by its name in the swarm, or `None` if the Docker CLI rejects the file. The
+/// comments name keys and never values.
 pub(super) fn differences(
     text: &str,
     name: &str,
@@ -34,6 +37,7 @@ pub(super) fn differences(
 ) -> Option<BTreeMap<String, Vec<String>>> {
     let mut sources = Sources::default();
     let files = [sources.add(name, text)];
+    // An exported file refers to no other files, so any directory will do.
     let working_dir = Path::new("/");
     let input =
         stack::Input { files: &files, working_dir, environment, interpolate: true, disk: &NoFiles };
@@ -46,9 +50,10 @@ pub(super) fn differences(
         disk: &NoFiles,
         read_data: false,
     });
-    let verdict = stack::verdict(stack.problems.iter().chain(&problems));
-    let is_refused = verdict.is_some_and(|it| it.step <= Step::Services);
-    if is_refused {
+    let first_error = stack::verdict(stack.problems.iter().chain(&problems));
+    // Converting the services is the CLI's last step. An error from the manager still leaves specs to compare.
+    let is_rejected_by_cli = first_error.is_some_and(|error| error.step <= Step::Services);
+    if is_rejected_by_cli {
         return None;
     }
 

@@ -61,7 +61,7 @@ pub(crate) struct Baseline {
     with_subjects: Vec<SavedFinding>,
     without_subjects: Vec<SavedFinding>,
     /// The paths of its findings that the tree no longer has.
-    gone: BTreeSet<String>,
+    missing_files: BTreeSet<String>,
 }
 
 impl Baseline {
@@ -92,7 +92,7 @@ impl Baseline {
             .collect()
     }
 
-    /// Reads a saved report. Its paths are resolved against `folder`.
+    /// Reads the output of `check --format json` at `path` as a baseline. Its paths are resolved against `folder`.
     fn read(path: &Path, folder: &Path, files: &dyn Files) -> Result<Self, Error> {
         let bytes = files
             .read(&full_path(path))
@@ -100,24 +100,29 @@ impl Baseline {
         let text =
             decode(bytes).map_err(|source| Error::Decode { path: path.to_owned(), source })?;
 
-        let no_report = |why: String| {
+        let not_a_report = |why: String| {
             let advice = "save one with `swarm-plan check --format json > FILE`";
             Error::Invalid(format!("the baseline {} is not a report: {why}; {advice}", shown(path)))
         };
-        let mut saved: SavedReport = read_json(&text).map_err(|it| no_report(it.to_string()))?;
+        let mut saved: SavedReport =
+            read_json(&text).map_err(|error| not_a_report(error.to_string()))?;
         if saved.schema != "swarm-plan/check/1" {
-            return Err(no_report(format!("its schema is `{}`", saved.schema)));
+            return Err(not_a_report(format!("its schema is `{}`", saved.schema)));
         }
 
         for finding in &mut saved.findings {
             finding.path = absolute(folder.join(&finding.path));
         }
-        let mut gone: BTreeSet<_> = saved.findings.iter().map(|it| it.path.clone()).collect();
-        gone.retain(|it| files.size(Path::new(it)).is_err());
+        // A file that no longer exists might have been renamed, so its findings may match those of another file.
+        let mut missing_files: BTreeSet<_> =
+            saved.findings.iter().map(|finding| finding.path.clone()).collect();
+        missing_files.retain(|file| files.size(Path::new(file)).is_err());
 
+        // Findings are matched by their subjects, which identify what they are about. Reports of earlier releases
+        // have no subjects, so their findings are matched separately, in the old way.
         let (with_subjects, without_subjects) =
-            saved.findings.into_iter().partition(|it| it.subjects.is_some());
-        Ok(Self { folder: folder.to_owned(), with_subjects, without_subjects, gone })
+            saved.findings.into_iter().partition(|finding| finding.subjects.is_some());
+        Ok(Self { folder: folder.to_owned(), with_subjects, without_subjects, missing_files })
     }
 
     /// Marks the findings that it has as accepted, except errors that make Docker refuse the deploy. Returns the
@@ -157,7 +162,8 @@ impl Baseline {
         let entries = self.with_subjects.iter().flat_map(|saved| {
             let level =
                 Severity::ALL.into_iter().find(|it| Some(it.word()) == saved.severity.as_deref());
-            let can_leave = checked.contains(&saved.path) || self.gone.contains(&saved.path);
+            let can_leave =
+                checked.contains(&saved.path) || self.missing_files.contains(&saved.path);
             let identities = saved.subjects.iter().flatten().filter_map(SavedSubject::identity);
             identities.map(move |identity| Entry {
                 rule: rules::current(&saved.rule),

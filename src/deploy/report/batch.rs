@@ -25,30 +25,33 @@ struct LoadedStack {
     inputs: Inputs,
     /// The stack, if it was parsed for its neighbors.
     parsed: Mutex<Option<Stack>>,
-    /// Whether it was in memory together with all other stacks, so that freeing it lowers no peak.
-    is_peak: bool,
+    /// Whether the parsed stack can be kept after its check without raising the peak memory use.
+    can_stay_in_memory: bool,
 }
 
 impl LoadedStack {
-    /// Reads the chosen stack with this index, unless it was `loaded` for its neighbors.
+    /// Reads the files of the stack at `index` of `stacks.chosen`. If the search for stacks that share a swarm has
+    /// already parsed it, `preloaded` is used instead.
     fn read(
         index: usize,
-        loaded: Option<Loaded>,
+        preloaded: Option<Loaded>,
         stacks: &Stacks,
         options: Options,
     ) -> Result<Self, Error> {
-        if let Some(Loaded { inputs, sources, stack }) = loaded {
+        if let Some(Loaded { inputs, sources, stack }) = preloaded {
             return Ok(Self {
                 index,
                 sources,
                 inputs,
                 parsed: Mutex::new(Some(stack)),
-                is_peak: true,
+                // All preloaded stacks were in memory at once, so freeing this one would not lower the peak.
+                can_stay_in_memory: true,
             });
         }
 
         let mut inputs = stacks.chosen[index].clone().read_from(&stacks.workspace)?;
-        // A comparison needs the stack several times, so a small one goes through the memory.
+        // Comparing two revisions needs the stack several times, so a small one is parsed now, through the
+        // workspace's cache. Any other stack is parsed later, by its analysis.
         let (sources, stack) = if options.is_compared && inputs.size() < MAX_KEPT_BYTES {
             let (sources, stack) = stacks.workspace.memory.load(&inputs);
             (sources, Some(stack))
@@ -56,8 +59,9 @@ impl LoadedStack {
             (std::mem::take(&mut inputs.sources), None)
         };
 
-        let is_peak = stacks.chosen.len() == 1;
-        Ok(Self { index, sources, inputs, parsed: Mutex::new(stack), is_peak })
+        // A stack is freed after its check to make room for the next, which is pointless if it is the only one.
+        let can_stay_in_memory = stacks.chosen.len() == 1;
+        Ok(Self { index, sources, inputs, parsed: Mutex::new(stack), can_stay_in_memory })
     }
 
     fn source_bytes(&self) -> usize {
@@ -65,38 +69,40 @@ impl LoadedStack {
     }
 }
 
-/// Checks some chosen stacks in order. Each is given by its index, with its loaded form if there is one. An error in
-/// one stack does not affect the others.
+/// Checks a group of stacks in order, and returns their report. A stack that cannot be read is listed as unreadable,
+/// and does not affect the others.
+///
+/// Each job is an index into `stacks.chosen`, with the parsed stack if that is already available.
 pub(super) fn check(
     jobs: Vec<(usize, Option<Loaded>)>,
     stacks: &Stacks,
     options: Options,
 ) -> Report {
     let mut report = Report::default();
-    let mut all = Vec::new();
-    let count = jobs.len();
-    for (index, loaded) in jobs {
-        match LoadedStack::read(index, loaded, stacks, options) {
-            Ok(stack) => all.push(stack),
+    let mut readable = Vec::new();
+    let job_count = jobs.len();
+    for (index, preloaded) in jobs {
+        match LoadedStack::read(index, preloaded, stacks, options) {
+            Ok(stack) => readable.push(stack),
             Err(error) => report.unreadable.push((index, error)),
         }
     }
 
-    for batch in all.chunk_by_mut(can_share_batch) {
+    for batch in readable.chunk_by_mut(are_small_together) {
         let analyses = analyze(batch);
         for (stack, analysis) in batch.iter_mut().zip(analyses) {
-            report.stacks.push(finish(stack, analysis, options));
+            report.stacks.push(finish_stack_report(stack, analysis, options));
         }
     }
 
     if let Some(progress) = options.progress {
-        progress.step(count);
+        progress.step(job_count);
     }
     report
 }
 
 /// Whether two consecutive stacks are small enough to be held in memory in parsed form together.
-fn can_share_batch(first: &LoadedStack, second: &LoadedStack) -> bool {
+fn are_small_together(first: &LoadedStack, second: &LoadedStack) -> bool {
     first.source_bytes() + second.source_bytes() < LARGE_SOURCE_BYTES
 }
 
@@ -109,7 +115,11 @@ fn analyze(batch: &mut [LoadedStack]) -> Vec<Analyzed> {
 }
 
 /// Moves the stack's sources and findings into its result, and releases the parsed files.
-fn finish(stack: &mut LoadedStack, mut analysis: Analyzed, options: Options) -> StackReport {
+fn finish_stack_report(
+    stack: &mut LoadedStack,
+    mut analysis: Analyzed,
+    options: Options,
+) -> StackReport {
     // The report does not quote a stack without findings, so there is nothing to mask.
     let is_clean = analysis.report.findings.is_empty() && analysis.report.silenced.is_empty();
     let clues = if options.show_secrets || is_clean && !options.is_compared {
@@ -124,7 +134,7 @@ fn finish(stack: &mut LoadedStack, mut analysis: Analyzed, options: Options) -> 
         checked.drop_unproven(&stack.inputs.deploy, stack.inputs.tree());
     }
 
-    if stack.is_peak && options.is_last {
+    if stack.can_stay_in_memory && options.is_last {
         // Exiting also frees a tree faster than dropping it node by node.
         checked.analyzed = Some(analysis.into());
     }

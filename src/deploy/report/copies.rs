@@ -17,42 +17,52 @@ pub(super) struct Position {
 /// A finding, with what it has in common with its copies.
 struct Occurrence {
     position: Position,
-    copies: Copies,
+    keys: Copies,
     is_other_side: bool,
 }
 
-/// Lists each finding in the first stack that has it, with the labels of all that do. Returns each other copy,
-/// with the listed finding that stands for it.
+/// Makes the report show each finding once, even if several stacks have a copy of it: because they share a file, or
+/// because they are the sides of one conflict, such as two stacks that publish the same port.
+///
+/// One copy represents the others. It gets a `listing` that names all their stacks, and only findings with a listing
+/// are shown. Returns the position of each hidden copy, paired with that of its representative.
 pub(super) fn list_once(stacks: &mut [StackReport]) -> Vec<(Position, Position)> {
-    let users = count_users(stacks);
-    keep_used_comments(stacks, &users);
+    let stacks_per_file = count_stacks_per_file(stacks);
+    drop_false_unused_ignores(stacks, &stacks_per_file);
 
+    // For each finding of each stack, the index of its representative in `occurrences`. That is the first copy
+    // with the same keys, preferably one that is not just the other side of a conflict.
     let occurrences = occurrences(stacks);
-    let holders = first_holders(
-        occurrences.iter().map(|it| (it.position.stack, &it.copies, it.is_other_side)),
+    let representatives = first_holders(
+        occurrences.iter().map(|copy| (copy.position.stack, &copy.keys, copy.is_other_side)),
     );
 
-    // A listed finding holds itself and its copies. The group of a copy stays empty.
+    // A representative's group has all its copies, including itself. Other groups stay empty, and get no listing.
     let mut groups = vec![Vec::new(); occurrences.len()];
-    for (occurrence, holder) in occurrences.iter().zip(&holders) {
-        groups[*holder].push(occurrence.position);
+    for (occurrence, representative) in occurrences.iter().zip(&representatives) {
+        groups[*representative].push(occurrence.position);
     }
 
-    for (Occurrence { position, copies, .. }, group) in occurrences.iter().zip(groups) {
-        // Only some of the stacks that use the file have the finding.
-        let is_partial = group.len() < users[&copies.in_file.file] && copies.conflict.is_none();
+    for (Occurrence { position, keys, .. }, group) in occurrences.iter().zip(groups) {
+        // A finding is partial if, say, staging and production share its file, but only staging has it. The copies
+        // of a conflict can be in different files, so this count says nothing about them.
+        let is_partial =
+            group.len() < stacks_per_file[&keys.in_file.file] && keys.conflict.is_none();
         stacks[position.stack].findings[position.finding].listing =
             listing(&group, is_partial, stacks);
     }
 
-    let copies = holders.into_iter().enumerate().filter(|(index, holder)| index != holder);
-    copies
-        .map(|(copy, holder)| (occurrences[copy].position, occurrences[holder].position))
+    let position_of = |index: usize| occurrences[index].position;
+    representatives
+        .into_iter()
+        .enumerate()
+        .filter(|(copy, representative)| copy != representative)
+        .map(|(copy, representative)| (position_of(copy), position_of(representative)))
         .collect()
 }
 
 /// Counts the stacks that use each file.
-fn count_users(stacks: &[StackReport]) -> FxHashMap<String, usize> {
+fn count_stacks_per_file(stacks: &[StackReport]) -> FxHashMap<String, usize> {
     let mut users: FxHashMap<String, usize> = FxHashMap::default();
     for (_, source) in stacks.iter().flat_map(|it| it.sources.all()) {
         *users.entry(source.name.clone()).or_default() += 1;
@@ -67,7 +77,7 @@ fn occurrences(stacks: &[StackReport]) -> Vec<Occurrence> {
         for (at, finding) in stack.findings.iter().enumerate() {
             all.push(Occurrence {
                 position: Position { stack: index, finding: at },
-                copies: finding.copies(&stack.sources),
+                keys: finding.copies(&stack.sources),
                 is_other_side: finding.origin == Origin::OtherSide,
             });
         }
@@ -87,29 +97,36 @@ fn listing(group: &[Position], is_partial: bool, stacks: &[StackReport]) -> Opti
     Some(Listing { labels, is_partial, is_new })
 }
 
-/// Keeps a finding about an unused ignore comment only if all `users` of its file report it.
-fn keep_used_comments(stacks: &mut [StackReport], users: &FxHashMap<String, usize>) {
-    let is_unused = |it: &Finding| it.rule == rules::id::UNUSED_IGNORE;
-    let mut counts: FxHashMap<_, usize> = FxHashMap::default();
+/// Drops the `unused-ignore` findings for comments that another stack needs.
+///
+/// If staging and production share a file, an ignore comment in it may suppress a finding in only one of them. The
+/// comment is unused only if every stack that has the file reports it.
+fn drop_false_unused_ignores(
+    stacks: &mut [StackReport],
+    stacks_per_file: &FxHashMap<String, usize>,
+) {
+    let is_unused_ignore = |finding: &Finding| finding.rule == rules::id::UNUSED_IGNORE;
+    let mut reports_per_comment: FxHashMap<_, usize> = FxHashMap::default();
     for stack in &*stacks {
-        for finding in stack.findings.iter().filter(|it| is_unused(it)) {
+        for finding in stack.findings.iter().filter(|finding| is_unused_ignore(finding)) {
             let comment = (stack.file_of(finding.span).to_owned(), finding.span.start());
-            *counts.entry(comment).or_default() += 1;
+            *reports_per_comment.entry(comment).or_default() += 1;
         }
     }
 
     for StackReport { findings, sources, .. } in stacks {
         findings.retain_mut(|finding| {
-            if !is_unused(finding) {
+            if !is_unused_ignore(finding) {
                 return true;
             }
 
             let file = &sources.get(finding.span.source).name;
-            if users[file] > 1 {
-                // Fixes are made for one stack at a time.
+            if stacks_per_file[file] > 1 {
+                // Fixes are made for one stack at a time, which cannot tell whether the others need the comment.
                 finding.fix = None;
             }
-            counts[&(file.clone(), finding.span.start())] >= users[file]
+            let comment = (file.clone(), finding.span.start());
+            reports_per_comment[&comment] >= stacks_per_file[file]
         });
     }
 }

@@ -24,7 +24,9 @@ impl Reads {
     pub(crate) fn of(deploy: &StackDeploy, workspace: &Workspace) -> Self {
         let files = Arc::new(Recorded::new(Arc::clone(&workspace.files), Record::default()));
         let deploy = StackDeploy { lookups: Lookups::default(), ..deploy.clone() };
-        let loaded = Loaded::read(deploy, &workspace.with_files(files.clone())).ok();
+        let loaded = Loaded::read(deploy, &workspace.with_files(files.clone()))
+            .inspect_err(|error| error.log("the list of a stack's inputs is incomplete"))
+            .ok();
         let stack = loaded.map(|Loaded { inputs, mut sources, stack }| {
             let stack = Mutex::new(Some(stack));
             let depth = Depth::Surroundings;

@@ -55,8 +55,10 @@ pub(crate) struct StackReport {
 }
 
 impl StackReport {
-    /// Moves the findings out of `analysis`. The caller keeps its stack and service specs, which the
-    /// report does not need.
+    /// Builds the report of one stack by moving the findings out of its `analysis`. It also records the services,
+    /// files and variables of the stack, so that two revisions can be compared without keeping the parsed files.
+    ///
+    /// `index` is the stack's position among the checked stacks. `clues` is used later to find the secrets to mask.
     pub(crate) fn new(
         index: usize,
         inputs: &Inputs,
@@ -64,23 +66,30 @@ impl StackReport {
         analysis: &mut Analyzed,
         clues: Clues,
     ) -> Self {
-        let knows_nodes = inputs.cluster.as_ref().is_some_and(|it| !it.nodes.is_empty());
+        let knows_nodes = inputs.cluster.as_ref().is_some_and(|cluster| !cluster.nodes.is_empty());
         let mut not_checked = inputs.not_checked(&analysis.stack, &sources, knows_nodes);
         make_names_relative(&mut sources);
 
         let mut findings = std::mem::take(&mut analysis.report.findings);
-        let lowered = findings.iter().filter_map(|it| assumed_nodes(it, &sources));
-        not_checked.add(Kind::AssumedNodes, lowered);
+        // Without an inventory, a severity can rest on a guess about the number of nodes. "Not checked" says so.
+        let node_count_gaps =
+            findings.iter().filter_map(|finding| assumed_nodes_gap(finding, &sources));
+        not_checked.add(Kind::AssumedNodes, node_count_gaps);
+        // A stack that was exported from a running swarm has no file in which the user could look up a line.
         if inputs.deploy.exported.is_some() {
             name_running_services(&mut findings, &inputs.name);
         }
 
         let stack = &analysis.stack;
+        // `given` has the variables that are set only at deploy time, such as CI secrets.
         let is_set = |name: &String| {
             inputs.environment.get(name).is_some() || inputs.deploy.given.names.contains(name)
         };
-        let variables = stack.variables.iter().map(|it| (it.name.clone(), is_set(&it.name)));
-        let services = stack.services.iter().map(|it| it.name.value.clone());
+        let variables = stack.variables.iter().map(|used| (used.name.clone(), is_set(&used.name)));
+        let services = stack.services.iter().map(|service| service.name.value.clone());
+        let has_syntax_error = stack.is_broken();
+        let violates_schema =
+            stack.problems.iter().any(|problem| matches!(problem.fact, Fact::Shape(_)));
 
         Self {
             index,
@@ -91,9 +100,9 @@ impl StackReport {
             unnamed_harms: std::mem::take(&mut analysis.report.unnamed_harms),
             not_checked,
             unread_routing: traefik::unread_parts(stack),
-            services: (!stack.is_broken()).then(|| services.collect()),
-            is_malformed: stack.is_broken()
-                || stack.problems.iter().any(|it| matches!(it.fact, Fact::Shape(_))),
+            // Invalid YAML can hide services, so the list is then unknown.
+            services: (!has_syntax_error).then(|| services.collect()),
+            is_malformed: has_syntax_error || violates_schema,
             files: inputs.needed_files(stack),
             variables: variables.collect(),
             outside_values: inputs.outside_values(stack),
@@ -123,7 +132,7 @@ impl StackReport {
 }
 
 /// Returns the gap for a finding whose level rests on an assumption about the number of nodes.
-fn assumed_nodes(finding: &Finding, sources: &Sources) -> Option<Gap> {
+fn assumed_nodes_gap(finding: &Finding, sources: &Sources) -> Option<Gap> {
     let assumed = finding.assumptions.iter().find_map(|it| match it {
         Assumption::MoreNodes(assumed) => Some(*assumed),
         _ => None,

@@ -22,33 +22,41 @@ impl StackDeploy {
 }
 
 impl StackReport {
-    /// Drops the findings of a `revision` that may rest on a changed file behind a filter. Nothing shows that they are old.
+    /// Drops the findings of an earlier `revision` that may depend on a *hidden* file: one that has changed since,
+    /// and whose old content is behind a filter. Nothing proves that the revision really had these findings.
     pub(super) fn drop_unproven(&mut self, deploy: &StackDeploy, revision: &dyn Files) {
         if self.findings.is_empty() {
             return;
         }
 
-        let hidden: Vec<_> = self.files.iter().filter(|it| revision.hides_change(it)).collect();
+        let hidden_files: Vec<_> =
+            self.files.iter().filter(|path| revision.hides_change(path)).collect();
+        // Whether an env file or a script that sets variables for the deploy is hidden.
         let has_hidden_values = deploy.has_hidden_values(revision);
-        if hidden.is_empty() && !has_hidden_values {
+        if hidden_files.is_empty() && !has_hidden_values {
             return;
         }
 
-        let has_hidden_stack = deploy.files.iter().any(|it| hidden.contains(&&full_path(it)));
-        let may_rest_on_hidden = |span: Span| {
+        let is_stack_file_hidden =
+            deploy.files.iter().any(|path| hidden_files.contains(&&full_path(path)));
+        let may_depend_on_hidden = |span: Span| {
             let source = self.sources.get(span.source);
             let line = source.text.lines().nth(source.line_of(span.start())).unwrap_or_default();
-            let is_in_hidden_file = hidden.contains(&&full_path(Path::new(&source.name)));
+            let is_in_hidden_file = hidden_files.contains(&&full_path(Path::new(&source.name)));
+            // For example, `image: app:${TAG}` with an encrypted `.env`.
             let may_use_hidden_value = has_hidden_values && line.contains('$');
-            let mut hidden_names = hidden.iter().filter_map(|path| path.file_name()?.to_str());
+            // The line can also refer to a hidden file by name, as in `env_file: secrets.env`.
+            let mut hidden_names =
+                hidden_files.iter().filter_map(|path| path.file_name()?.to_str());
             is_in_hidden_file
                 || may_use_hidden_value
                 || hidden_names.any(|name| line.contains(name))
         };
 
+        // Stack files are merged, so a hidden one can affect any finding.
         self.findings.retain(|finding| {
             let mut spans = finding.related.iter().map(|label| label.span).chain([finding.span]);
-            !has_hidden_stack && !spans.any(may_rest_on_hidden)
+            !is_stack_file_hidden && !spans.any(may_depend_on_hidden)
         });
     }
 }
