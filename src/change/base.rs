@@ -1,5 +1,6 @@
 //! The stacks of a commit that a change starts from, with the settings, inventories and baselines of that commit.
 
+use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 use std::sync::Arc;
@@ -17,9 +18,9 @@ use crate::repository::discovery::{Evidence, Inventories, Project, Reason};
 
 /// One base of a change.
 pub(super) struct Base {
-    /// Those are chosen that are the past of one of today's chosen stacks, or that are missing today.
+    /// The stacks of the commit. The chosen ones precede one of today's chosen stacks, or are missing today.
     pub stacks: Stacks,
-    /// The past of each of today's chosen stacks.
+    /// The predecessor of each of today's chosen stacks.
     pub predecessors: Vec<Past>,
     /// The stacks that are gone today.
     pub removed: Vec<Removed>,
@@ -52,8 +53,10 @@ impl Past {
 }
 
 impl Base {
-    /// Pairs the stacks of a commit with those of `today`. With today's `project`, also adds the stacks to `today`
-    /// that its search no longer finds.
+    /// Pairs the stacks of an `earlier` commit with those of `today`.
+    ///
+    /// `project` is the result of today's discovery, and is given only for the first parent of a change. That parent
+    /// decides which stacks were removed, and adds to `today` those that discovery has merely lost track of.
     ///
     /// # Errors
     ///
@@ -64,41 +67,42 @@ impl Base {
         today: &mut Stacks,
         mut project: Option<&mut Project>,
     ) -> Result<Self, Error> {
-        let mut olds = earlier.deploys()?;
+        let mut old_deploys = earlier.deploys()?;
         let mut predecessors =
-            find_predecessors(&mut earlier, &mut olds, &mut today.chosen, request)?;
-        // A stack that exists today must not count as missing, even if it is not chosen.
+            find_predecessors(&mut earlier, &mut old_deploys, &mut today.chosen, request)?;
+        // Pairing also marks the old stacks as matched. A stack that the user did not select must not look removed.
         earlier.pair(&today.others);
 
-        // A stack without a match is either hidden from today's search, or gone.
+        // An unmatched stack is either gone, or a new typo hides it from discovery. In that case, it is still checked.
         let mut missing = Vec::new();
         for index in request.directory.iter().flat_map(|it| earlier.unmatched_below(it)) {
-            if let Some(mut kept) = project.as_mut().and_then(|it| kept(&olds[index], today, it)) {
-                (request.apply_options)(&mut kept);
-                today.chosen.push(kept);
+            let hidden =
+                project.as_mut().and_then(|it| hidden_stack(&old_deploys[index], today, it));
+            if let Some(mut deploy) = hidden {
+                (request.apply_options)(&mut deploy);
+                today.chosen.push(deploy);
                 predecessors.push(Past::SameStack(index));
             } else {
                 missing.push(index);
             }
         }
 
-        // A missing stack counts as removed unless another certainly takes its place.
         let mut removed = Vec::new();
         if let Some(project) = project {
             for &index in &missing {
-                if let Some(may_keep_name) =
-                    may_keep_name(&olds[index], today, &predecessors, project)
-                {
-                    removed.push(Removed { index, may_keep_name });
+                // If another deploy certainly has its name, the stack is updated from other files and not removed.
+                let reuse = name_reuse(&old_deploys[index], today, &predecessors, project);
+                if reuse != NameReuse::Certain {
+                    removed.push(Removed { index, may_keep_name: reuse == NameReuse::Possible });
                 }
             }
         }
 
-        let chosen: BTreeSet<_> =
+        let to_check: BTreeSet<_> =
             predecessors.iter().filter_map(|it| it.index()).chain(missing).collect();
-        let stacks = stacks_of_commit(olds, &chosen, earlier.texts(), request);
+        let stacks = stacks_of_commit(old_deploys, &to_check, earlier.texts(), request);
         let mut base = Self { stacks, predecessors, removed };
-        base.renumber(&chosen);
+        base.renumber(&to_check);
         Ok(base)
     }
 
@@ -126,31 +130,36 @@ impl Base {
         Some(self.version(index)?.clone().described_like(new).before(new, &new.stack_name()))
     }
 
-    /// Returns the relation that follows from how the stack `new` with this index is deployed and judged.
+    /// Decides how the change affects today's stack `new` with this index, by comparing how the two versions are
+    /// deployed: their file names, variables, flags and scripts. Edits inside the files are detected elsewhere.
     pub(super) fn relation(&self, index: usize, new: &StackDeploy, tree: &dyn Files) -> Relation {
         let Some(old) = self.version(index) else { return Relation::Touched };
-        let is_same = old.has_same_inputs(new)
-            || self.before(index, new).is_some_and(|it| it.has_same_inputs(new));
-        let uses_same = is_same
-            || self.before(index, new).is_some_and(|before| {
-                let stack = StackText::of(new, tree);
-                stack.used_part(&before).has_same_inputs(&stack.used_part(new))
-            });
-        let loses_script = old.script().is_some() && new.script().is_none();
 
-        if !uses_same
-            || old.other_inferred_name(new).is_some()
-            || loses_script
-            || destination::between(old, new).is_some()
-        {
+        // Describing an existing deploy in `swarm-plan.toml` does not change it, so the old deploy also counts as the
+        // same if it matches once it has today's description.
+        let old_as_described = LazyCell::new(|| self.before(index, new));
+        let has_same_inputs = old.has_same_inputs(new)
+            || old_as_described.as_ref().is_some_and(|old| old.has_same_inputs(new));
+        // A shared script can export a new `BLOG_TAG`, which the stack `shop` never uses.
+        let uses_same_inputs = has_same_inputs
+            || old_as_described.as_ref().is_some_and(|old| {
+                let stack = StackText::of(new, tree);
+                stack.used_part(old).has_same_inputs(&stack.used_part(new))
+            });
+
+        let is_renamed = old.other_inferred_name(new).is_some();
+        let loses_script = old.script().is_some() && new.script().is_none();
+        let changes_swarm = destination::between(old, new).is_some();
+        if !uses_same_inputs || is_renamed || loses_script || changes_swarm {
             Relation::Touched
         } else if old.script() != new.script()
             || !old.configuration_files().eq(new.configuration_files())
         {
             Relation::Reconfigured
-        } else if is_same && old.unknown == new.unknown {
+        } else if has_same_inputs && old.unknown == new.unknown {
             Relation::Unaffected
         } else {
+            // The specs are the same, but what we know about the deploy differs, which can change its findings.
             Relation::Bystander
         }
     }
@@ -162,31 +171,33 @@ impl Base {
     }
 }
 
-/// Returns the past of each of today's `chosen` stacks, with indexes into `olds`. If the user names a stack that the
-/// search of the commit did not find, its earlier version is added to `olds`.
+/// Finds the stack among `old_deploys` whose findings each of today's `chosen` stacks is compared with.
 fn find_predecessors(
     earlier: &mut EarlierProject,
-    olds: &mut Vec<StackDeploy>,
+    old_deploys: &mut Vec<StackDeploy>,
     chosen: &mut [StackDeploy],
     request: &Request,
 ) -> Result<Vec<Past>, Error> {
-    let are_named = request.directory.is_none();
+    let user_names_files = request.directory.is_none();
     let mut predecessors = Vec::new();
-    for (mut own, new) in earlier.pair(chosen).into_iter().zip(chosen) {
-        if own.is_none()
-            && are_named
-            && let Some(loose) = earlier.deploy_of_same_files(new)?
+    for (mut paired, new) in earlier.pair(chosen).into_iter().zip(chosen) {
+        // With `-c draft.yml`, the old version of that file counts even if discovery did not take it for a stack.
+        if paired.is_none()
+            && user_names_files
+            && let Some(old) = earlier.deploy_of_same_files(new)?
         {
-            own = Some(olds.len());
-            olds.push(loose);
+            paired = Some(old_deploys.len());
+            old_deploys.push(old);
         }
 
-        if let Some(index) = own {
-            let old = &mut olds[index];
+        if let Some(index) = paired {
+            // Both sides must have the same name and options, so that only the edits make them differ.
+            let old = &mut old_deploys[index];
             new.name = new.name.take().or_else(|| old.name.clone());
             old.copy_selection_from(new);
             predecessors.push(Past::SameStack(index));
         } else {
+            // A new `staging` deploy of an existing stack file does not make the findings in that file new.
             predecessors.push(earlier.sharing_a_file(new).map_or(Past::None, Past::SharedFile));
         }
     }
@@ -213,7 +224,8 @@ fn stacks_of_commit(
         }
     }
 
-    // A file of nodes that this commit names but lacks is no error: the change may add it.
+    // The commit can lack the inventory, because the change adds it. It is then checked without one. Deploys that
+    // read their nodes from a pipe or use lookups cannot be loaded ahead, and are left as they are.
     for deploy in chosen.iter_mut().chain(&mut others).filter(|it| it.can_load_ahead()) {
         deploy.nodes.take_if(|path| files.size(&full_path(path)).is_err());
     }
@@ -235,7 +247,7 @@ fn with_relative_paths(mut deploy: StackDeploy) -> StackDeploy {
 
 /// Returns today's version of a stack that the search no longer finds, although its files exist and belong to no
 /// other. A mistake in the file or in its script can have hidden it.
-fn kept(old: &StackDeploy, today: &Stacks, project: &mut Project) -> Option<StackDeploy> {
+fn hidden_stack(old: &StackDeploy, today: &Stacks, project: &mut Project) -> Option<StackDeploy> {
     let files = &*today.workspace.files;
     let exists = |it: &PathBuf| files.size(it).is_ok();
     let mut excluded = project.left_out.iter().filter(|it| it.reason == Reason::Excluded);
@@ -250,6 +262,7 @@ fn kept(old: &StackDeploy, today: &Stacks, project: &mut Project) -> Option<Stac
     kept.sourced.retain(exists);
     kept.env_files.retain(exists);
     kept.listed_nodes = None;
+    // Only the old command said that these files are merged.
     if kept.files.len() > 1 {
         kept.unknown.doubt = Some(Doubt::GuessedMerge);
     }
@@ -259,29 +272,40 @@ fn kept(old: &StackDeploy, today: &Stacks, project: &mut Project) -> Option<Stac
         .map(with_relative_paths)
 }
 
-/// Returns whether one of today's deploys may have the name of a removed stack, or `None` if one certainly takes its
-/// place.
-fn may_keep_name(
+/// Whether one of today's deploys uses the name of a stack that is gone.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum NameReuse {
+    No,
+    Possible,
+    Certain,
+}
+
+/// Looks for the name of the `old` stack among today's. We must not suggest `docker stack rm` for a name that is in use.
+fn name_reuse(
     old: &StackDeploy,
     today: &Stacks,
     predecessors: &[Past],
     project: &Project,
-) -> Option<bool> {
-    let is_guess = |it: &StackDeploy| it.name.is_none() || it.unknown.name;
+) -> NameReuse {
+    let has_inferred_name = |deploy: &StackDeploy| deploy.name.is_none() || deploy.unknown.name;
     let name = old.stack_name();
     let old = with_relative_paths(old.clone());
 
-    let mut may_keep = is_guess(&old) || !project.given_up.is_empty();
-    for (at, new) in today.chosen.iter().chain(&today.others).enumerate() {
-        let has_name = new.stack_name() == name;
-        if has_name && !is_guess(new) && !is_guess(&old) && !new.site().is_apart_from(old.site()) {
-            return None;
+    // A script that we could not follow can deploy any name.
+    let mut is_possible = has_inferred_name(&old) || !project.given_up.is_empty();
+    for (index, new) in today.chosen.iter().chain(&today.others).enumerate() {
+        let has_same_name = new.stack_name() == name;
+        let are_names_known = !has_inferred_name(new) && !has_inferred_name(&old);
+        if has_same_name && are_names_known && !new.site().is_apart_from(old.site()) {
+            return NameReuse::Certain;
         }
 
-        let is_new = predecessors.get(at).is_some_and(|it| !matches!(it, Past::SameStack(_)));
-        may_keep |= has_name || is_guess(new) && (is_new || new.script().is_some());
+        // So can `docker stack deploy "$NAME"`, and whoever deploys a stack file that was just added.
+        let is_added = predecessors.get(index).is_some_and(|it| !matches!(it, Past::SameStack(_)));
+        let could_have_any_name = has_inferred_name(new) && (is_added || new.script().is_some());
+        is_possible |= has_same_name || could_have_any_name;
     }
-    Some(may_keep)
+    if is_possible { NameReuse::Possible } else { NameReuse::No }
 }
 
 impl StackDeploy {

@@ -15,7 +15,6 @@ use crate::analysis::{self, Contents, Context, Judgment, PlanRequest, Prepared, 
 use crate::change::age::deploy::set_ages;
 use crate::change::history::FixedRejection;
 use crate::change::history::uncertain::UncertainBase;
-use crate::change::old_state::OldStack;
 use crate::change::old_state::OldState;
 use crate::change::trial::TrialDeploy;
 use crate::change::{debug_log, repair};
@@ -99,8 +98,8 @@ fn replace_findings(findings: &mut Vec<Finding>, replacements: Vec<Finding>) {
     findings.extend(replacements);
 }
 
-/// Runs some `rules` on one version of a stack after another, and passes their findings to `work`. Returns `None` if
-/// Docker refuses the `new` version.
+/// Runs only the given `rules` on the update from `old` to `new`, and passes their findings to `work`. Returns `None` if
+/// Docker rejects the `new` version.
 pub(super) fn judge_versions<T>(
     old: &OldState,
     new: &Loaded,
@@ -139,6 +138,7 @@ fn context_after<'a>(
     in_swarm: Option<&'a StackInSwarm>,
     scope: Scope,
 ) -> Context<'a> {
+    // The shared simulation of the swarm can be used if it starts from this old state, or from the real swarm.
     let is_swarm_current =
         in_swarm.is_some() || old.stack.is_none() && inputs.context().running().is_some();
     // The analysis of the files alone has found their secrets.
@@ -172,8 +172,9 @@ fn add_outages_to_new_findings(outcome: &mut Judgment, stack: &Stack) {
     }
 }
 
-/// Judges the change between two versions that Docker both refuses, and passes its findings to `work`. The deploy
-/// probably has a step that makes them valid. Returns `None` if Docker accepts the old version.
+/// Judges the change between two versions that Docker both rejects, and passes the findings about that change to `work`.
+/// People keep editing such files if a step of their deploy, such as `sed`, makes them valid. Returns `None` if Docker
+/// accepts the old version.
 pub(crate) fn judge_refused<T>(
     inputs: &Inputs,
     old: &OldState,
@@ -200,36 +201,37 @@ pub(crate) fn judge_refused<T>(
     result.ok()
 }
 
-/// Returns what a deploy changes beyond its specs.
+/// Collects the effects of a deploy that the `diff` of its specs does not show, for the rules about a change.
 fn observe(inputs: &Inputs, old: &OldState, prepared: &Prepared, diff: &Diff) -> ChangeFacts {
     let stack = &prepared.stack;
-    let mut facts = old.effect.as_ref().map(|it| it.facts.clone()).unwrap_or_default();
+    // If the whole repository was compared with a commit, that has already found the changed routes and lost inputs.
+    let of_repository = old.effect.as_ref().map(|it| &it.facts);
+    let mut facts = of_repository.cloned().unwrap_or_default();
+    // The user asks what changes, unlike in `check --live`.
+    facts.is_asked = true;
+    facts.is_inventory_half_read = prepared.context.is_inventory_half_read;
     facts.base_note = old.fixed_rejection.as_ref().and_then(FixedRejection::note);
 
-    // The routes of an effect were compared with the base, even if Docker rejects that.
-    let skips_base = matches!(old.fixed_rejection, Some(FixedRejection::ComparedWith(_)));
-    if old.effect.is_none() || skips_base {
+    // If Docker rejects that commit and an older one replaces it, the routes have to be compared again.
+    let has_other_base = matches!(old.fixed_rejection, Some(FixedRejection::ComparedWith(_)));
+    if of_repository.is_none() || has_other_base {
         facts.routes = changed_routes(old, stack, diff);
     }
 
-    // The editor shows what an edit of the open files does, and cannot wait for a search of the others.
-    if let Some(files) = old.stack.as_ref().and_then(OldStack::files)
-        && !inputs.in_editor
-    {
-        inputs.add_unfollowed(stack, files, diff, &mut facts);
+    // The rest needs the old files, which a running swarm and a new stack do not have.
+    let Some(old_inputs) = old.stack.as_ref().and_then(|it| it.inputs.as_ref()) else {
+        return facts;
+    };
+    // Look for edits to other files, such as a mounted `nginx.conf`. That is too slow for each keystroke.
+    if !inputs.in_editor {
+        inputs.add_unfollowed(stack, old_inputs.tree(), diff, &mut facts);
     }
-    if let Some(old) = old.stack.as_ref().and_then(|it| it.inputs.as_ref()) {
-        facts.overridden = inputs.overridden_edits(stack, old);
-        if !diff.running.services.is_empty() {
-            facts.unshown_edits = inputs.unshown_edits(stack, old, diff);
-        }
+    // Look for edits that leave the specs as they are: a new default that the shell overrides, or a line of a template.
+    facts.overridden = inputs.overridden_edits(stack, old_inputs);
+    if !diff.running.services.is_empty() {
+        facts.unshown_edits = inputs.unshown_edits(stack, old_inputs, diff);
     }
-
-    ChangeFacts {
-        is_asked: true,
-        is_inventory_half_read: prepared.context.is_inventory_half_read,
-        ..facts
-    }
+    facts
 }
 
 /// Returns what a deploy does to the routes, with the secrets of the old files masked.
@@ -244,11 +246,11 @@ fn changed_routes(old: &OldState, stack: &Stack, diff: &Diff) -> Vec<RouteChange
     routes
 }
 
-/// Judges a deploy whose earlier version, `old_name`, is the same, without reading that version. Passes the
-/// outcome to `work`. `parsed` is the stack if it has been loaded. `reported` are its findings in the report of the
-/// repository.
+/// A shortcut for a stack that is the same as in the revision `old_name`: judges its deploy without reading that
+/// revision, and passes the outcome to `work`. `reported` are the findings that `check` has for the stack, and `parsed` is
+/// the stack if it has been loaded.
 ///
-/// Returns `None` if it has a problem that only [`judge_after`] can decide.
+/// Returns `None` if the shortcut does not apply, and the caller has to use [`judge_after`].
 pub(crate) fn judge_unchanged<T>(
     inputs: &Inputs,
     reported: &[Finding],
@@ -261,22 +263,26 @@ pub(crate) fn judge_unchanged<T>(
     let mut context =
         Context { contents: Contents::Read, loaded: Some(&stack), ..inputs.context() };
 
-    // A rule that found nothing for that report finds nothing in the same files again.
+    // A rule that found nothing for `check` will find nothing in the same files now.
     let mut levels = context.request.levels.clone();
     levels.run_only(rules_behind(reported));
     context.request.levels = &levels;
 
     let prepared = analysis::prepare(&mut sources, context);
-    if prepared.verdict.is_some() || context.running().is_some() {
+    // A real swarm can differ from the files even if they are unchanged.
+    let has_real_swarm = context.running().is_some();
+    let is_rejected = prepared.verdict.is_some();
+    if has_real_swarm || is_rejected {
         return None;
     }
 
+    // Run the rules that can make a deploy fail, and assume that the same specs already run.
     let scope = Scope { rules: Rules::Verdict, simulation };
     let mut outcome = analysis::judge(&prepared, &sources, scope);
     let running = running(old_name, &prepared.specs);
     outcome.diff = Some(diff::unchanged(&inputs.name, &prepared.specs, &running));
 
-    // Whether such a problem fails the deploy depends on the tasks that already run.
+    // Whether a lack of capacity fails the deploy depends on where the old tasks run, which was not simulated.
     let needs_plan = |it: &Finding| {
         let is_of_capacity = rules::traits(it.rule).depends_on_capacity;
         inputs.cluster.is_some() && (it.stops == Stops::Tasks || is_of_capacity)
@@ -285,6 +291,7 @@ pub(crate) fn judge_unchanged<T>(
         return None;
     }
 
+    // Mark the outcome as that of a change, so that old warnings about unchanged services do not affect its status.
     outcome.report.change = Some(ChangeFacts { is_asked: true, ..ChangeFacts::default() }.into());
     debug_log::deploy_outcome(&inputs.deploy, &outcome, &sources);
     work(&prepared, &outcome, &sources)

@@ -11,6 +11,7 @@ pub(super) fn between(old: &StackDeploy, new: &StackDeploy) -> Option<NewDestina
     let from = &exclusive_route(old, new)?.target;
     let to = &exclusive_route(new, old)?.target;
 
+    // `DOCKER_HOST=ssh://${HOST}` might still be the same swarm.
     let has_variable = [from, to].iter().filter_map(|it| it.name()).any(|it| it.contains("${"));
     // A play always has hosts, so a role without any only means that we cannot tell which play runs it.
     let changes_default = new.method.tool() != Tool::Ansible

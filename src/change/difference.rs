@@ -167,12 +167,14 @@ impl Base {
         gone.retain(|it| !obscured.contains(&it.home));
     }
 
-    /// Tells each of today's deploys which services have left the other stacks of its swarm.
+    /// Tells each of today's deploys which services have left the other stacks of its swarm. If `db` moves from one
+    /// stack to another, the rules can then see that its volume stays behind.
     fn add_departed(&self, earlier: &Report, report: &Report, today: &mut Stacks) {
         let old_files = &self.stacks.workspace.files;
         let new_files = &today.workspace.files;
 
-        // Each stack comes with the services that it keeps, if they are known.
+        // Collect the old stacks that might have lost a service, each with the services that it keeps. For an edited
+        // stack that was not checked, those are `None`, and are read when they are needed.
         let shrunk =
             self.shrunk_stacks(earlier, report).map(|(old, kept)| (old, Some(kept.clone())));
         let removed =
@@ -229,7 +231,7 @@ impl Base {
         chosen.chain(&self.stacks.others)
     }
 
-    /// Adds what the `earlier` report says about the gaps of today's stacks.
+    /// Records in `out` how the inputs of each stack differ between the `earlier` report and today's `report`.
     fn compare_inputs(
         &self,
         earlier: Report,
@@ -240,28 +242,34 @@ impl Base {
     ) {
         for (old, new) in self.pairs(&earlier, report) {
             out.old_gaps.insert(new.index, old.not_checked.clone());
-            if let Some(deploy) = self.version(new.index) {
-                let facts = out.facts.entry(new.index).or_default();
-                let now = &today.chosen[new.index];
-                let before = Version { deploy, report: old };
-                let after = Version { deploy: now, report: new };
-                facts.lost = lost::inputs(before, after, searched, &*self.stacks.workspace.files);
-                if facts.lost.is_empty() {
-                    facts.unread_env_files = lost::unread_env_files(before, after);
-                }
-                // A file that a commit lacks might still have existed when it was deployed.
-                let missing_file = [rules::id::MISSING_FILE, rules::id::ENV_FILE_MISSING];
-                let was_rejected =
-                    |it: &Finding| it.is_rejection() && !missing_file.contains(&it.rule);
-                facts.fixes_rejection = old.findings.iter().any(was_rejected)
-                    && !new.findings.iter().any(Finding::is_rejection);
-                facts.destination = destination::between(deploy, now);
-                facts.earlier_name = deploy.other_inferred_name(now).cloned();
-                facts.adds_removal = deploy.method.removal.is_none();
+            // A new stack can be paired with one that shares its file, but has no earlier deploy of its own.
+            let Some(old_deploy) = self.version(new.index) else { continue };
+            let new_deploy = &today.chosen[new.index];
+            let before = Version { deploy: old_deploy, report: old };
+            let after = Version { deploy: new_deploy, report: new };
+
+            let facts = out.facts.entry(new.index).or_default();
+            facts.lost = lost::inputs(before, after, searched, &*self.stacks.workspace.files);
+            // A lost env file is also an unread one, and must not be reported twice.
+            if facts.lost.is_empty() {
+                facts.unread_env_files = lost::unread_env_files(before, after);
             }
+            facts.fixes_rejection = fixes_rejection(old, new);
+            facts.destination = destination::between(old_deploy, new_deploy);
+            facts.earlier_name = old_deploy.other_inferred_name(new_deploy).cloned();
+            // If today's script runs `docker stack rm` first, that is an addition unless the old script did so too.
+            facts.adds_removal = old_deploy.method.removal.is_none();
         }
 
         let label = |(index, error): (usize, _)| (self.stacks.chosen[index].label(), error);
         out.unreadable = earlier.unreadable.into_iter().map(label).collect();
     }
+}
+
+/// Whether Docker rejects the `old` version of a stack, and accepts the `new` one.
+fn fixes_rejection(old: &StackReport, new: &StackReport) -> bool {
+    // A file that a commit lacks might still have existed when it was deployed.
+    let missing_file = [rules::id::MISSING_FILE, rules::id::ENV_FILE_MISSING];
+    let was_rejected = |it: &Finding| it.is_rejection() && !missing_file.contains(&it.rule);
+    old.findings.iter().any(was_rejected) && !new.findings.iter().any(Finding::is_rejection)
 }

@@ -335,6 +335,7 @@ impl StackDeploy {
         }
 
         if is_listed(new) && !is_listed(&self) {
+            // The old stack was only recognized by its content, so nothing was known about how it is deployed.
             if self.from == Some(Origin::Look) {
                 self.sourced.clone_from(&new.sourced);
                 self.method.clone_from(&new.method);
@@ -352,7 +353,7 @@ impl StackDeploy {
     /// Both sides then have the same rules, nodes and neighbors, so that their findings differ
     /// only because of the files.
     pub(crate) fn before(mut self, new: &Self, name: &str) -> Self {
-        // We know that Docker didn't get a variable that `sudo` dropped.
+        // Variables that are set at deploy time today presumably were before too, except those that `sudo` dropped.
         let lost = &self.method.lost_variables;
         let was_dropped =
             |name: &String| lost.iter().any(|it| it.cause == Loss::Sudo && it.name == *name);

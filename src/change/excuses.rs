@@ -1,4 +1,7 @@
-//! Takes from a new fault the doubts that only an old one deserves.
+//! Withdraws the benefit of the doubt from problems that a change introduces.
+//!
+//! `check` assumes that a repository works: two stacks with the same port are probably on different swarms, and an invalid
+//! file is probably fixed by a step of the deploy. Neither is a good assumption about a line that was just edited.
 
 use swarm_plan_core::parallel::in_parallel;
 
@@ -14,8 +17,8 @@ use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::Stops;
 
-/// Ties a stack to those whose port the change gives it. Unrelated stacks with a common port are otherwise taken to be
-/// in different swarms.
+/// Marks the stacks between which the change creates a port conflict, so that the conflict is not taken as evidence that
+/// they are on different swarms.
 pub(super) fn mark_disputed_ports(base: &mut Base, today: &mut Stacks, relations: &[Relation]) {
     for at in stacks_with_disputed_ports(base, today, relations) {
         if let Some(Past::SameStack(old)) = base.predecessors.get(at) {
@@ -27,10 +30,11 @@ pub(super) fn mark_disputed_ports(base: &mut Base, today: &mut Stacks, relations
     }
 }
 
-/// Returns the stacks that gain a port, and those that publish it and had no port in common with them. The indexes
-/// count today's chosen stacks, and then the others.
+/// Returns the stacks that the change gives a new port, and the stacks that already publish that port. Pairs that had
+/// a port in common before are left out. The indexes count today's chosen stacks, and then the others.
 fn stacks_with_disputed_ports(base: &Base, today: &Stacks, relations: &[Relation]) -> Vec<usize> {
     let deploys: Vec<_> = today.chosen.iter().chain(&today.others).collect();
+    // Stacks that one script deploys are known to belong together, whatever their ports are.
     let have_one_script =
         deploys.iter().all(|it| it.script().is_some() && it.script() == deploys[0].script());
     if deploys.len() < 2 || have_one_script {
@@ -79,8 +83,10 @@ fn is_refusal(finding: &Finding) -> bool {
     stops_deploy || finding.assumptions.iter().any(is_about_repair)
 }
 
-/// Turns new refusals into errors if Docker accepted the earlier file as it stood. The steps of its deploy had nothing
-/// to repair then, so they are unlikely to repair these.
+/// Turns new warnings about invalid files into errors, if Docker accepted the earlier file as it was written.
+///
+/// Such findings are only warnings if the file passes through a program like `envsubst`, which might fix it. But that
+/// program had nothing to fix before, so it is unlikely to fix a new mistake.
 pub(super) fn confirm_refusals(base: &Base, today: &Stacks, earlier: &Report, report: &mut Report) {
     for stack in &mut report.stacks {
         let Past::SameStack(old) = base.predecessors[stack.index] else { continue };

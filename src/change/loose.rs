@@ -57,7 +57,8 @@ impl Change {
         drafts.into_iter().filter_map(|it| it.decide(request, project)).collect()
     }
 
-    /// Returns a finding for each removed stack that no command deploys any longer.
+    /// Returns a finding for each stack that was removed from the repository, and will keep running. If a command still
+    /// deploys its missing file, the finding about that command is enough.
     fn orphaned_stacks(&self, today: &Stacks) -> Vec<Draft> {
         let remaining = LazyCell::new(|| {
             today.chosen.iter().map(|it| (it, specs(it, today))).collect::<Vec<_>>()
@@ -72,6 +73,7 @@ impl Change {
                 continue;
             }
 
+            // Without a swarm, the help offers no `docker stack rm`, which would be unsafe if the name is still in use.
             let swarm = (!may_keep_name).then(|| old.swarm().cloned().unwrap_or_default());
             let action = Action::RemoveOrphanedStack {
                 specs: &specs(old, &self.bases[0].stacks),

@@ -1,5 +1,6 @@
-//! Finds the inputs that a change takes from a deploy. What cannot be read has no findings, so such a change would
-//! otherwise look harmless.
+//! Finds the files, variables and commands that a deploy still needs, but that a change removes.
+//!
+//! A missing input has no findings of its own, so such a change would otherwise look harmless.
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -86,7 +87,8 @@ pub(super) fn broken_commands(
     commands
 }
 
-/// Describes a command that names an absent file, if it is the change since `before` that breaks it.
+/// Takes a deploy `command` whose stack file does not exist today, and describes it if this change is the cause.
+/// `before` is the result of discovery in the `base`.
 fn broken_command(
     command: &AbsentFile,
     before: &Project,
@@ -98,6 +100,7 @@ fn broken_command(
         let file = stack.files.iter().find(|it| command.is(it))?;
         Some((index, file))
     });
+    // Discovery says that the file is needed if the command is more than an example, and no step generates the file.
     let is_newly_needed = || {
         command.is_needed
             && !before.absent.iter().any(|it| it.path() == command.path())
@@ -109,16 +112,20 @@ fn broken_command(
         None if is_newly_needed() => (None, command.path()),
         None => return None,
     };
-    if !is_missing(base.later(), &today.root, &today.path(file)) {
+    // A file that Git ignores, or that is outside the repository, is expected to be absent here.
+    let current_files = base.later();
+    if !is_missing(current_files, &today.root, &today.path(file)) {
         return None;
     }
 
     let renamed = base.staged().renamed.iter().find(|(_, old)| *old == file);
+    // The command might still work if it names a copy on the server, such as `/srv/shop/stack.yml`, or if the script
+    // is prepared for a missing file, as with `[ -f stack.yml ]`.
     let is_relative = !command.path().starts_with(['/', '~']);
-    let is_certain = stack.is_some()
-        && command.is_needed
-        && is_relative
-        && is_required(file, &command.script, &today.root, base, base.later());
+    let script_fails_without_it =
+        || is_required(file, &command.script, &today.root, base, current_files);
+    let is_certain =
+        removed.is_some() && command.is_needed && is_relative && script_fails_without_it();
 
     Some(BrokenCommand {
         script: display_path(&today.path(&command.script)),
@@ -223,10 +230,10 @@ pub(super) fn inputs(
     base: &dyn Files,
 ) -> Vec<LostInput> {
     // A document shows one way to deploy, and need not show all of it.
-    let is_described = [old, new].iter().any(|it| it.deploy.evidence == Evidence::Described);
+    let is_only_documented = [old, new].iter().any(|it| it.deploy.evidence == Evidence::Described);
 
     // A lost file explains a lost command, and both explain lost variables. Only the cause is reported.
-    let files = lost_files(old, new, is_described, searched, base);
+    let files = lost_files(old, new, is_only_documented, searched, base);
     if !files.is_empty() {
         return files;
     }
@@ -238,48 +245,57 @@ pub(super) fn inputs(
         return vec![LostInput::Command(display_path(&new.deploy.root.join(script)))];
     }
 
+    // If the script now runs something like `doppler run`, that can provide the variables that it used to set.
     let gains_unknown_variables = new.deploy.given.others && !old.deploy.given.others;
-    if is_described || gains_unknown_variables {
+    if is_only_documented || gains_unknown_variables {
         return Vec::new();
     }
     lost_variables(old, new)
 }
 
-/// Returns the files that the deploy still refers to, and that are missing since the change.
-/// A deploy that only `is_described` in a document need not show all its env files.
+/// Returns the files that the `new` deploy still refers to, and that are missing because of the change.
 fn lost_files(
     old: Version,
     new: Version,
-    is_described: bool,
+    is_only_documented: bool,
     searched: &ReadAhead,
     base: &dyn Files,
 ) -> Vec<LostInput> {
     let root = &new.deploy.root;
     let checkout = &searched.checkout;
+    let mut files = BTreeSet::new();
 
-    let unloaded = if is_described {
+    // Env files that the script loads. An example in a README can name any file, so it does not count.
+    let newly_absent_env_files = if is_only_documented {
         BTreeSet::new()
     } else {
         new.absent_env_files_except(&old.absent_env_files(root), old)
     };
+    for file in &newly_absent_env_files {
+        // Adding `[ -f .env ] && . ./.env` loses nothing if there never was such a file.
+        let never_existed = base.committed(file).is_empty();
+        if never_existed && is_optional_for(new.deploy, file, checkout) {
+            continue;
+        }
+        files.insert(file.clone());
+    }
+
+    // Files that the stack refers to, such as that of a config, and that have moved to "Not checked".
     let newly_unchecked = &new.unchecked_files() - &old.unchecked_files();
-
-    let mut files = unloaded.clone();
-    files.retain(|file| {
-        !base.committed(file).is_empty() || !is_optional_for(new.deploy, file, checkout)
-    });
     files.extend(newly_unchecked.intersection(&old.report.files).cloned());
-    files.extend(removed_but_named(old.deploy, new.deploy, searched));
-    files.retain(|it| is_missing(checkout, root, it));
 
-    let lost = |file: &PathBuf| {
-        if unloaded.contains(file) && fails_without(file, new.deploy, base, checkout) {
+    // Scripts and env files that another script still mentions.
+    files.extend(removed_but_named(old.deploy, new.deploy, searched));
+
+    let describe = |file: &PathBuf| {
+        if newly_absent_env_files.contains(file) && fails_without(file, new.deploy, base, checkout)
+        {
             LostInput::RequiredFile(display_path(file))
         } else {
             LostInput::File(display_path(file))
         }
     };
-    files.iter().map(lost).collect()
+    files.iter().filter(|file| is_missing(checkout, root, file)).map(describe).collect()
 }
 
 /// Whether a deploy loads an env file only if that exists.

@@ -1,7 +1,10 @@
-//! A change to a repository: the report of today's files, minus the report of its base.
+//! Analyzes a change: compares today's files with a *base*, such as the last commit, or with a running swarm.
 //!
-//! The hook, `check --new` and `diff --git` all get their answers here. If an input of a stack
-//! has changed, the whole swarm is judged, and the base is judged as far as they have findings to show.
+//! The hook, `check --new` and `diff` all get their answers here, in three steps:
+//!
+//! 1. [`Change::open`] finds the changed paths, and pairs each stack with its version in the base.
+//! 2. [`Change::compare`] checks the base too, so that [`age`] can decide which findings are new.
+//! 3. [`compare::judge_after`] simulates the deploy of each affected stack after its earlier version.
 
 pub(crate) mod age;
 mod base;
@@ -91,18 +94,19 @@ impl Request<'_> {
     }
 }
 
-/// How close a change comes to a stack.
+/// How a change affects a stack, from least to most.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Relation {
-    /// Its findings are those of the base, or it is no part of the commit.
+    /// Its findings cannot differ from those in the base, or it is not part of the commit.
     Unaffected,
-    /// It reads the same, but the rest of the repository has changed.
+    /// It is unchanged, but the rest of the change can give it a new finding, as when another stack takes its port.
     Bystander,
-    /// It deploys the same, but with other settings, policies or nodes, or from another script.
+    /// It deploys the same specs, but with other settings, policies or nodes, or from another script.
     Reconfigured,
-    /// It is new, it is deployed in another way, or a path that it reads has changed.
+    /// It is new, it is deployed in another way, or a file that it reads has changed.
     Touched,
-    /// There is no base, or the hook got one of its stack files although that is unchanged. All its findings count.
+    /// All its findings count as new. Either there is no base, or the hook was given one of its stack files although
+    /// that is unchanged, as with `pre-commit run --all-files`.
     CountsInFull,
 }
 
@@ -125,8 +129,10 @@ pub(crate) struct Change {
 }
 
 impl Change {
-    /// Relates `today`'s stacks, which were found in `project`, to the bases. Stacks get the names that only a base
-    /// knows, and those of a base are added if their files still exist.
+    /// Works out how the change affects each of `today`'s stacks, which discovery found in `project`.
+    ///
+    /// This also updates `today`. A stack without a known name gets the one that it had in the base, and a stack that
+    /// discovery no longer finds is added if its files still exist.
     ///
     /// # Errors
     ///
@@ -150,11 +156,14 @@ impl Change {
             change.relate_to_first_base(today);
         }
 
-        // A stack of the base is still checked if today's search skips its file.
+        // Update the list of what was not checked. A file that discovery now skips is not on it if its stack was
+        // added from the base, but the missing file of a broken deploy command is.
         let checked_files = || today.chosen.iter().flat_map(|it| &it.files);
         change.gaps.remove_files(|file| checked_files().any(|it| it == file));
         change.gaps.add_commands(&change.broken);
 
+        // Findings that belong to no current stack, such as those about a broken script or a removed stack, are only
+        // reported for a whole directory. `diff -c shop.yml` asks about one stack.
         if request.directory.is_some() {
             change.loose = change.loose_findings(request, today, project);
         } else {
@@ -214,6 +223,7 @@ impl Change {
 
             // In a merge, only the first parent decides what is broken or removed.
             let base = if self.bases.is_empty() {
+                // If discovery gives the same result on both sides, an unedited stack can only differ in its neighbors.
                 self.only_neighbors_differ = earlier.project().has_deploys_of(project);
                 self.broken = lost::broken_commands(&earlier, &revision, project);
                 Base::new(earlier, request, today, Some(project))?
@@ -242,7 +252,7 @@ impl Change {
         self.add_bystanders(today);
     }
 
-    /// Makes each stack a bystander whose swarm may have changed.
+    /// Makes each unaffected stack a bystander, unless it is known to be on another swarm than all changed stacks.
     fn add_bystanders(&mut self, today: &Stacks) {
         let changed =
             (0..today.chosen.len()).filter(|it| self.relations[*it] > Relation::Unaffected);

@@ -21,36 +21,43 @@ pub(crate) fn not_checked(
     sources: &Sources,
     diff: &Diff,
     change: &ChangeFacts,
-    is_placed: bool,
+    has_simulated_placement: bool,
 ) -> NotChecked {
     let changed = started_services(diff);
     let mut part = stack.clone();
     part.services.retain(|it| changed.contains(it.name.value.as_str()));
-    let mut gaps = inputs.not_checked(&part, sources, is_placed);
+    let mut gaps = inputs.not_checked(&part, sources, has_simulated_placement);
 
-    // A lookup also decides whether an unchanged service restarts.
+    // Failed registry lookups matter for all services, because a new digest restarts an otherwise unchanged one.
     gaps.add(Kind::ImageLookups, lookups::failures(stack, sources));
-    if may_hide_objects(&old.running.name) {
+    // Portainer's API hides the objects of other teams, so one that looks new might exist.
+    let engine_address = &old.running.name;
+    if may_hide_objects(engine_address) {
         let created = diff.changes().filter(|it| it.outcome == diff::Outcome::Create);
         gaps.add(Kind::HiddenObjects, created.map(|it| &it.name));
     }
+    // Some tools have options such as "Prune services" in their web interface, where we cannot see them.
     if inputs.deploy.method.tool().has_switches() {
         add_unknown_switches(&mut gaps, inputs, old, diff);
     }
 
-    // Both sides have the same name, whatever it is.
+    // When files are compared with files, an inferred stack name is the same on both sides and does not matter.
     if old.stack.is_some() {
         gaps.remove(Kind::StackName);
     }
+    // External objects only matter here for tasks that will start.
     if changed.is_empty() {
         for kind in [Kind::ExternalNetworks, Kind::ExternalSecrets, Kind::ExternalConfigs] {
             gaps.remove(kind);
         }
     }
 
+    // Add the changed files whose effect is unknown, and the inputs that the change removes.
     gaps.add(Kind::ChangedFiles, &change.unfollowed);
     gaps.add(Kind::ChangedFiles, change.stale_configs.values().flatten());
     gaps.add_lost(&change.lost, &inputs.deploy.label());
+
+    // A version that Docker rejects never ran, so we do not know what runs.
     let lacks_history = old.fixed_rejection == Some(FixedRejection::WithoutHistory);
     if lacks_history || old.stack.as_ref().is_some_and(|it| it.is_refused) {
         gaps.add(Kind::RunningState, [&inputs.name]);

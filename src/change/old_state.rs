@@ -135,7 +135,7 @@ impl OldState {
         Self::of_files(name, OldStack::default())
     }
 
-    /// The result of deploying earlier stack files, called `name` in reports. `shared` has the
+    /// The result of deploying earlier stack files, called `name` in reports. `unversioned` has the
     /// absolute paths of configs and secrets whose earlier content is unknown.
     ///
     /// # Errors
@@ -144,22 +144,24 @@ impl OldState {
     pub(crate) fn deployed(
         inputs: &Inputs,
         name: &str,
-        shared: &BTreeSet<PathBuf>,
+        unversioned: &BTreeSet<PathBuf>,
     ) -> Result<Self, Box<Refused>> {
-        let (state, refused) = Self::prepared(inputs, None, name, shared, Depth::Secrets);
+        let (state, refused) = Self::prepared(inputs, None, name, unversioned, Depth::Secrets);
         refused.map_or(Ok(state), Err)
     }
 
-    /// Like [`Self::deployed`]. Uses the `loaded` stack and its sources, if given, instead of loading them again.
+    /// Builds the state that deploying the earlier files in `inputs` would give, and returns Docker's error if it cannot
+    /// load them. Reports call the state `name`. `loaded` saves parsing the files again. `unversioned` has the paths of
+    /// the configs and secrets whose earlier content is unknown, for example because Git ignores them.
     fn prepared(
         inputs: &Inputs,
         loaded: Option<(Sources, Stack)>,
         name: &str,
-        shared: &BTreeSet<PathBuf>,
+        unversioned: &BTreeSet<PathBuf>,
         depth: Depth,
     ) -> (Self, Option<Box<Refused>>) {
         let (mut sources, stack) = inputs.to_prepare(loaded);
-        let contents = Contents::Earlier(shared);
+        let contents = Contents::Earlier(unversioned);
         let empty = Cluster::default();
         let context =
             Context { contents, depth, loaded: Some(&stack), ..inputs.context_on(&empty) };
@@ -171,8 +173,11 @@ impl OldState {
         let specs = std::mem::take(&mut prepared.specs);
         let facts = std::mem::take(&mut prepared.facts);
 
+        // A deploy can also fail after Docker has loaded the files, as for a missing config file. This quick test tells
+        // the search of the history whether it has to look closer.
         let object_names = inputs.object_names(&prepared.stack);
-        let is_missing = |it: &PathBuf| !shared.contains(it) && inputs.tree().size(it).is_err();
+        let is_missing =
+            |it: &PathBuf| !unversioned.contains(it) && inputs.tree().size(it).is_err();
         let may_be_rejected = prepared.verdict.is_some() || object_names.keys().any(is_missing);
         let refused = Refused::unless(prepared, &sources).err();
 
@@ -201,6 +206,7 @@ impl OldState {
         let mut unversioned = inputs.object_files(&stack);
         unversioned.retain(|path| inputs.tree().is_ignored(path));
 
+        // The editor does not have the variables of the deploy, so it loads the files again with those unknown.
         let loaded = (!inputs.in_editor).then_some((sources, stack));
         if inputs.in_editor {
             inputs = inputs.with_unknown_variables();

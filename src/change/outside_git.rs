@@ -25,6 +25,7 @@ impl Inputs {
     /// the caller overrides it. Returns the first use of each such variable.
     pub(crate) fn overridden_edits(&self, stack: &Stack, old: &Self) -> Vec<VariableUse> {
         let shell = variables::of_process();
+        // A variable can only be overridden if its effective value is the same in both versions.
         let may_be_overridden = |used: &&VariableUse| {
             let caller_may_set =
                 shell.contains_key(&used.name) || !self.deploy.env_files.is_empty();
@@ -69,8 +70,10 @@ impl Inputs {
             && olds.all(|it| default(&old.sources, it.span) != default(&self.sources, new.span))
     }
 
-    /// Gives another name to each config and secret in `running` whose content `new` edits, if its name has a value
-    /// from outside Git. In `config-${VERSION}`, the variable is there to differ between deploys.
+    /// Avoids a false error about editing an immutable config or secret whose name has a variable from outside Git.
+    ///
+    /// In `name: config-${VERSION}`, the variable is there to differ between deploys, but we only know today's value. So if
+    /// `new` edits the content, the object is renamed to `config-${old VERSION}` in `running`, which `self` deployed.
     pub(super) fn rename_earlier_versions(&self, running: &mut Running, new: &Self) {
         let has_objects = !running.configs.is_empty() || !running.secrets.is_empty();
         let is_committed = |it: &PathBuf| !self.tree().committed(&full_path(it)).is_empty();
@@ -84,6 +87,7 @@ impl Inputs {
         let before = self.clone().load();
         let after = LazyCell::new(|| new.clone().load());
         let committed = LazyCell::new(|| self.committed_variables());
+        // A value is from outside Git if the committed files set another, or if an encrypted env file has changed.
         let is_hidden = self.deploy.has_hidden_values(self.tree());
         let is_outside =
             |variable: &str, value: &String| is_hidden || committed.get(variable) != Some(value);
@@ -162,8 +166,8 @@ fn default(sources: &Sources, span: Span) -> Option<String> {
 }
 
 impl StackReport {
-    /// Returns the values that a comparison of its `deploy` with a `revision` takes to be the same. `old` is the deploy in
-    /// that revision.
+    /// Returns the names of the variables whose earlier values are unknown, because they come from the shell or from an
+    /// env file outside Git. The comparison assumes that they are unchanged. `old` is the deploy in the `revision`.
     pub(crate) fn assumed_values(
         &self,
         deploy: &StackDeploy,

@@ -10,7 +10,7 @@ use swarm_plan_core::stack::Stack;
 
 use crate::change::reach::Reach;
 use crate::change::unused_inputs::edits_only_unused_variables;
-use crate::change::{Relation, Request, prose};
+use crate::change::{Relation, Request, prose, read};
 use crate::deploy::report::{Reads, Stacks};
 use crate::deploy::{Inputs, StackDeploy, Workspace, full_path};
 use crate::repository::discovery::{Origin, Project};
@@ -59,9 +59,9 @@ fn is_prose_edit(path: &Path, root: &Path, base: &Revision) -> bool {
         return false;
     }
 
-    let old = base.show(&inside.to_string_lossy().replace('\\', "/"));
-    let new = base.later().read(path);
-    matches!((old, new), (Ok(old), Ok(new)) if prose::has_same_commands(&old, &new))
+    let old = read::if_readable(base.show(&inside.to_string_lossy().replace('\\', "/")), path);
+    let new = read::bytes(base.later(), path);
+    old.zip(new).is_some_and(|(old, new)| prose::has_same_commands(&old, &new))
 }
 
 impl ChangedPaths {
@@ -114,8 +114,10 @@ impl ChangedPaths {
         })
     }
 
-    /// Tells the deploys which changed files may reach them. Returns the absolute paths of those that reach a deploy
-    /// that is no stack.
+    /// Lists the changed files, and stores them in the `deploys` so that each can later work out which ones affect it.
+    ///
+    /// Returns the absolute paths of the changed files that might affect a deploy for which discovery has found no stack,
+    /// such as a template from which a script generates the stack file.
     #[expect(clippy::disallowed_methods, reason = "the hook is given paths of the work tree")]
     pub(super) fn trace(
         &mut self,
@@ -127,6 +129,8 @@ impl ChangedPaths {
             return BTreeSet::new();
         }
 
+        // The hook is given a list of files, which saves a scan of the work tree. With a directory or without a list, we
+        // have to ask Git for the unstaged changes.
         let mut changed = base.staged().changed.clone();
         match &self.given {
             Some(given) if !given.iter().any(|it| it.is_dir()) => changed.extend(
@@ -204,6 +208,7 @@ impl ChangedPaths {
             _ => false,
         };
         if stack_files.peek().is_some() || has_script || !deploy.is_repeatable() {
+            // `pre-commit run --all-files` passes unchanged files, and expects all their findings.
             let names_unchanged_file = !self.is_merge && stack_files.any(|it| !self.differs(it));
             return if names_unchanged_file { Relation::CountsInFull } else { Relation::Touched };
         }

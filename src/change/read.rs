@@ -17,7 +17,7 @@ pub(super) trait OrLog<T> {
 
 impl<T> OrLog<T> for Result<T, Error> {
     fn or_log(self, consequence: &str) -> Option<T> {
-        self.inspect_err(|error| log_error(consequence, error)).ok()
+        self.inspect_err(|error| error.log(consequence)).ok()
     }
 }
 
@@ -27,20 +27,6 @@ impl<T> OrLog<T> for io::Result<T> {
     }
 }
 
-/// Logs the `consequence` of an error, followed by its cause.
-pub(super) fn log_error(consequence: &str, error: &Error) {
-    match error {
-        Error::Read { path, source } => {
-            debug!("{consequence}: cannot read {}: {}", shown(path), source.kind())
-        }
-        Error::Decode { path, .. } => debug!("{consequence}: {} is not text", shown(path)),
-        // The first part of such a message names the input. The details can quote it.
-        Error::Invalid(message) => debug!(
-            "{consequence}: invalid input ({})",
-            message.split(": ").next().unwrap_or_default()
-        ),
-    }
-}
 
 /// Returns the result of reading `path`, or `None` if that failed. A file that only one version has is not logged.
 pub(super) fn if_readable(result: io::Result<Vec<u8>>, path: &Path) -> Option<Vec<u8>> {

@@ -40,6 +40,13 @@ fn load(deploy: &StackDeploy, workspace: &Workspace) -> Option<(Stack, Neighbors
     Some((stack, deploy.neighbors.all()))
 }
 
+impl Edited<'_> {
+    /// Whether one of its services is Traefik. Such a stack has no hash of its routing, because Traefik's files count too.
+    fn runs_proxy(&self) -> bool {
+        self.report.routing.is_none()
+    }
+}
+
 impl StackDeploy {
     /// Whether the deploy removes the services that have left the files.
     pub(crate) fn removes_left_services(&self) -> bool {
@@ -48,7 +55,8 @@ impl StackDeploy {
 }
 
 impl Base {
-    /// Returns what the change does to the routes. A new finding of `report` takes over those that it takes down.
+    /// Returns the routes that the change adds, edits or removes. If a new finding in `report` is the reason why a route
+    /// goes down, the finding records that route, so that the two are reported together.
     pub(super) fn routes(
         &self,
         earlier: &Report,
@@ -57,22 +65,24 @@ impl Base {
         relations: &[Relation],
     ) -> Changes {
         let touched = report.stacks.iter().filter(|it| relations[it.index] == Relation::Touched);
-        let mut open: Vec<_> = touched.filter_map(|it| self.edited(it, earlier, today)).collect();
-        // A proxy can serve several environments, so the swarms are first seen from the other stacks.
-        open.sort_by_key(|it| it.report.routing.is_some());
+        let mut pending: Vec<_> =
+            touched.filter_map(|it| self.edited(it, earlier, today)).collect();
+        // One Traefik stack can serve both staging and production, so an application gives the more precise view of its
+        // swarm. Sort the applications to the end, where they are popped first.
+        pending.sort_by_key(|stack| !stack.runs_proxy());
 
         let mut changes = Changes::new();
-        while let Some(stack) = open.pop() {
-            self.compare_swarm(&stack, &mut open, today, &mut changes);
+        while let Some(stack) = pending.pop() {
+            self.compare_swarm(&stack, &mut pending, today, &mut changes);
         }
 
         for stack in &mut report.stacks {
             let deploy = &today.chosen[stack.index];
             for finding in stack.findings.iter_mut().filter(|it| it.is_new()) {
-                let near = changes
+                let on_same_swarm = changes
                     .iter_mut()
                     .filter(|(at, _)| !today.chosen[**at].site().is_apart_from(deploy.site()));
-                finding.explain(&deploy.stack_name(), near.flat_map(|(_, routes)| routes));
+                finding.explain(&deploy.stack_name(), on_same_swarm.flat_map(|(_, routes)| routes));
             }
         }
         changes
@@ -90,6 +100,7 @@ impl Base {
             _ => None,
         };
 
+        // `routing` is a hash of the Traefik labels, which is 0 if there are none.
         let is_same =
             report.routing.is_some() && report.routing == earlier.map_or(Some(0), |it| it.routing);
         // Docker does not get a file that it refuses, and the mistake can hide the labels.
@@ -102,11 +113,12 @@ impl Base {
         Some(Edited { name: deploy.stack_name(), deploy, report, earlier })
     }
 
-    /// Compares the swarm of `stack`, and takes the stacks that it covers out of those that are still `open`.
+    /// Compares the old and the new routing table of the swarm that `stack` is on, and adds the differences to `out`. Other
+    /// edited stacks with the same table are handled too, and are removed from `pending`.
     fn compare_swarm<'a>(
         &self,
         stack: &Edited<'a>,
-        open: &mut Vec<Edited<'a>>,
+        pending: &mut Vec<Edited<'a>>,
         today: &Stacks,
         out: &mut Changes,
     ) {
@@ -121,7 +133,7 @@ impl Base {
 
         // A new stack has no neighbors in the base, so its old side says nothing about them.
         let covered = if earlier.is_some() {
-            take_covered(open, &stack.name, &new, &neighbors)
+            take_covered(pending, &stack.name, &new, &neighbors)
         } else {
             Vec::new()
         };
@@ -136,7 +148,7 @@ impl Base {
             let owner = change.route.owner.as_ref().and_then(|it| stacks.get(it.stack.as_str()));
             // If the cause is in another chosen stack, the comparison of its swarm reports it.
             let is_elsewhere = || {
-                open.iter().any(|it| it.name == *cause)
+                pending.iter().any(|it| it.name == *cause)
                     || out.values().flatten().any(|it| it.cause == change.cause)
             };
             let holder = match (stacks.get(cause.as_str()), owner) {
@@ -156,9 +168,10 @@ impl Base {
     }
 }
 
-/// Takes the stacks out of `open` that have the same routing table as the one with this `name`, `side` and `neighbors`.
+/// Removes and returns the `pending` stacks that need no comparison of their own, because they have the same routing
+/// table as the stack with this `name`. `side` is that table's input, and `neighbors` are the other stacks in it.
 fn take_covered<'a>(
-    open: &mut Vec<Edited<'a>>,
+    pending: &mut Vec<Edited<'a>>,
     name: &str,
     side: &Side,
     neighbors: &Neighbors,
@@ -167,6 +180,8 @@ fn take_covered<'a>(
 
     let namesakes = count_names(neighbors);
     let has_same_table = |other: &mut Edited| {
+        // The table identifies stacks by name. That is ambiguous for `shop (staging)` and `shop (production)`, which
+        // have a qualifier.
         let is_unique_neighbor = other.name != name
             && namesakes.get(other.name.as_str()) == Some(&1)
             && other.deploy.qualifier.is_none();
@@ -178,10 +193,12 @@ fn take_covered<'a>(
         let has_same_proxies = its_neighbors
             .services(Proxy::Traefik)
             .all(|proxy| proxy_stacks.contains(&proxy.stack.name));
-        let sees_more_stacks = || its_neighbors.all().0.len() > neighbors.0.len();
-        has_same_proxies && (other.report.routing.is_some() || !sees_more_stacks())
+        // An edit to Traefik itself also affects the stacks that it serves outside this table.
+        let serves_more_stacks =
+            || other.runs_proxy() && its_neighbors.all().0.len() > neighbors.0.len();
+        has_same_proxies && !serves_more_stacks()
     };
-    open.extract_if(.., has_same_table).collect()
+    pending.extract_if(.., has_same_table).collect()
 }
 
 /// Counts how many of the neighboring stacks have each name.

@@ -16,6 +16,11 @@ use crate::rules::framework::change::{UnshownEdit, WrittenEdit, WrittenLine};
 
 impl Inputs {
     /// Returns the edits since `old` that are not in the `diff`, although they might affect the deploy of `stack`.
+    ///
+    /// There are two kinds:
+    ///
+    /// - An edit to a line that we cannot interpret, such as `{% if prod %}` in a template.
+    /// - An edit that only matters once a variable is set, such as from `web:1` to `web:${TAG:-1}`.
     pub(super) fn unshown_edits(&self, stack: &Stack, old: &Self, diff: &Diff) -> Vec<UnshownEdit> {
         // If Docker gets the files as they are, it either understands a line or rejects it, which is a finding.
         let is_preprocessed = !stack.unknown.is_final() || !stack.unknown.marks.is_empty();
@@ -43,6 +48,7 @@ impl Inputs {
                     continue;
                 }
 
+                // For the second kind, keep the lines that have the same value as before with the default.
                 let edit = with_same_values(edit, before, after);
                 let variables = used_in(&edit, before, after, &variables);
                 if !variables.is_empty() {
@@ -65,7 +71,8 @@ impl Inputs {
         for (position, &id) in self.files.iter().enumerate() {
             let namesake =
                 old.files.iter().find(|it| old.sources.get(**it).name == self.sources.get(id).name);
-            let renamed = old.files.get(position).filter(|_| old.files.len() == self.files.len());
+            let renamed =
+                if old.files.len() == self.files.len() { old.files.get(position) } else { None };
             pairs.extend(namesake.or(renamed).map(|&earlier| (text(old, earlier), text(self, id))));
         }
         pairs
@@ -154,6 +161,7 @@ fn is_shown_by_key(edit: &WrittenEdit, diff: &Diff) -> bool {
         return !diff.is_empty() || !diff.left.is_empty();
     };
 
+    // `deploy` has many unrelated settings, so a change of `deploy.replicas` does not show one of `deploy.labels`.
     let depth = if settings.first().is_some_and(|it| it == "deploy") { 2 } else { 1 };
     let setting = settings[..depth.min(settings.len())].join(".");
     let has_setting = |field: &Field| !is_service || field.name.starts_with(&setting);

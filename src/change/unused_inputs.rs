@@ -18,6 +18,7 @@ pub(super) struct StackText(Option<String>);
 impl StackText {
     pub(super) fn of(deploy: &StackDeploy, tree: &dyn Files) -> Self {
         let method = &deploy.method;
+        // A step such as `envsubst` or `docker compose config` can add uses that the text does not have.
         let is_whole = deploy.unknown.steps.is_empty()
             && deploy.unknown.partial.is_none()
             && deploy.unknown.marks.is_empty()
@@ -73,6 +74,7 @@ pub(super) fn edits_only_unused_variables(
         return false;
     }
 
+    // In `URL=https://$HOST`, the stack uses `HOST` through another variable.
     let all_values: String = env_files.iter().filter_map(|it| text_of(it, new)).collect();
     let referenced: BTreeSet<_> = all_values
         .split('$')

@@ -89,6 +89,7 @@ impl YamlText<'_> {
     /// Returns the lines that have a value, and the keys that have nothing below them.
     fn lines(self) -> Vec<KeyedLine> {
         let mut lines: Vec<KeyedLine> = Vec::new();
+        // The keys above the current line, each with its indentation.
         let mut open_keys: Vec<(usize, Range<usize>)> = Vec::new();
         let mut offset = 0;
         for whole in self.text.split_inclusive('\n') {
@@ -108,6 +109,7 @@ impl YamlText<'_> {
             if !content.starts_with("{%") {
                 open_keys.retain(|(outer, _)| *outer < depth);
             }
+            // The previous line is only a heading, such as `environment:`, if it has no value and this line is below it.
             lines.pop_if(|last| last.value.is_empty() && last.keys.len() == open_keys.len());
             if !key.is_empty() && open_keys.len() < MAX_DEPTH {
                 open_keys.push((depth, start..start + key.len()));

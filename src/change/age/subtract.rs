@@ -1,4 +1,4 @@
-//! Judges a base as far as is needed, and subtracts its findings from today's.
+//! Checks the base of a change, and subtracts its findings from today's. Those that remain are new.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -7,7 +7,6 @@ use rustc_hash::FxHashSet;
 use crate::analysis::tally::{Entry, Tally, is_of_leaks};
 use crate::change::Relation;
 use crate::change::base::{Base, Past};
-use crate::change::read;
 use crate::deploy::report::{Options, Report, StackReport, Stacks};
 use crate::models::subject::Subject;
 use crate::rules::framework::age::WhyExisting;
@@ -24,7 +23,7 @@ struct EarlierFindings {
 
 impl EarlierFindings {
     /// The home of the findings of a stack that is missing today.
-    const NO_HOME: u64 = u64::MAX;
+    const REMOVED_STACK: u64 = u64::MAX;
 
     /// Whether a finding is about a secret, and the baseline accepted a secret under the same key of this stack.
     fn has_accepted_secret_at(&self, stack: usize, finding: &Finding) -> bool {
@@ -46,8 +45,8 @@ impl EarlierFindings {
 }
 
 impl Base {
-    /// Returns as much of the base's report as decides which findings of today's are new, and the indexes of the
-    /// stacks for which all rules ran.
+    /// Checks the stacks of the base, so that today's `report` can be compared with them. To save time, an unedited stack
+    /// runs only the rules that found something today. Also returns the indexes of the stacks on which all rules ran.
     pub(in crate::change) fn report(
         &mut self,
         today: &Stacks,
@@ -57,14 +56,15 @@ impl Base {
         let compared: Vec<_> = report
             .stacks
             .iter()
-            .filter(|it| relations[it.index] < Relation::CountsInFull)
+            .filter(|it| relations[it.index] != Relation::CountsInFull)
             .collect();
         let fully_checked = self.needing_all_rules(&compared, relations);
         let wanted = self.wanted_rules(&compared);
         self.share_lookups(&compared, today);
 
         let saved_levels: Vec<_> = self.stacks.chosen.iter().map(|it| it.levels.clone()).collect();
-        // A baseline would take the findings of the other rules for moved.
+        // With a baseline, all rules have to run. Otherwise its entries for the skipped rules would look unused, and
+        // could accept similar findings elsewhere as having moved.
         if self.stacks.baselines.is_empty() {
             for (index, rules) in wanted.iter().filter(|(index, _)| !fully_checked.contains(index))
             {
@@ -78,7 +78,7 @@ impl Base {
             .report(|it| fully_checked.contains(&it) || wanted.contains_key(&it), options);
 
         for (_, error) in &earlier.unreadable {
-            read::log_error("a stack has no readable base, so its findings count as new", error);
+            error.log("a stack has no readable base, so its findings count as new");
         }
 
         for (old, levels) in self.stacks.chosen.iter_mut().zip(saved_levels) {
@@ -141,7 +141,8 @@ impl Base {
         }
     }
 
-    /// Collects the `earlier` findings that those of `report` can match. All rules ran for the stacks in `fully_checked`.
+    /// Files each finding of the `earlier` report under the index of today's stack in which it should reappear.
+    /// `fully_checked` has the indexes of the earlier stacks on which all rules ran.
     fn earlier_findings(
         &self,
         earlier: &Report,
@@ -152,22 +153,27 @@ impl Base {
             |index: usize| earlier.stack(index).into_iter().flat_map(|it| &it.findings);
         let mut all = EarlierFindings::default();
 
-        for (home, past) in self.predecessors.iter().enumerate() {
-            let Some(index) = past.index() else { continue };
-            if report.stack(home).is_none() {
+        for (new_index, predecessor) in self.predecessors.iter().enumerate() {
+            let Some(old_index) = predecessor.index() else { continue };
+            if report.stack(new_index).is_none() {
                 continue;
             }
-            let is_own = matches!(past, Past::SameStack(_));
-            for finding in findings_of(index) {
-                let can_leave =
-                    is_own && (fully_checked.contains(&index) || finding.conflict().is_some());
-                all.add(home as u64, finding, can_leave);
+
+            // If a finding does not reappear, it can count as fixed or as moved to another stack, but only if both
+            // versions of its stack were checked in full. A port conflict can always move, since either stack can report it.
+            let is_same_stack = matches!(predecessor, Past::SameStack(_));
+            for finding in findings_of(old_index) {
+                let can_move = is_same_stack
+                    && (fully_checked.contains(&old_index) || finding.conflict().is_some());
+                all.add(new_index as u64, finding, can_move);
             }
         }
 
+        // The services of a removed stack can have moved to another one, together with their findings.
         let paired: BTreeSet<_> = self.predecessors.iter().filter_map(|it| it.index()).collect();
+        let can_move = true;
         for finding in fully_checked.difference(&paired).copied().flat_map(findings_of) {
-            all.add(EarlierFindings::NO_HOME, finding, true);
+            all.add(EarlierFindings::REMOVED_STACK, finding, can_move);
         }
         all
     }
@@ -186,6 +192,7 @@ impl Base {
             let stacks = report.stacks.iter();
             stacks.flat_map(|stack| stack.findings.iter().map(|it| (stack.index as u64, it)))
         };
+        // The base has two kinds of findings: those that its report lists, and those that its baseline accepts.
         let against_listed = old.listed.matches(current_findings());
         let against_accepted = old.accepted.matches(current_findings());
 

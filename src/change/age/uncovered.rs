@@ -26,6 +26,7 @@ impl Change {
                 continue;
             }
 
+            // The best evidence is the last commit without the mistake. Without one, we compare the text of the lines.
             let (are_added, reason) =
                 if let Some(are_added) = self.added_since_deployable(stack, today) {
                     (are_added, WhyExisting::PresentInDeployableVersion)

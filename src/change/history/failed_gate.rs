@@ -43,6 +43,7 @@ impl Effect {
             return None;
         }
 
+        // Such findings are either about the files of a rejected base, or about an earlier update.
         let marked = timeline
             .added_since_deployable(&new, &self.findings)
             .and_then(|are_added| age::mark_never_deployed(&mut self.findings, are_added, fail_on));

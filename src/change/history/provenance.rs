@@ -82,7 +82,7 @@ struct CommitComparison {
     /// Whether the commit has the running image. `None` if its image is set at deploy time.
     has_image: Option<bool>,
     /// Whether the commit might have the image that was last deployed, which Docker records in a label.
-    has_deployed_image: bool,
+    may_be_last_deploy: bool,
     /// Whether it also differs in values that Git does not store.
     differs_outside_git: bool,
 }
@@ -103,7 +103,7 @@ struct BestMatch {
 impl BestMatch {
     /// Adds the comparison with the next older commit.
     fn add(&mut self, comparison: CommitComparison, commit: &CommitLabel) {
-        let CommitComparison { other_fields, has_image, has_deployed_image, differs_outside_git } =
+        let CommitComparison { other_fields, has_image, may_be_last_deploy, differs_outside_git } =
             comparison;
         self.has_unknown_image |= has_image.is_none();
         if has_image == Some(true) {
@@ -118,8 +118,8 @@ impl BestMatch {
 
         // A service that was scaled to 1 is not explained by an old release that also had one replica. Newer commits
         // do count, because an undo restores the image and keeps their other settings.
-        let is_superseded = self.has_reached_deployed_image && !has_deployed_image;
-        self.has_reached_deployed_image |= has_deployed_image;
+        let is_superseded = self.has_reached_deployed_image && !may_be_last_deploy;
+        self.has_reached_deployed_image |= may_be_last_deploy;
         if is_exact || !is_superseded {
             self.keep_closest(other_fields);
         }
@@ -141,7 +141,8 @@ impl BestMatch {
         let are_fields_committed = fields.as_ref().is_some_and(BTreeSet::is_empty);
         let has_image = self.with_image.is_some();
 
-        let commit = self.exact.or(self.with_image.filter(|_| are_fields_committed));
+        // After an undo, the image comes from one commit and the settings from another. The image then names the origin.
+        let commit = if are_fields_committed { self.exact.or(self.with_image) } else { self.exact };
         let origin =
             commit.map_or_else(unmatched, |CommitLabel { id, day }| Origin::Revision { id, day });
 
@@ -149,7 +150,7 @@ impl BestMatch {
         let is_complete = origin != Origin::Unknown && fields.is_some();
         let is_image_decided = has_image || is_complete && !self.has_unknown_image;
         let history = ServiceHistory {
-            uncommitted_fields: fields.filter(|_| is_complete || are_fields_committed),
+            uncommitted_fields: if is_complete || are_fields_committed { fields } else { None },
             has_image: is_image_decided.then_some(has_image),
         };
         let origin = if self.differs_outside_git { Origin::Unknown } else { origin };
@@ -172,6 +173,7 @@ fn compare(version: Loaded, swarm: &Cluster) -> Vec<(String, CommitComparison)> 
     existing.map(|it| (it.name.clone(), compare_object(it, &diff, &prepared, &inputs))).collect()
 }
 
+/// Compares one running service or config with a commit. `change` is what deploying that commit would do to it.
 fn compare_object(
     change: &Change,
     diff: &Diff,
@@ -184,19 +186,26 @@ fn compare_object(
     let (outside_git, other_fields): (BTreeSet<_>, _) =
         paths.into_iter().partition(|it| is_from_outside_git(it, change, prepared, inputs));
 
-    let spec = change.key.as_ref().and_then(|it| prepared.specs.services.get(it));
-    let image = spec.and_then(|it| it.labels.get(IMAGE_LABEL)).filter(|it| !it.contains("${"));
-    let running = diff.running.services.get(&change.name).map(|it| &it.spec);
-    let known = image.zip(running).filter(|_| change.object == Object::Service);
+    // An image such as `web:${TAG}` is set at deploy time, so it neither confirms the commit nor rules it out.
+    let mut has_image = None;
+    let mut may_be_last_deploy = true;
+    if change.object == Object::Service
+        && let Some(spec) = change.key.as_ref().and_then(|key| prepared.specs.services.get(key))
+        && let Some(committed_image) = spec.labels.get(IMAGE_LABEL)
+        && !committed_image.contains("${")
+        && let Some(running) = diff.running.services.get(&change.name)
+    {
+        // With `--resolve-image never`, Docker keeps a manually set image, so the diff alone would call it the same.
+        has_image =
+            Some(is_same_image(committed_image, &running.spec.task_template.container_spec.image));
+        // Only `docker stack deploy` sets this label, so it survives `docker service update --image`.
+        may_be_last_deploy = running.spec.labels.get(IMAGE_LABEL) == Some(committed_image);
+    }
 
-    // With `--resolve-image never`, Docker keeps a manually set image, so the diff alone would call it the same.
-    let has_image = known
-        .map(|(image, running)| is_same_image(image, &running.task_template.container_spec.image));
     CommitComparison {
         other_fields,
         has_image: if is_image_different { Some(false) } else { has_image },
-        has_deployed_image: known
-            .is_none_or(|(image, it)| it.labels.get(IMAGE_LABEL) == Some(image)),
+        may_be_last_deploy,
         differs_outside_git: !outside_git.is_empty(),
     }
 }

@@ -34,7 +34,7 @@ pub(super) enum Acceptance {
 }
 
 impl Acceptance {
-    /// Judges the stack files of a state as `check` does. Only a certain error counts.
+    /// Decides how far Docker would get with the stack files of a `state`. Only errors that `check` is certain of count.
     pub(super) fn of(state: &OldState) -> Self {
         let suspect = state.stack.as_ref().filter(|it| it.may_be_rejected);
         let Some(inputs) = suspect.and_then(|it| it.inputs.as_ref()) else { return Self::Accepted };
@@ -48,19 +48,28 @@ impl Acceptance {
         let mut errors = analysis::judge(&prepared, &sources, scope).report.findings;
         errors.retain(|it| it.is_certain && it.stops == Stops::Deploy);
 
-        let of_problem = |problem: &Problem| {
-            let step = problem.refusal.as_ref()?.step;
-            // A mistake in the YAML can be reported on another line than the one that Docker names.
+        let mut acceptance = Self::Accepted;
+        for problem in &prepared.stack.problems {
+            let Some(refusal) = &problem.refusal else { continue };
+            // Docker loads the files before it looks up networks. We can report a mistake in that phase on another line
+            // than Docker does, so any certain error confirms it.
+            let fails_while_loading = refusal.step < Step::Networks;
             let is_certain =
-                errors.iter().any(|it| step < Step::Networks || overlap(it.span, problem.span));
-            let is_partial = step == Step::Manager && problem.service.is_some();
-            (is_certain && !lacks_untracked_file(problem)).then_some(if is_partial {
-                Self::Partial
-            } else {
-                Self::Rejected
-            })
-        };
-        prepared.stack.problems.iter().filter_map(of_problem).min().unwrap_or(Self::Accepted)
+                errors.iter().any(|error| fails_while_loading || overlap(error.span, problem.span));
+            // The commit lacks a file such as an ignored `db_password.txt`, but the real deploy probably had it.
+            if !is_certain || lacks_untracked_file(problem) {
+                continue;
+            }
+
+            // The manager validates one service at a time, so it might already have updated others.
+            let manager_rejects_service =
+                refusal.step == Step::Manager && problem.service.is_some();
+            if !manager_rejects_service {
+                return Self::Rejected;
+            }
+            acceptance = Self::Partial;
+        }
+        acceptance
     }
 }
 
@@ -96,8 +105,10 @@ impl FixedRejection {
 }
 
 impl OldState {
-    /// If Docker rejects this base but not the `new` version, replaces it with the last deployable version. Git is
-    /// only asked in that case, so ordinary commits stay fast.
+    /// Replaces this base with the last deployable version, if the base cannot have been deployed but `new` can.
+    ///
+    /// Docker can reject either the files of the base, or the update to them: a commit that edits a config without renaming
+    /// it is valid alone. We suspect the latter if `new` renames that config. Other commits do not search the history.
     pub(crate) fn skip_rejected_versions(&mut self, new: &Inputs, workspace: &Workspace) {
         let Some(history) = self.edited_history().cloned() else { return };
         let is_rejected = Acceptance::of(self) == Acceptance::Rejected;
@@ -115,6 +126,7 @@ impl OldState {
         if let Some(index) = index
             && let Some(mut state) = timeline.reportable_state(index, new)
         {
+            // Keep what we know about the change, but let further searches start at the new base.
             let history = Some(Arc::new(timeline.history_from(index)));
             state.effect = self.effect.take().map(|it| Effect { history, ..it });
             state.fixed_rejection = Some(FixedRejection::ComparedWith(state.running.name.clone()));

@@ -75,7 +75,8 @@ impl UncertainBase {
         }
     }
 
-    /// Also compares with the last version that Docker accepts in full. A finding against only one is a warning.
+    /// Handles a base at which Docker stops partway, so that each service runs either the base or the last version that
+    /// Docker accepts in full. A finding that applies after only one of those two becomes a warning.
     fn add_partial_deploy(
         &mut self,
         new: &Inputs,
@@ -91,6 +92,7 @@ impl UncertainBase {
         let Some(complete) = timeline.deployable_before(BASE, Acceptance::Accepted) else { return };
         let after_complete = timeline.reportable_transition(complete);
 
+        // These findings apply only after the base.
         for finding in findings.iter().filter(|it| would_fail(it)) {
             let key = FailureKey::of(finding, diff);
             if timeline.transition(BASE, NEW).has(&key) && !after_complete.has(&key) {
@@ -105,6 +107,7 @@ impl UncertainBase {
             }
         }
 
+        // These apply only after the complete version.
         let condition = format!(
             "Docker stops partway through the previous version; if commit {:.8} still runs",
             timeline.step_after(complete).parent
