@@ -1,4 +1,7 @@
-//! Finds the changed files that can affect a deploy, although a comparison of its specs cannot show how.
+//! Finds the changed files that can affect a deploy although comparing the old and new service specs does not show it.
+//!
+//! Examples are a bind-mounted `nginx.conf`, and the file `VERSION` in `export TAG=$(cat VERSION)`. Such a change is
+//! called *unfollowed*: the report names the file, but cannot say what its effect is.
 
 use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
@@ -40,11 +43,16 @@ impl Inputs {
     ) -> Vec<String> {
         let mounted = self.mounted(stack, Some(old), restarts).into_iter();
         let mounted = mounted.filter_map(|it| self.edits_below(&it, old, 1).pop());
-        mounted.map(|it| self.shown_path(it)).chain(self.hidden_changes(stack, old)).collect()
+        mounted
+            .map(|it| self.shown_path(it))
+            .chain(self.changed_indirect_inputs(stack, old))
+            .collect()
     }
 
-    /// Sorts the edited files that services mount into two lists of `facts`: those that a service keeps in their old
-    /// form, and those whose effect is not known. An edit that needs no restart is in neither list.
+    /// Records the files that have changed since the tree `old`, and whose effect `diff` does not show:
+    ///
+    /// - `facts.stale_configs` gets the bind-mounted configs whose old settings a service keeps until it restarts.
+    /// - `facts.unfollowed` gets the other mounted files and inputs of the deploy whose effect is unknown.
     pub(crate) fn add_unfollowed(
         &self,
         stack: &Stack,
@@ -52,49 +60,65 @@ impl Inputs {
         diff: &Diff,
         facts: &mut ChangeFacts,
     ) {
-        // A service whose tasks are replaced reads its files again.
+        // Outcomes above `Scale` can start new tasks, which read their mounted files again. Skip those services.
         let replaced =
             diff.changes().filter(|it| it.object == Object::Service && it.outcome > Outcome::Scale);
         let replaced: BTreeSet<_> = replaced.filter_map(|it| it.key.as_ref()).collect();
 
         let new = self.tree();
-        let mut unknown = IndexSet::new();
-        let mut edits = BTreeMap::new();
+        let mut unfollowed = IndexSet::new();
+        let mut edits_by_source = BTreeMap::new();
         let reloads = LazyCell::new(|| self.scripted_reloads(stack));
-        let kept = stack.services.iter().filter(|it| !replaced.contains(&it.name.value));
-        let mounts =
-            kept.flat_map(|service| service.volumes.iter().map(move |mount| (service, mount)));
+        let not_restarted = stack.services.iter().filter(|it| !replaced.contains(&it.name.value));
+        let mounts = not_restarted
+            .flat_map(|service| service.volumes.iter().map(move |mount| (service, mount)));
         for (service, mount) in mounts {
             let Some(source) = self.source_of(mount, Some(old)) else { continue };
-            let edited = edits
+            // Several services can mount the same source, which is compared only once.
+            let edited = edits_by_source
                 .entry(source.clone())
                 .or_insert_with(|| self.edits_below(&source, old, MAX_FILES));
             for path in &*edited {
                 let target = target_of(path, &source, mount);
-                let file =
-                    MountedFile { service, target, is_alone: *path == source, path, tree: new };
+                let is_single_file_mount = *path == source;
+                let file = MountedFile {
+                    service,
+                    target,
+                    is_alone: is_single_file_mount,
+                    path,
+                    tree: new,
+                };
                 if file.is_config() && differs_only_in_comments(path, old, new) {
                     continue;
                 }
 
                 let shown = self.shown_path(path.clone());
                 match file.uptake(stack) {
+                    // The running tasks pick up the edit without a restart.
                     Uptake::Applied => {}
+                    // The deploy script applies the edit, as with `docker service update --force shop_web`.
                     _ if reloads.services.contains(&service.name.value) => {}
+                    // The edit needs a restart, and no command such as `docker restart "$id"` might cause one.
                     Uptake::Stale if !reloads.has_unknown_service => {
                         let name = service.name.value.clone();
                         facts.stale_configs.entry(name).or_default().push(shown);
                     }
-                    Uptake::Stale | Uptake::Unknown => _ = unknown.insert(shown),
+                    Uptake::Stale | Uptake::Unknown => _ = unfollowed.insert(shown),
                 }
             }
         }
 
-        let shown = self.files_of_new_objects(stack, diff);
-        unknown
-            .extend(self.hidden_changes(stack, old).into_iter().filter(|it| !shown.contains(it)));
+        // Add changed inputs such as `VERSION`. Skip the files of new configs and secrets, which the diff shows.
+        let already_shown = self.files_of_new_objects(stack, diff);
+        unfollowed.extend(
+            self.changed_indirect_inputs(stack, old)
+                .into_iter()
+                .filter(|it| !already_shown.contains(it)),
+        );
+
+        // A file that is reported as stale for one service is not reported again as unfollowed.
         let stale: BTreeSet<_> = facts.stale_configs.values().flatten().collect();
-        facts.unfollowed = unknown.into_iter().filter(|it| !stale.contains(it)).collect();
+        facts.unfollowed = unfollowed.into_iter().filter(|it| !stale.contains(it)).collect();
         for file in &facts.unfollowed {
             debug_log::stack(
                 &self.deploy,
@@ -107,10 +131,10 @@ impl Inputs {
 
     /// Returns the paths of the changed files that can set a variable, whose old content a Git filter hides, or
     /// that might render differently.
-    fn hidden_changes(&self, stack: &Stack, old: &dyn Files) -> Vec<String> {
+    fn changed_indirect_inputs(&self, stack: &Stack, old: &dyn Files) -> Vec<String> {
         let filtered = self.needed_files(stack).into_iter().filter(|it| old.hides_change(it));
         let changed = filtered
-            .chain(self.altered_sources(stack, old))
+            .chain(self.changes_behind_unknowns(stack, old))
             .chain(self.changed_supplier(stack, old));
         changed.chain(self.altered_templates(old)).map(|it| self.shown_path(it)).collect()
     }
@@ -157,7 +181,7 @@ impl Inputs {
         if self.deploy.evidence == Evidence::Deployed {
             commands.runs = self.deploy.routes.iter().map(|it| it.run.clone()).collect();
             if let Some(Origin::Deployed { path, line }) = &self.deploy.from {
-                commands.place = Some((path.clone(), *line));
+                commands.deploy_command = Some((path.clone(), *line));
             }
         }
         commands
@@ -188,74 +212,91 @@ impl Inputs {
         (!differs_only_in_comments(&path, old, self.tree())).then_some(path)
     }
 
-    /// Returns the files in which the change may alter an unknown value of the stack, or the result of an unknown step.
-    fn altered_sources(&self, stack: &Stack, old: &dyn Files) -> Vec<PathBuf> {
+    /// Returns the changed files that might affect a part of `stack` that we cannot evaluate, such as `VERSION` for the
+    /// variable in `export TAG=$(cat VERSION)`. `old` is the repository before the change.
+    ///
+    /// This function lists the unknown parts, and `reach` traces them through the deploy scripts.
+    fn changes_behind_unknowns(&self, stack: &Stack, old: &dyn Files) -> Vec<PathBuf> {
         let deploy = &self.deploy;
+        // `reach` is absent if no changed file needs to be traced.
         let Some(reach) = &deploy.change_context().reach else { return Vec::new() };
 
-        let mut variables = self.open_variables(stack);
+        let mut variables = self.unresolved_variables(stack);
+        // Strings such as `__TAG__`, which a script replaces before the deploy.
         let mut placeholders = stack.unknown.marks.clone();
-        let steps = stack.unknown.steps.clone();
-        let products = self.unseen_products(stack, !variables.is_empty());
+        // Programs that might edit the stack file before Docker reads it, as in `render stack.yml`.
+        let rewriters = stack.unknown.steps.clone();
+        let has_unresolved_variables = !variables.is_empty();
+        let generated_files = self.possibly_generated_files(stack, has_unresolved_variables);
+        // The files of configs, secrets and `env_file` entries, which a script might overwrite.
         let service_files = &self.object_files(stack) | &self.service_env_files(stack);
         let has_nothing_to_trace = variables.is_empty()
             && service_files.is_empty()
             && placeholders.is_empty()
-            && steps.is_empty()
-            && products.is_empty();
+            && rewriters.is_empty()
+            && generated_files.is_empty();
         if has_nothing_to_trace {
             return Vec::new();
         }
 
-        // The comparison shows a variable that is new in the stack.
-        if let Some(text) = self.stack_text_in(old)
-            && !stack.tool.is_merged
+        // If the change adds `${TAG}` to the stack, the diff already shows that, so trace only what the old files
+        // contain too. That test does not work if Compose merges the files, because `include` can add others.
+        let is_merged_by_compose = stack.tool.is_merged;
+        if let Some(old_text) = self.stack_text_in(old)
+            && !is_merged_by_compose
         {
-            variables.retain(|it| text.contains(it));
-            placeholders.retain(|it| text.contains(it));
+            variables.retain(|it| old_text.contains(it));
+            placeholders.retain(|it| old_text.contains(it));
         }
 
-        let inside = |path: &PathBuf| path_from(&deploy.root, path);
-        let loaded = deploy.method.loaded.files.iter().map(|it| it.path.clone());
-        let env_files = loaded.chain(deploy.all_env_files().filter_map(inside)).collect();
+        let relative_to_root = |path: &PathBuf| path_from(&deploy.root, path);
+        let loaded_by_scripts = deploy.method.loaded.files.iter().map(|it| it.path.clone());
+        let env_files =
+            loaded_by_scripts.chain(deploy.all_env_files().filter_map(relative_to_root)).collect();
         reach.of_deploy(&Unknowns {
-            stack_files: deploy.files.iter().filter_map(inside).collect(),
+            stack_files: deploy.files.iter().filter_map(relative_to_root).collect(),
             env_files,
-            service_files: service_files.iter().filter_map(inside).collect(),
+            service_files: service_files.iter().filter_map(relative_to_root).collect(),
             variables,
             placeholders,
-            steps,
-            products,
+            rewriters,
+            generated_files,
             ..self.deploy_commands()
         })
     }
 
     /// Returns the variables that the stack uses or passes on, and whose values are not known.
-    fn open_variables(&self, stack: &Stack) -> BTreeSet<String> {
+    fn unresolved_variables(&self, stack: &Stack) -> BTreeSet<String> {
         let passed =
             stack.services.iter().flat_map(|it| &it.environment).filter(|it| it.value.is_none());
         let used = stack.variables.iter().map(|it| &it.name).chain(passed.map(|it| &it.name.value));
-        let is_open = |name: &&String| {
+        let is_unresolved = |name: &&String| {
             !self.environment.contains_key(*name) || stack.unknown_variables.contains(*name)
         };
-        used.filter(is_open).cloned().collect()
+        used.filter(is_unresolved).cloned().collect()
     }
 
-    /// Returns the names of the files that the deploy uses, and that one of its steps may produce.
-    fn unseen_products(&self, stack: &Stack, has_open_variables: bool) -> BTreeSet<String> {
+    /// Returns the names of the files that the deploy uses, and that one of its steps might generate.
+    fn possibly_generated_files(
+        &self,
+        stack: &Stack,
+        has_unresolved_variables: bool,
+    ) -> BTreeSet<String> {
         let name = |file: &String| path::name(file).to_owned();
-        let mut products: BTreeSet<_> = stack.files_elsewhere.iter().map(name).collect();
+        let mut generated_files: BTreeSet<_> = stack.files_elsewhere.iter().map(name).collect();
 
         if let Some(Partial::MissingFile(file)) = &stack.unknown.partial {
-            products.insert(name(file));
+            generated_files.insert(name(file));
         }
+        // As `out.yml` in `render stack.yml > out.yml`.
         if !stack.unknown.steps.is_empty() {
-            products.extend(self.deploy.saved_as.iter().cloned());
+            generated_files.extend(self.deploy.saved_as.iter().cloned());
         }
-        if has_open_variables {
-            products.extend(self.deploy.method.absent_env_files.iter().map(name));
+        // As `made.env` in `load > made.env; . ./made.env`. It matters only if a variable has no known value.
+        if has_unresolved_variables {
+            generated_files.extend(self.deploy.method.absent_env_files.iter().map(name));
         }
-        products
+        generated_files
     }
 
     /// Returns the joined text of the stack files in another `tree`, or `None` if one cannot be read there.
@@ -280,8 +321,8 @@ impl Inputs {
 
     /// Returns the source of a bind mount in the repository.
     ///
-    /// The nodes often have a checkout. So a path outside the repository stands for the longest path of the commit
-    /// `old` in which it ends, if that has at least two parts.
+    /// Nodes often have a checkout, so `/srv/shop/conf/nginx.conf` can mean `conf/nginx.conf`. A path outside the
+    /// repository is mapped to its longest suffix that exists in the commit `old` and has at least two components.
     fn source_of(&self, mount: &Mount, old: Option<&dyn Files>) -> Option<PathBuf> {
         let root = &self.deploy.root;
         let source = mount.source.as_ref()?;
@@ -315,13 +356,13 @@ fn target_of(path: &Path, source: &Path, mount: &Mount) -> String {
 
 /// Whether a config has the same settings in both trees.
 fn differs_only_in_comments(path: &Path, old: &dyn Files, new: &dyn Files) -> bool {
-    // A template also runs in a comment.
-    let counts = |line: &&str| {
+    // A template engine also expands `{{ … }}` in a comment.
+    let is_significant = |line: &&str| {
         !line.is_empty() && (!line.trim_start().starts_with('#') || line.contains("{{"))
     };
     let settings = |files: &dyn Files| -> Option<Vec<String>> {
         let content = read::text(files, path)?;
-        Some(content.lines().map(str::trim_end).filter(counts).map(str::to_owned).collect())
+        Some(content.lines().map(str::trim_end).filter(is_significant).map(str::to_owned).collect())
     };
 
     settings(old).is_some_and(|before| Some(before) == settings(new))

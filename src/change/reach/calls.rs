@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 use std::path::Path;
 
 use crate::change::reach::Reach;
-use crate::change::reach::names::references;
+use crate::change::reach::names::referenced_variables;
 use crate::change::reach::outline::command::ParsedCommand;
 use crate::change::reach::outline::{Effect, Outline, Statement};
 use crate::repository::discovery::kind::{Kind, kind};
@@ -17,7 +17,7 @@ use crate::repository::discovery::path;
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 struct CallSignature<'a> {
     text: &'a str,
-    launchers: u64,
+    launcher_hash: u64,
     /// The values that the same file gives to the variables in the call.
     values: BTreeSet<&'a str>,
 }
@@ -25,19 +25,19 @@ struct CallSignature<'a> {
 impl Reach {
     /// Whether the change edits a command of `script` that calls a deploy script, and that was not followed.
     pub(super) fn has_changed_call(&self, script: &str) -> bool {
-        if self.runs.contains(script) || self.is_illustration(script) {
+        if self.runs.contains(script) || self.is_sample_or_unused(script) {
             return false;
         }
         let versions = self.versions(script);
         if !versions.is_script
-            || !versions.differ()
+            || !versions.is_changed()
             || !self.may_name_deploy_script(versions.text())
         {
             return false;
         }
 
         // A first call is just another way to start the deploy that we know.
-        let old = self.unfollowed_calls(script, &versions.outlines()[0]);
+        let old = self.unfollowed_calls(script, versions.old_outline());
         !old.is_empty() && !self.unfollowed_calls(script, versions.outline()).is_subset(&old)
     }
 
@@ -48,10 +48,11 @@ impl Reach {
 
     /// A quick test that saves parsing most scripts.
     fn may_name_deploy_script(&self, text: &str) -> bool {
-        let mut scripts = self.deploying.iter().chain(&self.runs);
+        let mut scripts = self.deploy_scripts.iter().chain(&self.runs);
         scripts.any(|it| kind(it) != Some(Kind::Shell) || text.contains(path::name(it)))
     }
 
+    /// Returns the calls of deploy scripts in one version of `script`, except in the jobs that discovery has followed.
     fn unfollowed_calls<'a>(
         &self,
         script: &str,
@@ -59,17 +60,18 @@ impl Reach {
     ) -> BTreeSet<CallSignature<'a>> {
         let mut calls = BTreeSet::new();
         for statement in outline.statements.iter().filter(|it| self.calls_deploy(script, it)) {
-            let part = statement.scope.part.as_deref().unwrap_or_default();
-            if self.runs.contains(&format!("{script} {part}")) {
+            let job = statement.scope.job.as_deref().unwrap_or_default();
+            if self.runs.contains(&format!("{script} {job}")) {
                 continue;
             }
 
-            let variables = references(&statement.text);
-            let assignments =
-                variables.iter().flat_map(|name| outline.at(outline.values.get(name)));
+            let variables = referenced_variables(&statement.text);
+            let assignments = variables
+                .iter()
+                .flat_map(|name| outline.statements_at(outline.assignments_by_name.get(name)));
             calls.insert(CallSignature {
                 text: &statement.text,
-                launchers: statement.scope.launchers,
+                launcher_hash: statement.scope.launcher_hash,
                 values: assignments.map(|it| it.text.as_str()).collect(),
             });
         }
@@ -78,15 +80,15 @@ impl Reach {
 
     /// Whether a statement of `script` runs a file that deploys a stack.
     fn calls_deploy(&self, script: &str, statement: &Statement) -> bool {
-        if statement.effect == Effect::Value
+        if statement.file_use == Effect::Assignment
             || !statement.commands.iter().any(ParsedCommand::may_run_script)
         {
             return false;
         }
 
-        self.named(script, statement).files.iter().any(|callee| {
+        self.referenced_paths(script, statement).files.iter().any(|callee| {
             if self.runs.contains(callee)
-                || self.deploying.contains(callee) && kind(callee) == Some(Kind::Shell)
+                || self.deploy_scripts.contains(callee) && kind(callee) == Some(Kind::Shell)
             {
                 return true;
             }

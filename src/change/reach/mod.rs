@@ -1,7 +1,25 @@
-//! Decides which changed files reach a deploy in a way that is not understood.
+//! Finds the changed files that might affect a deploy through a value or a step that we cannot evaluate.
 //!
-//! One does if a command on the way names it, before or after the change, or if a changed line sets an unknown variable
-//! of the stack. Nothing here knows a tool, and the deploy command need not be recognized.
+//! Suppose that `stack.yml` uses `${REPLICAS}`, and a commit edits only `site.json`:
+//!
+//! ```sh
+//! export REPLICAS=$(jq .size site.json)
+//! docker stack deploy -c stack.yml shop
+//! ```
+//!
+//! We never run `jq`, so the stack looks the same before and after the commit. To avoid reporting "no changes":
+//!
+//! 1. The caller lists what is unknown about the deploy in [`Unknowns`]. Here, that is `REPLICAS`.
+//! 2. `Reach::call_chain` collects the *call chain*: the deploy scripts, and the files that they refer to.
+//! 3. [`outline`] flattens the old and the new version of each of these files into assignments and commands.
+//! 4. [`trace`] finds the statements that set `REPLICAS`, then those that they depend on, and so on. It returns a
+//!    file if such a statement in it was edited, or if such a statement reads a changed part of it. Here, it returns
+//!    `site.json` if the key `size` has changed.
+//!
+//! The search matches the names of variables and files, so it also works for tools that we do not recognize.
+//!
+//! *Discovery* is the earlier search of the repository for stacks and deploy commands. A *run* is an entry point that
+//! it found: a file with an optional job or target, such as `deploy.sh` or `Makefile release`.
 
 mod calls;
 mod names;
@@ -25,8 +43,8 @@ use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 use rustc_hash::{FxBuildHasher, FxHashMap};
 use swarm_plan_core::source::{Files, decode};
 
-use crate::change::reach::names::references;
-use crate::change::reach::purpose::is_content;
+use crate::change::reach::names::referenced_variables;
+use crate::change::reach::purpose::is_application_file;
 use crate::change::reach::versions::Versions;
 use crate::change::reach::way::{Call, Way};
 use crate::change::read;
@@ -44,22 +62,24 @@ const MAX_BYTES: u64 = 1 << 20;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Unknowns {
     /// The script and the one-based line of the deploy command, if it was recognized.
-    pub place: Option<(String, usize)>,
+    pub deploy_command: Option<(String, usize)>,
+    /// The runs that execute the deploy command.
     pub runs: BTreeSet<String>,
     pub stack_files: Vec<String>,
     /// The env files that the deploy is known to load.
     pub env_files: BTreeSet<String>,
-    /// The files that the services get.
+    /// The files of the stack's configs and secrets, and the `env_file` entries of its services.
     pub service_files: BTreeSet<String>,
+    /// The variables of the stack whose values are unknown.
     pub variables: BTreeSet<String>,
-    /// The placeholders of a template, as they are written.
+    /// The strings that a script replaces in the stack files, such as `__TAG__`.
     pub placeholders: Vec<String>,
     /// The programs that may change the stack files.
-    pub steps: Vec<String>,
-    /// The names of the files that the deploy needs, and may create.
-    pub products: BTreeSet<String>,
-    /// Whether nothing shows where the deployed file comes from.
-    pub lacks_source: bool,
+    pub rewriters: Vec<String>,
+    /// The names of the files that the deploy uses, and that one of its steps might generate.
+    pub generated_files: BTreeSet<String>,
+    /// Whether we found neither the deployed stack file nor a file from which it is generated.
+    pub is_stack_source_unknown: bool,
 }
 
 /// The changed files of a repository, other than those of its stacks. Paths are relative to the root.
@@ -69,16 +89,19 @@ pub(crate) struct Reach {
     base: Arc<Revision>,
     overview: Arc<Overview>,
     changed: BTreeSet<String>,
-    /// Those of them whose names are those of scripts or pipelines.
+    /// The changed files that might be scripts or pipelines, judging by their names.
     changed_scripts: Vec<String>,
+    /// The changed files whose paths contain a space.
     changed_with_spaces: Vec<String>,
-    /// The files of all stacks, their directories, and the env files, scripts and runs of their deploys.
+    /// The files of all stacks.
     stack_files: BTreeSet<String>,
+    /// The directories of the stack files, each with a trailing slash.
     stack_folders: BTreeSet<String>,
     env_files: BTreeSet<String>,
-    deploying: BTreeSet<String>,
+    /// The files that contain the deploy command of a stack.
+    deploy_scripts: BTreeSet<String>,
     runs: BTreeSet<String>,
-    /// The files that a shell sources on the way.
+    /// The files that a deploy loads with `.` or `source`.
     sourced: BTreeSet<String>,
     /// The names of the stack files, without their directories.
     stack_names: BTreeSet<String>,
@@ -86,14 +109,15 @@ pub(crate) struct Reach {
     removed: Vec<String>,
     /// The hash of each file's name with its index in [`Self::files`], sorted.
     by_name: OnceLock<Vec<(u64, usize)>>,
-    settings: OnceLock<Vec<Arc<Versions>>>,
-    ways: Mutex<FxHashMap<BTreeSet<Call>, Arc<Way>>>,
-    answers: Mutex<FxHashMap<Unknowns, Vec<PathBuf>>>,
+    changed_settings: OnceLock<Vec<Arc<Versions>>>,
+    call_chains: Mutex<FxHashMap<BTreeSet<Call>, Arc<Way>>>,
+    files_by_deploy: Mutex<FxHashMap<Unknowns, Vec<PathBuf>>>,
     versions: Mutex<FxHashMap<String, Arc<Versions>>>,
 }
 
 impl Reach {
-    /// Takes the files that may differ from `base`. Returns `None` if none of them can reach a deploy.
+    /// Prepares the search. `changed` lists the files that might differ from the revision `base`. Returns `None` if
+    /// none of them needs to be traced.
     pub(super) fn new(
         project: &Project,
         deploys: &[StackDeploy],
@@ -104,13 +128,15 @@ impl Reach {
         let stack_files: BTreeSet<_> = stacks().flat_map(|it| it.files.clone()).collect();
         let overview = Arc::clone(&project.overview);
 
+        // Stack files are compared directly, so they need no tracing.
         changed.retain(|file| !stack_files.contains(file));
         keep_possible_inputs(&mut changed, project);
         if changed.is_empty() {
             return None;
         }
 
-        let loaded = deploys.iter().flat_map(|it| &it.method.loaded.files);
+        let loaded_env_files = deploys.iter().flat_map(|it| &it.method.loaded.files);
+        // `overview.files` is the sorted list of the files that exist after the change.
         let removed = changed.iter().filter(|it| overview.files.binary_search(it).is_err());
         Some(Self {
             root: project.root.clone(),
@@ -118,37 +144,53 @@ impl Reach {
             removed: removed.cloned().collect(),
             overview,
             stack_names: stack_files.iter().map(|it| path::name(it).to_owned()).collect(),
+            // `kind` recognizes the names of files that can hold commands, such as `*.sh`, `*.yml` and `Makefile`.
             changed_scripts: changed.iter().filter(|it| kind(it).is_some()).cloned().collect(),
+            // Commands are split at spaces, so these paths need a separate search.
             changed_with_spaces: changed.iter().filter(|it| it.contains(' ')).cloned().collect(),
             changed,
             stack_folders: stack_files.iter().map(|it| format!("{}/", path::folder(it))).collect(),
             stack_files,
             env_files: stacks().flat_map(|it| it.env_files.clone()).collect(),
-            deploying: stacks().filter_map(|it| deployed_by(&it.from)).map(str::to_owned).collect(),
+            deploy_scripts: stacks()
+                .filter_map(|it| deployed_by(&it.from))
+                .map(str::to_owned)
+                .collect(),
             runs: deploys.iter().flat_map(|it| &it.routes).map(|it| it.run.clone()).collect(),
-            sourced: loaded.filter(|it| it.is_sourced()).map(|it| it.path.clone()).collect(),
+            sourced: loaded_env_files
+                .filter(|it| it.is_sourced())
+                .map(|it| it.path.clone())
+                .collect(),
+            // The remaining fields are caches.
             by_name: OnceLock::new(),
-            settings: OnceLock::new(),
-            ways: Mutex::default(),
-            answers: Mutex::default(),
+            changed_settings: OnceLock::new(),
+            call_chains: Mutex::default(),
+            files_by_deploy: Mutex::default(),
             versions: Mutex::default(),
         })
     }
 
     /// Returns the absolute paths of the changed files that may alter what is unknown about a deploy.
     pub(super) fn of_deploy(&self, unknowns: &Unknowns) -> Vec<PathBuf> {
-        remembered(&self.answers, unknowns, || {
-            trace::reaching_files(self, unknowns).iter().map(|it| self.root.join(it)).collect()
+        cached(&self.files_by_deploy, unknowns, || {
+            trace::find_affecting_files(self, unknowns)
+                .iter()
+                .map(|it| self.root.join(it))
+                .collect()
         })
     }
 
-    /// Returns the absolute paths of the changed files that might affect a deploy for which we have found no stack.
+    /// Returns the absolute paths of the changed files that might affect a deploy that discovery could not follow, such
+    /// as `render | docker stack deploy -c - shop`. Logs the reason for each file.
     pub(super) fn of_gaps(&self, project: &Project) -> BTreeSet<PathBuf> {
         let unresolved_deploys = &self.overview.gaps;
+        // Possible inputs are the programs in the `rewritten-by` setting, the stack files that discovery skipped, and
+        // the files that unresolved deploy commands read.
         let mut possible_inputs = project.declarations.rewriters();
         possible_inputs.extend(project.skipped().filter(|it| it.may_be_deployed).map(|it| it.path));
         possible_inputs.extend(unresolved_deploys.iter().flat_map(|it| it.reads.iter().cloned()));
 
+        // A file that the user has excluded is never reported.
         let excluded = project.left_out.iter().filter(|it| it.reason == Reason::Excluded);
         let excluded: BTreeSet<_> = excluded.map(|it| &it.path).collect();
         let mut found = BTreeSet::new();
@@ -160,8 +202,9 @@ impl Reach {
         };
 
         for file in &self.changed {
-            let may_be_input = possible_inputs.contains(file) || self.is_unopened_template(file);
-            if may_be_input && self.versions(file).differ() {
+            let may_be_input =
+                possible_inputs.contains(file) || self.is_undiscovered_template(file);
+            if may_be_input && self.versions(file).is_changed() {
                 add(self.root.join(file), "it might be deployed, or generate a file that is");
             }
             if self.script_error(file).is_some() {
@@ -188,14 +231,16 @@ impl Reach {
     }
 
     /// Whether a file is a template of a stack, although its name does not say so.
-    fn is_unopened_template(&self, file: &str) -> bool {
+    fn is_undiscovered_template(&self, file: &str) -> bool {
         kind(file).is_none()
-            && !is_content(file)
-            && !self.is_illustration(file)
+            && !is_application_file(file)
+            && !self.is_sample_or_unused(file)
             && is_stack_template(file, &self.text(self.base.later(), file))
     }
 
+    /// Describes a deploy command whose stack could not be loaded.
     fn unknowns_of(&self, gap: &DeployGap) -> Unknowns {
+        // An input that contains `image:` is probably the template of the stack, so its variables are traced.
         let texts: Vec<_> = gap
             .reads
             .iter()
@@ -204,34 +249,37 @@ impl Reach {
             .collect();
 
         Unknowns {
-            place: Some((gap.script.clone(), gap.line)),
+            deploy_command: Some((gap.script.clone(), gap.line)),
             runs: gap.runs.clone(),
             stack_files: gap.reads.iter().cloned().collect(),
-            variables: texts.iter().flat_map(|it| references(it)).collect(),
-            products: gap.products.clone(),
-            lacks_source: gap.reads.is_empty(),
+            variables: texts.iter().flat_map(|it| referenced_variables(it)).collect(),
+            generated_files: gap.products.clone(),
+            is_stack_source_unknown: gap.reads.is_empty(),
             ..Unknowns::default()
         }
     }
 
-    /// Returns the changed files that may set a variable although no command names them.
-    fn settings(&self) -> &[Arc<Versions>] {
-        self.settings.get_or_init(|| {
+    /// Returns the changed files that might set a variable even if no command refers to them, such as `.envrc`.
+    fn changed_settings(&self) -> &[Arc<Versions>] {
+        self.changed_settings.get_or_init(|| {
             let files = self.changed.iter().filter(|file| {
-                let is_known = self.env_files.contains(*file) || self.deploying.contains(*file);
-                !is_known && !is_content(file) && !self.is_illustration(file)
+                let is_known =
+                    self.env_files.contains(*file) || self.deploy_scripts.contains(*file);
+                !is_known && !is_application_file(file) && !self.is_sample_or_unused(file)
             });
 
-            // A script keeps its variables to itself, unless it is the deploy that was not recognized.
+            // The variables of a script such as `bench.sh` stay in its process. They matter only if the script might
+            // contain a deploy command that we did not recognize.
             let may_set = |it: &Arc<Versions>| {
                 !it.is_script || it.text().contains("deploy") || it.text().contains("stack")
             };
             let files = files.map(|it| self.versions(it)).filter(may_set);
-            files.filter(|it| it.differ() && !it.has_own_variables).collect()
+            files.filter(|it| it.is_changed() && !it.is_container_manifest).collect()
         })
     }
 
-    fn is_illustration(&self, file: &str) -> bool {
+    /// Whether a file is documentation, a sample, a test, vendored code or a retired copy.
+    fn is_sample_or_unused(&self, file: &str) -> bool {
         self.overview.purposes.is_illustration(file)
     }
 
@@ -242,12 +290,12 @@ impl Reach {
             .find(|it| self.stack_folders.contains(*it))
     }
 
-    /// Returns the files of both trees.
+    /// Returns the files that exist before or after the change.
     fn files(&self) -> impl Iterator<Item = &String> {
         self.overview.files.iter().chain(&self.removed)
     }
 
-    /// Returns those of them that have a name.
+    /// Returns the files called `name` in any directory, including removed ones.
     fn files_named<'a>(&'a self, name: &str) -> impl Iterator<Item = &'a String> {
         let by_name = self.by_name.get_or_init(|| {
             let mut all: Vec<_> =
@@ -262,6 +310,8 @@ impl Reach {
         found.filter_map(|(_, at)| self.files().nth(*at)).filter(move |it| path::name(it) == name)
     }
 
+    /// Reads a file without its byte order mark and carriage returns. An unreadable or oversized file gives an empty
+    /// text.
     fn text(&self, files: &dyn Files, file: &str) -> String {
         let path = self.root.join(file);
         if self.base.later().size(&path).is_ok_and(|it| it > MAX_BYTES) {
@@ -277,8 +327,9 @@ impl Reach {
         text.trim_start_matches('\u{feff}').replace('\r', "")
     }
 
+    /// Returns a file as it is before and after the change.
     fn versions(&self, file: &str) -> Arc<Versions> {
-        remembered(&self.versions, file, || {
+        cached(&self.versions, file, || {
             let is_changed =
                 self.changed.contains(file) && self.base.differs(&self.root.join(file));
             let old = is_changed.then(|| self.text(&*self.base, file));
@@ -287,7 +338,8 @@ impl Reach {
     }
 }
 
-/// Drops documents, and content that neither a script nor the settings name.
+/// Removes documentation from `files`. Also removes application files, unless the `rewritten-by` setting or a script
+/// mentions them, as in `python3 render.py`.
 fn keep_possible_inputs(files: &mut BTreeSet<String>, project: &Project) {
     let rewriters = project.declarations.rewriters();
     let is_in_script = |file: &str| {
@@ -296,11 +348,13 @@ fn keep_possible_inputs(files: &mut BTreeSet<String>, project: &Project) {
     };
 
     files.retain(|file| kind(file) != Some(Kind::Document));
-    files.retain(|file| !is_content(file) || is_in_script(file) || rewriters.contains(file));
+    files.retain(|file| {
+        !is_application_file(file) || is_in_script(file) || rewriters.contains(file)
+    });
 }
 
-/// Returns the value for a key, and computes it the first time. Other threads do not wait for that.
-fn remembered<K, V: Clone>(
+/// Returns the cached value for `key`, or computes and stores it. The lock is not held while `compute` runs.
+fn cached<K, V: Clone>(
     known: &Mutex<FxHashMap<K::Owned, V>>,
     key: &K,
     compute: impl FnOnce() -> V,

@@ -17,14 +17,16 @@ pub(super) fn words(text: &str) -> impl Iterator<Item = (usize, &str)> {
 
 /// Returns the names that a value is built from: `A` for `$A`, `$(A)` and `${{ matrix.A }}`, `1` for `$1`,
 /// `f()` for `$(f x)`, and `steps.a` for an output of that step.
-pub(super) fn references(text: &str) -> Vec<String> {
+pub(super) fn referenced_variables(text: &str) -> Vec<String> {
     let mut found = Vec::new();
     add_shell_references(text, &mut found);
     add_expression_references(text, &mut found);
 
+    // The YAML alias in `resources: *small` refers to the anchor `small`.
     let aliases = text.split(": *").skip(1).filter_map(|it| words(it).next());
     found.extend(aliases.map(|(_, name)| name.to_owned()));
 
+    // The shell sets `$0`, and the runner sets variables such as `$GITHUB_SHA`.
     found.retain(|it| !it.is_empty() && it != "0" && !it.starts_with("GITHUB_"));
     found
 }
@@ -41,6 +43,7 @@ fn add_shell_references(text: &str, found: &mut Vec<String>) {
             found.push(format!("{name}()"));
         }
         if !is_call || rest.starts_with(')') {
+            // `${var.size}` refers to `size`, but `$NAME.yml` refers to `NAME`.
             let keys = name.split('.').take(if after.starts_with('{') { 3 } else { 1 });
             found.extend(keys.last().map(str::to_owned));
         }
@@ -55,10 +58,12 @@ fn add_expression_references(text: &str, found: &mut Vec<String>) {
 
     for path in paths.filter_map(|it| it.rsplit('(').next()) {
         match path.split('.').collect::<Vec<_>>()[..] {
+            // These are literals, such as `'live'` and `3`.
             _ if path.starts_with('\'') || !path.contains(char::is_alphabetic) => {}
             // These contexts of GitHub are not in the repository.
             ["secrets" | "vars" | "github", ..] if !path.contains("inputs.") => {}
             ["steps", id, .., name] => found.extend([format!("steps.{id}"), name.to_owned()]),
+            // Both Ansible's `size.stdout` and GitHub's `matrix.size` refer to `size`.
             [name, "stdout"] | [.., name] => found.push(name.to_owned()),
             [] => {}
         }
@@ -81,6 +86,7 @@ pub(super) fn paths(text: &str) -> Vec<String> {
 
     let words =
         plain.split(|it: char| !it.is_alphanumeric() && !"_./*-".contains(it)).map(|word| {
+            // `${FILE:-live.env}`, `$DIR/live.env` and `../live.env` all give `live.env`.
             ["-", "*/", "./", "../"].iter().fold(word, |rest, it| rest.trim_start_matches(it))
         });
     words
@@ -89,7 +95,8 @@ pub(super) fn paths(text: &str) -> Vec<String> {
         .collect()
 }
 
-/// Whether the name of a variable identifies it in any file. A plain word such as `version` is a key of many.
-pub(super) fn is_telling(name: &str) -> bool {
+/// Whether a name, such as `TAG` or `image_tag`, probably means the same variable in every file. A plain word such as
+/// `version` is a key in many unrelated files.
+pub(super) fn is_distinctive_name(name: &str) -> bool {
     name.contains('_') || !name.contains(char::is_lowercase)
 }

@@ -1,35 +1,40 @@
-//! Tells scripts and the content of images from the files that can have settings.
+//! Classifies a file as a script, an application file, or a file that might contain settings.
 
 use crate::repository::discovery::kind::{Kind, kind};
 use crate::repository::discovery::path;
 
-/// The endings of source code and media. An image contains them, and a name in them is no variable of a deploy.
-const CONTENT: &str = "c cc cjs cpp cs css dart ex exs gif go h html ico ipynb java jpeg jpg js jsx kt lock \
-    mjs pdf php png po py rb rs scala scss snap sql svelte svg swift ts tsx vue webp woff2";
+/// The extensions of source code and media. Such files go into an image, and do not set variables for a deploy.
+const APPLICATION_EXTENSIONS: &str = "c cc cjs cpp cs css dart ex exs gif go h html ico ipynb java jpeg jpg \
+    js jsx kt lock mjs pdf php png po py rb rs scala scss snap sql svelte svg swift ts tsx vue webp woff2";
 
-/// Whether a file is a part of an application or of its image.
-pub(super) fn is_content(file: &str) -> bool {
-    let ending = file.rsplit('.').next();
-    kind(file).is_none() && CONTENT.split(' ').any(|it| Some(it) == ending)
+/// Whether a file belongs to an application or its image, as `app.js`, `Dockerfile` and `package-lock.json` do.
+pub(super) fn is_application_file(file: &str) -> bool {
+    let extension = file.rsplit('.').next();
+    kind(file).is_none() && APPLICATION_EXTENSIONS.split(' ').any(|it| Some(it) == extension)
+        // This matches both `Dockerfile` and `web.dockerfile`.
         || path::name(file).contains("ockerfile")
         || ["-lock.json", "-lock.yaml"].iter().any(|it| file.ends_with(it))
 }
 
 /// Whether a file has commands, and not only settings.
 pub(super) fn is_script(file: &str, text: &str) -> bool {
-    const KEYS: [&str; 8] =
+    const COMMAND_KEYS: [&str; 8] =
         ["script:", "steps:", "jobs:", "tasks:", "cmds:", "command:", "shell:", "docker_stack:"];
-    let only_sets =
+    let is_setting_or_comment =
         |line: &str| line.starts_with("export ") || line.starts_with('#') || !line.contains(' ');
 
     match kind(file) {
         Some(Kind::Make | Kind::Just) => true,
         Some(Kind::Shell) => {
+            // A file without an extension, such as `VERSION`, needs a `#!` line. An `env.sh` with only lines such as
+            // `export TAG=1` is a settings file.
             (path::name(file).contains('.') || text.starts_with("#!"))
-                && !text.lines().all(only_sets)
+                && !text.lines().all(is_setting_or_comment)
         }
         Some(Kind::Yaml) => {
-            !text.contains("services:\n") && KEYS.iter().any(|it| text.contains(it))
+            // A Compose file can also have `command:`. Files in `.github/`, `.gitlab-ci.yml` and the tasks of an
+            // Ansible role are recognized by their paths.
+            !text.contains("services:\n") && COMMAND_KEYS.iter().any(|it| text.contains(it))
                 || file.starts_with(".git")
                 || file.contains("roles/") && file.contains("/tasks/")
         }

@@ -1,4 +1,4 @@
-//! Finds the changed scripts of a deploy that a shell refuses. What they deploy is then not known.
+//! Finds the deploy scripts that a shell can no longer run after the change. What they deploy is then unknown.
 
 use std::collections::BTreeSet;
 
@@ -16,7 +16,7 @@ use crate::repository::disk::is_stored_with_cr;
 use crate::rules::framework::change::ScriptError;
 
 impl Reach {
-    /// Returns why a shell can no longer run a script on the way to a deploy, if the change causes that.
+    /// Returns why a shell can no longer run a script that a deploy uses, if the change causes that.
     pub(in crate::change) fn script_error(&self, file: &str) -> Option<ScriptError> {
         if kind(file).is_none() && !self.sourced.contains(file) {
             return None;
@@ -51,10 +51,11 @@ impl Reach {
             .then_some(index + 1)
     }
 
+    /// Returns the one-based line of a merge conflict marker or a shell syntax error in a changed file.
     fn first_error(&self, file: &str) -> Option<usize> {
         let versions = self.versions(file);
         let text = versions.text();
-        if !versions.differ() {
+        if !versions.is_changed() {
             return None;
         }
         if let Some(index) = conflict::first_line(text) {
@@ -64,20 +65,24 @@ impl Reach {
         if self.sourced.contains(file) || kind(file) == Some(Kind::Shell) {
             return syntax_error(file, text);
         }
+        // The steps of a workflow with `shell: pwsh` do not use POSIX syntax.
         if !versions.is_script || !versions.any(mentions_deploy) || text.contains("pwsh") {
             return None;
         }
 
-        // The commands of a pipeline or a target may be for another shell, so only more errors count.
+        // The commands of a job might be written for another shell, so errors count only if their number has grown.
         let errors = errors_near_deploys(versions.outline());
-        let old_errors = errors_near_deploys(&versions.outlines()[0]);
+        let old_errors = errors_near_deploys(versions.old_outline());
         errors.get(old_errors.len()).map(|it| it.line(text))
     }
 
     fn is_of_known_deploy(&self, file: &str) -> bool {
-        self.deploying.contains(file) || self.runs.contains(file) || self.sourced.contains(file)
+        self.deploy_scripts.contains(file)
+            || self.runs.contains(file)
+            || self.sourced.contains(file)
     }
 
+    /// Whether a file deploys a stack, calls a script that does, or is used by one.
     fn leads_to_deploy(&self, file: &str) -> bool {
         if self.is_of_known_deploy(file) {
             return true;
@@ -85,23 +90,23 @@ impl Reach {
 
         // The error can hide the command, or the call of the script that has it.
         let versions = self.versions(file);
-        let calls_deploy = self.deploying.iter().any(|it| versions.mentions(path::name(it)));
-        if !self.is_illustration(file) && (calls_deploy || versions.any(mentions_deploy)) {
+        let calls_deploy = self.deploy_scripts.iter().any(|it| versions.mentions(path::name(it)));
+        if !self.is_sample_or_unused(file) && (calls_deploy || versions.any(mentions_deploy)) {
             return true;
         }
 
         let runs = self.runs.iter().map(|it| it.split_once(' ').unwrap_or((it, "")));
-        let starts = runs.map(|(script, job)| (script.to_owned(), job.to_owned())).collect();
-        self.way(&starts).stations.contains_key(file)
+        let entry_points = runs.map(|(script, job)| (script.to_owned(), job.to_owned())).collect();
+        self.call_chain(&entry_points).files.contains_key(file)
     }
 }
 
 /// Returns the syntax errors of the jobs or targets that deploy.
 fn errors_near_deploys(outline: &Outline) -> Vec<&SyntaxError> {
     // An open quote swallows the deploy command, which is then only a part of a word.
-    let deploying = outline.statements.iter().filter(|it| mentions_deploy(&it.text));
-    let parts: BTreeSet<_> = deploying.map(|it| &it.scope.part).collect();
-    outline.refused.iter().filter(|it| parts.contains(&it.part)).collect()
+    let deploys = outline.statements.iter().filter(|it| mentions_deploy(&it.text));
+    let jobs: BTreeSet<_> = deploys.map(|it| &it.scope.job).collect();
+    outline.syntax_errors.iter().filter(|it| jobs.contains(&it.job)).collect()
 }
 
 /// Returns the line, counted from 1, of the first syntax error in a file for a POSIX shell or Bash.
@@ -112,6 +117,7 @@ fn syntax_error(file: &str, text: &str) -> Option<usize> {
     Some(line_index(text, parse(text).error?) + 1)
 }
 
+/// Whether a file is written for a POSIX shell or Bash, judging by its `#!` line or else by its extensions.
 fn is_for_shell(file: &str, text: &str) -> bool {
     match text.lines().next().and_then(|it| it.strip_prefix("#!")) {
         Some(line) => line.split_whitespace().any(|it| is_shell(it) && !it.ends_with("zsh")),

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::change::reach::names::{references, words};
+use crate::change::reach::names::{referenced_variables, words};
 use crate::change::reach::outline::command::ParsedCommand;
 use crate::change::reach::{Reach, Unknowns};
 
@@ -16,37 +16,42 @@ pub(in crate::change) struct ScriptedReloads {
 }
 
 impl Reach {
-    /// Returns which services of the stack `name`, out of those with these `keys`, the deploy restarts or reloads.
+    /// Returns the services that the scripts of a deploy restart or reload, as `docker service update --force shop_web`
+    /// does. `service_keys` lists the services as the stack file names them, such as `web`.
     pub(in crate::change) fn reloads(
         &self,
         deploy: &Unknowns,
-        name: &str,
-        keys: &[&str],
+        stack_name: &str,
+        service_keys: &[&str],
     ) -> ScriptedReloads {
         let mut reloads = ScriptedReloads::default();
-        for (file, station) in &self.way(&self.starts(deploy)).stations {
+        // Search the scripts that the deploy runs. `usage` selects the jobs or targets that it runs in each one.
+        for (file, usage) in &self.call_chain(&self.entry_points(deploy)).files {
             let versions = self.versions(file);
             if !versions.is_script {
                 continue;
             }
 
             let outline = versions.outline();
-            let statements = outline.statements.iter().filter(|it| station.has(it));
+            let statements = outline.statements.iter().filter(|it| usage.includes(it));
             for statement in statements.filter(|it| it.commands.iter().any(is_reload)) {
-                // As in `for name in web api; do docker service update --force "shop_$name"; done`.
-                let variables = references(&statement.text);
-                let assignments =
-                    variables.iter().flat_map(|it| outline.at(outline.values.get(it)));
-                let named: Vec<_> = assignments
+                // The service can be named in the command or in the value of one of its variables, as in
+                // `for name in web api; do docker service update --force "shop_$name"; done`.
+                let variables = referenced_variables(&statement.text);
+                let assignments = variables
+                    .iter()
+                    .flat_map(|it| outline.statements_at(outline.assignments_by_name.get(it)));
+                let named_services: Vec<_> = assignments
                     .chain([statement])
                     .flat_map(|it| words(&it.text))
-                    .map(|(_, word)| key_in(word, name))
-                    .filter(|key| keys.contains(key))
+                    .map(|(_, word)| without_stack_prefix(word, stack_name))
+                    .filter(|key| service_keys.contains(key))
                     .collect();
 
+                // `docker restart "$1"` and `docker ps -q | xargs docker restart` could restart any service.
                 let is_computed = !variables.is_empty() || statement.runs("xargs");
-                reloads.has_unknown_service |= named.is_empty() && is_computed;
-                reloads.services.extend(named.into_iter().map(str::to_owned));
+                reloads.has_unknown_service |= named_services.is_empty() && is_computed;
+                reloads.services.extend(named_services.into_iter().map(str::to_owned));
             }
         }
         reloads
@@ -54,7 +59,7 @@ impl Reach {
 }
 
 /// Returns `web` for `shop_web`, and for the `_web` that follows `${STACK}`.
-fn key_in<'a>(word: &'a str, stack: &str) -> &'a str {
+fn without_stack_prefix<'a>(word: &'a str, stack: &str) -> &'a str {
     word.strip_prefix(stack).unwrap_or(word).strip_prefix('_').unwrap_or(word)
 }
 
@@ -66,7 +71,9 @@ fn is_reload(command: &ParsedCommand) -> bool {
         return !command.is_message();
     }
 
+    // As in `docker service update --force shop_web`.
     let replaces_tasks = has(&["service"]) && has(&["--force", "--force=true", "rm"]);
+    // As in `docker kill -s HUP "$id"` and `docker exec "$id" nginx -s reload`.
     let signals_container =
         has(&["kill", "restart"]) || has(&["exec"]) && has(&["reload", "graceful"]);
     command.runs_docker() && !command.is_message() && (replaces_tasks || signals_container)

@@ -6,14 +6,16 @@ use std::path::Path;
 use swarm_plan_core::image::build::may_equal;
 use swarm_plan_core::source::Files;
 
-use crate::change::reach::names::references;
+use crate::change::reach::names::referenced_variables;
 use crate::change::reach::outline::{Effect, Outline, Statement};
 use crate::change::read;
 use crate::repository::discovery::path;
 use crate::repository::discovery::programs::Action;
 
-/// Whether `script` needs `file`, and no step may create it. `old` and `new` are the trees of the change. Both
-/// paths start at `root`.
+/// Whether `script`, which is known to read the removed `file`, cannot work without it. That is the case unless the
+/// script handles its absence or might create it.
+///
+/// `old` and `new` are the repository before and after the change. Both paths are relative to `root`.
 pub(in crate::change) fn is_required(
     file: &str,
     script: &str,
@@ -27,22 +29,25 @@ pub(in crate::change) fn is_required(
     let text = read(new, script);
 
     let is_script = true;
-    let after = Outline::of(script, &text, is_script);
-    if allows_missing(&after, name) {
+    let new_outline = Outline::of(script, &text, is_script);
+    // As in `[ -f .env ] && . ./.env`.
+    if allows_missing(&new_outline, name) {
         return false;
     }
 
-    // The script may write the file itself.
-    let is_target = after.parts.iter().any(|it| path::name(&it.name) == name);
-    if is_target || after.writers.keys().any(|it| path::name(it) == name) {
+    // The script creates the file itself, with a Make rule for `.env` or a command such as `cp live.env .env`.
+    let is_make_target = new_outline.jobs.iter().any(|it| path::name(&it.name) == name);
+    if is_make_target || new_outline.writers_by_path.keys().any(|it| path::name(it) == name) {
         return false;
     }
 
-    // So may an unknown program, if its step is new or leads to the name of the file.
-    let before = Outline::of(script, &read(old, script), is_script);
-    let old_steps: BTreeSet<_> = before.statements.iter().map(|it| &it.text).collect();
+    // An unknown program might create the file too. We assume so if the change adds its command, if the command
+    // mentions the file, or if it refers to a helper such as `./setup.sh` that mentions the file.
+    let old_outline = Outline::of(script, &read(old, script), is_script);
+    let old_steps: BTreeSet<_> = old_outline.statements.iter().map(|it| &it.text).collect();
     let is_helper_naming_file = |helper: String| {
-        !old.committed(&root.join(&helper)).is_empty() && read(new, &helper).contains(name)
+        let is_committed = !old.committed(&root.join(&helper)).is_empty();
+        is_committed && read(new, &helper).contains(name)
     };
     let may_create = |step: &Statement| {
         // A path can start at the root, or at the directory of the script.
@@ -51,7 +56,7 @@ pub(in crate::change) fn is_required(
         let is_new = !old_steps.contains(&step.text);
         is_new || step.text.contains(name) || helpers.any(is_helper_naming_file)
     };
-    !after.statements.iter().filter(|it| runs_unknown_program(it)).any(may_create)
+    !new_outline.statements.iter().filter(|it| runs_unknown_program(it)).any(may_create)
 }
 
 /// Whether `script`, which has this `text`, loads the env file called `name` only if that exists.
@@ -63,7 +68,7 @@ pub(in crate::change) fn is_optional(name: &str, script: &str, text: &str) -> bo
     let has_dotenv_setting = ["task", "just"]
         .iter()
         .any(|it| Action::of(it).command_files().contains(&path::name(script)));
-    let mut commands = outline.at(outline.commands.get(name));
+    let mut commands = outline.statements_at(outline.commands_by_word.get(name));
     allows_missing(&outline, name)
         || has_dotenv_setting && !commands.any(|it| it.runs(".") || it.runs("source"))
 }
@@ -75,15 +80,19 @@ fn allows_missing(script: &Outline, name: &str) -> bool {
         names.any(|it| it != "*" && may_equal(it, name))
     };
     // As in `FILE=.env; [ -f "$FILE" ]`.
-    let holds_file = |variable: &String| script.at(script.values.get(variable)).any(names_file);
+    let holds_file = |variable: &String| {
+        script.statements_at(script.assignments_by_name.get(variable)).any(names_file)
+    };
 
     let mut guards = script.statements.iter().filter(|it| it.allows_missing_files());
-    guards.any(|guard| names_file(guard) || references(&guard.text).iter().any(holds_file))
+    guards
+        .any(|guard| names_file(guard) || referenced_variables(&guard.text).iter().any(holds_file))
 }
 
+/// Whether a statement, other than the deploy command, runs a program that might write any file.
 fn runs_unknown_program(step: &Statement) -> bool {
-    // A program without arguments gets no file, but can still write one.
-    let is_bare = step.effect == Effect::Reads
+    // A command without arguments, such as `./setup.sh`, is classified as read-only, but can still write a file.
+    let has_no_arguments = step.file_use == Effect::Reads
         && matches!(&step.commands[..], [only] if only.words().len() == 1);
-    (step.effect >= Effect::Unknown || is_bare) && !step.deploys()
+    (step.file_use >= Effect::UnknownProgram || has_no_arguments) && !step.deploys()
 }

@@ -1,4 +1,12 @@
-//! Traces what is unknown about one deploy back to the statements that decide it.
+//! Finds the changed files that might affect the unknown values of one deploy.
+//!
+//! The search works backward through the deploy's *call chain*: the scripts that run it, and the files that they refer
+//! to. It keeps a work list of *dependencies*, such as the variable `TAG`. For each one, it finds the *defining
+//! statements*, such as `TAG=$(cat $FILE)`, and adds what they use (`FILE`) to the list. A file affects the deploy if
+//! a defining statement in it was edited, or if it has changed and a defining statement reads it.
+//!
+//! An *outline* is the list of statements in one version of a file. A *settings file* has values instead of commands,
+//! like `live.env`. An *application file* is source code or media, like `app.js`.
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -7,85 +15,110 @@ use std::sync::Arc;
 use indexmap::IndexSet;
 use rustc_hash::FxBuildHasher;
 
-use crate::change::reach::names::{is_telling, paths, references, words};
+use crate::change::reach::names::{is_distinctive_name, paths, referenced_variables, words};
 use crate::change::reach::outline::command::{ParsedCommand, deploy_start};
 use crate::change::reach::outline::{Effect, Outline, Statement};
-use crate::change::reach::purpose::is_content;
+use crate::change::reach::purpose::is_application_file;
 use crate::change::reach::versions::Versions;
-use crate::change::reach::way::{Station, Way};
+use crate::change::reach::way::{Call, Station, Way};
 use crate::change::reach::{Reach, Unknowns};
 use crate::repository::discovery::kind::{Kind, kind};
 use crate::repository::discovery::{EnvironmentSet, path};
 
-/// Something that a deploy depends on, and that statements on its way may decide.
+/// Something that a deploy depends on, and that statements in its call chain might define.
 #[derive(Clone, PartialEq, Eq, Hash)]
 enum Need {
     Variable(String),
-    /// A placeholder, as it is written.
-    Mark(String),
+    /// A string that a script replaces in a stack file, such as `__TAG__`.
+    Placeholder(String),
     /// The name of a program that may change the stack files.
-    Step(String),
+    Rewriter(String),
     /// The name of a file that any unknown program may create.
-    Product(String),
+    GeneratedFile(String),
     /// The path of a file, if a command is seen to write it.
-    Output(String),
+    WrittenFile(String),
     /// The name of a script or a function whose arguments become values.
     Arguments(String),
-    /// The variables that no statement sets by name.
+    /// The environment as a whole, to which a command such as `eval "$(load-settings)"` can add any variable.
     Environment,
-    /// What the deploy command gets in the place of a file.
-    Input,
+    /// A stack that Docker reads from another command, as in `render | docker stack deploy -c - shop`.
+    PipedStack,
 }
 
 /// The search for the changed files that reach one deploy.
 struct Trace<'a> {
     reach: &'a Reach,
     unknowns: &'a Unknowns,
-    needs: IndexSet<Need, FxBuildHasher>,
-    /// The needed variables that may come from outside the way.
-    inherited: BTreeSet<String>,
-    /// The files of settings that give a value to a needed variable.
-    setters: BTreeSet<&'a str>,
-    found: BTreeSet<String>,
+    dependencies: IndexSet<Need, FxBuildHasher>,
+    /// The traced variables that the call chain does not set, and that must come from its environment.
+    inherited_variables: BTreeSet<String>,
+    /// The settings files that assign a traced variable.
+    assigning_files: BTreeSet<&'a str>,
+    /// The result: the changed files that might affect the deploy.
+    affecting_files: BTreeSet<String>,
 }
 
-/// Returns the changed files that may alter what is unknown about a deploy.
-pub(super) fn reaching_files(reach: &Reach, unknowns: &Unknowns) -> BTreeSet<String> {
-    let env_files = unknowns.env_files.iter().map(|it| (it.clone(), String::new())).collect();
-    let ways = [reach.way(&reach.starts(unknowns)), reach.way(&env_files)];
-    let mut trace = Trace::new(reach, unknowns);
-    let mut settings: Vec<_> =
-        reach.settings().iter().filter(|it| trace.may_set_variables(it)).collect();
-    let in_placeholders = unknowns.placeholders.iter().flat_map(|it| names_in_placeholder(it));
-    let variables: BTreeSet<_> = in_placeholders.chain(unknowns.variables.clone()).collect();
+/// Returns the changed files that might affect the `unknowns` of a deploy.
+pub(super) fn find_affecting_files(reach: &Reach, unknowns: &Unknowns) -> BTreeSet<String> {
+    // Env files get a chain of their own, because they can also refer to files: `TAG=$(cat VERSION)`.
+    let script_chain = reach.call_chain(&reach.entry_points(unknowns));
+    let env_file_chain = reach.call_chain(&env_file_entry_points(unknowns));
+    let chains = [&script_chain, &env_file_chain];
 
-    // Most changes come nowhere near most deploys.
-    let is_near = ways.iter().any(|way| trace.has_change(way, &settings))
-        || settings.iter().any(|it| it.changes_any(&variables));
-    if !is_near {
+    let mut trace = Trace::new(reach, unknowns);
+    let variables = variables_to_trace(unknowns);
+    let changed_settings: Vec<_> =
+        reach.changed_settings().iter().filter(|file| trace.may_set_variables(file)).collect();
+
+    // Most changes are unrelated to most deploys, so try to skip the search.
+    let may_be_affected =
+        chains.iter().any(|chain| trace.has_relevant_change(chain, &changed_settings))
+            || changed_settings.iter().any(|file| file.changes_any(&variables));
+    if !may_be_affected {
         return BTreeSet::new();
     }
 
-    let stations = ways.iter().flat_map(|it| &it.stations);
-    let stations = stations.filter(|(file, it)| !trace.is_foreign(file, it));
-    let stations: Vec<_> = stations.map(|(file, it)| (reach.versions(file), it)).collect();
-    trace.follow_all(variables, &stations);
+    let chain_files: Vec<_> = chains
+        .iter()
+        .flat_map(|chain| &chain.files)
+        .filter(|(path, usage)| !trace.is_unrelated_to_deploy(path, usage))
+        .map(|(path, usage)| (reach.versions(path), usage))
+        .collect();
+    trace.trace_dependencies(variables, &chain_files);
 
-    for (file, station) in stations.iter().filter(|(file, _)| file.differ()) {
-        if trace.names_other_setters(file, station) || trace.may_be_loaded(file, station) {
-            trace.found.insert(file.path.clone());
+    // Two kinds of change touch no defining statement: a script loads `large.conf` instead of `small.conf`, or
+    // the input of an unknown program is edited.
+    for (file, usage) in chain_files.iter().filter(|(file, _)| file.is_changed()) {
+        if trace.loads_different_settings(file, usage) || trace.may_be_generator_input(file, usage)
+        {
+            trace.affecting_files.insert(file.path.clone());
         }
     }
-    if unknowns.lacks_source {
-        let [of_commands, _] = &ways;
-        trace.add_possible_sources(of_commands);
+
+    // With `render parts/`, any file in that directory might be the source of the stack.
+    if unknowns.is_stack_source_unknown {
+        trace.record_changes_in_directories(&script_chain);
     }
 
-    // A file that is not on the way can only set the variables that nothing on the way sets.
-    let is_on_way = |file: &Versions| stations.iter().any(|(it, _)| it.path == file.path);
-    settings.retain(|file| file.changes_any(&trace.inherited) && !is_on_way(file));
-    trace.found.extend(settings.iter().map(|it| it.path.clone()));
-    trace.found
+    // A file that no command refers to, such as `.envrc`, can still set the variables that the chain does not set.
+    let is_in_chain = |path: &str| chain_files.iter().any(|(file, _)| file.path == path);
+    for file in changed_settings {
+        if file.changes_any(&trace.inherited_variables) && !is_in_chain(&file.path) {
+            trace.affecting_files.insert(file.path.clone());
+        }
+    }
+    trace.affecting_files
+}
+
+/// Returns the env files of a deploy as entry points of a call chain. They have no jobs to select.
+fn env_file_entry_points(unknowns: &Unknowns) -> BTreeSet<Call> {
+    unknowns.env_files.iter().map(|path| (path.clone(), String::new())).collect()
+}
+
+/// Returns the unknown variables of a stack, including those inside placeholders such as `{{ tag }}`.
+fn variables_to_trace(unknowns: &Unknowns) -> BTreeSet<String> {
+    let in_placeholders = unknowns.placeholders.iter().flat_map(|it| names_in_placeholder(it));
+    in_placeholders.chain(unknowns.variables.clone()).collect()
 }
 
 impl<'a> Trace<'a> {
@@ -93,347 +126,431 @@ impl<'a> Trace<'a> {
         Self {
             reach,
             unknowns,
-            needs: IndexSet::default(),
-            inherited: BTreeSet::new(),
-            setters: BTreeSet::new(),
-            found: BTreeSet::new(),
+            dependencies: IndexSet::default(),
+            inherited_variables: BTreeSet::new(),
+            assigning_files: BTreeSet::new(),
+            affecting_files: BTreeSet::new(),
         }
     }
 
-    /// Whether a way has a changed file that concerns this deploy, or might use a variable of the changed `settings`.
-    fn has_change(&self, way: &Way, settings: &[&Arc<Versions>]) -> bool {
-        !way.changed_below.is_empty()
-            || way.changed.iter().any(|it| !self.is_foreign(it, &way.stations[it]))
-            || !settings.is_empty() && way.uses_changed_name(self.reach)
+    /// Whether a chain has a changed file that concerns this deploy, or might use a variable of the changed `settings`.
+    fn has_relevant_change(&self, chain: &Way, settings: &[&Arc<Versions>]) -> bool {
+        !chain.changed_in_directories.is_empty()
+            || chain.changed.iter().any(|it| !self.is_unrelated_to_deploy(it, &chain.files[it]))
+            || !settings.is_empty() && chain.uses_changed_variable(self.reach)
     }
 
-    /// Adds the changed files from which an unknown program on a way might generate the stack file.
-    fn add_possible_sources(&mut self, way: &Way) {
+    /// Records the changed files in the directories from which an unknown program might generate the stack file.
+    fn record_changes_in_directories(&mut self, chain: &Way) {
         let reach = self.reach;
-        let below =
-            way.changed_below.iter().filter(|it| !reach.is_illustration(it) && !is_content(it));
-        self.found.extend(below.filter(|it| reach.versions(it).differ()).cloned());
+        let changed_in_directories = chain
+            .changed_in_directories
+            .iter()
+            .filter(|it| !reach.is_sample_or_unused(it) && !is_application_file(it));
+        self.affecting_files
+            .extend(changed_in_directories.filter(|it| reach.versions(it).is_changed()).cloned());
     }
 
-    /// Whether a file on the way serves other stacks, or none.
-    fn is_foreign(&self, file: &str, station: &Station) -> bool {
-        if station.is_start {
+    /// Whether the search can skip a file in the call chain, because it belongs to another stack or to none.
+    fn is_unrelated_to_deploy(&self, file: &str, usage: &Station) -> bool {
+        if usage.is_entry_point {
             return false;
         }
 
         let reach = self.reach;
         let name = path::name(file);
-        // A loop names the file of each stack, of which only its own matters.
-        let has_own = || {
+        // In a loop over stacks, `$stack/settings.conf` matches a file of each one. Only this stack's copy matters.
+        let has_own_copy = || {
             let folder = self.unknowns.stack_files.first().map_or("", |it| path::folder(it));
             reach.overview.files.binary_search(&[folder, "/", name].concat()).is_ok()
         };
 
+        // The env files of this deploy are entry points, so an env file that gets here belongs to another stack.
         reach.env_files.contains(file)
-            || self.is_beside_other_stack(file) && (!station.is_shared || has_own())
+            || self.is_beside_other_stack(file) && (!usage.is_shared || has_own_copy())
             // A script that deploys another stack keeps its variables to itself.
-            || reach.deploying.contains(file) && kind(file) == Some(Kind::Shell)
+            || reach.deploy_scripts.contains(file) && kind(file) == Some(Kind::Shell)
             || ["example", "sample"].iter().any(|it| name.contains(it))
-            || (is_content(file) || kind(file) == Some(Kind::Document)) && !reach.changed.contains(file)
+            || (is_application_file(file) || kind(file) == Some(Kind::Document)) && !reach.changed.contains(file)
     }
 
-    /// Whether the nearest directory of a stack above a file is not one of this deploy.
+    /// Whether a file is in the directory of another stack, as `blog/live.env` is for a deploy of `shop/stack.yml`.
     fn is_beside_other_stack(&self, file: &str) -> bool {
-        let Unknowns { stack_files, place, .. } = self.unknowns;
-        let mut own = stack_files.iter().chain(place.iter().map(|(script, _)| script));
+        let Unknowns { stack_files, deploy_command, .. } = self.unknowns;
+        let mut own = stack_files.iter().chain(deploy_command.iter().map(|(script, _)| script));
         self.reach.stack_folder(file).is_some_and(|folder| !own.any(|it| it.starts_with(folder)))
     }
 
-    /// Whether a file that no command on the way names can still give variables to the deploy.
+    /// Whether a file might set variables for this deploy even if no command refers to it, as `.envrc` does.
     fn may_set_variables(&self, file: &Versions) -> bool {
-        let Unknowns { place, stack_files, env_files, service_files, .. } = self.unknowns;
-        (!file.is_script || place.is_none())
+        let Unknowns { deploy_command, stack_files, env_files, service_files, .. } = self.unknowns;
+        // A script counts only if the deploy command was not found, because it might then contain that command.
+        (!file.is_script || deploy_command.is_none())
             && !service_files.contains(&file.path)
             && !self.is_beside_other_stack(&file.path)
+            // `staging.env` does not apply to `stack.prod.yml`.
             && !EnvironmentSet::named_in([&file.path])
                 .differs_from(EnvironmentSet::named_in(stack_files.iter().chain(env_files)))
     }
 
-    /// Adds the needs that the deploy has in addition to its variables.
-    fn add_own_needs(&mut self) {
-        let Unknowns { placeholders, steps, products, lacks_source, .. } = self.unknowns;
-        self.needs.extend(placeholders.iter().cloned().map(Need::Mark));
-        self.needs.extend(steps.iter().map(|it| Need::Step(path::name(it).to_owned())));
-        self.needs.extend(products.iter().flat_map(|it| paths(it)).map(Need::Product));
+    /// Adds the placeholders, rewriting programs and files of the deploy to the work list.
+    fn add_non_variable_dependencies(&mut self) {
+        let Unknowns { placeholders, rewriters, generated_files, is_stack_source_unknown, .. } =
+            self.unknowns;
+        self.dependencies.extend(placeholders.iter().cloned().map(Need::Placeholder));
+        self.dependencies
+            .extend(rewriters.iter().map(|it| Need::Rewriter(path::name(it).to_owned())));
+        self.dependencies
+            .extend(generated_files.iter().flat_map(|it| paths(it)).map(Need::GeneratedFile));
 
-        // A command can overwrite a committed file.
-        let edited = if steps.is_empty() { &[] } else { &self.unknowns.stack_files[..] };
+        // A command can overwrite a committed file, as in `render extra.conf >> stack.yml`.
+        let edited = if rewriters.is_empty() { &[] } else { &self.unknowns.stack_files[..] };
         for file in edited.iter().chain(&self.unknowns.service_files) {
-            self.needs.extend([file, path::name(file)].map(|it| Need::Output(it.to_owned())));
+            self.dependencies
+                .extend([file, path::name(file)].map(|it| Need::WrittenFile(it.to_owned())));
         }
 
-        if *lacks_source {
-            self.needs.insert(Need::Input);
+        if *is_stack_source_unknown {
+            self.dependencies.insert(Need::PipedStack);
         }
     }
 
-    /// Looks for each need in all files, and then for what the statements that were found need in turn.
-    fn follow_all(
+    /// Runs the search: fills the work list with `stack_variables` and the deploy's other unknowns, and traces each
+    /// dependency through all `chain_files`. Also records which variables are inherited from the environment.
+    fn trace_dependencies(
         &mut self,
-        variables: BTreeSet<String>,
-        stations: &'a [(Arc<Versions>, &Station)],
+        stack_variables: BTreeSet<String>,
+        chain_files: &'a [(Arc<Versions>, &Station)],
     ) {
-        let initial_count = variables.len();
-        self.needs.extend(variables.into_iter().map(Need::Variable));
-        self.add_own_needs();
+        // The stack's own variables take the first positions of the work list.
+        let stack_variable_count = stack_variables.len();
+        self.dependencies.extend(stack_variables.into_iter().map(Need::Variable));
+        self.add_non_variable_dependencies();
 
-        let readable: Vec<_> = stations
+        // `TAG: 1` in a Compose file or `TAG = 1` in `app.js` does not set a variable for the deploy.
+        let files_to_search: Vec<_> = chain_files
             .iter()
-            .filter(|(it, _)| !it.has_own_variables && !is_content(&it.path))
+            .filter(|(file, _)| !file.is_container_manifest && !is_application_file(&file.path))
             .collect();
 
-        // The list grows while it is followed.
-        let mut next = 0;
-        while let Some(need) = self.needs.get_index(next).cloned() {
-            let mut is_set = false;
-            for (file, station) in &readable {
-                is_set |= self.follow(&need, file, station, stations);
+        // Tracing appends to the list. The loop ends because the list is a set.
+        let mut index = 0;
+        while let Some(dependency) = self.dependencies.get_index(index).cloned() {
+            let mut is_set_in_chain = false;
+            for (file, usage) in &files_to_search {
+                is_set_in_chain |= self.trace_in_file(&dependency, file, usage, chain_files);
             }
 
-            // A variable that no file sets comes from the environment of the deploy.
-            let is_initial = next < initial_count;
-            if !is_set
-                && let Need::Variable(name) = need
-                && (is_initial || is_telling(&name))
-            {
-                if self.unknowns.variables.contains(&name) {
-                    self.needs.insert(Need::Environment);
+            if !is_set_in_chain && let Need::Variable(name) = dependency {
+                // Inherited variables are later looked up in all changed settings files. Skip a script's helper
+                // variable with a common name such as `version`, which would match unrelated files.
+                let is_stack_variable = index < stack_variable_count;
+                if is_stack_variable || is_distinctive_name(&name) {
+                    // If Docker itself reads the variable, a command such as `eval "$(load-settings)"` might
+                    // export it without naming it. `Environment` traces those commands.
+                    let is_read_by_docker = self.unknowns.variables.contains(&name);
+                    if is_read_by_docker {
+                        self.dependencies.insert(Need::Environment);
+                    }
+                    self.inherited_variables.insert(name);
                 }
-                self.inherited.insert(name);
             }
-            next += 1;
+            index += 1;
         }
     }
 
-    /// Compares the statements for a need in both versions of a file. Returns whether the new one sets that variable.
-    fn follow(
+    /// Traces a dependency in the old and the new version of `file`, and records the file as affecting the deploy if
+    /// its defining statements differ. `usage` says which jobs of the file the deploy runs.
+    ///
+    /// Returns whether the dependency is a variable that the new version sets.
+    fn trace_in_file(
         &mut self,
-        need: &Need,
+        dependency: &Need,
         file: &'a Versions,
-        station: &Station,
-        stations: &[(Arc<Versions>, &Station)],
+        usage: &Station,
+        chain_files: &[(Arc<Versions>, &Station)],
     ) -> bool {
-        if !may_have(file, need) {
+        if !may_define(file, dependency) {
             return false;
         }
 
         let (old, new) = match file.outlines() {
             [old, new] => (Some(old), new),
+            // An unchanged file has only one version. It is still traced, because it can lead to changed files.
             _ => (None, file.outline()),
         };
-        let before = old.map(|old| self.follow_in_version(need, file, old, station, stations));
-        let (after, is_set) = self.follow_in_version(need, file, new, station, stations);
+        let before =
+            old.map(|old| self.trace_in_version(dependency, file, old, usage, chain_files));
+        let (after, is_set) = self.trace_in_version(dependency, file, new, usage, chain_files);
 
-        // A new script is another way to deploy, and alters no value of the old one.
+        // A script that the change adds is an additional way to deploy, and does not alter the existing one.
         let is_new_script = file.is_script && file.is_new();
         if !is_new_script && before.is_some_and(|(before, _)| before != after) {
-            self.found.insert(file.path.clone());
+            self.affecting_files.insert(file.path.clone());
         }
         is_set
     }
 
-    /// Follows the statements that decide a need in one version of a file. Returns the text and the conditions of
-    /// each, and whether one of them sets the needed variable.
-    fn follow_in_version(
+    /// Finds the defining statements of a dependency in `outline`, which is one version of `file`. Adds what they use
+    /// to the work list, and records the changed files that they read. Jobs that `usage` does not include are skipped.
+    ///
+    /// Returns two things:
+    /// - The text of each statement with a hash of its enclosing conditions, for comparison with the other version.
+    /// - Whether the dependency is a variable that one of the statements sets regardless of the environment.
+    fn trace_in_version(
         &mut self,
-        need: &Need,
+        dependency: &Need,
         file: &'a Versions,
         outline: &'a Outline,
-        station: &Station,
-        stations: &[(Arc<Versions>, &Station)],
+        usage: &Station,
+        chain_files: &[(Arc<Versions>, &Station)],
     ) -> (Vec<(String, u64)>, bool) {
-        let mut deciding = Vec::new();
+        let mut definitions = Vec::new();
         let mut is_set = false;
-        for statement in candidates(need, outline).into_iter().filter(|it| station.has(it)) {
-            let Some(text) = self.deciding(need, &file.path, statement) else { continue };
+        for statement in
+            candidate_statements(dependency, outline).into_iter().filter(|it| usage.includes(it))
+        {
+            let Some(text) = self.defining_text(dependency, &file.path, statement) else {
+                continue;
+            };
 
-            let names = references(&text);
-            if let Need::Variable(name) = need {
-                // A default, or a value that uses the variable itself, still depends on the environment.
-                is_set |= !text.contains("?=") && !names.contains(name);
+            let used_variables = referenced_variables(&text);
+            if let Need::Variable(name) = dependency {
+                // Make's `TAG ?= 1` and the shell's `TAG=${TAG:-1}` are only defaults, which the environment overrides.
+                let is_default = text.contains("?=") || used_variables.contains(name);
+                is_set |= !is_default;
+                // Remember the settings file, to notice later if a script has only now started to load it.
                 if !file.is_script {
-                    self.setters.insert(&file.path);
+                    self.assigning_files.insert(&file.path);
                 }
             }
 
-            deciding.push((text, statement.scope.conditions));
-            self.add_needs_of(&file.path, statement, names);
-            self.add_inputs(need, &file.path, statement, stations);
+            definitions.push((text, statement.scope.conditions_hash));
+            self.add_dependencies_of(&file.path, statement, used_variables);
+            self.record_changed_inputs(dependency, &file.path, statement, chain_files);
         }
 
-        deciding.dedup();
-        (deciding, is_set)
+        // Repeating a statement does not change the value, so it must not make the versions differ.
+        definitions.dedup();
+        (definitions, is_set)
     }
 
-    /// Adds the needs of a deciding statement of `script`: the `names` that it uses, and its files.
-    fn add_needs_of(&mut self, script: &str, statement: &Statement, names: Vec<String>) {
+    /// Adds the variables and the files that a defining statement of `script` uses to the work list.
+    fn add_dependencies_of(
+        &mut self,
+        script: &str,
+        statement: &Statement,
+        used_variables: Vec<String>,
+    ) {
         let callee = statement.scope.function.as_deref().unwrap_or(path::name(script));
-        for name in names {
+        for name in used_variables {
+            // `$1`, and the `$OPTARG` of `getopts`, come from the caller of the enclosing function or script.
             let is_argument = name == "OPTARG" || name.parse::<u8>().is_ok();
-            let need =
+            let dependency =
                 if is_argument { Need::Arguments(callee.to_owned()) } else { Need::Variable(name) };
-            self.needs.insert(need);
+            self.dependencies.insert(dependency);
         }
 
+        // In `SIZE=$(cat size.tmp)`, an earlier command might have written `size.tmp`.
         let paths = statement.paths.iter().filter(|it| it.contains('.'));
-        self.needs.extend(paths.cloned().map(Need::Output));
+        self.dependencies.extend(paths.cloned().map(Need::WrittenFile));
     }
 
-    /// Whether a statement of `script` can be for this deploy, because it does not name only other stack files.
-    fn is_own(&self, script: &str, statement: &Statement) -> bool {
-        let named = &self.reach.named(script, statement).stacks;
+    /// Whether a statement of `script` might concern this deploy. `render blog.yml` does not concern `shop.yml`.
+    fn concerns_deploy(&self, script: &str, statement: &Statement) -> bool {
+        let named = &self.reach.referenced_paths(script, statement).stacks;
         let is_named = |own: &String| {
             named
                 .iter()
                 .any(|it| own.ends_with(it) && Path::new(own).ends_with(it) || it.ends_with(own))
         };
         named.is_empty()
-            || self.unknowns.lacks_source
+            || self.unknowns.is_stack_source_unknown
             || self.unknowns.stack_files.iter().any(is_named)
     }
 
-    /// Returns the part of a statement of `script` that decides a need, if it has one.
-    fn deciding(&self, need: &Need, script: &str, statement: &Statement) -> Option<String> {
+    /// Returns the part of a statement of `script` that defines a dependency, if there is one.
+    ///
+    /// The caller has already selected the statement because it assigns or mentions the dependency.
+    fn defining_text(
+        &self,
+        dependency: &Need,
+        script: &str,
+        statement: &Statement,
+    ) -> Option<String> {
         let commands = &statement.commands;
-        let is_own = || self.is_own(script, statement);
+        // A command that names only the files of other stacks, such as `render blog.yml`, does not count.
+        let concerns_deploy = || self.concerns_deploy(script, statement);
 
-        let decides = match need {
+        let defines = match dependency {
+            // Every assignment to the variable counts.
             Need::Variable(_) => true,
-            // Pipelines write their own expressions in double braces, so these count only next to `sed`.
-            Need::Mark(mark) => !mark.starts_with("{{") || statement.runs("sed"),
-            Need::Step(_) | Need::Output(_) => is_own(),
-            Need::Product(name) => may_write(statement, name) && is_own(),
-            Need::Input => {
+            // `{{ tag }}` might be an expression of the CI system, so it counts only in `sed 's/{{ tag }}/1/'`.
+            Need::Placeholder(placeholder) => {
+                !placeholder.starts_with("{{") || statement.runs("sed")
+            }
+            Need::Rewriter(_) | Need::WrittenFile(_) => concerns_deploy(),
+            // `render > out.yml` defines the file, but `cat out.yml` does not.
+            Need::GeneratedFile(name) => may_write(statement, name) && concerns_deploy(),
+            // `render | docker stack deploy -c - shop`, or `docker stack deploy -c <(render) shop`.
+            Need::PipedStack => {
                 let pipes_to_deploy = commands.iter().skip(1).any(ParsedCommand::is_deploy);
                 pipes_to_deploy
                     || statement.deploys() && commands.iter().any(ParsedCommand::has_computed_input)
             }
-            Need::Environment => return is_own().then(|| before_deploy(statement)),
+            // In `load live.conf -- docker stack deploy …`, only the words before `docker` supply variables.
+            Need::Environment => return concerns_deploy().then(|| before_deploy(statement)),
+            // In `./deploy.sh 3`, only the `3` defines `$1`.
             Need::Arguments(callee) => {
-                return arguments_for(callee, statement).filter(|_| is_own());
+                return arguments_for(callee, statement).filter(|_| concerns_deploy());
             }
         };
-        decides.then(|| statement.text.clone())
+        defines.then(|| statement.text.clone())
     }
 
-    /// Adds the changed files that a deciding statement of `script` reads, also through a script that it runs.
-    fn add_inputs(
+    /// Records the changed files that `statement` reads as affecting the deploy, such as `VERSION` for
+    /// `TAG=$(cat VERSION)`. The statement is in `script`, and defines `dependency`.
+    fn record_changed_inputs(
         &mut self,
-        need: &Need,
+        dependency: &Need,
         script: &str,
         statement: &Statement,
-        stations: &[(Arc<Versions>, &Station)],
+        chain_files: &[(Arc<Versions>, &Station)],
     ) {
+        // A literal value such as `CONFIG=app.conf` reads no file. The exception is a helper variable, which the stack
+        // does not use itself: `FILE=VERSION` can be followed by `TAG=$(cat $FILE)`.
+        let is_single_value =
+            matches!(dependency, Need::Variable(_) | Need::Arguments(_) | Need::Placeholder(_));
+        let is_literal = is_single_value && !may_run_command(&statement.text);
+        let is_helper_variable =
+            matches!(dependency, Need::Variable(name) if !self.unknowns.variables.contains(name));
+        if is_literal && !is_helper_variable {
+            return;
+        }
+
+        let edit_matters = |file: &&Versions| {
+            if is_literal && file.is_container_manifest {
+                // `STACK_FILE=compose.dev.yml` selects a file for Compose, and reads no value from it.
+                false
+            } else if file.is_script {
+                // `TAG=$(./version.sh)`: any edit of the script can change its output.
+                true
+            } else if is_single_value {
+                // `TAG=$(jq .version site.json)`: only the key `version` matters.
+                reads_changed_key(&statement.text, file)
+            } else if *dependency == Need::Environment {
+                // `eval "$(load FILE)"`: any edit of code such as `size.js` matters. A settings file is compared
+                // variable by variable in another step.
+                is_application_file(&file.path)
+            } else {
+                // `render site.conf > out.yml`: the whole input can end up in the generated file.
+                true
+            }
+        };
         let reach = self.reach;
-        let text = &statement.text;
-        let runs = may_run_command(text);
-        let is_value = match need {
-            // A variable that the stack does not use itself can be a path, as `FILE` in `TAG=$(cat $FILE)`.
-            Need::Variable(name) if runs || !self.unknowns.variables.contains(name) => true,
-            Need::Arguments(_) | Need::Mark(_) if runs => true,
-            Need::Variable(_) | Need::Arguments(_) | Need::Mark(_) => return,
-            _ => false,
-        };
+        let referenced = reach.referenced_paths(script, statement);
+        let inputs = self.inputs_in_chain(dependency, &referenced.files, chain_files);
+        let changed_inputs =
+            inputs.into_iter().filter(|file| file.is_changed()).filter(edit_matters);
+        // `render parts/` might read any file in that directory.
+        let in_directories = referenced
+            .changed_in_directories
+            .iter()
+            .filter(|path| reach.versions(path).is_changed());
 
-        let is_read = |file: &&Versions| {
-            // `STACK_FILE=compose.dev.yml` in a Makefile names a file for Compose, and reads no value from it.
-            if file.has_own_variables && is_value && !runs {
-                return false;
+        for path in changed_inputs.map(|file| &file.path).chain(in_directories) {
+            // The script itself and the deploy's env files are already compared statement by statement.
+            if path != script && !self.unknowns.env_files.contains(path) {
+                self.affecting_files.insert(path.clone());
             }
-            let counts_whole = file.is_script || (is_content(&file.path) && !is_value);
-            if counts_whole {
-                return true;
-            }
-            if *need == Need::Environment {
-                return false;
-            }
-            !is_value || reads_changed_key(text, file)
-        };
-        let named = reach.named(script, statement);
-        let files = self.inputs_on_way(need, &named.files, stations);
-        let files = files.into_iter().filter(|it| it.differ()).filter(is_read);
-        let below = named.below.iter().filter(|it| reach.versions(it).differ());
-
-        let is_input = |it: &&String| *it != script && !self.unknowns.env_files.contains(*it);
-        self.found.extend(files.map(|it| &it.path).chain(below).filter(is_input).cloned());
+        }
     }
 
-    /// Returns the `named` files that are on the way, and the changed ones that the scripts among them name.
-    fn inputs_on_way<'s>(
+    /// Returns the `named` files that are in the call chain, and the changed files that the scripts among them refer
+    /// to. For `TAG=$(./version.sh)`, these are `version.sh` and a changed `VERSION` that it reads.
+    fn inputs_in_chain<'s>(
         &self,
-        need: &Need,
+        dependency: &Need,
         named: &[String],
-        stations: &'s [(Arc<Versions>, &Station)],
+        chain_files: &'s [(Arc<Versions>, &Station)],
     ) -> Vec<&'s Versions> {
         let reach = self.reach;
-        let station = |file: &String| stations.iter().find(|(it, _)| it.path == *file);
-        let mut files: Vec<_> = named.iter().filter_map(station).collect();
-        if let Need::Arguments(callee) = need {
+        let find_in_chain = |file: &String| chain_files.iter().find(|(it, _)| it.path == *file);
+        let mut files: Vec<_> = named.iter().filter_map(find_in_chain).collect();
+        if let Need::Arguments(callee) = dependency {
+            // In `./deploy.sh $(cat SIZE)`, `deploy.sh` receives the argument, and is not an input of it.
             files.retain(|(file, _)| !file.path.ends_with(callee));
         }
 
         for (helper, own) in files.clone().into_iter().filter(|(it, _)| it.is_script) {
-            let statements = helper.outline().statements.iter().filter(|it| own.has(it));
-            let named = statements.flat_map(|it| &reach.named(&helper.path, it).files);
-            files.extend(named.filter(|it| reach.changed.contains(*it)).filter_map(station));
+            let statements = helper.outline().statements.iter().filter(|it| own.includes(it));
+            let named = statements.flat_map(|it| &reach.referenced_paths(&helper.path, it).files);
+            files.extend(named.filter(|it| reach.changed.contains(*it)).filter_map(find_in_chain));
         }
         files.into_iter().map(|(file, _)| &**file).collect()
     }
 
-    /// Whether a script now names other files that set a needed variable.
-    fn names_other_setters(&self, file: &Versions, station: &Station) -> bool {
-        if self.setters.is_empty() {
+    /// Whether an existing script has started to refer to a settings file that assigns a traced variable, as when
+    /// `with-settings small.conf` becomes `with-settings large.conf`.
+    fn loads_different_settings(&self, file: &Versions, usage: &Station) -> bool {
+        if self.assigning_files.is_empty() {
             return false;
         }
 
-        let [old, new] = [&file.outlines()[0], file.outline()].map(|outline| {
-            let statements = outline.statements.iter().filter(|it| station.has(it));
+        let [old, new] = [file.old_outline(), file.outline()].map(|outline| {
+            let statements = outline.statements.iter().filter(|it| usage.includes(it));
             statements
-                .flat_map(|it| &self.reach.named(&file.path, it).files)
+                .flat_map(|it| &self.reach.referenced_paths(&file.path, it).files)
                 .collect::<BTreeSet<_>>()
         });
-        let is_setter = |it: &&String| {
-            self.setters.contains(it.as_str()) && !self.unknowns.env_files.contains(*it)
+        let assigns_traced_variable = |it: &&String| {
+            self.assigning_files.contains(it.as_str()) && !self.unknowns.env_files.contains(*it)
         };
-        !file.is_new() && new.difference(&old).any(is_setter)
+        !file.is_new() && new.difference(&old).any(assigns_traced_variable)
     }
 
-    /// Whether an unknown program may turn a file into something whose source is not known.
-    fn may_be_loaded(&self, file: &Versions, station: &Station) -> bool {
-        let Unknowns { lacks_source, products, env_files, service_files, .. } = self.unknowns;
+    /// Whether a changed `file` of the call chain might be used to generate a file or variables for the deploy, even
+    /// if no defining statement reads it. `usage` says how the chain uses the file.
+    fn may_be_generator_input(&self, file: &Versions, usage: &Station) -> bool {
+        let Unknowns { is_stack_source_unknown, generated_files, env_files, service_files, .. } =
+            self.unknowns;
         let path = file.path.as_str();
+        // The deploy's env files, configs and secrets are compared directly.
+        let is_used_directly = env_files.contains(path) || service_files.contains(path);
 
-        // A template has the name of its result, and one more ending. A file that is used as it stands is not one.
-        let is_used = env_files.contains(path) || service_files.contains(path);
-        let is_template =
-            path::name(path).rsplit_once('.').is_some_and(|(name, _)| products.contains(name));
-        if is_template && !is_used {
-            return !self.reach.is_illustration(path);
+        // `app.conf.tmpl` is probably the template of a generated `app.conf`. But a `.env.live` that the deploy
+        // loads is not a template of `.env`.
+        let is_named_like_template = path::name(path)
+            .rsplit_once('.')
+            .is_some_and(|(stem, _)| generated_files.contains(stem));
+        if is_named_like_template && !is_used_directly {
+            return !self.reach.is_sample_or_unused(path);
         }
 
-        if file.is_script || is_content(path) {
-            // Only the commands of shells and pipelines can be told apart.
-            return matches!(kind(path), None | Some(Kind::Code))
-                && *lacks_source
-                && products.iter().any(|it| file.text().contains(it));
+        // Shell scripts, Makefiles and pipelines were already traced command by command. We cannot parse a program
+        // such as `render.py`, so it counts if it mentions the missing stack file, as in `write('out.yml')`.
+        if file.is_script || is_application_file(path) {
+            let is_unparsed_language = matches!(kind(path), None | Some(Kind::Code));
+            return is_unparsed_language
+                && *is_stack_source_unknown
+                && generated_files.iter().any(|name| file.text().contains(name));
         }
 
-        if !station.is_loaded || is_used || self.reach.is_illustration(path) {
+        // What remains is a settings file, which matters only if a command loads it, as in `render site.conf`.
+        if !usage.is_loaded || is_used_directly || self.reach.is_sample_or_unused(path) {
             return false;
         }
-        if *lacks_source {
+        // That command might be the one that generates the stack file.
+        if *is_stack_source_unknown {
             return true;
         }
 
-        // It may set variables in a way that was not followed.
-        self.needs.contains(&Need::Environment)
-            && !self.setters.contains(path)
-            && !file.only_sets_variables()
+        // It might also turn a line such as `web 3` into a variable for which we found no assignment. If the file
+        // uses ordinary assignments instead, the search has already compared the relevant ones.
+        let has_unassigned_variable = self.dependencies.contains(&Need::Environment);
+        has_unassigned_variable
+            && !self.assigning_files.contains(path)
+            && !file.changes_only_assignments()
     }
 }
 
@@ -441,14 +558,15 @@ impl<'a> Trace<'a> {
 fn names_in_placeholder(placeholder: &str) -> Vec<String> {
     placeholder
         .strip_prefix('*')
-        .map_or_else(|| references(placeholder), |anchor| vec![anchor.to_owned()])
+        .map_or_else(|| referenced_variables(placeholder), |anchor| vec![anchor.to_owned()])
 }
 
-/// Whether a statement might write a file with this name.
+/// Whether a statement might write the file called `name`, as `render out.yml`, `cat a.yml > out.yml` and
+/// `cat a.yml | ssh manager tee out.yml` might.
 fn may_write(statement: &Statement, name: &str) -> bool {
     let mut written = statement.commands.iter().flat_map(ParsedCommand::written_paths);
     let mut later_words = statement.commands.iter().skip(1).flat_map(ParsedCommand::words);
-    statement.effect >= Effect::Unknown
+    statement.file_use >= Effect::UnknownProgram
         || written.any(|path| path.contains(name))
         || later_words.any(|word| word.contains(name))
 }
@@ -476,6 +594,7 @@ fn arguments_for(callee: &str, statement: &Statement) -> Option<String> {
 /// Whether a value may be computed by a command, as with `$(…)`, the `sh:` of Task or the `!=` of Make.
 fn may_run_command(value: &str) -> bool {
     ["(", "`", "sh:", "!="].iter().any(|it| value.contains(it))
+        // PowerShell needs no parentheses: `$env:TAG = cat VERSION`.
         || value.strip_prefix(" = ").is_some_and(|it| it.contains(' '))
 }
 
@@ -485,30 +604,34 @@ fn reads_changed_key(command: &str, file: &Versions) -> bool {
     keys.peek().is_none() || keys.any(|it| file.changes(it))
 }
 
-/// Whether a file can have [`candidates`] for a need. Searching its text is much cheaper than outlining it.
-fn may_have(file: &Versions, need: &Need) -> bool {
-    match need {
+/// Whether a file might define a dependency. Searching its text is much cheaper than building its outline.
+fn may_define(file: &Versions, dependency: &Need) -> bool {
+    match dependency {
         _ if file.is_script => true,
-        Need::Variable(name) | Need::Mark(name) => file.mentions(name),
+        Need::Variable(name) | Need::Placeholder(name) => file.mentions(name),
         // Only a script has commands.
         _ => false,
     }
 }
 
-/// Returns the statements that may decide a need.
-fn candidates<'o>(need: &Need, outline: &'o Outline) -> Vec<&'o Statement> {
+/// Returns the statements that might define a dependency.
+fn candidate_statements<'o>(dependency: &Need, outline: &'o Outline) -> Vec<&'o Statement> {
     let all = outline.statements.iter();
-    match need {
-        Need::Variable(name) => outline.at(outline.values.get(name)).collect(),
-        Need::Step(name) | Need::Product(name) | Need::Arguments(name) => {
-            outline.at(outline.commands.get(path::name(name))).collect()
+    match dependency {
+        Need::Variable(name) => {
+            outline.statements_at(outline.assignments_by_name.get(name)).collect()
         }
-        Need::Mark(mark) => outline
-            .at(outline.values.get(mark))
-            .chain(all.filter(|it| it.text.contains(mark)))
+        Need::Rewriter(name) | Need::GeneratedFile(name) | Need::Arguments(name) => {
+            outline.statements_at(outline.commands_by_word.get(path::name(name))).collect()
+        }
+        Need::Placeholder(placeholder) => outline
+            .statements_at(outline.assignments_by_name.get(placeholder))
+            .chain(all.filter(|it| it.text.contains(placeholder)))
             .collect(),
-        Need::Output(path) => outline.at(outline.writers.get(path)).collect(),
-        Need::Environment => all.filter(|it| it.effect == Effect::Provides).collect(),
-        Need::Input => outline.at(outline.commands.get("stack")).collect(),
+        Need::WrittenFile(path) => {
+            outline.statements_at(outline.writers_by_path.get(path)).collect()
+        }
+        Need::Environment => all.filter(|it| it.file_use == Effect::GeneratesVariables).collect(),
+        Need::PipedStack => outline.statements_at(outline.commands_by_word.get("stack")).collect(),
     }
 }

@@ -6,9 +6,9 @@ use std::sync::{Mutex, OnceLock};
 use rustc_hash::FxHashMap;
 use swarm_plan_core::shell::without_comment;
 
+use crate::change::reach::cached;
 use crate::change::reach::outline::Outline;
 use crate::change::reach::purpose::is_script;
-use crate::change::reach::remembered;
 
 /// The size in bytes of the largest file of settings whose values are all kept to find the changed ones.
 const MAX_OUTLINED: usize = 64 << 10;
@@ -19,15 +19,15 @@ pub(super) struct Versions {
     pub path: String,
     texts: Vec<String>,
     pub is_script: bool,
-    /// Whether it is a file of Compose or Kubernetes, whose variables are those of containers.
-    pub has_own_variables: bool,
+    /// Whether this is a Compose or Kubernetes file. Its variables are set in containers, and not for the deploy.
+    pub is_container_manifest: bool,
     outlines: OnceLock<Vec<Outline>>,
     /// The answers of [`Self::changes`].
     changes: Mutex<FxHashMap<String, bool>>,
 }
 
 impl Versions {
-    /// `old` is `None` if the file has not changed. A change of its comments is none.
+    /// `old` is `None` if the file has not changed. A file in which only comments differ also counts as unchanged.
     pub(super) fn new(path: &str, old: Option<String>, new: String) -> Self {
         let old = old.filter(|it| it.is_empty() || !lines(it).eq(lines(&new)));
         let texts: Vec<_> = old.into_iter().chain([new]).collect();
@@ -41,14 +41,15 @@ impl Versions {
         Self {
             path: path.to_owned(),
             is_script,
-            has_own_variables: !is_script && texts.iter().any(has_containers),
+            is_container_manifest: !is_script && texts.iter().any(has_containers),
             texts,
             outlines: OnceLock::new(),
             changes: Mutex::default(),
         }
     }
 
-    pub(super) fn differ(&self) -> bool {
+    /// Whether the file has changed, apart from comments and blank lines.
+    pub(super) fn is_changed(&self) -> bool {
         self.texts.len() > 1
     }
 
@@ -56,6 +57,7 @@ impl Versions {
         self.texts[0].is_empty()
     }
 
+    /// Returns the text after the change.
     pub(super) fn text(&self) -> &str {
         &self.texts[self.texts.len() - 1]
     }
@@ -63,6 +65,11 @@ impl Versions {
     pub(super) fn outlines(&self) -> &[Outline] {
         let read = |text: &String| Outline::of(&self.path, text, self.is_script);
         self.outlines.get_or_init(|| self.texts.iter().map(read).collect())
+    }
+
+    /// Returns the outline before the change.
+    pub(super) fn old_outline(&self) -> &Outline {
+        &self.outlines()[0]
     }
 
     /// Returns the outline after the change.
@@ -75,25 +82,25 @@ impl Versions {
         self.texts.iter().any(|it| test(it))
     }
 
-    /// Whether one of the versions has a text.
+    /// Whether the old or the new version contains `text`.
     pub(super) fn mentions(&self, text: &str) -> bool {
         self.any(|it| it.contains(text))
     }
 
     /// Whether the file sets a variable after the change.
     pub(super) fn sets(&self, name: &str) -> bool {
-        self.mentions(name) && self.outline().values.contains_key(name)
+        self.mentions(name) && self.outline().assignments_by_name.contains_key(name)
     }
 
     /// Whether a changed line sets a variable.
     pub(super) fn changes(&self, name: &str) -> bool {
         let [old, new] = &self.texts[..] else { return false };
-        remembered(&self.changes, name, || {
+        cached(&self.changes, name, || {
             if !self.is_script && !self.mentions(name) {
                 return false;
             }
             if self.is_script || old.len().max(new.len()) <= MAX_OUTLINED {
-                return !self.outlines()[0].agrees_on(name, self.outline());
+                return !self.old_outline().agrees_on(name, self.outline());
             }
 
             // A file of data can have a million keys, so only the wanted one is kept.
@@ -107,7 +114,7 @@ impl Versions {
     }
 
     /// Whether each changed line sets a variable whose name is in upper case.
-    pub(super) fn only_sets_variables(&self) -> bool {
+    pub(super) fn changes_only_assignments(&self) -> bool {
         let [old, new] = [&self.texts[0], self.text()].map(|it| lines(it).collect::<BTreeSet<_>>());
         old != new
             && old.symmetric_difference(&new).all(|line| {

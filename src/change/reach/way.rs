@@ -1,84 +1,89 @@
-//! The way to a deploy: the scripts, jobs and targets of its runs, and the files that their commands name.
+//! Builds the call chain of a deploy: the scripts that run it, and all files that they refer to, directly or through
+//! other scripts. "Job" means a CI job or a target of Make, just or Task.
+//!
+//! Paths in commands are matched against the files of the repository, without knowing the working directory. Each
+//! variable in a path has been replaced by `*`, so `sites/$1.env` arrives here as `sites/*.env`.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::sync::{Arc, OnceLock};
 
-use crate::change::reach::names::{is_telling, references};
+use crate::change::reach::names::{is_distinctive_name, referenced_variables};
 use crate::change::reach::outline::{Effect, Named, Outline, Statement};
-use crate::change::reach::purpose::is_content;
+use crate::change::reach::purpose::is_application_file;
 use crate::change::reach::versions::Versions;
-use crate::change::reach::{Reach, Unknowns, remembered};
+use crate::change::reach::{Reach, Unknowns, cached};
 use crate::repository::discovery::kind::{Kind, kind};
 use crate::repository::discovery::programs::Action;
 use crate::repository::discovery::{is_match, is_specific, path};
 
-/// The most files that one computed name stands for, besides the changed ones.
+/// The maximum number of files that one path can match. Changed files are kept beyond this limit.
 const MAX_MATCHES: usize = 256;
 
-/// A file, and a text that has the names of some of its jobs or targets.
+/// The path of a file, and a text that names the jobs to run in it, such as `("Makefile", "make deploy")`.
 pub(super) type Call = (String, String);
 
-/// The files on a way, by their paths. Many deploys can share it.
+/// The files in a call chain, by path. Deploys with the same entry points share one chain.
 #[derive(Debug, Default)]
 pub(super) struct Way {
-    pub stations: BTreeMap<String, Station>,
-    /// Those of them that have changed.
+    pub files: BTreeMap<String, Station>,
+    /// The paths of the changed files in the chain.
     pub changed: Vec<String>,
-    /// The changed files in the directories that unknown programs get.
-    pub changed_below: BTreeSet<String>,
-    uses_changed_name: OnceLock<bool>,
+    /// The changed files in directories that are passed to unknown programs, as in `render parts/`.
+    pub changed_in_directories: BTreeSet<String>,
+    uses_changed_variable: OnceLock<bool>,
 }
 
 impl Way {
-    /// Whether one of its files refers to a variable that a changed line of the [`Reach::settings`] sets.
-    pub(super) fn uses_changed_name(&self, reach: &Reach) -> bool {
-        *self.uses_changed_name.get_or_init(|| {
-            let files = self.stations.keys().filter(|it| !is_content(it));
+    /// Whether a file in the chain uses a variable whose value has changed in one of the [`Reach::changed_settings`].
+    pub(super) fn uses_changed_variable(&self, reach: &Reach) -> bool {
+        *self.uses_changed_variable.get_or_init(|| {
+            let files = self.files.keys().filter(|it| !is_application_file(it));
             let mut names = files
-                .flat_map(|it| references(reach.versions(it).text()))
-                .filter(|it| is_telling(it));
-            names.any(|name| reach.settings().iter().any(|it| it.changes(&name)))
+                .flat_map(|it| referenced_variables(reach.versions(it).text()))
+                .filter(|it| is_distinctive_name(it));
+            names.any(|name| reach.changed_settings().iter().any(|it| it.changes(&name)))
         })
     }
 }
 
-/// A file on a way.
+/// How a call chain uses one file.
 #[derive(Debug, Default)]
 pub(super) struct Station {
-    /// The names of its jobs or targets that are on the way.
-    parts: BTreeSet<Arc<str>>,
-    pub is_start: bool,
-    /// Whether an unknown program gets it, or its content becomes variables.
+    /// The names of the file's jobs that the chain runs.
+    jobs: BTreeSet<Arc<str>>,
+    pub is_entry_point: bool,
+    /// Whether the file is passed to an unknown program or loaded as variables.
     pub is_loaded: bool,
-    /// Whether a script from outside the directory of its stack names it.
+    /// Whether a script outside the file's stack directory refers to it.
     pub is_shared: bool,
-    is_read: bool,
+    is_visited: bool,
 }
 
 impl Station {
-    pub(super) fn has(&self, statement: &Statement) -> bool {
-        statement.scope.part.as_ref().is_none_or(|it| self.parts.contains(it))
+    /// Whether a statement of the file is in a job that the chain runs, or outside all jobs.
+    pub(super) fn includes(&self, statement: &Statement) -> bool {
+        statement.scope.job.as_ref().is_none_or(|it| self.jobs.contains(it))
     }
 
-    /// Adds the parts that `call` names, and those that they need. Returns the new ones.
-    fn enter(&mut self, versions: &Versions, call: &str) -> BTreeSet<Arc<str>> {
-        let old = &versions.outlines()[0];
+    /// Adds the jobs that `call` names, and the jobs that they depend on. Returns those that were not yet in the chain.
+    fn add_called_jobs(&mut self, versions: &Versions, call: &str) -> BTreeSet<Arc<str>> {
+        let old = versions.old_outline();
         let new = versions.outline();
         let lacks =
-            |outline: &Outline, name: &str| outline.parts_in(name).all(|it| *it.name != *name);
+            |outline: &Outline, name: &str| outline.jobs_named_in(name).all(|it| *it.name != *name);
 
         let mut added = BTreeSet::new();
         let mut pending = vec![call];
-        let mut removed = old.parts.iter().filter(|it| lacks(new, &it.name));
+        let mut removed = old.jobs.iter().filter(|it| lacks(new, &it.name));
         while let Some(call) = pending.pop() {
-            let parts = versions.outlines().iter().flat_map(|it| it.parts_in(call));
-            for part in parts.filter(|it| !self.parts.contains(&it.name)).collect::<Vec<_>>() {
-                self.parts.insert(Arc::clone(&part.name));
-                added.insert(Arc::clone(&part.name));
-                pending.push(&part.needs);
+            let jobs = versions.outlines().iter().flat_map(|it| it.jobs_named_in(call));
+            for job in jobs.filter(|it| !self.jobs.contains(&it.name)).collect::<Vec<_>>() {
+                self.jobs.insert(Arc::clone(&job.name));
+                added.insert(Arc::clone(&job.name));
+                pending.push(&job.prerequisites);
                 // A new job may be an old one under another name.
-                if lacks(old, &part.name) {
+                if lacks(old, &job.name) {
                     pending.extend(removed.by_ref().map(|it| &*it.name));
                 }
             }
@@ -88,119 +93,132 @@ impl Station {
 }
 
 impl Reach {
-    /// Returns where the way to a deploy starts. Without a recognized command, it is wherever a script names the stack file.
-    pub(super) fn starts(&self, unknowns: &Unknowns) -> BTreeSet<Call> {
+    /// Returns the entry points of a deploy's call chain. If no deploy command was recognized, these are the jobs that
+    /// refer to the stack file.
+    pub(super) fn entry_points(&self, unknowns: &Unknowns) -> BTreeSet<Call> {
+        // A run is a file with an optional job, such as `deploy.sh` or `Makefile release`.
         let runs = unknowns.runs.iter().map(|it| it.split_once(' ').unwrap_or((it, "")));
-        let mut starts: BTreeSet<_> =
+        let mut entry_points: BTreeSet<_> =
             runs.map(|(file, job)| (file.to_owned(), job.to_owned())).collect();
 
-        if let Some((script, line)) = &unknowns.place {
+        if let Some((script, line)) = &unknowns.deploy_command {
             let versions = self.versions(script);
-            let part = versions.outline().parts.iter().rfind(|it| it.line <= *line);
-            starts.insert((script.clone(), part.map(|it| it.name.to_string()).unwrap_or_default()));
+            // The deploy command belongs to the last job that starts at or above its line.
+            let job = versions.outline().jobs.iter().rfind(|it| it.line <= *line);
+            entry_points
+                .insert((script.clone(), job.map(|it| it.name.to_string()).unwrap_or_default()));
 
-            // A job can be in a file that its pipeline includes.
+            // With GitLab's `include:`, the job of a run can be defined in `script` instead of `.gitlab-ci.yml`.
             let jobs = unknowns.runs.iter().filter(|it| it.contains("gitlab"));
-            starts.extend(jobs.map(|it| (script.clone(), it.clone())));
-            starts.extend(self.changed_scripts.iter().flat_map(|it| self.calls_of(it, script)));
+            entry_points.extend(jobs.map(|it| (script.clone(), it.clone())));
+
+            // A changed script might call the deploy script with other arguments or variables.
+            entry_points
+                .extend(self.changed_scripts.iter().flat_map(|it| self.calls_of(it, script)));
         } else if let Some(file) = unknowns.stack_files.last() {
+            // An unknown tool might deploy the file, as in `ship stack.yml`.
             let scripts =
                 self.overview.scripts.iter().filter(|(_, it)| it.contains(path::name(file)));
             let callers = self.changed_scripts.iter().chain(scripts.map(|(script, _)| script));
-            starts.extend(callers.flat_map(|it| self.calls_of(it, file)));
+            entry_points.extend(callers.flat_map(|it| self.calls_of(it, file)));
         }
-        starts
+        entry_points
     }
 
-    /// Returns the parts of a script that name `callee`, except the runs of known deploys.
+    /// Returns the jobs of `script` that refer to the file `callee`, except those that are known to run a deploy.
     fn calls_of(&self, script: &str, callee: &str) -> Vec<Call> {
         let versions = self.versions(script);
         let name = path::name(callee);
         if !versions.is_script
             || self.runs.contains(script)
             || !versions.text().contains(name)
-            || self.is_illustration(script)
+            || self.is_sample_or_unused(script)
         {
             return Vec::new();
         }
 
+        // The path can be relative to the root or to the script. But `./deploy.sh` in `k8s/deploy.sh` means that script
+        // itself, and not the `deploy.sh` at the root.
         let is_callee = |word: &String| {
             Path::new(word).ends_with(callee) && name != path::name(script)
                 || Path::new(path::folder(script)).join(word) == Path::new(callee)
         };
-        let commands = versions.outline().at(versions.outline().commands.get(name));
+        let commands =
+            versions.outline().statements_at(versions.outline().commands_by_word.get(name));
+        // `docker compose -f stack.yml up` uses the file without deploying it to a swarm.
         let calls = commands.filter(|it| !runs_compose(it) && it.paths.iter().any(is_callee));
 
-        let parts = calls.map(|it| it.scope.part.as_deref().unwrap_or_default());
-        let parts = parts.filter(|it| !self.runs.contains(&format!("{script} {it}")));
-        parts.map(|it| (script.to_owned(), it.to_owned())).collect()
+        // `runs` lists the known entry points, in the form `deploy.sh` or `Makefile release`.
+        let jobs = calls.map(|it| it.scope.job.as_deref().unwrap_or_default());
+        let jobs = jobs.filter(|it| !self.runs.contains(&format!("{script} {it}")));
+        jobs.map(|it| (script.to_owned(), it.to_owned())).collect()
     }
 
-    /// Follows the names in both versions of the scripts.
-    pub(super) fn way(&self, starts: &BTreeSet<Call>) -> Arc<Way> {
-        remembered(&self.ways, starts, || {
-            let mut way = Way::default();
-            for (file, _) in starts {
-                way.stations.entry(file.clone()).or_default().is_start = true;
+    /// Returns the call chain that starts at `entry_points`. It covers both the old and the new version of each script.
+    pub(super) fn call_chain(&self, entry_points: &BTreeSet<Call>) -> Arc<Way> {
+        cached(&self.call_chains, entry_points, || {
+            let mut chain = Way::default();
+            for (file, _) in entry_points {
+                chain.files.entry(file.clone()).or_default().is_entry_point = true;
             }
 
-            let mut pending = Vec::from_iter(starts.clone());
+            let mut pending = Vec::from_iter(entry_points.clone());
             while let Some((file, call)) = pending.pop() {
-                self.visit(&file, &call, &mut way, &mut pending);
+                self.visit(&file, &call, &mut chain, &mut pending);
             }
 
-            way.changed =
-                way.stations.keys().filter(|it| self.changed.contains(*it)).cloned().collect();
-            Arc::new(way)
+            chain.changed =
+                chain.files.keys().filter(|it| self.changed.contains(*it)).cloned().collect();
+            Arc::new(chain)
         })
     }
 
-    /// Adds a file to a way, and follows the statements that `call` runs in it. For the call `make deploy`, those are
+    /// Adds a file to a chain, and follows the statements that `call` runs in it. For the call `make deploy`, those are
     /// the target `deploy`, its prerequisites, and the lines outside any target.
-    fn visit(&self, file: &str, call: &str, way: &mut Way, pending: &mut Vec<Call>) {
-        let station = way.stations.entry(file.to_owned()).or_default();
+    fn visit(&self, file: &str, call: &str, chain: &mut Way, pending: &mut Vec<Call>) {
+        let usage = chain.files.entry(file.to_owned()).or_default();
         let versions = self.versions(file);
         if !may_run_commands(&versions) {
             return;
         }
 
-        let is_first_visit = !station.is_read;
-        station.is_read = true;
-        let new_parts = station.enter(&versions, call);
-        if !is_first_visit && new_parts.is_empty() {
+        let is_first_visit = !usage.is_visited;
+        usage.is_visited = true;
+        let new_jobs = usage.add_called_jobs(&versions, call);
+        if !is_first_visit && new_jobs.is_empty() {
             return;
         }
 
         // Several calls can reach a file, but each statement is followed only once.
-        let is_new = |statement: &&Statement| match &statement.scope.part {
-            Some(part) => new_parts.contains(part),
+        let is_new = |statement: &&Statement| match &statement.scope.job {
+            Some(job) => new_jobs.contains(job),
             None => is_first_visit,
         };
         for statement in versions.outlines().iter().flat_map(|it| &it.statements).filter(is_new) {
-            self.add_named_files(file, statement, way, pending);
+            self.add_named_files(file, statement, chain, pending);
         }
     }
 
-    /// Adds the files that a statement of `script` names to a way. Those that it may run become `pending` calls.
+    /// Adds the files that a statement of `script` refers to. Those that it might run are also queued in `pending`.
     fn add_named_files(
         &self,
         script: &str,
         statement: &Statement,
-        way: &mut Way,
+        chain: &mut Way,
         pending: &mut Vec<Call>,
     ) {
         /// The number of characters of a statement that are searched for the names of jobs and targets.
         const MAX_CALL: usize = 512;
 
-        let Named { files, below, .. } = self.named(script, statement);
-        way.changed_below.extend(below.iter().cloned());
+        let Named { files, changed_in_directories, .. } = self.referenced_paths(script, statement);
+        chain.changed_in_directories.extend(changed_in_directories.iter().cloned());
 
         for file in files {
-            let station = way.stations.entry(file.clone()).or_default();
-            station.is_loaded |= statement.effect >= Effect::Loads;
-            station.is_shared |= self.stack_folder(file) != self.stack_folder(script);
+            let usage = chain.files.entry(file.clone()).or_default();
+            usage.is_loaded |= statement.file_use >= Effect::LoadsVariables;
+            usage.is_shared |= self.stack_folder(file) != self.stack_folder(script);
 
-            let may_be_run = !is_content(file) && kind(file) != Some(Kind::Document);
+            let may_be_run = !is_application_file(file) && kind(file) != Some(Kind::Document);
             if may_be_run {
                 pending.push((file.clone(), format!("{:.MAX_CALL$}", statement.text)));
             }
@@ -208,38 +226,44 @@ impl Reach {
     }
 
     /// Resolves the paths in a statement of `script`.
-    pub(super) fn named<'s>(&self, script: &str, statement: &'s Statement) -> &'s Named {
-        statement.named.get_or_init(|| {
-            let mut named = Named::default();
+    pub(super) fn referenced_paths<'s>(&self, script: &str, statement: &'s Statement) -> &'s Named {
+        statement.referenced_paths.get_or_init(|| {
+            let mut referenced_paths = Named::default();
             for word in &statement.paths {
                 if self.stack_names.contains(path::name(word)) && !word.contains('*') {
-                    named.stacks.push(word.clone());
+                    referenced_paths.stacks.push(word.clone());
                 }
-                let files = self.files_at(script, word).into_iter();
+                let files = self.resolve_path(script, word).into_iter();
                 let others = files.filter(|it| *it != script && !self.stack_files.contains(*it));
-                named.files.extend(others.cloned());
+                referenced_paths.files.extend(others.cloned());
             }
 
-            // The paths of a statement end at spaces.
+            // `statement.paths` is split at spaces, so it misses a file such as `'my sizes.txt'`.
             let is_named = |it: &&String| statement.text.contains(path::name(it));
-            named.files.extend(self.changed_with_spaces.iter().filter(is_named).cloned());
+            referenced_paths
+                .files
+                .extend(self.changed_with_spaces.iter().filter(is_named).cloned());
 
-            named.below = self.changed_below(script, statement);
-            named
+            referenced_paths.changed_in_directories =
+                self.changed_in_directories(script, statement);
+            referenced_paths
         })
     }
 
-    /// Returns the changed files in the directories that an unknown program or a `$(…)` gets.
-    fn changed_below(&self, script: &str, statement: &Statement) -> Vec<String> {
-        let is_output = statement.effect == Effect::Value && !statement.commands.is_empty();
-        if statement.effect < Effect::Unknown && !is_output {
+    /// Returns the changed files in the directories that are passed to an unknown program, as in `render parts`, or
+    /// used in a command substitution, as in `SIZE=$(count sizes/)`.
+    fn changed_in_directories(&self, script: &str, statement: &Statement) -> Vec<String> {
+        let is_substitution =
+            statement.file_use == Effect::Assignment && !statement.commands.is_empty();
+        if statement.file_use < Effect::UnknownProgram && !is_substitution {
             return Vec::new();
         }
 
-        // The words of the deploy command are no directories.
+        // Skip the program, and a wrapped `docker stack deploy`, whose words could match a directory such as `deploy/`.
         let words = statement.paths.iter().skip(1).take_while(|it| *it != "docker");
+        // In a substitution, a directory needs a slash. `$(cd scripts/ && pwd)` reads no files.
         let directories =
-            words.filter(|it| !is_output || it.contains('/') && !statement.runs("cd"));
+            words.filter(|it| !is_substitution || it.contains('/') && !statement.runs("cd"));
 
         let mut found = Vec::new();
         for directory in directories {
@@ -251,51 +275,65 @@ impl Reach {
         found
     }
 
-    /// Returns the files of either tree that a word of `script` can mean.
-    fn files_at(&self, script: &str, word: &str) -> Vec<&String> {
-        // A program such as `make` stands for the file with its commands.
-        let mut of_runner = Action::of(word).command_files().iter().copied();
-        let tail = of_runner.find(|it| self.files_named(it).next().is_some()).unwrap_or(word);
-        let mut namesakes = self.namesakes(tail);
-        if namesakes.is_empty() {
-            return namesakes;
+    /// Returns the files of the repository that `word`, a word of a command in `script`, might refer to.
+    fn resolve_path(&self, script: &str, word: &str) -> Vec<&String> {
+        // A task runner refers to its default file: the word `make` means `Makefile`.
+        let mut runner_files = Action::of(word).command_files().iter().copied();
+        let runner_file = runner_files.find(|name| self.files_named(name).next().is_some());
+        let wanted = runner_file.unwrap_or(word);
+
+        let mut candidates = self.candidates_by_name(wanted);
+        if candidates.is_empty() {
+            return candidates;
         }
 
-        // Prefer the path that starts in the directory of the script, or in the nearest one above it.
-        let mut near =
-            path::ancestors(path::folder(script)).into_iter().map(|it| path::join(&it, tail));
-        if let Some(file) = near.find_map(|near| namesakes.iter().find(|it| ***it == near)) {
-            return vec![file];
+        // An exact path wins. For `live.env` in `ci/deploy.sh`, try `ci/live.env` and then `live.env`.
+        for directory in path::ancestors(path::folder(script)) {
+            let exact_path = path::join(&directory, wanted);
+            if let Some(file) = candidates.iter().copied().find(|file| **file == exact_path) {
+                return vec![file];
+            }
         }
 
-        // An ambiguous name counts only if the script changes to the directory first.
+        // A bare name is ambiguous if several files have it, or if it could be an ordinary word (`build`, unlike
+        // `web.conf` or `VERSION`). Then require a dot in the file's path, and evidence for its directory, as in
+        // `cd sizes; cat web.conf`.
+        let is_bare_name = !wanted.contains(['/', '*']);
         let looks_like_file = word.contains('.') || !word.contains(char::is_lowercase);
-        let is_unique = namesakes.len() == 1 && looks_like_file;
-        if !is_unique && !tail.contains(['/', '*']) {
+        let is_ambiguous = candidates.len() > 1 || !looks_like_file;
+        if is_bare_name && is_ambiguous {
             let versions = self.versions(script);
-            namesakes.retain(|it| it.contains('.') && enters(versions.outline(), path::folder(it)));
-            return namesakes;
+            candidates.retain(|file| {
+                file.contains('.') && may_enter_directory(versions.outline(), path::folder(file))
+            });
+            return candidates;
         }
 
-        // The script may run in any directory, or in a checkout on a server.
-        let pattern = format!("**/{}", tail.trim_start_matches('/'));
-        let fits = |file: &&String| {
-            Path::new(tail).ends_with(file)
-                || Path::new(file).ends_with(tail)
-                || tail.contains('*') && is_match(&pattern, file)
+        // Otherwise, compare the ends of the paths. The file `ops/sites/live.env` matches
+        // `/srv/shop/ops/sites/live.env` (a checkout on a server), `sites/live.env` and `sites/*.env`.
+        let glob = format!("**/{}", wanted.trim_start_matches('/'));
+        let has_matching_end = |file: &&String| {
+            Path::new(wanted).ends_with(file)
+                || Path::new(file).ends_with(wanted)
+                || (wanted.contains('*') && is_match(&glob, file))
         };
-        let found = namesakes.into_iter().filter(fits).enumerate();
-        let kept = found.filter(|(count, it)| *count < MAX_MATCHES || self.changed.contains(*it));
+        let matches = candidates.into_iter().filter(has_matching_end).enumerate();
+
+        // Limit the work for a broad glob, but never drop a changed file.
+        let kept =
+            matches.filter(|(index, file)| *index < MAX_MATCHES || self.changed.contains(*file));
         kept.map(|(_, file)| file).collect()
     }
 
-    /// Returns the files that have the name in a path. If that name has a `*`, they have the longest known part of the path.
-    fn namesakes(&self, written: &str) -> Vec<&String> {
+    /// Returns the files that have the same name as the path `written`, in any directory. If that name has a `*`,
+    /// returns those whose path contains the longest literal part, such as `sites/` for `sites/*.env`.
+    fn candidates_by_name(&self, written: &str) -> Vec<&String> {
         let name = path::name(written);
         if !name.contains('*') {
             return self.files_named(name).collect();
         }
 
+        // `shop_*` does not look like a path, and `*.json` would match unrelated files.
         let stem = written.trim_end_matches(".json").trim_end_matches(".sh");
         if !written.contains(['.', '/']) || !is_specific(stem) {
             return Vec::new();
@@ -313,9 +351,10 @@ fn may_run_commands(file: &Versions) -> bool {
     file.is_script || kind(&file.path) != Some(Kind::Yaml) && has_substitution()
 }
 
-/// Whether a script changes to a directory of this name, or has a statement that names nothing else.
-fn enters(script: &Outline, folder: &str) -> bool {
-    let mut commands = script.at(script.commands.get(path::name(folder)));
+/// Whether a script might work in `folder`: it has `cd sizes`, or the name on its own, as in
+/// `working-directory: sizes`.
+fn may_enter_directory(script: &Outline, folder: &str) -> bool {
+    let mut commands = script.statements_at(script.commands_by_word.get(path::name(folder)));
     commands.any(|it| it.runs("cd") || it.runs("pushd") || it.paths.len() == 1)
 }
 

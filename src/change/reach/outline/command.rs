@@ -29,7 +29,7 @@ impl ParsedCommand {
     }
 
     /// Describes a step that no shell runs, such as a GitHub action, an Ansible module or a Make rule.
-    pub(super) fn of_step(name: &str, inputs: &str, output: Option<&str>) -> Self {
+    pub(super) fn synthetic(name: &str, inputs: &str, output: Option<&str>) -> Self {
         Self {
             words: [name].into_iter().chain(inputs.split_whitespace()).map(str::to_owned).collect(),
             outputs: output.into_iter().map(str::to_owned).collect(),
@@ -92,6 +92,7 @@ impl ParsedCommand {
 
     /// Whether it only prints a message, so that the paths in it are not inputs.
     pub(in crate::change) fn is_message(&self) -> bool {
+        // The output of `echo TAG=1` might be passed to `eval`, and `echo $(cat VERSION)` reads a file.
         let may_be_evaluated = self.words.iter().any(|word| word.contains(['=', '(']));
         self.program() == "echo" && self.outputs.is_empty() && !may_be_evaluated
     }
@@ -134,6 +135,7 @@ impl ParsedCommand {
             }
         }
 
+        // `scp stack.yml manager:/srv` writes to another machine.
         let is_local_copy = matches!(Action::of(self.program()), Action::Copies(_))
             && !arguments.iter().any(|word| word.contains(':'));
         if is_local_copy || self.program() == "tee" {
@@ -153,6 +155,12 @@ pub(in crate::change) fn deploy_start(words: &[impl AsRef<str>]) -> Option<usize
     })?;
     let follows_client = subcommand > 0 && is_docker(words[subcommand - 1].as_ref());
     Some(subcommand - usize::from(follows_client))
+}
+
+/// Whether a program is known not to change its input files, judging by its name alone, such as `echo` or `grep`.
+pub(super) fn is_read_only_program(program: &str) -> bool {
+    // The empty argument selects no subcommand, such as the `run` of `docker run`.
+    only_reads(program, &[""])
 }
 
 /// Whether a string has a Docker command, as the argument of `su -c` or a here-document can.

@@ -1,4 +1,7 @@
-//! Finds the lines that give a value to a name, in a file of any language.
+//! Finds assignments in a file of any language, such as an env file, YAML, TOML, Terraform or a Jenkinsfile.
+//!
+//! The values are never evaluated. Their text is only compared between two versions of the file and searched for
+//! names, so it need not be exact.
 
 use swarm_plan_core::shell::{quote, without_comment};
 
@@ -8,23 +11,24 @@ use crate::change::reach::outline::{Outline, Scope};
 /// The most lines of one value.
 const MAX_LINES: usize = 200;
 
-/// The number of values in one line that extend to its end. Later ones are cut short.
-const MAX_WHOLE: usize = 32;
+/// The number of values in one line that extend to its end. Later ones are truncated, so that a long line such as
+/// minified JSON is not copied once for each key.
+const MAX_FULL_VALUES: usize = 32;
 
 /// The starts of lines that make the more indented lines below them conditional.
 const CONDITIONS: [&str; 6] = ["if ", "ifeq", "ifneq", "elif", "else", "case "];
 
 impl Outline {
     /// Reads text in an unknown format line by line. The lines of a script are also parsed as shell commands.
-    pub(super) fn lines(&mut self, text: &str, scope: &Scope) {
-        self.settings(text, scope);
+    pub(super) fn add_lines(&mut self, text: &str, scope: &Scope) {
+        self.add_settings(text, scope);
         if self.is_script {
-            text.replace("\\\n", " ").lines().for_each(|it| self.script(it, scope));
+            text.replace("\\\n", " ").lines().for_each(|it| self.add_possible_script(it, scope));
         }
     }
 
     /// Adds each value with the lines that continue it, under the conditions that its indentation shows.
-    pub(super) fn settings(&mut self, text: &str, scope: &Scope) {
+    pub(super) fn add_settings(&mut self, text: &str, scope: &Scope) {
         let lines: Vec<_> = text.lines().map(without_comment).filter(|it| !it.is_empty()).collect();
         let mut conditions: Vec<(usize, Scope)> = Vec::new();
         for (index, line) in lines.iter().enumerate() {
@@ -36,20 +40,22 @@ impl Outline {
                 if self.wanted.as_ref().is_some_and(|it| it != name) {
                     continue;
                 }
+                // Only the first two names of a line can continue below it. In `- name: TAG`, `TAG` is the second.
                 let following = if count < 2 { &lines[index + 1..] } else { &[] };
-                self.value(name, continued(value, depth, following), scope);
+                self.add_assignment(name, with_continuation_lines(value, depth, following), scope);
             }
 
             if CONDITIONS.iter().any(|it| line[depth..].starts_with(it)) {
-                conditions.push((depth, scope.under(&line[depth..])));
+                conditions.push((depth, scope.with_condition(&line[depth..])));
             }
         }
     }
 
     /// Adds the values in one word of a command.
-    pub(super) fn assignments(&mut self, word: &str, scope: &Scope) {
+    pub(super) fn add_assignments_in(&mut self, word: &str, scope: &Scope) {
         if word.contains(['=', ':']) {
-            assignments(word).for_each(|(name, value)| self.value(name, value.to_owned(), scope));
+            assignments(word)
+                .for_each(|(name, value)| self.add_assignment(name, value.to_owned(), scope));
         }
     }
 }
@@ -62,7 +68,7 @@ fn assignments(line: &str) -> impl Iterator<Item = (&str, &str)> {
     });
 
     found.enumerate().map(|(count, (name, value))| {
-        if count >= MAX_WHOLE
+        if count >= MAX_FULL_VALUES
             && let Some((end, _)) = value.char_indices().nth(64)
         {
             return (name, &value[..end]);
@@ -71,63 +77,101 @@ fn assignments(line: &str) -> impl Iterator<Item = (&str, &str)> {
     })
 }
 
-/// Whether a line gives a value to a name, judging by the text `before` and `after` it.
+/// Whether a line assigns a value to the identifier `name`. `before` and `after` are the rest of the line on each side.
 fn is_assigned(before: &str, name: &str, after: &str) -> bool {
-    let lead = before.trim_end_matches([' ', '\t', '-', '"', '\'']);
-    let sign = after.trim_start_matches(['"', '\'', ']', ' ']);
-    // `${NAME:=1}` assigns, unlike other references.
-    let is_braced_reference = before.ends_with("${") && !sign.starts_with(":=");
-    if before.ends_with(['$', '^']) || is_braced_reference {
+    /// Limits the text that is searched for each identifier of a very long line.
+    const MAX_PREFIX_BYTES: usize = 64;
+
+    // Skip the spaces and punctuation around the name, as in `- "TAG": 1` and `env["TAG"] = 1`.
+    let prefix = before.trim_end_matches([' ', '\t', '-', '"', '\'']);
+    let suffix = after.trim_start_matches(['"', '\'', ']', ' ']);
+
+    // `$TAG` and `${TAG:-1}` only read the variable, whereas `${TAG:=1}` assigns it.
+    let is_reference =
+        before.ends_with('$') || (before.ends_with("${") && !suffix.starts_with(":="));
+    // `grep '^TAG=' .env`
+    let is_search_pattern = before.ends_with('^');
+    if is_reference || is_search_pattern {
         return false;
     }
 
-    let has_equals =
-        sign.trim_start_matches(['?', '+', '!', ':']).starts_with('=') && !sign.starts_with("==");
-    let is_key = sign.starts_with(':') && (lead.is_empty() || lead.ends_with(['{', ',', '[']));
-    let is_quoted_argument = before.ends_with(['"', '\'']) && sign.starts_with(',');
-    let is_named =
-        ["name:", "key:", "name =", "variable", ": &"].iter().any(|it| lead.ends_with(it));
+    // `TAG=1`, or Make's `?=`, `+=`, `!=` and `:=`, but not the comparison `TAG == 1`.
+    let has_operator = suffix.trim_start_matches(['?', '+', '!', ':']).starts_with('=')
+        && !suffix.starts_with("==");
+    // `TAG: 1` at the start of a line, or inside `{"A": 0, "TAG": 1}`.
+    let is_mapping_key =
+        suffix.starts_with(':') && (prefix.is_empty() || prefix.ends_with(['{', ',', '[']));
+    // `setenv("TAG", 1)`
+    let is_quoted_argument = before.ends_with(['"', '\'']) && suffix.starts_with(',');
+    // `- name: TAG` or Terraform's `variable "TAG"`, with the value on a later line.
+    let is_declaration =
+        ["name:", "key:", "name =", "variable"].iter().any(|keyword| prefix.ends_with(keyword));
+    // `x-limits: &small` defines the value of `*small`.
+    let is_yaml_anchor = prefix.ends_with(": &");
 
-    // `set NAME 1`, `<NAME>1</NAME>` and `[env.NAME]` have no sign.
-    let is_bare = before.len() < 64
+    // `set TAG 1`, `<TAG>1</TAG>` and `[env.TAG]` have no operator. To tell them from prose, require an uppercase
+    // name that is not inside another value, with at most one word after it.
+    let is_set_without_operator = before.len() < MAX_PREFIX_BYTES
         && name.starts_with(char::is_uppercase)
         && !name.contains(char::is_lowercase)
         && after.starts_with([' ', '\t', '>', ']'])
         && !before.contains(['=', ':', '{'])
         && after.split_whitespace().nth(1).is_none();
 
-    has_equals || is_key || is_quoted_argument || is_named || is_bare
+    has_operator
+        || is_mapping_key
+        || is_quoted_argument
+        || is_declaration
+        || is_yaml_anchor
+        || is_set_without_operator
 }
 
-/// Returns a value with those of the `following` lines that belong to it. `depth` is the indentation of its line.
-fn continued(value: &str, depth: usize, following: &[&str]) -> String {
-    /// The length in bytes after which a quote is taken to be unclosed.
-    const MAX_QUOTED: usize = 8192;
+/// Returns the text of a value that might span several lines.
+///
+/// `after_name` is the rest of its first line, including the operator: `="a` for `TEXT="a`, or `:` for `ports:`.
+/// `first_indent` is the indentation of that line, and `following` are the lines below it.
+fn with_continuation_lines(after_name: &str, first_indent: usize, following: &[&str]) -> String {
+    /// The length after which we assume that a closing quote is missing.
+    const MAX_QUOTED_BYTES: usize = 8192;
 
-    let mut text = value.to_owned();
-    let opens = |line: &str| ["=\"", "='", "=$("].iter().any(|it| line.contains(it));
-    let mut is_open = value.starts_with('=') && opens(value);
+    let starts_quoted_value =
+        |line: &str| ["=\"", "='", "=$("].iter().any(|opening| line.contains(opening));
+    let mut text = after_name.to_owned();
+    let mut is_in_quotes = after_name.starts_with('=') && starts_quoted_value(after_name);
 
     for line in following.iter().take(MAX_LINES) {
-        // A quote that is never closed does not swallow the next values.
-        let ends_in_quote = || quote::word(&format!("{text} ")) > text.len();
-        is_open = is_open && !opens(line) && text.len() < MAX_QUOTED && ends_in_quote();
+        // A quote or `$(` continues until it is closed. In case it never is, stop at the next `OTHER="…`.
+        is_in_quotes = is_in_quotes
+            && !starts_quoted_value(line)
+            && text.len() < MAX_QUOTED_BYTES
+            && has_unclosed_quote(&text);
 
-        // In YAML, the items of a list and the `value` of a `name` need no deeper indentation.
-        let line_depth = indentation(line);
+        // Two kinds of line belong to the value without being indented further: `- 80` below `ports:`, and
+        // `value: 1` below `name: TAG`.
+        let indent = indentation(line);
         let line = line.trim_start();
-        let is_list_item = value == ":" && line.starts_with("- ");
-        let is_sibling = line_depth == depth && (is_list_item || line.starts_with("value"));
-        let continues = is_open || is_sibling || line_depth > depth || text.ends_with('\\');
+        let is_list_item = after_name == ":" && line.starts_with("- ");
+        let is_unindented_value =
+            indent == first_indent && (is_list_item || line.starts_with("value"));
+        let continues =
+            is_in_quotes || is_unindented_value || indent > first_indent || text.ends_with('\\');
         if !continues {
             break;
         }
 
+        // Rewording the `description = "…"` in a block such as `variable "TAG" {` does not change the value.
         if !line.starts_with("description") {
             text.extend(["\n", line]);
         }
     }
     text
+}
+
+/// Whether `text` is one shell word that ends inside quotes or `$(…)`.
+fn has_unclosed_quote(text: &str) -> bool {
+    // An appended space ends the word, unless it is quoted.
+    let word_length = quote::word(&format!("{text} "));
+    word_length > text.len()
 }
 
 fn indentation(line: &str) -> usize {

@@ -1,4 +1,8 @@
-//! Flattens a file into a list of assignments and commands, using the same parsers as discovery.
+//! Flattens a file into an *outline*: a list of statements, each an assignment or a command, with indexes to look them
+//! up. Comparing the outlines of two versions shows whether an edit affects a given variable or file.
+//!
+//! Nothing is executed or expanded. The *scope* of a statement records its job, its function and the conditions around
+//! it. "Job" means a CI job or a target of Make, just or Task. The default scope applies to all jobs.
 
 pub(in crate::change) mod command;
 mod lines;
@@ -17,57 +21,66 @@ use crate::change::reach::outline::syntax_error::{Position, SyntaxError};
 use crate::repository::discovery::kind::{Kind, kind};
 use crate::repository::discovery::{Recipe, path, recipes};
 
-/// The most bytes in the statements of a script. One that grows beyond them is read line by line.
+/// The maximum size in bytes of a script's statements. A script that exceeds it is only searched for assignments.
 const MAX_SIZE: usize = 8 << 20;
 
 /// The most rules of one target whose prerequisites are followed.
 const MAX_RULES: usize = 64;
 
-/// Where a statement stands.
+/// The value of [`Scope::conditions_hash`] outside any `if` or `case`.
+const NO_CONDITIONS: u64 = 0;
+
+/// The context of a statement in its file.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Scope {
     /// The name of its job or target, or `None` if it applies to all.
-    pub part: Option<Arc<str>>,
+    pub job: Option<Arc<str>>,
     pub function: Option<Arc<str>>,
     /// A hash of the conditions around it.
-    pub conditions: u64,
+    pub conditions_hash: u64,
     /// The pipes and redirections of the block around it.
     redirections: String,
-    /// The same as commands, which get the output of each statement in the block.
-    consumers: Arc<[ParsedCommand]>,
-    /// A hash of the commands that have it in a string, such as `ssh manager`.
-    pub launchers: u64,
+    /// The parsed form of `redirections`: the commands that receive the output of each statement in the block.
+    block_consumers: Arc<[ParsedCommand]>,
+    /// A hash of the commands that run the statement from a string, such as `ssh manager` in `ssh manager "./up.sh a"`.
+    pub launcher_hash: u64,
     /// Whether its output becomes variables.
-    is_exported: bool,
+    exports_output: bool,
     /// The number of strings around it, such as the argument of `ssh`.
     depth: usize,
 }
 
 impl Scope {
-    fn under(&self, condition: impl Hash) -> Self {
-        Self { conditions: FxBuildHasher.hash_one((self.conditions, condition)), ..self.clone() }
+    /// Returns this scope with one more enclosing condition.
+    fn with_condition(&self, condition: impl Hash) -> Self {
+        Self {
+            conditions_hash: FxBuildHasher.hash_one((self.conditions_hash, condition)),
+            ..self.clone()
+        }
     }
 }
 
-/// The way a statement uses the files that it names.
+/// How a statement uses the files that it refers to, ordered from the least to the most possible influence on a deploy.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Effect {
-    /// It is the value of a variable.
-    Value,
+    /// The statement is an assignment, such as `FILE=live.env`.
+    Assignment,
+    /// The files are only read, copied or checked, as in `cat live.env`.
     Reads,
-    /// Their content becomes variables.
-    Loads,
-    /// A program gets them that is not known only to read.
-    Unknown,
-    /// Such a program also provides variables: its output is exported, or it starts Docker.
-    Provides,
+    /// The content of the files becomes variables, as in `export $(cat live.env)`.
+    LoadsVariables,
+    /// The files are passed to a program that might do anything with them, as in `render stack.yml`.
+    UnknownProgram,
+    /// An unknown program also supplies variables, as in `eval "$(load live.conf)"` or
+    /// `load live.conf -- docker stack deploy`.
+    GeneratesVariables,
 }
 
 /// A pipeline of commands, or a value.
 #[derive(Debug)]
 pub(super) struct Statement {
     pub scope: Scope,
-    pub effect: Effect,
+    pub file_use: Effect,
     /// What it looks like without comments and line breaks, for comparing versions and finding names.
     pub text: String,
     /// The stages of its pipeline. For a value, the commands that compute it.
@@ -75,7 +88,7 @@ pub(super) struct Statement {
     pub on_failure: OnFailure,
     /// Its words that can be paths.
     pub paths: Vec<String>,
-    pub named: OnceLock<Named>,
+    pub referenced_paths: OnceLock<Named>,
 }
 
 impl Statement {
@@ -116,8 +129,8 @@ pub(super) struct Named {
     pub files: Vec<String>,
     /// The paths, as they are written, that end in the name of a stack file.
     pub stacks: Vec<String>,
-    /// The changed files in the directories that an unknown program gets.
-    pub below: Vec<String>,
+    /// The changed files in directories that are passed to an unknown program.
+    pub changed_in_directories: Vec<String>,
 }
 
 /// A job or a target.
@@ -126,24 +139,24 @@ pub(super) struct Part {
     pub name: Arc<str>,
     /// Starts at 1.
     pub line: usize,
-    /// A text that names the other parts that it uses.
-    pub needs: String,
+    /// A text that contains the names of the jobs that this job depends on.
+    pub prerequisites: String,
 }
 
 /// The statements of one version of a file.
 #[derive(Debug, Default)]
 pub(super) struct Outline {
     pub statements: Vec<Statement>,
-    pub parts: Vec<Part>,
-    /// The indexes of the parts, by each word of their names.
-    part_names: FxHashMap<String, Vec<usize>>,
+    pub jobs: Vec<Part>,
+    /// The indexes of the jobs, by each word of their names. A Make rule can have several targets.
+    jobs_by_name: FxHashMap<String, Vec<usize>>,
     /// The indexes of the statements that set each variable. Those of a function are under `NAME()`.
-    pub values: FxHashMap<String, Vec<usize>>,
-    /// The indexes of the commands that have each name of a file or a program.
-    pub commands: FxHashMap<String, Vec<usize>>,
+    pub assignments_by_name: FxHashMap<String, Vec<usize>>,
+    /// The indexes of the commands that mention each file or program name, without its directory.
+    pub commands_by_word: FxHashMap<String, Vec<usize>>,
     /// The indexes of the commands that are seen to write each path.
-    pub writers: FxHashMap<String, Vec<usize>>,
-    pub refused: Vec<SyntaxError>,
+    pub writers_by_path: FxHashMap<String, Vec<usize>>,
+    pub syntax_errors: Vec<SyntaxError>,
     /// The offset in bytes of the YAML document that is being read.
     document_start: usize,
     /// The only variable whose values are kept, if not all are.
@@ -153,19 +166,22 @@ pub(super) struct Outline {
 }
 
 impl Outline {
+    /// Builds the outline of `text`, in the format that the path `file` suggests.
     pub(super) fn of(file: &str, text: &str, is_script: bool) -> Self {
         let mut outline = Self { is_script, ..Self::default() };
         let is_posix = !matches!(file.rsplit('.').next(), Some("ps1" | "bat" | "cmd"));
         match kind(file) {
-            Some(Kind::Shell) if is_script && is_posix => outline.script(text, &Scope::default()),
-            Some(Kind::Yaml) if is_script => outline.pipeline(file, text),
-            Some(kind @ (Kind::Make | Kind::Just)) => outline.targets(kind, text),
-            _ => outline.lines(text, &Scope::default()),
+            Some(Kind::Shell) if is_script && is_posix => {
+                outline.add_possible_script(text, &Scope::default());
+            }
+            Some(Kind::Yaml) if is_script => outline.add_yaml_file(file, text),
+            Some(kind @ (Kind::Make | Kind::Just)) => outline.add_makefile(kind, text),
+            _ => outline.add_lines(text, &Scope::default()),
         }
 
-        if outline.is_full() {
+        if outline.exceeds_size_limit() {
             outline = Self::default();
-            outline.lines(text, &Scope::default());
+            outline.add_lines(text, &Scope::default());
         }
         outline
     }
@@ -173,20 +189,22 @@ impl Outline {
     /// Returns the outline of a file of settings with only the values of one variable.
     pub(super) fn of_name(text: &str, name: &str) -> Self {
         let mut outline = Self { wanted: Some(name.to_owned()), ..Self::default() };
-        outline.settings(text, &Scope::default());
+        outline.add_settings(text, &Scope::default());
         outline
     }
 
     /// Whether another outline gives a variable the same values, under the same conditions.
     pub(super) fn agrees_on(&self, name: &str, other: &Self) -> bool {
         let [own, others] = [self, other].map(|outline| {
-            outline.at(outline.values.get(name)).map(|it| (&it.text, it.scope.conditions))
+            outline
+                .statements_at(outline.assignments_by_name.get(name))
+                .map(|it| (&it.text, it.scope.conditions_hash))
         });
         own.eq(others)
     }
 
     /// Returns the statements with these indexes.
-    pub(super) fn at<'a>(
+    pub(super) fn statements_at<'a>(
         &'a self,
         indexes: Option<&'a Vec<usize>>,
     ) -> impl Iterator<Item = &'a Statement> {
@@ -194,156 +212,191 @@ impl Outline {
     }
 
     /// Returns the jobs or targets that a text names.
-    pub(super) fn parts_in<'a>(&'a self, text: &str) -> impl Iterator<Item = &'a Part> {
+    pub(super) fn jobs_named_in<'a>(&'a self, text: &str) -> impl Iterator<Item = &'a Part> {
         let names = text.split([' ', '\t', '\n', '"', '\'']).chain(words(text).map(|(_, it)| it));
-        names.filter_map(|it| self.part_names.get(it)).flatten().map(|it| &self.parts[*it])
+        names.filter_map(|it| self.jobs_by_name.get(it)).flatten().map(|it| &self.jobs[*it])
     }
 
-    fn is_full(&self) -> bool {
+    fn exceeds_size_limit(&self) -> bool {
         self.is_script && self.size > MAX_SIZE
     }
 
-    /// Adds a Makefile or a justfile.
-    fn targets(&mut self, kind: Kind, text: &str) {
-        // Each line is cleared once it belongs to a target. The others apply to all targets.
-        let mut others: Vec<_> = text.lines().collect();
-        let mut scopes = FxHashMap::default();
+    /// Adds the statements of a Makefile or a justfile.
+    fn add_makefile(&mut self, kind: Kind, text: &str) {
+        // First add the recipes. Lines that belong to a target are blanked, so that only global lines remain.
+        let mut global_lines: Vec<_> = text.lines().collect();
+        let mut scope_by_target = FxHashMap::default();
         for recipe in recipes(kind, text) {
-            for (first, command) in &recipe.commands {
-                for line in others.iter_mut().skip(first - 1).take(command.lines().count()) {
+            for (line_number, command) in &recipe.commands {
+                for line in
+                    global_lines.iter_mut().skip(line_number - 1).take(command.lines().count())
+                {
                     *line = "";
                 }
             }
 
             let target = recipe.targets.split(' ').next().unwrap_or_default();
-            scopes.insert(target.to_owned(), self.recipe(kind, target, &recipe));
+            scope_by_target.insert(target.to_owned(), self.add_recipe(kind, target, &recipe));
         }
 
-        // The line of a target can set variables for it alone.
-        for line in others.iter_mut().filter(|it| it.contains(':')) {
-            if let Some((name, rest)) = line.split_once([':', ' '])
-                && let Some(scope) = scopes.get(name)
-                && !rest.trim_start_matches([' ', ':', '?']).starts_with('=')
-            {
-                // A dollar sign exports a parameter of just.
-                let sign = if kind == Kind::Just { "" } else { "$" };
-                self.assignments(&rest.replace('$', sign), scope);
-                *line = "";
+        // The header of a target can set variables for that target alone, as in `deploy: export TAG = 1`.
+        for line in global_lines.iter_mut().filter(|line| line.contains(':')) {
+            let Some((first_word, rest)) = line.split_once([':', ' ']) else { continue };
+            let Some(scope) = scope_by_target.get(first_word) else { continue };
+            // `deploy := yes` is not a header. It sets a global variable that has the same name as a target.
+            let is_global_assignment = rest.trim_start_matches([' ', ':', '?']).starts_with('=');
+            if is_global_assignment {
+                continue;
             }
+
+            if kind == Kind::Just {
+                // `deploy $TAG="1":` declares an exported parameter. With its `$`, it would look like a use of `TAG`.
+                self.add_assignments_in(&rest.replace('$', ""), scope);
+            } else {
+                self.add_assignments_in(rest, scope);
+            }
+            *line = "";
         }
 
-        self.lines(&others.join("\n"), &Scope::default());
+        self.add_lines(&global_lines.join("\n"), &Scope::default());
     }
 
-    /// Adds the commands of a rule whose first target is `target`, and returns their scope.
-    fn recipe(&mut self, kind: Kind, target: &str, recipe: &Recipe) -> Scope {
+    /// Adds one rule of a Makefile or a justfile as a job, and returns the scope of its commands. `target` is the
+    /// first of the rule's targets.
+    fn add_recipe(&mut self, kind: Kind, target: &str, recipe: &Recipe) -> Scope {
+        /// Each `$@` becomes a copy of the target, so a huge target name would multiply the size of the script.
+        const MAX_TARGET_BYTES: usize = 256;
+        /// The prefixes that Make removes before it passes a line to the shell, as in `@echo done`.
+        const LINE_PREFIXES: [char; 3] = ['@', '-', '+'];
+        /// The shell's command that does nothing.
+        const NO_OP: &str = ":";
+
+        // Rebuild the script that the shell receives.
         let mut script = String::new();
-        let mut needs = recipe.needs.clone();
+        let mut prerequisites = recipe.needs.clone();
         for (_, command) in &recipe.commands {
-            script.extend([command.trim_start().trim_start_matches(['@', '-', '+']), "\n"]);
-            // `$(MAKE) other` runs another target, as a prerequisite does.
+            script.extend([command.trim_start().trim_start_matches(LINE_PREFIXES), "\n"]);
+            // `$(MAKE) build` runs another target, as a prerequisite does. Target names are picked out later.
             if command.contains("MAKE") {
-                needs.extend([" ", command]);
+                prerequisites.extend([" ", command]);
             }
         }
-        if kind == Kind::Make && target.len() < 256 {
+        if kind == Kind::Make && target.len() < MAX_TARGET_BYTES {
             script = script.replace("$@", target).replace("$$", "$");
         }
 
-        // A pattern can stand for any target.
+        // A rule for `deploy-%` or `$(STACKS)` cannot be looked up by name, so it applies to all jobs.
         let scope = if recipe.targets.contains(['%', '$']) {
             Scope::default()
         } else {
-            let line = recipe.commands.first().map_or(usize::MAX, |(line, _)| *line);
-            self.part(&recipe.targets, line, needs)
+            // This is used to find the job that contains a line. A rule without commands contains none.
+            let first_line = recipe.commands.first().map_or(usize::MAX, |(line, _)| *line);
+            self.add_job(&recipe.targets, first_line, prerequisites)
         };
 
-        // The rule itself counts as a command that writes its targets from its prerequisites.
-        let rule = ParsedCommand::of_step(":", &recipe.needs, Some(&recipe.targets));
-        self.command(
-            format!("{} > {}", recipe.needs, recipe.targets),
-            vec![rule],
-            Effect::Reads,
+        // The header `out.yml: site.conf` says that `out.yml` is made from `site.conf`. Record that as if it were the
+        // command `: site.conf > out.yml`, which only reads its argument.
+        let header = ParsedCommand::synthetic(NO_OP, &recipe.needs, Some(&recipe.targets));
+        let header_text = format!("{} > {}", recipe.needs, recipe.targets);
+        self.add_command(header_text, vec![header], Effect::Reads, &scope);
+
+        // A syntax error is reported at its line in the file, and not in the rebuilt script.
+        let position_in_file = |script_line: usize| {
+            let mut file_lines = recipe
+                .commands
+                .iter()
+                .flat_map(|(first, command)| *first..first + command.lines().count());
+            Position::Line(file_lines.nth(script_line).unwrap_or(1))
+        };
+        self.add_checked_script(
+            &yaml::normalize_template_expressions(&script),
             &scope,
+            position_in_file,
         );
-        self.run(&yaml::with_uniform_expressions(&script), &scope, |index| {
-            let commands = recipe.commands.iter();
-            let mut lines = commands.flat_map(|(first, it)| *first..first + it.lines().count());
-            Position::Line(lines.nth(index).unwrap_or(1))
-        });
         scope
     }
 
     /// Adds a job or a target, and returns its scope.
-    fn part(&mut self, name: &str, line: usize, needs: String) -> Scope {
+    fn add_job(&mut self, name: &str, line: usize, prerequisites: String) -> Scope {
         let name: Arc<str> = name.trim().into();
         for word in name.split_whitespace() {
-            let indexes = self.part_names.entry(word.to_owned()).or_default();
+            let indexes = self.jobs_by_name.entry(word.to_owned()).or_default();
             if indexes.len() < MAX_RULES {
-                indexes.push(self.parts.len());
+                indexes.push(self.jobs.len());
             }
         }
-        self.parts.push(Part { name: Arc::clone(&name), line, needs });
-        Scope { part: Some(name), ..Scope::default() }
+        self.jobs.push(Part { name: Arc::clone(&name), line, prerequisites });
+        Scope { job: Some(name), ..Scope::default() }
     }
 
-    fn value(&mut self, name: &str, text: String, scope: &Scope) {
-        let runs = text.starts_with('=') && (text.contains("$(") || text.contains('`'));
-        let paths = if self.is_script || runs { paths(&text) } else { Vec::new() };
-        self.values.entry(name.to_owned()).or_default().push(self.statements.len());
+    /// Adds an assignment to the variable `name`. `text` is its value, and can start with the operator, as in `=1`.
+    fn add_assignment(&mut self, name: &str, text: String, scope: &Scope) {
+        // In a settings file, a value refers to files only if it runs a command, as in `TAG=$(cat VERSION)`.
+        let has_substitution = text.starts_with('=') && (text.contains("$(") || text.contains('`'));
+        let paths = if self.is_script || has_substitution { paths(&text) } else { Vec::new() };
+        self.assignments_by_name.entry(name.to_owned()).or_default().push(self.statements.len());
         let commands =
             if paths.is_empty() { Vec::new() } else { ParsedCommand::substituted_in(&text) };
-        self.push(text, commands, paths, Effect::Value, scope);
+        self.push_statement(text, commands, paths, Effect::Assignment, scope);
     }
 
-    fn command(
+    /// Adds a shell pipeline as one statement, and indexes it by the words that it mentions, the files that it writes
+    /// and the function that contains it. `text` is the whole pipeline, and `stages` are its parsed commands.
+    fn add_command(
         &mut self,
         text: String,
-        commands: Vec<ParsedCommand>,
-        effect: Effect,
+        stages: Vec<ParsedCommand>,
+        file_use: Effect,
         scope: &Scope,
     ) {
-        let written: Vec<_> = commands.iter().flat_map(ParsedCommand::written_paths).collect();
-        let is_message = matches!(&commands[..], [only] if only.is_message());
-        let paths = if is_message { Vec::new() } else { paths(&text) };
+        // `echo "Edit live.env first"` does not use the file that it mentions.
+        let is_message = matches!(&stages[..], [only] if only.is_message());
+        let possible_paths = if is_message { Vec::new() } else { paths(&text) };
 
-        let index = self.statements.len();
-        for word in &paths {
-            let indexes = self.commands.entry(path::name(word).to_owned()).or_default();
-            if indexes.last() != Some(&index) {
-                indexes.push(index);
+        // `bin/render conf/site.conf` is listed under `render` and `site.conf`, once even if a word is repeated.
+        let statement_index = self.statements.len();
+        for word in &possible_paths {
+            let indexes = self.commands_by_word.entry(path::name(word).to_owned()).or_default();
+            if indexes.last() != Some(&statement_index) {
+                indexes.push(statement_index);
             }
         }
-        for target in written {
-            self.writers.entry(target).or_default().push(index);
+        for output in stages.iter().flat_map(ParsedCommand::written_paths) {
+            self.writers_by_path.entry(output).or_default().push(statement_index);
         }
+        // `TAG=$(version)` depends on every command in the function `version`, so these count as assignments to a
+        // variable called `version()`.
         if let Some(function) = &scope.function {
-            self.values.entry(format!("{function}()")).or_default().push(index);
+            self.assignments_by_name
+                .entry(format!("{function}()"))
+                .or_default()
+                .push(statement_index);
         }
 
-        // Only values depend on their conditions. A step can be moved into one without changing its result.
-        self.push(text, commands, paths, effect, &Scope { conditions: 0, ..scope.clone() });
+        // Moving a command into an `if` does not change what it produces, so that must not count as an edit of it.
+        let unconditional = Scope { conditions_hash: NO_CONDITIONS, ..scope.clone() };
+        self.push_statement(text, stages, possible_paths, file_use, &unconditional);
     }
 
-    fn push(
+    fn push_statement(
         &mut self,
         text: String,
         commands: Vec<ParsedCommand>,
         paths: Vec<String>,
-        effect: Effect,
+        file_use: Effect,
         scope: &Scope,
     ) {
         self.size += text.len() + size_of::<Statement>();
         let scope = scope.clone();
-        let named = OnceLock::new();
+        let referenced_paths = OnceLock::new();
         self.statements.push(Statement {
             scope,
-            effect,
+            file_use,
             text,
             commands,
             on_failure: OnFailure::Unhandled,
             paths,
-            named,
+            referenced_paths,
         });
     }
 }

@@ -1,4 +1,8 @@
-//! Flattens the syntax tree of a shell script.
+//! Flattens the syntax tree of a shell script into an outline: a list of assignments and commands that can be compared
+//! between two versions of the script.
+//!
+//! Nothing is executed, so every branch and loop body is added once. The *scope* of a statement keeps what surrounded
+//! it: the function, the conditions, and the pipes and redirections of its block.
 
 use std::hash::BuildHasher;
 use std::slice::from_ref;
@@ -8,14 +12,14 @@ use swarm_plan_core::shell::command::{Command, Redirect, Simple};
 use swarm_plan_core::shell::{Target, parse, without_wrappers};
 
 use crate::change::reach::outline::command::{
-    ParsedCommand, deploy_start, has_docker_command, simple, unquoted,
+    ParsedCommand, deploy_start, has_docker_command, is_read_only_program, simple, unquoted,
 };
 use crate::change::reach::outline::syntax_error::{Position, SyntaxError, line_index};
 use crate::change::reach::outline::{Effect, OnFailure, Outline, Scope};
 use crate::repository::discovery::path;
 use crate::repository::discovery::programs::{Action, only_reads};
 
-/// The most scripts within the strings of each other.
+/// The maximum nesting of scripts in strings, as in `ssh manager "sh -c '…'"`.
 const MAX_DEPTH: usize = 4;
 
 /// The most characters of a block's redirections that each of its commands repeats.
@@ -24,8 +28,9 @@ const MAX_REDIRECTIONS: usize = 256;
 const MAX_CONSUMERS: usize = 1024;
 
 impl Outline {
-    /// Adds a text that a shell certainly runs. `locate` takes the zero-based line of its syntax error, if it has one.
-    pub(super) fn run(
+    /// Adds text that a shell certainly runs, and records its first syntax error. `locate` converts a zero-based line
+    /// of `text` to a position in the file.
+    pub(super) fn add_checked_script(
         &mut self,
         text: &str,
         scope: &Scope,
@@ -33,78 +38,82 @@ impl Outline {
     ) {
         if let Some(offset) = self.add_parsed(text, scope) {
             let position = locate(line_index(text, offset));
-            self.refused.push(SyntaxError { part: scope.part.clone(), position });
+            self.syntax_errors.push(SyntaxError { job: scope.job.clone(), position });
         }
     }
 
-    /// Adds a text that may be a script.
-    pub(super) fn script(&mut self, text: &str, scope: &Scope) {
+    /// Adds text that might be a shell script. Syntax errors are ignored, because it might be something else.
+    pub(super) fn add_possible_script(&mut self, text: &str, scope: &Scope) {
         self.add_parsed(text, scope);
     }
 
-    /// Returns the offset of the first syntax error.
+    /// Parses and adds a script. Returns the byte offset of its first syntax error.
     fn add_parsed(&mut self, text: &str, scope: &Scope) -> Option<usize> {
-        if scope.depth >= MAX_DEPTH || self.is_full() {
+        if scope.depth >= MAX_DEPTH || self.exceeds_size_limit() {
             return None;
         }
 
         let script = parse(text);
-        self.block(&script.commands, &Scope { depth: scope.depth + 1, ..scope.clone() });
+        self.add_block(&script.commands, &Scope { depth: scope.depth + 1, ..scope.clone() });
         script.error
     }
 
     /// Adds the commands of a block, including those nested in conditions, loops and functions.
-    fn block(&mut self, commands: &[Command], scope: &Scope) {
+    fn add_block(&mut self, commands: &[Command], scope: &Scope) {
         for command in commands {
             match command {
-                Command::Simple(it) => self.stages(&[it], scope),
-                Command::Pipe(stages) => self.pipe(stages, scope),
-                Command::If { arms, otherwise } => self.branches(arms, otherwise, scope),
+                Command::Simple(it) => self.add_simple_pipeline(&[it], scope),
+                Command::Pipe(stages) => self.add_pipeline(stages, scope),
+                Command::If { arms, otherwise } => self.add_branches(arms, otherwise, scope),
                 Command::Case { word, arms } => {
-                    let scope = scope.under(word);
+                    let scope = scope.with_condition(word);
                     for (patterns, body) in arms {
-                        self.block(body, &scope.under(patterns));
+                        self.add_block(body, &scope.with_condition(patterns));
                     }
                 }
                 Command::For { name, words, body } => {
-                    self.value(name, words.join(" "), scope);
-                    self.block(body, scope);
+                    // `for name in web api` counts as assigning `web api` to `name`.
+                    self.add_assignment(name, words.join(" "), scope);
+                    self.add_block(body, scope);
                 }
                 Command::While { head, body } => {
-                    self.block(head, scope);
-                    self.block(body, scope);
+                    self.add_block(head, scope);
+                    self.add_block(body, scope);
                 }
-                Command::Group { body, .. } => self.block(body, scope),
+                Command::Group { body, .. } => self.add_block(body, scope),
                 Command::Function { name, body } => {
                     let function = Some(name.as_str().into());
-                    self.block(body, &Scope { function, ..scope.clone() });
+                    self.add_block(body, &Scope { function, ..scope.clone() });
                 }
                 Command::Redirected(inner, redirects) => {
-                    let mut block = ParsedCommand::default();
-                    block.redirect(redirects);
-                    self.block(
-                        from_ref(inner),
-                        &redirected(scope, &redirections(redirects), vec![block]),
-                    );
+                    // In `{ a; b; } > out.yml`, both commands write the file. Represent the redirection as a
+                    // command without words that receives the output of each one.
+                    let mut consumer = ParsedCommand::default();
+                    consumer.redirect(redirects);
+                    let scope = redirected_scope(scope, &redirections(redirects), vec![consumer]);
+                    self.add_block(from_ref(inner), &scope);
                 }
             }
         }
     }
 
     /// Adds the simple stages of a pipeline as one statement, and then each block as if it were piped into them.
-    fn pipe(&mut self, stages: &[Command], scope: &Scope) {
+    fn add_pipeline(&mut self, stages: &[Command], scope: &Scope) {
         let simple: Vec<_> = stages.iter().filter_map(simple).collect();
-        self.stages(&simple, scope);
+        self.add_simple_pipeline(&simple, scope);
 
         let consumers = simple.iter().copied().map(ParsedCommand::of).collect();
-        let scope = redirected(scope, &format!(" | {}", written(&simple)), consumers);
+        let scope = redirected_scope(scope, &format!(" | {}", pipeline_text(&simple)), consumers);
         for block in stages.iter().filter(|it| !matches!(it, Command::Simple(_))) {
-            self.block(from_ref(block), &scope);
+            self.add_block(from_ref(block), &scope);
         }
     }
 
-    /// Adds an `if`. Each body depends on its own condition and on all earlier ones.
-    fn branches(
+    /// Adds an `if` statement, or an `&&` or `||` list, which the parser represents in the same way. Also records how
+    /// the script handles a failed command, which later shows whether a file is optional.
+    ///
+    /// `arms` has the condition (`head`) and the body of the `if` and of each `elif`. `otherwise` is the `else` body.
+    fn add_branches(
         &mut self,
         arms: &[(Vec<Command>, Vec<Command>)],
         otherwise: &[Command],
@@ -112,7 +121,8 @@ impl Outline {
     ) {
         let mut scope = scope.clone();
         for (head, body) in arms {
-            // The parser gives `a || b` as `a`, followed by a branch without a condition.
+            // `. ./.env || true` is parsed as `. ./.env`, followed by an arm with no condition and the body `true`. So
+            // it is the previous statement that is allowed to fail.
             if head.is_empty()
                 && ignores_failure(body)
                 && let Some(previous) = self.statements.last_mut()
@@ -120,130 +130,162 @@ impl Outline {
                 previous.on_failure = OnFailure::Continues;
             }
 
-            let start = self.statements.len();
-            self.block(head, &scope);
+            let head_start = self.statements.len();
+            self.add_block(head, &scope);
+            // `if [ ! -f .env ]; then exit 1; fi` tests for a file in order to require it.
             let is_precondition =
                 arms.len() == 1 && (exits_with_error(body) || exits_with_error(otherwise));
-            for condition in &mut self.statements[start..] {
+            for condition in &mut self.statements[head_start..] {
                 if is_precondition {
                     condition.on_failure = OnFailure::Exits;
                 }
-                scope = scope.under(&condition.text);
+                // Conditions accumulate, because an `elif` or `else` body also depends on all earlier tests.
+                scope = scope.with_condition(&condition.text);
             }
-            self.block(body, &scope);
+            self.add_block(body, &scope);
         }
-        self.block(otherwise, &scope.under("else"));
+        self.add_block(otherwise, &scope.with_condition("else"));
     }
 
-    /// Adds a pipeline, and the values and scripts among its words.
-    fn stages(&mut self, stages: &[&Simple], scope: &Scope) {
-        let mut effect = Effect::Reads;
-        let mut stripped = Vec::new();
-        let text = written(stages) + &scope.redirections;
-        // As in `cat .env >> $GITHUB_ENV`.
-        let exports_output = text.contains("GITHUB_ENV") && !text.contains('=');
-        let is_exported = scope.is_exported || exports_output;
+    /// Adds a pipeline such as `render site.conf | tee out.yml` as one statement, classified by how it uses its files.
+    /// Assignments and inline scripts among its words become statements of their own.
+    fn add_simple_pipeline(&mut self, stages: &[&Simple], scope: &Scope) {
+        let text = pipeline_text(stages) + &scope.redirections;
+        // `cat .env >> $GITHUB_ENV` turns its output into variables. `echo TAG=1 >> $GITHUB_ENV` is instead handled
+        // as an ordinary assignment.
+        let exports_to_github = text.contains("GITHUB_ENV") && !text.contains('=');
+        let exports_output = scope.exports_output || exports_to_github;
 
+        // File uses are ordered by how much they can influence a deploy. The pipeline gets the highest of its stages.
+        let mut file_use = Effect::Reads;
+        let mut outer_stages = Vec::new();
         for stage in stages {
-            let command = without_wrappers(&stage.words);
-            // The arguments of `env` can be the output of a command.
-            let exporter =
-                command.wrappers.iter().find(|it| Action::of(it.name) == Action::Exports);
-            let start = match exporter {
-                Some(it) if text.contains("$(") => it.words.start,
-                _ => command.start,
+            // Skip wrappers such as `sudo` and `env` to find the program. But in `env $(cat .env) docker …`, treat
+            // `env` as the program, so that the substitution is recognized as a source of variables.
+            let unwrapped = without_wrappers(&stage.words);
+            let env_wrapper =
+                unwrapped.wrappers.iter().find(|it| Action::of(it.name) == Action::Exports);
+            let program_index = match env_wrapper {
+                Some(env) if text.contains("$(") => env.words.start,
+                _ => unwrapped.start,
             };
-            let words = &stage.words[start..];
+            let words = &stage.words[program_index..];
             let program = words.first().map_or("", |it| path::name(unquoted(it)));
+            let arguments = words.get(1..).unwrap_or_default();
 
-            if command.target != Target::Nothing {
-                let arguments = words.get(1..).unwrap_or_default();
-                effect = effect.max(effect_of(program, arguments, is_exported));
-            }
-            if command.target == Target::ScriptFile {
-                effect = effect.max(if is_exported { Effect::Provides } else { Effect::Unknown });
-            }
+            let use_by_stage = match unwrapped.target {
+                // `bash -n deploy.sh` and `command -v render` run nothing.
+                Target::Nothing => Effect::Reads,
+                // The script in `eval "$(sh vars.sh)"` can print any variable.
+                Target::ScriptFile if exports_output => Effect::GeneratesVariables,
+                // `sh render.sh` counts at least as an unknown program, even without arguments.
+                Target::ScriptFile => classify_file_use(program, arguments, exports_output)
+                    .max(Effect::UnknownProgram),
+                _ => classify_file_use(program, arguments, exports_output),
+            };
+            file_use = file_use.max(use_by_stage);
 
+            // `read -r TAG < VERSION` assigns a variable without `=`.
             if program == "read" {
-                self.read_variables(words, &text, scope);
+                self.add_read_variables(words, &text, scope);
             }
-            stripped.push(self.without_scripts(stage, program, scope));
+            outer_stages.push(self.extract_inline_scripts(stage, program, scope));
         }
 
-        let stripped: Vec<_> = stripped.iter().collect();
-        let own = stripped.iter().copied().map(ParsedCommand::of);
-        let commands = own.chain(scope.consumers.iter().cloned()).collect();
-        self.command(written(&stripped) + &scope.redirections, commands, effect, scope);
+        // Inside `{ …; } | tee out.yml`, the pipeline continues with the commands that consume the block's output.
+        let outer_stages: Vec<_> = outer_stages.iter().collect();
+        let own_commands = outer_stages.iter().copied().map(ParsedCommand::of);
+        let commands = own_commands.chain(scope.block_consumers.iter().cloned()).collect();
+        self.add_command(
+            pipeline_text(&outer_stages) + &scope.redirections,
+            commands,
+            file_use,
+            scope,
+        );
     }
 
     /// Adds the variables that the command `read NAME…` sets. The start of its `pipeline` stands for their value.
-    fn read_variables(&mut self, words: &[String], pipeline: &str, scope: &Scope) {
+    fn add_read_variables(&mut self, words: &[String], pipeline: &str, scope: &Scope) {
         const MAX_NAMES: usize = 16;
 
         for name in words.iter().skip(1).take(MAX_NAMES) {
-            self.value(name, format!("({pipeline:.1024})"), scope);
+            // The parentheses mark the value as computed by a command, like `$(…)`.
+            self.add_assignment(name, format!("({pipeline:.1024})"), scope);
         }
     }
 
-    /// Adds the values and the scripts in a command. Returns the command without those scripts.
-    fn without_scripts(&mut self, command: &Simple, program: &str, scope: &Scope) -> Simple {
-        let has_shell = command.words.iter().any(|it| runs_script(it));
-        let only_prints = only_reads(program, &[""]);
-        let runs_docker = |text: &str| !only_prints && has_docker_command(text);
-        let is_script = |text: &str| text.contains(' ') && (has_shell || runs_docker(text));
+    /// Adds the inline scripts and the assignments in `command` as statements of their own, and returns the command
+    /// without those scripts. For `ssh manager "cd /srv; ./up.sh"`, it adds `cd /srv` and `./up.sh`, and returns
+    /// `ssh manager`. `program` is the name of the program that the command runs.
+    fn extract_inline_scripts(&mut self, command: &Simple, program: &str, scope: &Scope) -> Simple {
+        // A string of several words is a script if it is passed to `sh`, `ssh` or `eval`. It also is if it contains a
+        // Docker command, as in `retry "docker pull web"`, unless a program such as `echo` treats it as data.
+        let starts_shell = command.words.iter().any(|word| runs_script(word));
+        let may_run_arguments = !is_read_only_program(program);
+        let is_script = |text: &str| {
+            text.contains(' ') && (starts_shell || (may_run_arguments && has_docker_command(text)))
+        };
 
-        let outer_words: Vec<_> = command.words.iter().filter(|word| !word.contains(' ')).collect();
-        let launched = Scope {
-            launchers: FxBuildHasher.hash_one((scope.launchers, outer_words)),
+        // The scope of an inline script records the words that launch it, so that replacing `ssh staging` with
+        // `ssh live` counts as an edit of the calls in the script.
+        let launcher_words: Vec<_> =
+            command.words.iter().filter(|word| !word.contains(' ')).collect();
+        let inline_scope = Scope {
+            launcher_hash: FxBuildHasher.hash_one((scope.launcher_hash, launcher_words)),
             ..scope.clone()
         };
 
-        let mut rest = Simple::default();
-        let mut previous = "";
+        let mut outer_command = Simple::default();
+        let mut previous_word = "";
         for word in &command.words {
             let text = unquoted(word);
             let is_quoted = text != word;
             if let Some(script) = substituted_script(text)
                 && Action::of(program) == Action::Exports
             {
-                self.script(script, &Scope { is_exported: true, ..scope.clone() });
+                // In `export $(cat .env)` and `source <(load)`, the output of the script becomes variables.
+                self.add_possible_script(script, &Scope { exports_output: true, ..scope.clone() });
             } else if is_quoted && is_script(text) {
-                self.script(&text.replace("\\$", "$").replace("\\\"", "\""), &launched);
+                // The outer shell unescapes `\$` and `\"` before the inner one reads the script.
+                let script = text.replace("\\$", "$").replace("\\\"", "\"");
+                self.add_possible_script(&script, &inline_scope);
             } else {
-                // A build argument is a variable of the image, and not of the deploy.
-                if previous != "--build-arg" && !word.starts_with("--build-arg") {
-                    self.assignments(text, scope);
+                // `--build-arg TAG=1` sets a variable for an image build, and not for the deploy.
+                if previous_word != "--build-arg" && !word.starts_with("--build-arg") {
+                    self.add_assignments_in(text, scope);
                 }
-                rest.words.push(word.clone());
+                outer_command.words.push(word.clone());
             }
-            previous = word;
+            previous_word = word;
         }
 
         for redirect in &command.redirects {
             if let Redirect::Here { text, .. } = redirect {
-                let is_shell_input = has_shell && is_script(text);
+                // A here-document is a script if a shell reads it (`ssh manager <<END`) or if it deploys a stack.
+                let is_shell_input = starts_shell && is_script(text);
                 let words: Vec<_> = text.split_whitespace().collect();
                 if is_shell_input || deploy_start(&words).is_some() {
-                    self.script(&text.replace("\\$", "$"), &launched);
+                    self.add_possible_script(&text.replace("\\$", "$"), &inline_scope);
                     continue;
                 }
-                self.settings(text, scope);
+                // Any other one is data that can contain assignments, as in `cat > .env <<END`.
+                self.add_settings(text, scope);
             }
-            rest.redirects.push(redirect.clone());
+            outer_command.redirects.push(redirect.clone());
         }
-        rest
+        outer_command
     }
 }
 
 /// Returns the scope of a block whose output goes to the `consumers`, which are written as `redirections`.
-fn redirected(scope: &Scope, redirections: &str, mut consumers: Vec<ParsedCommand>) -> Scope {
+fn redirected_scope(scope: &Scope, redirections: &str, mut consumers: Vec<ParsedCommand>) -> Scope {
     // Each statement of the block gets a copy, so a generated pipeline of any length must not be repeated.
     if redirections.len() > MAX_CONSUMERS {
         consumers.clear();
     }
     Scope {
         redirections: redirections.chars().take(MAX_REDIRECTIONS).collect(),
-        consumers: consumers.into(),
+        block_consumers: consumers.into(),
         ..scope.clone()
     }
 }
@@ -276,24 +318,33 @@ fn runs_script(word: &str) -> bool {
         || Action::of(path::name(word)) == Action::RunsRemotely
 }
 
-fn effect_of(program: &str, arguments: &[String], is_exported: bool) -> Effect {
+/// Classifies how a program uses the files among its arguments. `exports_output` says that its output becomes
+/// variables.
+fn classify_file_use(program: &str, arguments: &[String], exports_output: bool) -> Effect {
+    // `pip install x` gets a package instead of a file, and `TAG := 1` is an assignment in another language.
     let is_unknown = arguments.first().is_some_and(|it| it != "install" && !it.ends_with('='))
         && Action::of(program) != Action::Exports
         && !only_reads(program, arguments);
     if !is_unknown {
-        return if is_exported { Effect::Loads } else { Effect::Reads };
+        return if exports_output { Effect::LoadsVariables } else { Effect::Reads };
     }
 
+    // A wrapper can add variables, as in `with-settings live.conf -- docker stack deploy`.
     let before_docker = arguments.windows(2).position(|it| it == ["docker", "stack"]);
     let is_wrapper =
         before_docker.is_some_and(|at| arguments[..at].concat().contains(char::is_alphabetic));
+    // `sed`, `envsubst` and `xargs` only pass on the variables in their input, as in `export $(xargs < .env)`.
     let is_filter =
         matches!(Action::of(program), Action::Edits | Action::Renders | Action::SplitsWords);
-    if !is_filter && (is_exported || is_wrapper) { Effect::Provides } else { Effect::Unknown }
+    if !is_filter && (exports_output || is_wrapper) {
+        Effect::GeneratesVariables
+    } else {
+        Effect::UnknownProgram
+    }
 }
 
 /// Returns a pipeline as text, without its comments and line breaks.
-fn written(stages: &[&Simple]) -> String {
+fn pipeline_text(stages: &[&Simple]) -> String {
     let stages = stages.iter().map(|it| it.words.join(" ") + &redirections(&it.redirects));
     stages.collect::<Vec<_>>().join(" | ")
 }

@@ -2,11 +2,11 @@
 
 use std::sync::Arc;
 
-/// The first thing that a shell refuses in one script.
+/// The first shell syntax error in one script.
 #[derive(Debug)]
 pub(in crate::change::reach) struct SyntaxError {
     /// The name of its job or target.
-    pub part: Option<Arc<str>>,
+    pub job: Option<Arc<str>>,
     pub(super) position: Position,
 }
 
@@ -26,7 +26,7 @@ impl SyntaxError {
             Position::Line(line) => line,
             Position::InString { start, line } => {
                 let first = line_index(text, start) + 1;
-                // Only a literal block keeps its lines. They start below its sign.
+                // Only a literal block keeps its line breaks. Its text starts on the line after the `|`.
                 if text.as_bytes().get(start) == Some(&b'|') { first + 1 + line } else { first }
             }
         }

@@ -1,18 +1,20 @@
-//! Flattens a pipeline, a Taskfile or a playbook.
+//! Flattens a CI pipeline, a Taskfile or an Ansible playbook into an outline: a list of assignments and commands that
+//! can be compared between two versions of the file.
+//!
+//! No schema is used. Any string might be a shell command, and most mapping entries might set a variable.
 
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::yaml::{self, Map, Node, Value};
 
-use crate::change::reach::outline::command::ParsedCommand;
+use crate::change::reach::outline::command::{ParsedCommand, is_read_only_program};
 use crate::change::reach::outline::syntax_error::Position;
 use crate::change::reach::outline::{Effect, Outline, Scope};
-use crate::repository::discovery::programs::only_reads;
 
 /// The most levels of a file that are read.
 const MAX_DEPTH: usize = 32;
 
 /// Keys that describe a step or say when it runs. They name no input.
-const DESCRIBING: [&str; 10] = [
+const METADATA_KEYS: [&str; 10] = [
     "changes",
     "desc",
     "description",
@@ -25,15 +27,17 @@ const DESCRIBING: [&str; 10] = [
     "when",
 ];
 
-/// Keys that show that a mapping is a job or a step, and no list of variables.
-const RUNNING: [&str; 8] = ["cmds", "extends", "jobs", "run", "script", "steps", "trigger", "uses"];
+/// Keys that identify a mapping as a job or a step, as opposed to a set of variables.
+const JOB_OR_STEP_KEYS: [&str; 8] =
+    ["cmds", "extends", "jobs", "run", "script", "steps", "trigger", "uses"];
 
 impl Outline {
-    pub(super) fn pipeline(&mut self, file: &str, text: &str) {
+    /// Adds the statements of a YAML file. Invalid YAML, and anything after the second document, is read line by line.
+    pub(super) fn add_yaml_file(&mut self, file: &str, text: &str) {
         let mut rest = text;
         let mut first_line = 1;
 
-        // A pipeline of GitLab can have a header.
+        // A GitLab pipeline can have two documents: a `spec:` header, and the jobs after `---`.
         for _ in 0..2 {
             self.document_start = text.len() - rest.len();
             let mut sources = Sources::default();
@@ -42,145 +46,184 @@ impl Outline {
             if !document.guessed.is_empty() {
                 break;
             }
-            self.document(&document.root, |offset| first_line + sources.get(id).line_of(offset));
+            self.add_document(&document.root, |offset| {
+                first_line + sources.get(id).line_of(offset)
+            });
 
             let Some(next) = document.second_document else { return };
             first_line += sources.get(id).line_of(next.start());
             rest = rest.get(next.start()..).unwrap_or_default();
         }
 
-        self.lines(rest, &Scope::default());
+        self.add_lines(rest, &Scope::default());
     }
 
     /// Adds the jobs of a YAML document, and the entries that apply to all. `line_at` takes a byte offset.
-    fn document(&mut self, root: &Node, line_at: impl Fn(usize) -> usize) {
+    fn add_document(&mut self, root: &Node, line_at: impl Fn(usize) -> usize) {
         let all = Scope::default();
-        let Some(map) = root.as_map() else { return self.node(root, "", &all, 0) };
+        let Some(map) = root.as_map() else { return self.add_node(root, "", &all, 0) };
 
         for entry in &map.entries {
             let jobs = match (entry.key.text.as_str(), entry.node.as_map()) {
                 ("jobs" | "tasks", Some(jobs)) => &jobs.entries[..],
-                (key, Some(job)) if key != "runs" && is_running(job) => std::slice::from_ref(entry),
+                // GitLab's jobs are top-level keys. The `runs:` of a composite GitHub action only looks like one.
+                (key, Some(job)) if key != "runs" && is_job_or_step(job) => {
+                    std::slice::from_ref(entry)
+                }
                 (key, _) => {
-                    self.node(&entry.node, key, &all, 0);
+                    self.add_node(&entry.node, key, &all, 0);
                     continue;
                 }
             };
             for job in jobs {
-                self.job(&job.key.text, &job.node, line_at(job.key.span.start()));
+                self.add_yaml_job(&job.key.text, &job.node, line_at(job.key.span.start()));
             }
         }
     }
 
-    fn job(&mut self, name: &str, job: &Node, line: usize) {
-        let text = flat(job, 0);
-        let uses = |line: &&str| {
+    /// Adds a job that starts at `line`, with its statements and its references to other jobs.
+    fn add_yaml_job(&mut self, name: &str, job: &Node, line: usize) {
+        let text = node_text(job, 0);
+        let refers_to_job = |line: &&str| {
             ["needs.", "extends:", "task:", "deps:"].iter().any(|it| line.contains(it))
         };
 
-        // A hidden job can be a template for any other, and a `dotenv` report reaches all later ones.
+        // In GitLab, any job can extend a hidden job such as `.base`, and a `dotenv` report passes variables to all
+        // later jobs. So both apply to every job.
         let scope =
             if name.starts_with('.') || text.contains("reports:") && text.contains("dotenv:") {
                 Scope::default()
             } else {
-                self.part(name, line, text.lines().filter(uses).collect::<Vec<_>>().join(" "))
+                self.add_job(
+                    name,
+                    line,
+                    text.lines().filter(refers_to_job).collect::<Vec<_>>().join(" "),
+                )
             };
-        self.node(job, "", &scope, 0);
+        self.add_node(job, "", &scope, 0);
     }
 
-    /// Adds the scripts and the variables in the value of `key`, and in all values below it.
-    fn node(&mut self, node: &Node, key: &str, scope: &Scope, depth: usize) {
-        if depth > MAX_DEPTH || self.is_full() || key == "name" || DESCRIBING.contains(&key) {
+    /// Recursively adds the commands and the assignments in `node`. `key` is the nearest mapping key above the node,
+    /// `scope` identifies its job, and `depth` is its nesting level.
+    fn add_node(&mut self, node: &Node, key: &str, scope: &Scope, depth: usize) {
+        // `name: Deploy stack.yml` and `paths: [live.env]` mention files without using them.
+        let is_metadata = key == "name" || METADATA_KEYS.contains(&key);
+        if depth > MAX_DEPTH || self.exceeds_size_limit() || is_metadata {
             return;
         }
 
         match &node.value {
+            // These keys certainly hold shell code, so a syntax error in it is recorded with its position.
             Value::Text(text) if matches!(key, "run" | "script" | "shell" | "cmds") => {
                 let start = self.document_start + node.span().start();
                 let locate = |line| Position::InString { start, line };
-                self.run(&with_uniform_expressions(text), scope, locate);
+                self.add_checked_script(&normalize_template_expressions(text), scope, locate);
             }
-            Value::Text(text) => self.script(&with_uniform_expressions(text), scope),
-            Value::List(items) => items.iter().for_each(|it| self.node(it, key, scope, depth + 1)),
+            // Any other string might be a command or a path, as in `with: {args: ./up.sh}`. Errors are ignored.
+            Value::Text(text) => {
+                self.add_possible_script(&normalize_template_expressions(text), scope);
+            }
+            Value::List(items) => {
+                for item in items {
+                    self.add_node(item, key, scope, depth + 1);
+                }
+            }
             Value::Map(map) => {
-                self.step(node, key, scope);
-                let has_variables = key == "with" || !is_running(map);
+                // The mapping as a whole can act as a statement, as a step with `uses:` does.
+                self.add_step(node, key, scope);
+                // Entries such as those of `env: {TAG: 1}` are variables, but the keys of a job or a step are not.
+                // `with:` always holds inputs, even if one called `script` makes it look like a job.
+                let has_variables = key == "with" || !is_job_or_step(map);
                 for entry in &map.entries {
-                    if has_variables && !DESCRIBING.contains(&entry.key.text.as_str()) {
-                        self.value(&entry.key.text, flat(&entry.node, depth), scope);
+                    if has_variables && !METADATA_KEYS.contains(&entry.key.text.as_str()) {
+                        self.add_assignment(&entry.key.text, node_text(&entry.node, depth), scope);
                     }
-                    self.node(&entry.node, &entry.key.text, scope, depth + 1);
+                    self.add_node(&entry.node, &entry.key.text, scope, depth + 1);
                 }
             }
             _ => {}
         }
     }
 
-    /// Adds an action or a module of Ansible as a command, and the variable that a step or an item names.
-    fn step(&mut self, node: &Node, key: &str, scope: &Scope) {
+    /// Adds the statement that a mapping stands for as a whole, if any. `key` is the mapping key above it.
+    fn add_step(&mut self, node: &Node, key: &str, scope: &Scope) {
         let text = |key: &str| node.get(key).and_then(Node::as_text);
         if let Some(action) = text("uses").and_then(|it| it.split('@').next()) {
-            self.action(action, node, scope);
+            // A GitHub step, such as `uses: example/render@v1`.
+            self.add_action(action, node, scope);
         } else if key != "with"
             && let Some(target) = text("dest").or(text("path"))
         {
+            // An Ansible module that writes a file, such as `ansible.builtin.template: {src: a.j2, dest: a.yml}`.
+            // It is recorded as `template OPTIONS > a.yml`. A `path` under `with:` is only the input of an action.
             let module = key.rsplit('.').next().unwrap_or(key);
-            let options = flat(node, 0);
-            let command = ParsedCommand::of_step(module, &options, Some(target));
-            self.command(
+            let options = node_text(node, 0);
+            let command = ParsedCommand::synthetic(module, &options, Some(target));
+            self.add_command(
                 format!("{module} {options} > {target}"),
                 vec![command],
                 Effect::Reads,
                 scope,
             );
         } else if let Some(name) = text("register") {
-            self.value(name, format!("({})", flat(node, 0)), scope);
+            // Ansible's `register: size` stores the result of a task. The parentheses mark the value as computed.
+            self.add_assignment(name, format!("({})", node_text(node, 0)), scope);
         } else if let Some(name) = text("name").or(text("key"))
             && let Some(value) = node.get("value").or(node.get("default"))
         {
-            self.value(name, flat(value, 0), scope);
+            // As in `{name: TAG, value: 1}`.
+            self.add_assignment(name, node_text(value, 0), scope);
         }
     }
 
-    /// Adds a step as a command that names the files of its action. Its outputs depend on its inputs.
-    fn action(&mut self, action: &str, step: &Node, scope: &Scope) {
+    /// Adds a GitHub step with `uses:` as a command. If the step has an `id`, its outputs count as computed from its
+    /// inputs.
+    fn add_action(&mut self, action: &str, step: &Node, scope: &Scope) {
         let inputs = step.get("with").filter(|it| it.get("script").is_none());
-        let inputs = inputs.map(|it| flat(it, 0)).unwrap_or_default();
+        let inputs = inputs.map(|it| node_text(it, 0)).unwrap_or_default();
         if let Some(id) = step.get("id").and_then(Node::as_text) {
-            self.value(&format!("steps.{id}"), format!("({inputs})"), scope);
+            self.add_assignment(&format!("steps.{id}"), format!("({inputs})"), scope);
         }
 
-        let effect = if only_reads(action, &[""]) { Effect::Reads } else { Effect::Unknown };
+        let file_use =
+            if is_read_only_program(action) { Effect::Reads } else { Effect::UnknownProgram };
         let name = action.to_lowercase();
+        // The text lists the files that can define a local action such as `./ci/ship`, so that they are followed.
         let text = format!("{name} {action} {action}/action.yml {action}/action.yaml {inputs}");
-        self.command(text, vec![ParsedCommand::of_step(action, &inputs, None)], effect, scope);
+        self.add_command(
+            text,
+            vec![ParsedCommand::synthetic(action, &inputs, None)],
+            file_use,
+            scope,
+        );
     }
 }
 
-fn is_running(map: &Map) -> bool {
-    RUNNING.iter().any(|it| map.get(it).is_some())
+fn is_job_or_step(map: &Map) -> bool {
+    JOB_OR_STEP_KEYS.iter().any(|it| map.get(it).is_some())
 }
 
 /// Returns a node as text, with a line for each key.
-fn flat(node: &Node, depth: usize) -> String {
+fn node_text(node: &Node, depth: usize) -> String {
     match &node.value {
         _ if depth > MAX_DEPTH => String::new(),
-        Value::Text(text) => with_uniform_expressions(text),
+        Value::Text(text) => normalize_template_expressions(text),
         Value::Int(number) => number.to_string(),
-        Value::List(items) => items.iter().map(|it| flat(it, depth + 1) + " ").collect(),
+        Value::List(items) => items.iter().map(|it| node_text(it, depth + 1) + " ").collect(),
         Value::Map(map) => {
             let entries =
-                map.entries.iter().filter(|it| !DESCRIBING.contains(&it.key.text.as_str()));
+                map.entries.iter().filter(|it| !METADATA_KEYS.contains(&it.key.text.as_str()));
             entries
-                .map(|it| ["\n", &it.key.text, ": ", &flat(&it.node, depth + 1)].concat())
+                .map(|it| ["\n", &it.key.text, ": ", &node_text(&it.node, depth + 1)].concat())
                 .collect()
         }
         other => format!("{other:?}"),
     }
 }
 
-/// Writes the expressions of all systems as GitHub does. The shell parser takes those for one word.
-pub(super) fn with_uniform_expressions(text: &str) -> String {
+/// Rewrites `{{ x }}`, GitLab's `$[[ x ]]` and `<< parameters.x >>` in GitHub's form `${{ … }}`, which the shell parser
+/// reads as one word.
+pub(super) fn normalize_template_expressions(text: &str) -> String {
     let mut text = text.replace("${{", "{{");
     for (open, close) in [("$[[", "]]"), ("<< p", ">>"), ("{{", "}}")] {
         let mut pieces = text.split(open);
