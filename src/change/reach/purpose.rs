@@ -16,10 +16,11 @@ pub(super) fn is_application_file(file: &str) -> bool {
         || ["-lock.json", "-lock.yaml"].iter().any(|it| file.ends_with(it))
 }
 
-/// Whether a file has commands, and not only settings.
+/// Whether a file has commands, and not only settings, judging by its path `file` and its content `text`.
 pub(super) fn is_script(file: &str, text: &str) -> bool {
     const COMMAND_KEYS: [&str; 8] =
         ["script:", "steps:", "jobs:", "tasks:", "cmds:", "command:", "shell:", "docker_stack:"];
+    // A line without a space, such as `TAG=1`, cannot be a command with arguments.
     let is_setting_or_comment =
         |line: &str| line.starts_with("export ") || line.starts_with('#') || !line.contains(' ');
 
@@ -38,6 +39,7 @@ pub(super) fn is_script(file: &str, text: &str) -> bool {
                 || file.starts_with(".git")
                 || file.contains("roles/") && file.contains("/tasks/")
         }
+        // `Code` covers programs such as `deploy.py`, but also data files such as `package.json`.
         Some(Kind::Code) => !matches!(file.rsplit('.').next(), Some("toml" | "json" | "xml")),
         Some(Kind::Terraform | Kind::Document | Kind::Data) | None => false,
     }
