@@ -27,7 +27,6 @@ impl<T> OrLog<T> for io::Result<T> {
     }
 }
 
-
 /// Returns the result of reading `path`, or `None` if that failed. A file that only one version has is not logged.
 pub(super) fn if_readable(result: io::Result<Vec<u8>>, path: &Path) -> Option<Vec<u8>> {
     let log = |error: &io::Error| {

@@ -186,9 +186,9 @@ impl Footprint {
     ///
     /// `purpose` says what the caller wants in addition, to avoid parsing the stack again:
     ///
-    /// - [`Purpose::None`]: nothing.
-    /// - [`Purpose::Simulation`]: the service specs, in the footprint's `member`.
-    /// - [`Purpose::Check`]: the parsed stack, as the second result.
+    /// - `Purpose::None`: nothing.
+    /// - `Purpose::Simulation`: the service specs, in the footprint's `member`.
+    /// - `Purpose::Check`: the parsed stack, as the second result.
     ///
     /// The addition is optional. If it is missing, the caller loads the stack again when it needs it.
     pub(crate) fn load(

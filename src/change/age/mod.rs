@@ -113,14 +113,17 @@ fn age_in_base(is_absent: bool) -> Age {
 pub(crate) fn add_consequences(stack: &mut StackReport, consequences: Vec<Finding>) {
     let age = Age::New(WhyNew::CausedByUpdate);
     let mut added = Vec::new();
-    for consequence in consequences {
+    for mut consequence in consequences {
         let is_duplicate = |known: &&mut Finding| {
             known.is_at_place_of(&consequence) && known.severity >= consequence.severity
         };
         match stack.findings.iter_mut().find(is_duplicate) {
             Some(known) if consequence.origin == Origin::Change => known.age = age,
             Some(_) => {}
-            None => added.push(Finding { age, ..consequence }),
+            None => {
+                consequence.age = age;
+                added.push(consequence);
+            }
         }
     }
 

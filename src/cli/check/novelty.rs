@@ -159,7 +159,7 @@ fn reduce_bystanders(report: &mut Report, change: &Change) {
         }
 
         stack.not_checked = NotChecked::default();
-        stack.findings.retain(|it| it.is_new());
+        stack.findings.retain(Finding::is_new);
         !stack.findings.is_empty()
     });
 }

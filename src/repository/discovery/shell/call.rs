@@ -42,7 +42,7 @@ impl Runner<'_, '_> {
         };
 
         let log_skipped = |reason| {
-            debug_log::skips_call(self.world.tree, &self.place.path, file.as_deref(), reason)
+            debug_log::skips_call(self.world.tree, &self.place.path, file.as_deref(), reason);
         };
         let Some(path) = &file else {
             log_skipped("its path was not found from the working directory");
