@@ -8,6 +8,7 @@ use rustc_hash::FxHashSet;
 use swarm_plan_core::cluster::{Cluster, Task, TaskState};
 use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
 use swarm_plan_core::swarm::spec::Specs;
+use swarm_plan_core::value::namespace::Namespace;
 
 use crate::analysis::prepare::Context;
 
@@ -56,10 +57,10 @@ fn services_of<'a>(stack: &'a str, cluster: &'a Cluster) -> Vec<&'a str> {
         return running.services_of(stack).map(|(name, _)| name).collect();
     }
 
-    let prefix = format!("{stack}_");
+    let namespace = Namespace(stack);
     let own = cluster.services.iter().flatten().filter(|service| {
         let label = service.spec.labels.get(NAMESPACE_LABEL);
-        label.map_or_else(|| service.name.value.starts_with(&prefix), |it| it == stack)
+        label.map_or_else(|| namespace.is_prefix_of(&service.name.value), |it| it == stack)
     });
     own.map(|it| it.name.value.as_str()).collect()
 }

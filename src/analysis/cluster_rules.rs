@@ -12,6 +12,7 @@ use swarm_plan_core::scheduler::{self, Options, PlacementSearch, Schedule, Sched
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::swarm::spec::Specs;
+use swarm_plan_core::value::namespace::Namespace;
 
 use crate::analysis::judge::Observer;
 use crate::analysis::problems::lacks_file_object;
@@ -171,9 +172,9 @@ impl Runner<'_> {
         let mut diff = self.prepared.compare()?;
 
         // A service that could not be read has not been removed from the file.
-        let prefix = format!("{}_", context.request.stack_name);
+        let namespace = Namespace(context.request.stack_name);
         diff.left.retain(|left| {
-            let key = left.name.strip_prefix(&prefix).unwrap_or(&left.name);
+            let key = namespace.strip(&left.name);
             stack.service(key).is_none() && !self.unparsed.might_mention(key)
         });
 

@@ -8,6 +8,7 @@ use swarm_plan_core::stack::field::{
 };
 use swarm_plan_core::stack::model::{Mount, Text, is_true, text};
 use swarm_plan_core::stack::{Service, Stack, Volume};
+use swarm_plan_core::value::keyword::MountType;
 
 pub(crate) use crate::models::calls::config::mounts::holds;
 use crate::models::services::{has_unknown_variable, image, variable};
@@ -35,14 +36,14 @@ pub(crate) fn may_be_per_task(volume: &Volume) -> bool {
 
 /// Returns the name of the volume that a mount uses, unless it is anonymous, unknown or a template.
 pub(crate) fn volume_source(mount: &Mount) -> Option<&Text> {
-    known_source(mount, "volume")
+    known_source(mount, MountType::Volume)
 }
 
 /// Returns the source of a mount of one type, unless it is empty, unknown or a template.
-fn known_source<'a>(mount: &'a Mount, kind: &str) -> Option<&'a Text> {
+fn known_source(mount: &Mount, kind: MountType) -> Option<&Text> {
     let Field::Known(source) = Field::of(&mount.source) else { return None };
     let is_one = !source.is_empty() && !source.contains("{{");
-    (is_one && text(mount.kind.as_ref()) == kind).then_some(source)
+    (is_one && mount.has_type(kind)).then_some(source)
 }
 
 /// Returns the letter before a colon that Docker reads as a Windows drive in a short-syntax mount.
@@ -61,7 +62,7 @@ pub(crate) fn drive(mount: &Mount) -> Option<&str> {
 
 /// Returns the host path of a bind mount, unless it is unknown or a template.
 pub(crate) fn bind_source(mount: &Mount) -> Option<&Text> {
-    known_source(mount, "bind")
+    known_source(mount, MountType::Bind)
 }
 
 /// Returns the writable mount that holds the data of a known image.
@@ -71,7 +72,7 @@ pub(crate) fn data_mount<'a>(service: &'a Service, known: &Known) -> Option<&'a 
     let paths: Vec<&str> = known.product.data.iter().map(|(_, path)| *path).chain(moved).collect();
     service.volumes.iter().filter(|it| is_writable(it)).find(|mount| {
         let target = mount.target.as_ref().map_or("", |it| it.value.trim_end_matches('/'));
-        let lasts = matches!(text(mount.kind.as_ref()), "volume" | "bind");
+        let lasts = matches!(mount.mount_type(), Some(MountType::Volume | MountType::Bind));
         lasts
             && mount.source.is_some()
             && paths.iter().any(|path| holds(target, path) || holds(path, target))

@@ -6,6 +6,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::neighborhood::Key;
 use swarm_plan_core::stack::neighbors::{NeighborService, NeighborStack};
 use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::value::namespace::Namespace;
 
 use crate::models::calls::networks::{SwarmName, has_key, swarm_name};
 use crate::models::services::{has_unknown_network, image, networks, program};
@@ -23,7 +24,7 @@ pub(crate) fn is_called(key: &str, name: &str, stack: &Stack) -> bool {
     match swarm_name(key, stack) {
         SwarmName::Exact(own) => own == name,
         SwarmName::Prefixed(key) => match known_name(stack) {
-            Some(prefix) if !name.contains("${") => name == format!("{prefix}_{key}"),
+            Some(prefix) if !name.contains("${") => name == Namespace(prefix).name_of(key),
             _ => has_key(name, key),
         },
         SwarmName::Unknown => true,
@@ -34,7 +35,7 @@ pub(crate) fn is_called(key: &str, name: &str, stack: &Stack) -> bool {
 pub(crate) fn full_name(key: &str, stack: &Stack) -> String {
     match swarm_name(key, stack) {
         SwarmName::Exact(name) => name.to_owned(),
-        SwarmName::Prefixed(key) => format!("{}_{key}", known_name(stack).unwrap_or("STACK")),
+        SwarmName::Prefixed(key) => Namespace(known_name(stack).unwrap_or("STACK")).name_of(key),
         SwarmName::Unknown => "NETWORK".to_owned(),
     }
 }

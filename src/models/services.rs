@@ -14,6 +14,7 @@ use swarm_plan_core::stack::model::{Port, Text, UpdateConfig, text};
 use swarm_plan_core::stack::{Network, Service, Stack};
 use swarm_plan_core::value::constraint::{Key, Operator};
 use swarm_plan_core::value::image::Image;
+use swarm_plan_core::value::keyword::{ServiceMode, UpdateOrder};
 
 use crate::models::constraints::parsed_constraints;
 use crate::models::words::code;
@@ -70,7 +71,7 @@ pub(crate) fn mode(service: &Service) -> &str {
 
 /// Whether the service may have one task on each node.
 pub(crate) fn may_be_global(service: &Service) -> bool {
-    service.mode().may_be(|it| it.starts_with("global"))
+    service.mode().may_be(|it| ServiceMode::looks_global(it))
 }
 
 /// Whether `max_replicas_per_node` may be 1.
@@ -86,7 +87,7 @@ pub(crate) fn may_skip_virtual_ip(service: &Service) -> bool {
 /// Returns the number of replicas, or `None` if the service is not replicated or the number is
 /// unknown.
 pub(crate) fn replicas(service: &Service) -> Option<u64> {
-    if mode(service) != "replicated" {
+    if service.known_mode() != Some(ServiceMode::Replicated) {
         return None;
     }
     match service.replicas() {
@@ -99,12 +100,12 @@ pub(crate) fn replicas(service: &Service) -> Option<u64> {
 /// Returns `update_config.order` if it is `start-first`.
 pub(crate) fn start_first(service: &Service) -> Option<&Text> {
     let Field::Known(order) = service.update_order() else { return None };
-    (order.value == "start-first").then_some(order)
+    (UpdateOrder::parse(order) == Some(UpdateOrder::StartFirst)).then_some(order)
 }
 
 /// Whether an update may start the new task before it stops the old one.
 pub(crate) fn may_start_first(service: &Service) -> bool {
-    service.update_order().may_be(|it| it == "start-first")
+    service.update_order().may_be(|it| UpdateOrder::parse(it) == Some(UpdateOrder::StartFirst))
 }
 
 /// Whether a constraint names the one node that may run the service.
@@ -138,7 +139,7 @@ pub(crate) fn network<'a>(stack: &'a Stack, name: &str) -> Option<&'a Named<Netw
 
 /// Whether the service may run once and end.
 pub(crate) fn may_be_job(service: &Service) -> bool {
-    service.mode().may_be(|it| it.ends_with("-job"))
+    service.mode().may_be(|it| ServiceMode::looks_like_job(it))
 }
 
 /// Whether a failed update is rolled back.

@@ -74,7 +74,7 @@ impl Entrances {
 fn stops_all_tasks(spec: &ServiceSpec) -> bool {
     let config = spec.update_config.as_ref();
     let at_once = config.map_or(1, |it| it.parallelism);
-    config.is_none_or(|it| it.order != "start-first")
+    !spec.starts_first()
         && (at_once == 0
             || matches!(&spec.mode, Mode::Replicated(it) if it.replicas.unwrap_or(1) <= at_once))
 }

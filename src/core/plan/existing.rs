@@ -34,7 +34,7 @@ impl ExistingService {
         } else {
             revealed(&running.spec, new)
         };
-        let is_other_mode = std::mem::discriminant(&old.mode) != std::mem::discriminant(&new.mode);
+        let is_other_mode = old.mode.kind() != new.mode.kind();
         let refused = is_other_mode.then_some("service mode change is not allowed");
 
         let before = as_replaced(&old, new, facts);

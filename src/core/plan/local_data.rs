@@ -1,6 +1,7 @@
 //! Finds the data that a task stores only on its own node.
 
 use crate::swarm::spec::{Mount, ServiceSpec};
+use crate::value::keyword::MountType;
 use crate::value::shared_paths::SharedPaths;
 
 /// System directories. A bind mount of one holds devices, sockets or settings rather than service
@@ -29,7 +30,7 @@ pub fn local_volumes(spec: &ServiceSpec) -> impl Iterator<Item = &Mount> {
 /// Returns the path on the node that a bind mount, or a volume with `o: bind`, mounts.
 #[doc(hidden)]
 pub fn host_directory(mount: &Mount) -> Option<&str> {
-    if mount.kind == "bind" {
+    if mount.has_type(MountType::Bind) {
         return Some(&mount.source);
     }
     let driver = mount.volume_options.as_ref()?.driver_config.as_ref()?;
@@ -57,7 +58,7 @@ fn is_local_data(mount: &Mount) -> bool {
     }
 
     let driver = mount.volume_options.as_ref().and_then(|it| it.driver_config.as_ref());
-    mount.kind == "volume"
+    mount.has_type(MountType::Volume)
         && driver.is_none_or(|driver| {
             // The local driver can also mount a network file system.
             let kind = driver.options.get("type").map_or("", String::as_str);

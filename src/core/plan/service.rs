@@ -141,12 +141,7 @@ impl<'a> Service<'a> {
 
     /// Returns `replicated`, `global`, `replicated-job` or `global-job`.
     pub fn mode(&self) -> &'static str {
-        match &self.spec.mode {
-            Mode::Replicated(_) => "replicated",
-            Mode::Global(_) => "global",
-            Mode::ReplicatedJob(_) => "replicated-job",
-            Mode::GlobalJob(_) => "global-job",
-        }
+        self.spec.mode.kind().as_str()
     }
 }
 

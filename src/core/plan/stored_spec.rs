@@ -11,6 +11,7 @@ use crate::swarm::spec::{
     Placement, PortConfig, RestartPolicy, ServiceSpec, UpdateConfig,
 };
 use crate::value::image;
+use crate::value::keyword::{MountType, UpdateOrder};
 
 /// Returns `spec` as the manager stores it. Values that the Engine resolves, such as IDs and
 /// digests, are aligned with `new` so that they do not count as changes.
@@ -135,7 +136,7 @@ fn known_or_default(word: &str, words: &[&str], default: &str) -> String {
 
 fn mount(mount: &mut Mount) {
     // `bind` is the zero value of SwarmKit's mount type.
-    default_if_empty(&mut mount.kind, "bind");
+    default_if_empty(&mut mount.kind, MountType::Bind.as_str());
     // SwarmKit's mounts have no such field.
     mount.consistency.clear();
     if mount.bind_options == Some(BindOptions::default()) {
@@ -174,7 +175,7 @@ fn mode(mode: &mut Mode) {
 }
 
 fn update(it: &mut UpdateConfig) {
-    default_if_empty(&mut it.order, "stop-first");
+    default_if_empty(&mut it.order, UpdateOrder::StopFirst.as_str());
     default_if_empty(&mut it.failure_action, "pause");
 }
 

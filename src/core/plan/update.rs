@@ -59,7 +59,7 @@ impl Update {
 
         Some(Self {
             service,
-            start_first: config.is_some_and(|it| it.order == "start-first"),
+            start_first: spec.starts_first(),
             is_deploy: false,
             // A parallelism of 0 updates all tasks at once.
             at_once: if parallelism == 0 { tasks } else { parallelism.min(tasks) },

@@ -10,6 +10,7 @@ use crate::plan::{place, update_simulation};
 use crate::rollout::DeadEndKind;
 use crate::scheduler::{EmptyCluster, Lack};
 use crate::swarm::spec::{Mode, Reservations, ServiceSpec, UpdateConfig};
+use crate::value::keyword::UpdateOrder;
 
 /// The maximum number of other services to try scaling down.
 const MAX_OTHER_SERVICES: usize = 6;
@@ -63,7 +64,7 @@ struct UpdateFixes<'b, 'a> {
 impl UpdateFixes<'_, '_> {
     fn stop_first(&self, tasks: u64) -> Option<Fix> {
         let mut spec = self.service.spec.clone();
-        "stop-first".clone_into(&mut config(&mut spec).order);
+        UpdateOrder::StopFirst.as_str().clone_into(&mut config(&mut spec).order);
         let least = self.min_running_if_finished(&[&spec], None)?;
         Some(Fix::StopFirst { least, of: tasks })
     }

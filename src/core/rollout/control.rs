@@ -7,7 +7,7 @@ use crate::rollout::run::Run;
 use crate::rollout::scenario::Action;
 use crate::rollout::timeline::{Status, UpdateState, What};
 use crate::rollout::world::Notification;
-use crate::swarm::spec::{Mode, ServiceSpec, Specs};
+use crate::swarm::spec::{ServiceSpec, Specs};
 use crate::swarm::validate;
 
 impl<'a> Run<'a> {
@@ -64,7 +64,7 @@ impl<'a> Run<'a> {
         let before = self.world.services[service as usize].spec;
         let refused =
             |message: &str| Some(format!("rpc error: code = Unimplemented desc = {message}"));
-        if kind(&before.mode) != kind(&spec.mode) {
+        if before.mode.kind() != spec.mode.kind() {
             return refused("service mode change is not allowed");
         }
         if before.name != spec.name {
@@ -164,10 +164,6 @@ impl<'a> Run<'a> {
         let conflicts = conflicts.map(|at| (at, &self.world.services[at as usize]));
         conflicts.filter(|(_, other)| !other.is_removed).map(|(at, it)| (at, it.spec)).collect()
     }
-}
-
-fn kind(mode: &Mode) -> std::mem::Discriminant<Mode> {
-    std::mem::discriminant(mode)
 }
 
 fn not_found(name: &str) -> String {

@@ -5,7 +5,7 @@ use crate::rollout::clock::millis;
 use crate::rollout::timeline::{Course, Stuck};
 use crate::scheduler::FILTERS;
 use crate::sentence::Sentence;
-use crate::swarm::spec::{ServiceSpec, UpdateConfig};
+use crate::swarm::spec::ServiceSpec;
 use std::rc::Rc;
 
 /// How long the manager waits for an old task to stop before it starts the replacement, in
@@ -53,18 +53,13 @@ pub enum DeadEndKind {
 
 /// Returns the problems in the simulated update of a service.
 pub fn dead_ends(spec: &ServiceSpec, course: &Course) -> Vec<DeadEnd> {
-    let start_first = is_start_first(spec.update_config.as_ref());
+    let start_first = spec.starts_first();
     let mut found: Vec<DeadEnd> = course.stuck.iter().map(|it| classify(it, start_first)).collect();
     let grace = spec.task_template.container_spec.stop_grace_period.map_or(0, millis);
     if grace > PATIENCE && !start_first {
         found.push(DeadEnd::new(DeadEndKind::Overlap, None, Rc::from("")));
     }
     found
-}
-
-/// Whether an update starts the new task before it stops the old one.
-pub(super) fn is_start_first(config: Option<&UpdateConfig>) -> bool {
-    config.is_some_and(|it| it.order == "start-first")
 }
 
 fn classify(stuck: &Stuck, start_first: bool) -> DeadEnd {

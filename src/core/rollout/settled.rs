@@ -135,7 +135,7 @@ impl<'a> Settled<'a> {
     /// whether it was queued.
     fn queue(&mut self, index: usize, waiting: usize) -> bool {
         let SettledService { spec, demand, live, tasks } = &self.services[index];
-        if waiting == 0 || matches!(spec.mode, Mode::Global(_) | Mode::GlobalJob(_)) {
+        if waiting == 0 || spec.mode.is_per_node() {
             return false;
         }
 

@@ -81,7 +81,7 @@ impl Service<'_> {
 
     /// Whether the tasks are identified by node and not by slot.
     pub(super) fn is_on_nodes(&self) -> bool {
-        matches!(self.spec.mode, Mode::Global(_) | Mode::GlobalJob(_))
+        self.spec.mode.is_per_node()
     }
 
     /// Adds the time since the last change to the time spent below the initial number of tasks.

@@ -4,7 +4,6 @@
 
 use crate::cluster::TaskState;
 use crate::rollout::clock::{Timer, millis};
-use crate::rollout::dead_end::is_start_first;
 use crate::rollout::run::Run;
 use crate::rollout::task::Service;
 use crate::rollout::timeline::{Place, Status, UpdateState};
@@ -295,7 +294,7 @@ impl<'a> Updater<'a> {
             spec,
             is_rollback,
             delay,
-            is_start_first: is_start_first(Some(config)),
+            is_start_first: config.starts_first(),
             action: match config.failure_action.as_str() {
                 "continue" => FailureAction::Continue,
                 "rollback" => FailureAction::Rollback,

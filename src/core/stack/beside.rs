@@ -18,6 +18,7 @@ use crate::stack::neighborhood::Neighborhood;
 use crate::stack::nodes::Nodes;
 use crate::stack::{Service, Stack};
 use crate::value::env_file;
+use crate::value::keyword::MountType;
 use crate::value::release::Version;
 use crate::value::sha256::sha256;
 use crate::value::shared_paths::SharedPaths;
@@ -138,7 +139,7 @@ fn read_within(limit: u64, path: &Path, disk: &dyn Files) -> Option<Vec<u8>> {
 /// on the node.
 #[doc(hidden)]
 pub fn mounts_in_read_only(service: &Service) -> impl Iterator<Item = (&Mount, &Mount, PathBuf)> {
-    let is_read_only = |it: &Mount| text(it.kind.as_ref()) == "bind" && is_true(&it.read_only);
+    let is_read_only = |it: &Mount| it.has_type(MountType::Bind) && is_true(&it.read_only);
     let is_relevant = service.volumes.len() <= MAX_MOUNTS
         && service.volumes.iter().any(is_read_only)
         && !has_unknown(service.volumes.iter().flat_map(|it| &it.target));

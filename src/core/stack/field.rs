@@ -5,6 +5,7 @@
 
 use crate::source::{Place, Spanned};
 use crate::stack::model::{Deploy, Healthcheck, Resource, Service, Text, UpdateConfig};
+use crate::value::keyword::ServiceMode;
 
 /// A value of a stack file.
 ///
@@ -133,6 +134,25 @@ accessors! {
 
 #[doc(hidden)]
 impl Service {
+    /// Returns `deploy.mode` or its default, or `None` if the mode is unknown or invalid.
+    pub fn known_mode(&self) -> Option<ServiceMode> {
+        match self.mode() {
+            Field::Absent => Some(ServiceMode::Replicated),
+            Field::Unknown(_) => None,
+            Field::Known(mode) => ServiceMode::in_stack_file(mode),
+        }
+    }
+
+    /// Whether the mode is known to be `global`. A global job does not count.
+    pub fn is_global(&self) -> bool {
+        self.known_mode() == Some(ServiceMode::Global)
+    }
+
+    /// Whether the mode is known, and is meant as a job.
+    pub fn is_job(&self) -> bool {
+        self.mode().is(|mode| ServiceMode::looks_like_job(mode))
+    }
+
     /// Whether a part of the image is unknown. If that is only its tag, the image itself counts as known.
     pub fn has_unknown_image_part(&self) -> bool {
         self.image.as_ref().is_some_and(|it| it.contains("${"))

@@ -4,6 +4,8 @@
 use crate::source::{Named, Place, Spanned};
 use crate::value::constraint::Constraint;
 use crate::value::image::Image;
+use crate::value::keyword::MountType;
+use crate::value::namespace::Namespace;
 use crate::yaml::Node;
 
 pub type Text = Spanned<String>;
@@ -216,6 +218,19 @@ pub struct Mount {
     pub short: bool,
 }
 
+#[doc(hidden)]
+impl Mount {
+    /// Returns the type, or `None` if it is empty or invalid.
+    pub fn mount_type(&self) -> Option<MountType> {
+        MountType::parse(text(self.kind.as_ref()))
+    }
+
+    /// Whether the mount has this type. An empty type matches none.
+    pub fn has_type(&self, kind: MountType) -> bool {
+        self.mount_type() == Some(kind)
+    }
+}
+
 #[derive(Clone, Debug, Default)]
 pub struct VolumeOptions {
     pub nocopy: bool,
@@ -315,7 +330,7 @@ impl Named<Network> {
     /// The name that the network has in the swarm if a stack of this name creates it.
     pub fn real_name(&self, stack: &str) -> String {
         match text(self.value.name.as_ref()) {
-            "" => format!("{stack}_{}", self.name.value),
+            "" => Namespace(stack).name_of(&self.name.value),
             own => own.to_owned(),
         }
     }

@@ -8,6 +8,7 @@ use crate::source::{Named, Place};
 use crate::stack::model::{Text, is_true, text};
 use crate::stack::neighborhood::Key;
 use crate::stack::{Network, Service, Stack};
+use crate::value::namespace::Namespace;
 
 /// The other stacks of the swarm.
 #[derive(Clone, Debug, Default)]
@@ -78,7 +79,7 @@ impl NeighborStack {
     /// Whether the deploy of this stack creates a network that one of its services is on.
     #[doc(hidden)]
     pub fn creates(&self, network: &str) -> bool {
-        let key = network.strip_prefix(&self.name).and_then(|it| it.strip_prefix('_'));
+        let key = Namespace(&self.name).key_of(network);
         let mut attached = self.services.iter().flat_map(|it| &it.service.networks);
         self.networks.contains(network) || attached.any(|it| Some(it.name.as_str()) == key)
     }
@@ -164,7 +165,7 @@ fn name_volumes(service: &mut Service, stack: &Stack, stack_name: &str) {
         };
         match text(volume.value.name.as_ref()) {
             "" if is_true(&volume.external) => {}
-            "" => source.value = format!("{stack_name}_{}", source.value),
+            "" => source.value = Namespace(stack_name).name_of(&source.value),
             own => own.clone_into(&mut source.value),
         }
     }

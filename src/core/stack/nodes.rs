@@ -72,7 +72,7 @@ impl Nodes {
 
     /// Whether a service must have a task on another node than the manager that deploys it.
     pub fn force_off_manager(&self, service: &Named<Service>) -> bool {
-        let is_spread = service.mode().is(|it| it == "global") || nodes_for_replicas(service) > 1;
+        let is_spread = service.is_global() || nodes_for_replicas(service) > 1;
         let needs_worker = match self {
             Self::Known { on_workers, .. } => on_workers.contains(&service.name.value),
             Self::Assumed(_) => excludes_managers(service),

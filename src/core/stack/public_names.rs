@@ -8,6 +8,7 @@ use crate::source::Span;
 use crate::stack::environment::Environment;
 use crate::stack::model::Text;
 use crate::stack::{Stack, VariableUse};
+use crate::value::namespace::Namespace;
 
 /// The variables that sound like secrets but only name an object, as `DB_SECRET` in `name: ${DB_SECRET}`.
 #[derive(Clone, Debug, Default)]
@@ -66,12 +67,12 @@ pub fn public_names(
         secrets.any(|it| name.value.contains(it.as_str()) && !naming.values.contains(it))
     };
 
-    let mut names = vec![stack_name.to_owned(), format!("{stack_name}_default")];
+    let mut names = vec![stack_name.to_owned(), Namespace(stack_name).name_of("default")];
     for (key, own_name) in services.chain(networks).chain(volumes).chain(files) {
         match own_name {
             Some(name) if has_secret(name) => {}
             Some(name) => names.push(name.value.clone()),
-            None => names.push(format!("{stack_name}_{}", key.value)),
+            None => names.push(Namespace(stack_name).name_of(&key.value)),
         }
     }
     names

@@ -9,8 +9,9 @@ use rustc_hash::FxHashMap;
 
 use crate::source::{self, Files, Named, Place, SourceId, Span};
 use crate::stack::Stack;
-use crate::stack::model::{Service, Text, text};
+use crate::stack::model::{Service, Text};
 use crate::stack::placeholder::Placeholders;
+use crate::value::keyword::MountType;
 use crate::yaml::{self, Node};
 
 /// Which inputs of a deploy are unknown. With the default, all are known: a variable that is not set
@@ -286,7 +287,7 @@ fn undeclared(stack: &Stack) -> Vec<(&'static str, &str)> {
 /// Returns the section and name of each object that a service uses, and of itself if it has no image.
 fn needs(service: &Named<Service>) -> impl Iterator<Item = (&'static str, &Text)> {
     let networks = service.networks.iter().map(|it| ("networks", &it.name));
-    let mounts = service.volumes.iter().filter(|it| text(it.kind.as_ref()) == "volume");
+    let mounts = service.volumes.iter().filter(|it| it.has_type(MountType::Volume));
     let volumes = mounts.filter_map(|it| Some(("volumes", it.source.as_ref()?)));
     let secrets = service.secrets.iter().filter_map(|it| Some(("secrets", it.source.as_ref()?)));
     let configs = service.configs.iter().filter_map(|it| Some(("configs", it.source.as_ref()?)));

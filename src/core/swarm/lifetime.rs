@@ -62,7 +62,7 @@ impl<'a> Signs<'a> {
         let check = service.healthcheck.as_ref().and_then(|it| it.test.first());
         Self {
             name: &service.name.value,
-            is_job: service.mode().is(|it| it.ends_with("-job")),
+            is_job: service.is_job(),
             image: known_items(&service.image).next().map_or("", |it| it.value.as_str()),
             entrypoint: service.entrypoint.iter().flatten().map(|it| it.value.as_str()).collect(),
             command: service.command.iter().flatten().map(|it| it.value.as_str()).collect(),

@@ -12,6 +12,7 @@ use crate::stack::model::{
 use crate::swarm::convert::NAMESPACE_LABEL;
 use crate::swarm::spec::{ContainerSpec, PortConfig, ServiceSpec};
 use crate::swarm::validate::Field;
+use crate::value::namespace::Namespace;
 
 /// Returns the location of a spec field in the stack file, falling back to the service's name.
 pub(super) fn place(
@@ -225,7 +226,7 @@ impl<'a> ObjectLocations<'a> {
     pub(super) fn find(&self, real: &str, labels: &BTreeMap<String, String>) -> Place {
         let of_stack = || {
             let namespace = labels.get(NAMESPACE_LABEL)?;
-            self.section.get(real.strip_prefix(namespace.as_str())?.strip_prefix('_')?)
+            self.section.get(Namespace(namespace).key_of(real)?)
         };
         self.own.get(real).or_else(of_stack).copied().unwrap_or_default()
     }

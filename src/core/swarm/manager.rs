@@ -11,6 +11,7 @@ use crate::swarm::convert::NAMESPACE_LABEL;
 use crate::swarm::location::{ObjectLocations, place};
 use crate::swarm::spec::{Map, Specs};
 use crate::swarm::validate::{self, Clash, Refusal, Refused, Subject};
+use crate::value::namespace::Namespace;
 
 /// Returns a problem for everything in `specs` that the manager would refuse.
 pub fn refusals(stack: &Stack, specs: &Specs) -> Vec<Problem> {
@@ -107,9 +108,9 @@ pub(crate) fn is_from_guessed_name(
         Refused::ObjectName(_, NameFault::TooLong) => 64,
         _ => return false,
     };
-    let rest = labels.get(NAMESPACE_LABEL).and_then(|it| name.strip_prefix(it.as_str()));
+    let key = labels.get(NAMESPACE_LABEL).and_then(|it| Namespace(it).key_of(name));
     let is_guessed = stack.unknown.name || stack.unknown.is_name_inferred;
-    is_guessed && rest.is_some_and(|it| it.starts_with('_') && it.len() < limit)
+    is_guessed && key.is_some_and(|key| "_".len() + key.len() < limit)
 }
 
 fn problem(stack: &Stack, at: Place, refusal: Refusal, other: Option<Other>) -> Problem {

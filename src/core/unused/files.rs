@@ -7,6 +7,7 @@ use crate::stack::environment::Environment;
 use crate::stack::model::{Flag, Text, is_true};
 use crate::stack::{Object, Service, Stack};
 use crate::value::interpolation::substitute;
+use crate::value::namespace::Namespace;
 
 /// The configs, secrets and networks that stack files declare.
 #[derive(Clone, Debug, Default)]
@@ -28,7 +29,7 @@ impl Declared {
             let is_external = is_true(external);
             match given_name.filter(|it| !it.value.is_empty() || it.place.is_unset()) {
                 None if is_external => _ = self.names.insert((object.word(), key.to_owned())),
-                None => _ = self.names.insert((object.word(), format!("{name}_{key}"))),
+                None => _ = self.names.insert((object.word(), Namespace(name).name_of(key))),
                 Some(given) if !given.place.is_unset() => {
                     self.names.insert((object.word(), given.value.clone()));
                 }

@@ -17,8 +17,12 @@ pub mod extra_host;
 pub mod image;
 pub mod interpolation;
 pub mod key_value;
+#[doc(hidden)]
+pub mod keyword;
 pub mod mount;
 pub mod name;
+#[doc(hidden)]
+pub mod namespace;
 pub mod number;
 pub mod path;
 pub mod port;

@@ -2,6 +2,7 @@
 
 use std::ops::Range;
 
+use crate::value::keyword::MountType;
 use crate::value::path::{Resolved, resolve_bind};
 use crate::value::quote::is_letter;
 use crate::value::{Misfit, Part};
@@ -22,8 +23,8 @@ impl Kind {
     /// Returns the value of `type` in the long syntax.
     pub fn as_str(self) -> &'static str {
         match self {
-            Self::Volume => "volume",
-            Self::Bind => "bind",
+            Self::Volume => MountType::Volume.as_str(),
+            Self::Bind => MountType::Bind.as_str(),
         }
     }
 }

@@ -2,6 +2,8 @@
 
 use serde_json::Value;
 
+use crate::value::keyword::UpdateOrder;
+
 /// What `docker service rollback` would do to a service.
 #[doc(hidden)]
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -19,8 +21,8 @@ impl Rollback {
         let previous = &service["PreviousSpec"];
         let config = &previous["RollbackConfig"];
         if previous.is_null()
-            || spec["UpdateConfig"]["Order"] != "start-first"
-            || config["Order"] == "start-first"
+            || spec["UpdateConfig"]["Order"] != UpdateOrder::StartFirst.as_str()
+            || config["Order"] == UpdateOrder::StartFirst.as_str()
             || spec["TaskTemplate"] == previous["TaskTemplate"]
         {
             return Self::default();

@@ -27,6 +27,8 @@ use swarm_plan_core::source::{Named, Sources, Spanned, clean};
 use swarm_plan_core::stack::environment::{Environment, Given};
 use swarm_plan_core::stack::model::{Text, is_true, text};
 use swarm_plan_core::stack::{self, Fact, File, Input, Network, Problem, Stack, Step};
+use swarm_plan_core::value::keyword::MountType;
+use swarm_plan_core::value::namespace::Namespace;
 
 use crate::deployers::compose::output::Printer;
 use crate::deployers::compose::project::{GivenUp, Paths, Project};
@@ -153,7 +155,7 @@ fn report_given_up(given_up: &[GivenUp], stack: &mut Stack) {
 /// Gives each bind mount in the short syntax a mapping of options, because Compose prints it with one.
 fn add_bind_options(stack: &mut Stack) {
     for mount in stack.services.iter_mut().flat_map(|it| &mut it.value.volumes) {
-        if mount.short && text(mount.kind.as_ref()) == "bind" {
+        if mount.short && mount.has_type(MountType::Bind) {
             mount.bind.get_or_insert_default();
         }
     }
@@ -179,7 +181,7 @@ fn name_objects(stack: &mut Stack, project: &str) {
 
     let set_name = |key: &Text, name: &mut Option<Text>, is_external: bool| {
         if !is_external && text(name.as_ref()).is_empty() {
-            *name = Some(Spanned::new(format!("{project}_{}", key.value), key.place));
+            *name = Some(Spanned::new(Namespace(project).name_of(&key.value), key.place));
         }
     };
     for Named { name, value } in &mut stack.networks {

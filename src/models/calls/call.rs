@@ -5,6 +5,7 @@ use std::ops::Range;
 use swarm_plan_core::source::{Named, Place, Span};
 use swarm_plan_core::stack::neighborhood::StackName;
 use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::value::namespace::Namespace;
 
 use crate::models::calls::address::Address;
 use crate::models::calls::config::Program;
@@ -33,7 +34,7 @@ impl ServiceId {
     pub(crate) fn full_name(&self) -> String {
         match self.stack.as_str() {
             "" => self.service.clone(),
-            stack => format!("{stack}_{}", self.service),
+            stack => Namespace(stack).name_of(&self.service),
         }
     }
 }

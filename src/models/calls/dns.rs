@@ -12,6 +12,7 @@ use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::neighborhood::{Key, Resident, StackName};
 use swarm_plan_core::stack::neighbors::{NeighborService, NeighborStack};
 use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::value::namespace::Namespace;
 
 use crate::models::calls::call::{Answer, Call, NameKind, Resolution, ServiceId, TASKS, Target};
 use crate::models::calls::networks::{
@@ -142,7 +143,7 @@ impl<'a> Member<'a> {
     }
 
     fn prefixed(self, key: &str) -> Cow<'a, str> {
-        format!("{}_{key}", self.stack_name()).into()
+        Namespace(self.stack_name()).name_of(key).into()
     }
 
     /// Returns the names that the service has in the swarm, as keys.
@@ -192,7 +193,8 @@ impl<'a> Member<'a> {
 
         if is_name(key) {
             Some(NameKind::Short)
-        } else if without_stack(name, self.stack_name())
+        } else if Namespace(self.stack_name())
+            .key_of_host(name)
             .is_some_and(|it| it.eq_ignore_ascii_case(key))
         {
             Some(NameKind::Full)
@@ -243,12 +245,6 @@ impl Key for DnsName {
 /// Whether a name has a template or an unknown part.
 fn is_open(name: &Text) -> bool {
     Field::of(name).is_unknown() || name.contains("{{")
-}
-
-/// Returns what follows the name of a stack and `_`.
-fn without_stack<'n>(name: &'n str, stack: &str) -> Option<&'n str> {
-    let (start, rest) = name.split_at_checked(stack.len())?;
-    if start.eq_ignore_ascii_case(stack) { rest.strip_prefix('_') } else { None }
 }
 
 /// A host without the parts that only select among the answers.
@@ -412,7 +408,7 @@ impl<'a> Dns<'a> {
     /// Returns the services with the name of a query, in the order in which they answer.
     fn candidates(&self, caller: Member<'a>, networks: &[Joined], query: &Query) -> Vec<Candidate> {
         let candidate = |member| Candidate::new(caller, networks, member, query);
-        let key = without_stack(query.name, &self.stack.surroundings.stack_name);
+        let key = Namespace(&self.stack.surroundings.stack_name).key_of_host(query.name);
         let named = |name: &str| self.index().by_name.get(name).into_iter().flatten().copied();
         let own = named(query.name).chain(key.into_iter().flat_map(named));
         let mut all: Vec<_> = own.filter_map(candidate).collect();

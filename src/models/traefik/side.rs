@@ -12,6 +12,7 @@ use swarm_plan_core::stack::neighbors::{Neighbors, Tie};
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
 use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
+use swarm_plan_core::value::namespace::Namespace;
 
 use crate::models::calls::ServiceId;
 use crate::models::calls::route::RouteFault;
@@ -151,7 +152,7 @@ impl<'a> Side<'a> {
         let mut old = Self { proxies: proxies(earlier, self.stack), ..self.without_stack() };
         for spec in diff.running.services.values().map(|it| &it.spec) {
             let Some(stack) = spec.labels.get(NAMESPACE_LABEL) else { continue };
-            let Some(key) = spec.name.strip_prefix(&format!("{stack}_")) else { continue };
+            let Some(key) = Namespace(stack).key_of(&spec.name) else { continue };
             let id = ServiceId { stack: stack.clone(), service: key.to_owned() };
             if stack == self.name {
                 // A snapshot has hashes in place of values, and the new spec takes unknown values from what runs.

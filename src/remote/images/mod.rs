@@ -16,6 +16,7 @@ use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::convert::IMAGE_LABEL;
 use swarm_plan_core::value::image;
+use swarm_plan_core::value::namespace::Namespace;
 
 use crate::deployers::Flags;
 use crate::remote::engine::{Surroundings, Target};
@@ -130,7 +131,7 @@ fn name(service: &Service) -> Option<&str> {
 
 /// Returns whether the deploy looks up the image of a service, given its `--resolve-image`.
 fn is_resolved(service: &Named<Service>, stack: &str, flags: Flags, running: &Running) -> bool {
-    let old = running.services.get(&format!("{stack}_{}", service.name.value));
+    let old = running.services.get(&Namespace(stack).name_of(&service.name.value));
     flags.resolves(
         old.and_then(|it| it.spec.labels.get(IMAGE_LABEL)).map(String::as_str) != name(service),
     )

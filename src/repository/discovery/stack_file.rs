@@ -6,6 +6,7 @@ use memchr::memmem;
 use swarm_plan_core::source::SourceId;
 use swarm_plan_core::stack::assumed_nodes::text_shows_second_node as shows_second_node;
 use swarm_plan_core::stack::keys::SERVICE;
+use swarm_plan_core::value::keyword::ServiceMode;
 use swarm_plan_core::yaml::{self, Entry, Map, Node, Value};
 
 use crate::models::words::nearest;
@@ -82,7 +83,7 @@ pub(super) const SWARM: [&str; 6] =
 /// Whether a key of `deploy` is `mode: replicated`. Compose reads it too, but few write it there, so it counts
 /// as two signs of Swarm instead of as proof.
 pub(super) fn is_default_mode(key: &str, value: &str) -> bool {
-    key == "mode" && value.trim_matches(['"', '\'']) == "replicated"
+    key == "mode" && value.trim_matches(['"', '\'']) == ServiceMode::Replicated.as_str()
 }
 
 /// Keys that distinguish a Compose service from the `services` of other file formats.

@@ -6,6 +6,7 @@ use std::fmt::Write;
 use crate::cluster::export::scalar::{cpus, list, memory, scalar};
 use crate::cluster::{Cluster, Network, Service, Task, TaskState};
 use crate::swarm::spec::{GenericResource, Mode, PortConfig, Reservations};
+use crate::value::keyword::ServiceMode;
 
 /// The networks that exist on every Docker host.
 const BUILT_IN_NETWORKS: [&str; 3] = ["bridge", "host", "none"];
@@ -75,15 +76,15 @@ fn service(service: &Service) -> String {
         fields.push(format!("image: {}", scalar(image)));
     }
 
-    let (mode, count) = match &service.spec.mode {
-        Mode::Replicated(mode) => (None, Some(mode.replicas.unwrap_or(1))),
-        Mode::Global(_) => (Some("global"), None),
-        Mode::ReplicatedJob(job) => {
-            (Some("replicated-job"), job.total_completions.or(job.max_concurrent))
-        }
-        Mode::GlobalJob(_) => (Some("global-job"), None),
+    let count = match &service.spec.mode {
+        Mode::Replicated(mode) => Some(mode.replicas.unwrap_or(1)),
+        Mode::ReplicatedJob(job) => job.total_completions.or(job.max_concurrent),
+        Mode::Global(_) | Mode::GlobalJob(_) => None,
     };
-    fields.extend(mode.map(|it| format!("mode: {it}")));
+    let mode = service.spec.mode.kind();
+    if mode != ServiceMode::Replicated {
+        fields.push(format!("mode: {}", mode.as_str()));
+    }
     fields.extend(count.map(|it| format!("replicas: {}", it.min(i64::MAX as u64))));
 
     let placement = task.placement.clone().unwrap_or_default();

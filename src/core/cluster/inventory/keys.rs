@@ -2,6 +2,7 @@
 
 use crate::cluster::inventory::task::MAX_COUNT;
 use crate::cluster::{Availability, NodeStatus, TaskState};
+use crate::value::keyword::ServiceMode;
 
 /// A key, with the type of its value and its description.
 pub(super) struct Key {
@@ -231,7 +232,7 @@ pub(super) static SERVICE: [Key; 8] = [
     key("image", Shape::Text, "The image."),
     key(
         "mode",
-        Shape::Word(&["replicated", "global", "replicated-job", "global-job"]),
+        Shape::Word(ServiceMode::KEYWORDS),
         "The mode of the service (default: replicated).",
     ),
     key("replicas", COUNT, "The number of tasks (default: 1)."),

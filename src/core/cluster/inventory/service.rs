@@ -7,9 +7,10 @@ use crate::cluster::inventory::reader::{Reader, Record};
 use crate::cluster::{Amount, Generic, Kind, Problem, Service};
 use crate::source::{Named, Place, Spanned};
 use crate::swarm::spec::{
-    DiscreteResource, EndpointSpec, GenericResource, GlobalMode, JobMode, Mode, NetworkAttachment,
-    Placement, PortConfig, ReplicatedMode, Reservations, Resources, ServiceSpec, TaskSpec,
+    DiscreteResource, EndpointSpec, GenericResource, Mode, NetworkAttachment, Placement,
+    PortConfig, Reservations, Resources, ServiceSpec, TaskSpec,
 };
+use crate::value::keyword::ServiceMode;
 use crate::yaml::{Node, Value};
 
 pub(super) fn all(reader: &mut Reader, node: Option<&Node>) -> Vec<Named<Service>> {
@@ -114,16 +115,8 @@ fn number(reader: &mut Reader, record: Record, key: &str) -> Option<u64> {
 
 fn mode(reader: &mut Reader, record: Record) -> Mode {
     let replicas = number(reader, record, "replicas");
-    let job = JobMode { max_concurrent: replicas, total_completions: replicas };
-    let words = ["replicated", "global", "replicated-job", "global-job"];
-    let mode = reader.word(record, "mode", &words, |word| match word {
-        "replicated" => Some(Mode::Replicated(ReplicatedMode { replicas })),
-        "global" => Some(Mode::Global(GlobalMode {})),
-        "replicated-job" => Some(Mode::ReplicatedJob(job.clone())),
-        "global-job" => Some(Mode::GlobalJob(GlobalMode {})),
-        _ => None,
-    });
-    mode.map_or(Mode::Replicated(ReplicatedMode { replicas }), |it| it.value)
+    let mode = reader.word(record, "mode", ServiceMode::KEYWORDS, ServiceMode::parse);
+    Mode::new(mode.map_or(ServiceMode::Replicated, |it| it.value), replicas)
 }
 
 fn reservations(reader: &mut Reader, record: Record) -> Option<Resources> {

@@ -8,6 +8,7 @@ use crate::plan::diff::steps::DiffContext;
 use crate::plan::diff::users::used;
 use crate::plan::diff::{KeptVolume, Left, Object, Request, objects};
 use crate::swarm::spec::{Map, ServiceSpec, Specs};
+use crate::value::keyword::MountType;
 
 /// Returns the stack's existing services, networks, secrets and configs that the file no longer
 /// defines or uses and that the deploy does not remove.
@@ -88,6 +89,6 @@ pub(super) fn volumes(context: &DiffContext) -> Vec<KeptVolume> {
 
 fn named(spec: &ServiceSpec) -> impl Iterator<Item = &str> {
     let mounts = spec.task_template.container_spec.mounts.iter();
-    let named = mounts.filter(|it| it.kind == "volume" && !it.source.is_empty());
+    let named = mounts.filter(|it| it.has_type(MountType::Volume) && !it.source.is_empty());
     named.map(|it| it.source.as_str())
 }

@@ -20,6 +20,7 @@ use crate::stack::model::{Text, text};
 use crate::stack::{self, FileObject};
 use crate::swarm::spec::{Driver, Map};
 use crate::swarm::validate::{self, Refusal};
+use crate::value::namespace::Namespace;
 
 /// Selects secrets or configs, which are compared in the same way.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -347,7 +348,7 @@ impl DataKind {
 
 fn real_name<T>(request: &Request, it: &Named<T>, own: Option<&Text>) -> String {
     match text(own) {
-        "" => format!("{}_{}", request.name, it.name.value),
+        "" => Namespace(request.name).name_of(&it.name.value),
         name => name.to_owned(),
     }
 }

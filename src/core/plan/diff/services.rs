@@ -18,7 +18,7 @@ use crate::source::Named;
 use crate::stack::Service;
 use crate::swarm::convert::IMAGE_LABEL;
 use crate::swarm::facts::ServiceFacts;
-use crate::swarm::spec::{Mode, ServiceSpec};
+use crate::swarm::spec::ServiceSpec;
 use crate::swarm::unknown::MODE;
 
 use crate::cluster::{Cluster, Node};
@@ -51,7 +51,7 @@ impl Pair<'_> {
     /// Returns whether the mode changes, which the manager refuses.
     pub(super) fn changes_mode(&self) -> bool {
         let is_known = |it: &ServiceFacts| it.unknown.as_ref().is_none_or(|it| !it.has(MODE));
-        std::mem::discriminant(&self.old.spec.mode) != std::mem::discriminant(&self.new.mode)
+        self.old.spec.mode.kind() != self.new.mode.kind()
             && is_known(self.facts)
             && is_known(self.earlier)
     }
@@ -113,7 +113,8 @@ impl Pair<'_> {
         // A changed mode is one difference, the first, instead of one for each of its fields.
         if self.changes_mode() {
             certain.retain(|it| !it.path.starts_with("Mode"));
-            let mode = |spec: &ServiceSpec| serde_json::json!({ "Mode": word(&spec.mode) });
+            let mode =
+                |spec: &ServiceSpec| serde_json::json!({ "Mode": spec.mode.kind().as_str() });
             certain.splice(0..0, compare(&mode(&before), &mode(&after), &effect::keyed));
         }
 
@@ -239,16 +240,6 @@ fn restart_note(it: &Difference) -> Option<FieldNote> {
     }
     let is_label = field.starts_with("TaskTemplate.ContainerSpec.Labels");
     is_label.then_some(FieldNote::ContainerLabel)
-}
-
-/// Returns the name of a mode in a stack file.
-fn word(mode: &Mode) -> &'static str {
-    match mode {
-        Mode::Replicated(_) => "replicated",
-        Mode::Global(_) => "global",
-        Mode::ReplicatedJob(_) => "replicated-job",
-        Mode::GlobalJob(_) => "global-job",
-    }
 }
 
 pub(super) fn json(value: &impl serde::Serialize) -> Value {

@@ -97,7 +97,7 @@ fn own_service<'a>(request: &Request<'a>, new: &ServiceSpec) -> Option<Cow<'a, R
 /// Notes that a global service matches no node, and so has no task after the deploy.
 fn note_no_node(request: &Request, new: &ServiceSpec, pair: Option<&Pair>, change: &mut Change) {
     let Some(cluster) = request.cluster else { return };
-    let is_global = matches!(new.mode, Mode::Global(_) | Mode::GlobalJob(_));
+    let is_global = new.mode.is_per_node();
     if !is_global || cluster.nodes.is_empty() || shortfall::matching_nodes(new, cluster) > 0 {
         return;
     }

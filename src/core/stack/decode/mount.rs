@@ -6,6 +6,7 @@ use crate::stack::decode::{Decoder, Fields};
 use crate::stack::fact::Fact;
 use crate::stack::fault::Misread;
 use crate::stack::model::{Mount, Text, VolumeOptions, is_true, text};
+use crate::value::keyword::MountType;
 use crate::value::{Part, mount, path};
 use crate::yaml::{Node, Value};
 
@@ -74,7 +75,7 @@ impl Decoder<'_> {
         // The name of a volume has no slash, so `${DATA}/shop` is a path.
         let source_text = text(source);
         let is_path = place.is_unset() && source_text.starts_with('$') && source_text.contains('/');
-        let kind = if is_path { "bind" } else { parsed };
+        let kind = if is_path { MountType::Bind.as_str() } else { parsed };
 
         let place = match source {
             Some(source) if self.is_unknown(place) => source.place,
@@ -126,7 +127,7 @@ impl Decoder<'_> {
     /// service.
     pub(super) fn resolve_bind_sources(&mut self, mounts: &mut [Mount]) {
         for mount in mounts {
-            if text(mount.kind.as_ref()) != "bind" {
+            if !mount.has_type(MountType::Bind) {
                 continue;
             }
             match &mut mount.source {

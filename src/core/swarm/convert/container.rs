@@ -250,7 +250,7 @@ impl Converter<'_> {
         key: &str,
         configs: &[ConfigReference],
     ) -> Result<String, CredentialFault> {
-        let names = [key, &self.scoped(key)];
+        let names = [key, &self.namespace.name_of(key)];
         let found =
             configs.iter().find(|it| it.runtime.is_some() && names.contains(&it.name.as_str()));
         found

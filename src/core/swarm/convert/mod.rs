@@ -17,6 +17,7 @@ use rustc_hash::FxHashMap;
 use crate::source::{Files, Named, Place};
 use crate::stack::{Fact, FileObject, Network, Problem, Stack, Step, Volume};
 use crate::swarm::spec::Specs;
+use crate::value::namespace::Namespace;
 use crate::value::release::Release;
 
 /// The label that names the stack that an object belongs to.
@@ -64,7 +65,7 @@ pub struct Input<'a> {
 pub fn convert(input: &Input) -> (Specs, Vec<Problem>) {
     let mut converter = Converter {
         stack: input.stack,
-        namespace: input.namespace,
+        namespace: Namespace(input.namespace),
         existing: input.existing,
         disk: input.disk,
         read_data: input.read_data,
@@ -89,7 +90,7 @@ pub fn check_name(namespace: &str) -> Option<Problem> {
 
 struct Converter<'a> {
     stack: &'a Stack,
-    namespace: &'a str,
+    namespace: Namespace<'a>,
     existing: &'a Existing,
     disk: &'a dyn Files,
     read_data: bool,
@@ -146,19 +147,14 @@ impl Converter<'_> {
         specs
     }
 
-    /// Prefixes `name` with the stack's name.
-    fn scoped(&self, name: &str) -> String {
-        format!("{}_{name}", self.namespace)
-    }
-
     /// Returns the name in the swarm of the definition `key`, whose own `name` overrides it.
     fn full_name(&self, key: &str, name: Option<&crate::stack::model::Text>) -> String {
         name.filter(|it| !it.value.is_empty())
-            .map_or_else(|| self.scoped(key), |it| it.value.clone())
+            .map_or_else(|| self.namespace.name_of(key), |it| it.value.clone())
     }
 
     fn namespace_label(&self, mut labels: BTreeMap<String, String>) -> BTreeMap<String, String> {
-        labels.insert(NAMESPACE_LABEL.to_owned(), self.namespace.to_owned());
+        labels.insert(NAMESPACE_LABEL.to_owned(), self.namespace.0.to_owned());
         labels
     }
 

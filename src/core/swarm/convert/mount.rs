@@ -9,6 +9,7 @@ use crate::swarm::spec::{
     BindOptions, ClusterOptions, ImageOptions, Mount as MountSpec, TmpfsOptions, VolumeDriver,
     VolumeOptions,
 };
+use crate::value::keyword::MountType;
 
 impl Converter<'_> {
     pub(super) fn mounts(&mut self, service: &Named<Service>) -> Vec<MountSpec> {
@@ -24,10 +25,11 @@ impl Converter<'_> {
 
     /// Converts a mount with the options of its type. Fails if its source or options do not fit the type.
     fn mount(&self, mount: &Mount) -> Result<MountSpec, Box<Fact>> {
-        let kind = text(mount.kind.as_ref());
+        let kind = MountType::in_stack_file(text(mount.kind.as_ref()))
+            .ok_or(Fact::MountMismatch { reason: MountFault::Type })?;
         let source = text(mount.source.as_ref());
         let mut spec = MountSpec {
-            kind: kind.to_owned(),
+            kind: owned(mount.kind.as_ref()),
             source: source.to_owned(),
             target: owned(mount.target.as_ref()),
             read_only: is_true(&mount.read_only),
@@ -40,27 +42,24 @@ impl Converter<'_> {
             .map_err(|reason| Fact::MountMismatch { reason })?;
 
         match kind {
-            "" | "volume" => self.volume(mount, &mut spec)?,
-            "bind" | "npipe" => {
+            MountType::Volume => self.volume(mount, &mut spec)?,
+            MountType::Bind | MountType::NamedPipe => {
                 spec.bind_options = mount.bind.as_ref().map(|it| BindOptions {
                     propagation: owned(it.as_ref()),
                     ..BindOptions::default()
                 });
             }
-            "tmpfs" => {
+            MountType::Tmpfs => {
                 spec.tmpfs_options = mount
                     .tmpfs
                     .map(|size_bytes| TmpfsOptions { size_bytes, ..TmpfsOptions::default() });
             }
-            "cluster" => self.cluster(source, &mut spec)?,
-            "image" => {
+            MountType::Cluster => self.cluster(source, &mut spec)?,
+            MountType::Image => {
                 spec.image_options = mount
                     .image
                     .as_ref()
                     .map(|it| ImageOptions { subpath: owned(it.subpath.as_ref()) });
-            }
-            _ => {
-                return Err(Box::new(Fact::MountMismatch { reason: MountFault::Type }));
             }
         }
         Ok(spec)
@@ -147,28 +146,28 @@ fn place_of_error(mount: &Mount) -> Place {
 }
 
 /// Checks that a mount has a source if its type requires one, and no source if its type forbids it.
-fn check_source(source: &str, kind: &str) -> Result<(), MountFault> {
+fn check_source(source: &str, kind: MountType) -> Result<(), MountFault> {
     match kind {
-        "tmpfs" if !source.is_empty() => Err(MountFault::SourceOfTmpfs),
-        "bind" | "npipe" | "cluster" | "image" if source.is_empty() => {
-            Err(MountFault::NoSource { kind: kind.to_owned() })
+        MountType::Tmpfs if !source.is_empty() => Err(MountFault::SourceOfTmpfs),
+        MountType::Bind | MountType::NamedPipe | MountType::Cluster | MountType::Image
+            if source.is_empty() =>
+        {
+            Err(MountFault::NoSource { kind: kind.as_str().to_owned() })
         }
         _ => Ok(()),
     }
 }
 
 /// Checks for options that belong to a different mount type, in the same order as Docker.
-fn check_options(mount: &Mount, kind: &str) -> Result<(), MountFault> {
+fn check_options(mount: &Mount, kind: MountType) -> Result<(), MountFault> {
     let order: &[&'static str] = match kind {
-        "" | "volume" => &["images", "tmpfs", "bind", "cluster"],
-        "bind" => &["volume", "image", "tmpfs", "cluster"],
-        "tmpfs" => &["bind", "volume", "image", "cluster"],
-        "npipe" => &["volume", "image", "tmpfs"],
-        "cluster" => &["tmpfs", "bind", "volume"],
-        "image" => &["volume", "bind", "tmpfs", "cluster"],
-        _ => &[],
+        MountType::Volume => &["images", "tmpfs", "bind", "cluster"],
+        MountType::Bind => &["volume", "image", "tmpfs", "cluster"],
+        MountType::Tmpfs => &["bind", "volume", "image", "cluster"],
+        MountType::NamedPipe => &["volume", "image", "tmpfs"],
+        MountType::Cluster => &["tmpfs", "bind", "volume"],
+        MountType::Image => &["volume", "bind", "tmpfs", "cluster"],
     };
-    let kind = if kind.is_empty() { "volume" } else { kind };
 
     for options in order {
         let written = match *options {
@@ -179,7 +178,7 @@ fn check_options(mount: &Mount, kind: &str) -> Result<(), MountFault> {
             _ => mount.cluster,
         };
         if written {
-            return Err(MountFault::Options { options, kind: kind.to_owned() });
+            return Err(MountFault::Options { options, kind: kind.as_str().to_owned() });
         }
     }
     Ok(())

@@ -7,9 +7,9 @@ use crate::stack::model::{Service, UpdateConfig, text};
 use crate::swarm::convert::task::{log_driver, placement};
 use crate::swarm::convert::{Converter, IMAGE_LABEL, map, owned};
 use crate::swarm::spec::{
-    EndpointSpec, GlobalMode, JobMode, Mode, PortConfig, ReplicatedMode, ServiceSpec, TaskSpec,
-    UpdateConfig as UpdateSpec,
+    EndpointSpec, GlobalMode, Mode, PortConfig, ServiceSpec, TaskSpec, UpdateConfig as UpdateSpec,
 };
+use crate::value::keyword::ServiceMode;
 use crate::value::release::Release;
 
 impl Converter<'_> {
@@ -44,7 +44,7 @@ impl Converter<'_> {
         labels.insert(IMAGE_LABEL.to_owned(), owned(service.image.as_ref()));
 
         ServiceSpec {
-            name: self.scoped(&service.name.value),
+            name: self.namespace.name_of(&service.name.value),
             labels,
             task_template: TaskSpec {
                 container_spec,
@@ -67,20 +67,16 @@ impl Converter<'_> {
         let Some(deploy) = &service.deploy else { return Mode::default() };
         let replicas = deploy.replicas.as_ref().map(|it| it.value);
         let mode = text(deploy.mode.as_ref());
-        let job = JobMode { max_concurrent: replicas, total_completions: replicas };
         let place = deploy.mode.as_ref().map_or(deploy.place, |it| it.place);
 
-        match (mode, &deploy.replicas) {
-            ("global" | "global-job", Some(replicas)) => {
+        match (ServiceMode::in_stack_file(mode), &deploy.replicas) {
+            (Some(ServiceMode::Global | ServiceMode::GlobalJob), Some(replicas)) => {
                 let fact = Fact::ReplicasWithoutReplicated { mode: mode.to_owned() };
                 self.refuse(fact, replicas.place);
                 Mode::Global(GlobalMode {})
             }
-            ("global", None) => Mode::Global(GlobalMode {}),
-            ("global-job", None) => Mode::GlobalJob(GlobalMode {}),
-            ("" | "replicated", _) => Mode::Replicated(ReplicatedMode { replicas }),
-            ("replicated-job", _) => Mode::ReplicatedJob(job),
-            _ => {
+            (Some(kind), _) => Mode::new(kind, replicas),
+            (None, _) => {
                 let fact = Fact::UnknownMode { mode: mode.to_owned() };
                 self.refuse(fact, place);
                 Mode::default()

@@ -1,6 +1,7 @@
 //! Mounts and their options.
 
 use crate::swarm::spec::{Map, is_empty};
+use crate::value::keyword::MountType;
 use serde::{Deserialize, Serialize};
 
 /// A mount in a container.
@@ -30,6 +31,19 @@ pub struct Mount {
     pub tmpfs_options: Option<TmpfsOptions>,
     #[serde(skip_serializing_if = "is_empty")]
     pub cluster_options: Option<ClusterOptions>,
+}
+
+#[doc(hidden)]
+impl Mount {
+    /// Returns the type, or `None` if it is empty or invalid.
+    pub fn mount_type(&self) -> Option<MountType> {
+        MountType::parse(&self.kind)
+    }
+
+    /// Whether the mount has this type. An empty type matches none.
+    pub fn has_type(&self, kind: MountType) -> bool {
+        self.mount_type() == Some(kind)
+    }
 }
 
 /// Options for a bind mount.

@@ -1,6 +1,7 @@
 //! The spec of a service, with its mode and endpoints.
 
 use crate::swarm::spec::{Map, TaskSpec, UpdateConfig, is_empty, nullable};
+use crate::value::keyword::ServiceMode;
 use serde::{Deserialize, Serialize};
 
 /// The request body for creating or updating a service.
@@ -23,6 +24,14 @@ pub struct ServiceSpec {
     pub endpoint_spec: Option<EndpointSpec>,
 }
 
+#[doc(hidden)]
+impl ServiceSpec {
+    /// Whether an update starts each new task before it stops the old one.
+    pub fn starts_first(&self) -> bool {
+        self.update_config.as_ref().is_some_and(UpdateConfig::starts_first)
+    }
+}
+
 /// The scheduling mode of a service.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Mode {
@@ -42,6 +51,36 @@ impl Mode {
     /// Whether the tasks run to completion.
     pub fn is_job(&self) -> bool {
         matches!(self, Self::ReplicatedJob(_) | Self::GlobalJob(_))
+    }
+
+    /// Whether each eligible node gets one task, as in a global service or a global job.
+    #[doc(hidden)]
+    pub fn is_per_node(&self) -> bool {
+        matches!(self, Self::Global(_) | Self::GlobalJob(_))
+    }
+
+    /// Returns the mode without its number of tasks.
+    #[doc(hidden)]
+    pub fn kind(&self) -> ServiceMode {
+        match self {
+            Self::Replicated(_) => ServiceMode::Replicated,
+            Self::Global(_) => ServiceMode::Global,
+            Self::ReplicatedJob(_) => ServiceMode::ReplicatedJob,
+            Self::GlobalJob(_) => ServiceMode::GlobalJob,
+        }
+    }
+
+    /// Converts the keys `mode` and `replicas`. The global modes ignore `replicas`.
+    pub(crate) fn new(kind: ServiceMode, replicas: Option<u64>) -> Self {
+        match kind {
+            ServiceMode::Replicated => Self::Replicated(ReplicatedMode { replicas }),
+            ServiceMode::Global => Self::Global(GlobalMode {}),
+            ServiceMode::ReplicatedJob => Self::ReplicatedJob(JobMode {
+                max_concurrent: replicas,
+                total_completions: replicas,
+            }),
+            ServiceMode::GlobalJob => Self::GlobalJob(GlobalMode {}),
+        }
     }
 }
 

@@ -1,6 +1,7 @@
 //! The settings for updates and rollbacks.
 
 use crate::swarm::spec::is_empty;
+use crate::value::keyword::UpdateOrder;
 use serde::{Deserialize, Serialize};
 
 /// The pace of an update, and what to do when it fails.
@@ -20,6 +21,14 @@ pub struct UpdateConfig {
     pub max_failure_ratio: f32,
     /// `stop-first` or `start-first`; empty is `stop-first`.
     pub order: String,
+}
+
+#[doc(hidden)]
+impl UpdateConfig {
+    /// Whether each new task starts before the old one stops.
+    pub fn starts_first(&self) -> bool {
+        UpdateOrder::parse(&self.order) == Some(UpdateOrder::StartFirst)
+    }
 }
 
 /// Serializes an `f32` as Go does: with the shortest digits that round-trip, and without a fraction

@@ -12,6 +12,8 @@ use crate::swarm::facts::SpecFacts;
 use crate::swarm::spec::{ContainerSpec, ServiceSpec, Specs};
 use crate::swarm::unknown::{CONSTRAINTS, MODE, PORTS, Part, Unknowns};
 use crate::value::constraint;
+use crate::value::keyword::MountType;
+use crate::value::namespace::Namespace;
 
 /// Moves the unknown values of a converted stack from its specs to `facts`.
 pub fn withdraw(stack: &Stack, namespace: &str, specs: &mut Specs, facts: &mut SpecFacts) {
@@ -211,7 +213,8 @@ impl<'a> Withdrawal<'a> {
     /// Adds a part for a mount whose type, volume or flags are unknown. Returns whether it did.
     fn mount(&mut self, mount: &Mount) -> bool {
         let source = text(mount.source.as_ref());
-        let is_volume = matches!(text(mount.kind.as_ref()), "" | "volume");
+        let is_volume =
+            MountType::in_stack_file(text(mount.kind.as_ref())) == Some(MountType::Volume);
         let is_short_bind = mount.short && !is_volume;
         let target = text(mount.target.as_ref());
         let driver = self.drivers.get(source).copied();
@@ -227,7 +230,7 @@ impl<'a> Withdrawal<'a> {
         let source = if !self.names.are_in(source) {
             String::new()
         } else if is_volume && !source.starts_with('$') {
-            format!("{}_{source}", self.namespace)
+            Namespace(self.namespace).name_of(source)
         } else {
             source.to_owned()
         };

@@ -3,6 +3,7 @@
 use swarm_plan_core::secret::Gravity;
 use swarm_plan_core::source::{SourceId, Span};
 use swarm_plan_core::stack::exposure::{self, Section};
+use swarm_plan_core::value::keyword::MountType;
 use swarm_plan_core::value::{path, size};
 use swarm_plan_core::yaml::{Node, Value};
 
@@ -61,7 +62,7 @@ const IMAGE_MOUNT: Topic = (
 
 /// A mount as it is written, with its variables.
 struct Mount {
-    kind: String,
+    kind: Option<MountType>,
     source: String,
     target: String,
     is_read_only: bool,
@@ -92,14 +93,15 @@ impl Converter<'_, '_> {
             let mount = self.read_mount(&item);
             let span = item.span();
             targets.push(self.expand(&mount.target));
-            if mount.kind == "bind" && self.as_config(&mount, span, service, root) {
+            if mount.kind == Some(MountType::Bind) && self.as_config(&mount, span, service, root) {
                 continue;
             }
 
             self.mount_options(&mut item)?;
-            if mount.kind == "image" {
+            if mount.kind == Some(MountType::Image) {
                 self.decide("volumes", span, &mount.source, IMAGE_MOUNT);
-            } else if mount.kind == "volume" && self.expand(&mount.source).is_empty() {
+            } else if mount.kind == Some(MountType::Volume) && self.expand(&mount.source).is_empty()
+            {
                 self.decide("volumes", span, &mount.target, ANONYMOUS);
             } else if self.is_local(&mount, span, root)? {
                 let shown = format!("{}:{}", mount.source, mount.target);
@@ -118,12 +120,12 @@ impl Converter<'_, '_> {
     /// Whether the data of a mount is on one node only. Fails if its volume is not declared.
     fn is_local(&self, mount: &Mount, span: Span, root: &Node) -> Result<bool, Invalid> {
         let source = self.expand(&mount.source);
-        match mount.kind.as_str() {
-            "bind" => {
+        match mount.kind {
+            Some(MountType::Bind) => {
                 let path = std::path::Path::new(&source);
                 Ok(source != "/" && !ON_EVERY_NODE.iter().any(|it| path.starts_with(it)))
             }
-            "volume" => {
+            Some(MountType::Volume) => {
                 let volume = nodes::get(root, &["volumes", &source]).ok_or_else(|| {
                     Invalid::at(span, format!("the volume `{}` is not declared", mount.source))
                 })?;
@@ -145,7 +147,11 @@ impl Converter<'_, '_> {
             && !mount.source.ends_with('/')
             && path.extension().is_none_or(|it| it != "d");
 
-        if mount.kind == "bind" && is_missing && !is_file && !mount.source.contains(['$', ':']) {
+        if mount.kind == Some(MountType::Bind)
+            && is_missing
+            && !is_file
+            && !mount.source.contains(['$', ':'])
+        {
             let is_absolute = mount.source.starts_with(['/', '~']);
             let shown = if is_absolute { path.display().to_string() } else { self.shown(&path) };
             self.steps.insert(Step::Directory(shown));
@@ -163,7 +169,7 @@ impl Converter<'_, '_> {
     fn read_mount(&self, item: &Node) -> Mount {
         let Some(text) = item.as_text() else {
             let written = |key| item.get(key).and_then(tree::scalar_text).unwrap_or_default();
-            let kind = self.value(item.get("type"));
+            let kind = MountType::parse(&self.value(item.get("type")));
             let is_read_only = self.value(item.get("read_only")) == "true";
             return Mount {
                 kind,
@@ -179,7 +185,7 @@ impl Converter<'_, '_> {
             // A Windows path, or a variable that holds several fields.
             _ if self.expand(text).contains(':') => {
                 return Mount {
-                    kind: String::new(),
+                    kind: None,
                     source: String::new(),
                     target: text.to_owned(),
                     is_read_only: false,
@@ -192,7 +198,7 @@ impl Converter<'_, '_> {
         let is_windows_path = value.contains(':') || value.len() == 1;
         let is_path = value.starts_with(['.', '/', '~', '\\']) || is_windows_path;
         Mount {
-            kind: if is_path { "bind" } else { "volume" }.to_owned(),
+            kind: Some(if is_path { MountType::Bind } else { MountType::Volume }),
             source: source.to_owned(),
             target: target.to_owned(),
             is_read_only: self.expand(options).split(',').any(|it| it == "ro"),
@@ -346,7 +352,7 @@ impl Converter<'_, '_> {
             }
 
             let span = target.span();
-            let keys = [("type", nodes::text("tmpfs", span)), ("target", target)];
+            let keys = [("type", nodes::text(MountType::Tmpfs.as_str(), span)), ("target", target)];
             let mut mount = nodes::mapping(keys, span);
             if let Some(size) = size {
                 nodes::set(&mut mount, &["tmpfs", "size"], size);

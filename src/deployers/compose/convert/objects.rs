@@ -2,6 +2,7 @@
 
 use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::Object;
+use swarm_plan_core::value::namespace::Namespace;
 use swarm_plan_core::yaml::{Entry, Node, Value};
 
 use crate::deployers::command::{Command, SwarmSelection};
@@ -182,7 +183,7 @@ impl Converter<'_, '_> {
     /// Leaves only `name` and `external` of an object. Without a name, it gets the one that the stack would give it.
     fn make_external(&self, object: &mut Entry, span: Span) {
         if object.node.get("name").is_none() {
-            let name = nodes::text(format!("{}_{}", self.name, object.key.text), span);
+            let name = nodes::text(Namespace(&self.name).name_of(&object.key.text), span);
             nodes::set(&mut object.node, &["name"], name);
         }
         tree::retain(&mut object.node, |it| it.key.text == "name");

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use swarm_plan_core::source::Span;
 use swarm_plan_core::swarm::lifetime::one_shot_word;
+use swarm_plan_core::value::keyword::ServiceMode;
 use swarm_plan_core::value::shlex;
 use swarm_plan_core::yaml::{Entry, Node};
 
@@ -247,7 +248,8 @@ impl Converter<'_, '_> {
         let path = ["deploy", "restart_policy", "condition"];
         let restart = self.value(service.get("restart"));
         let written = self.value(nodes::get(service, &path));
-        let is_job = self.value(nodes::get(service, &["deploy", "mode"])).ends_with("-job");
+        let is_job =
+            ServiceMode::looks_like_job(&self.value(nodes::get(service, &["deploy", "mode"])));
         let would_never_end = is_awaited && written == "any";
         let keeps_written_condition = !written.is_empty() && !would_never_end;
         if is_job || keeps_written_condition {
@@ -293,7 +295,11 @@ impl Converter<'_, '_> {
             .all(|it| nodes::get(service, &["deploy", it]).is_none());
         if is_open && (is_awaited || one_shot_word(&words).is_some()) {
             let span = service.span().part(0, 0);
-            nodes::set(service, &["deploy", "mode"], nodes::text("replicated-job", span));
+            nodes::set(
+                service,
+                &["deploy", "mode"],
+                nodes::text(ServiceMode::ReplicatedJob.as_str(), span),
+            );
             self.translated("mode", span, "the service becomes a job, which each deploy runs once");
         }
     }

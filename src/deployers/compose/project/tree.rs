@@ -3,6 +3,7 @@
 use std::path::Path;
 
 use swarm_plan_core::source::{Sources, clean};
+use swarm_plan_core::value::keyword::MountType;
 use swarm_plan_core::value::path::is_absolute;
 use swarm_plan_core::yaml::{Entry, Key, Map, Node, Value};
 
@@ -150,7 +151,7 @@ impl Paths<'_> {
         }
 
         for mount in tree::items_mut(service, "volumes") {
-            let is_bind = self.value(mount.get("type")) == "bind";
+            let is_bind = MountType::parse(&self.value(mount.get("type"))) == Some(MountType::Bind);
             if is_bind && let Some(source) = tree::get_mut(mount, &["source"]) {
                 self.rebase(source, directory);
             } else if mount.as_text().is_some_and(|it| fields(it).len() > 1)

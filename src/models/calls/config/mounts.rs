@@ -6,6 +6,7 @@ use swarm_plan_core::source::Place;
 use swarm_plan_core::stack::field::known_items;
 use swarm_plan_core::stack::model::{self, FileReference, is_true, text};
 use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::value::keyword::MountType;
 
 /// The directory of secrets whose target is a bare name.
 const SECRETS: &str = "/run/secrets/";
@@ -46,7 +47,7 @@ impl<'a> Mount<'a> {
             path.starts_with(&stack.working_dir)
                 || stack.unknown.files.repository.as_ref().is_some_and(|it| path.starts_with(it))
         };
-        let is_bind = text(mount.kind.as_ref()) == "bind";
+        let is_bind = mount.has_type(MountType::Bind);
         let source = known_items(&mount.source)
             .map(|it| it.as_str())
             .find(|it| is_bind && is_in_repository(Path::new(it)));

@@ -9,6 +9,7 @@ use swarm_plan_core::image;
 use swarm_plan_core::stack::field::known_items;
 use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::neighbors::{NeighborService, NeighborStack, Tie};
+use swarm_plan_core::value::namespace::Namespace;
 
 use crate::repository::discovery::neighbors::Home;
 use crate::repository::discovery::words::{EnvironmentSet, environment, words};
@@ -123,7 +124,7 @@ impl StackTraits {
             full_names: stack
                 .services
                 .iter()
-                .map(|it| numbers.of(&format!("{}_{}", stack.name, it.service.name.value)))
+                .map(|it| numbers.of(&Namespace(&stack.name).name_of(&it.service.name.value)))
                 .collect(),
         }
     }
