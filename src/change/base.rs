@@ -55,7 +55,7 @@ impl Past {
 impl Base {
     /// Pairs the stacks of an `earlier` commit with those of `today`.
     ///
-    /// `project` is the result of today's discovery, and is given only for the first parent of a change. That parent
+    /// `project_if_first_parent` is the result of today's discovery, or `None` for the other parents of a merge. The first
     /// decides which stacks were removed, and adds to `today` those that discovery has merely lost track of.
     ///
     /// # Errors
@@ -65,7 +65,7 @@ impl Base {
         mut earlier: EarlierProject,
         request: &Request,
         today: &mut Stacks,
-        mut project: Option<&mut Project>,
+        mut project_if_first_parent: Option<&mut Project>,
     ) -> Result<Self, Error> {
         let mut old_deploys = earlier.deploys()?;
         let mut predecessors =
@@ -76,8 +76,9 @@ impl Base {
         // An unmatched stack is either gone, or a new typo hides it from discovery. In that case, it is still checked.
         let mut missing = Vec::new();
         for index in request.directory.iter().flat_map(|it| earlier.unmatched_below(it)) {
-            let hidden =
-                project.as_mut().and_then(|it| hidden_stack(&old_deploys[index], today, it));
+            let hidden = project_if_first_parent
+                .as_mut()
+                .and_then(|it| hidden_stack(&old_deploys[index], today, it));
             if let Some(mut deploy) = hidden {
                 (request.apply_options)(&mut deploy);
                 today.chosen.push(deploy);
@@ -88,7 +89,7 @@ impl Base {
         }
 
         let mut removed = Vec::new();
-        if let Some(project) = project {
+        if let Some(project) = project_if_first_parent {
             for &index in &missing {
                 // If another deploy certainly has its name, the stack is updated from other files and not removed.
                 let reuse = name_reuse(&old_deploys[index], today, &predecessors, project);
@@ -300,7 +301,7 @@ fn name_reuse(
             return NameReuse::Certain;
         }
 
-        // So can `docker stack deploy "$NAME"`, and whoever deploys a stack file that was just added.
+        // The old name might also be used by `docker stack deploy "$NAME"`, or for a stack file that was just added.
         let is_added = predecessors.get(index).is_some_and(|it| !matches!(it, Past::SameStack(_)));
         let could_have_any_name = has_inferred_name(new) && (is_added || new.script().is_some());
         is_possible |= has_same_name || could_have_any_name;

@@ -207,7 +207,7 @@ fn observe(inputs: &Inputs, old: &OldState, prepared: &Prepared, diff: &Diff) ->
     // If the whole repository was compared with a commit, that has already found the changed routes and lost inputs.
     let of_repository = old.effect.as_ref().map(|it| &it.facts);
     let mut facts = of_repository.cloned().unwrap_or_default();
-    // The user asks what changes, unlike in `check --live`.
+    // This tells the rules that the change itself is under review. `check --live` also has a diff, but leaves it unset.
     facts.is_asked = true;
     facts.is_inventory_half_read = prepared.context.is_inventory_half_read;
     facts.base_note = old.fixed_rejection.as_ref().and_then(FixedRejection::note);
@@ -228,7 +228,9 @@ fn observe(inputs: &Inputs, old: &OldState, prepared: &Prepared, diff: &Diff) ->
     }
     // Look for edits that leave the specs as they are: a new default that the shell overrides, or a line of a template.
     facts.overridden = inputs.overridden_edits(stack, old_inputs);
-    if !diff.running.services.is_empty() {
+    // If the old version had no services, the diff creates everything and so omits nothing.
+    let had_services = !diff.running.services.is_empty();
+    if had_services {
         facts.unshown_edits = inputs.unshown_edits(stack, old_inputs, diff);
     }
     facts

@@ -102,6 +102,7 @@ pub(crate) fn consequences(
         Consequences::of(outcome, inputs.cluster.is_some())
     });
 
+    // If Docker rejects the new files, the deploy fails. The edits are still judged if it rejected the old files too.
     judged.unwrap_or_else(|_| Consequences {
         findings: judge_refused(inputs, old, Rules::AssumedChange, |_, findings| findings)
             .unwrap_or_default(),
@@ -186,6 +187,7 @@ impl Base {
         effect: Effect,
         today: &Workspace,
     ) -> Option<Consequences> {
+        // Read the old stack files with today's inventory, so that both versions run on the same nodes.
         let inventories = Arc::clone(&today.inventories);
         let on_same_nodes = Workspace { inventories, ..self.stacks.workspace.clone() };
         let mut old = match self.before(index, new) {

@@ -60,7 +60,7 @@ impl Change {
         let mut difference = self.compare_with_first_base(today, report);
         // In a merge, a finding is not new if any parent has it. All else is relative to the first parent.
         for base in self.bases.iter_mut().skip(1) {
-            let (earlier, fully_checked) = base.report(today, report, &self.relations);
+            let (earlier, fully_checked) = base.check(today, report, &self.relations);
             base.subtract(&earlier, &fully_checked, report, &self.relations);
         }
 
@@ -79,7 +79,7 @@ impl Change {
         let Some(base) = self.bases.first_mut() else { return difference };
 
         // Decide which findings are new, and count those that the change fixes.
-        let (earlier, fully_checked) = base.report(today, report, relations);
+        let (earlier, fully_checked) = base.check(today, report, relations);
         let mut gone = base.subtract(&earlier, &fully_checked, report, relations);
         self.keep_hidden_findings_old(&earlier, today, report);
         let base = &self.bases[0];
@@ -257,8 +257,9 @@ impl Base {
             facts.fixes_rejection = fixes_rejection(old, new);
             facts.destination = destination::between(old_deploy, new_deploy);
             facts.earlier_name = old_deploy.other_inferred_name(new_deploy).cloned();
-            // If today's script runs `docker stack rm` first, that is an addition unless the old script did so too.
-            facts.adds_removal = old_deploy.method.removal.is_none();
+            // `adds_removal` is only read if today's script runs `docker stack rm` first, so that needs no test here.
+            let was_removed_first = old_deploy.method.removal.is_some();
+            facts.adds_removal = !was_removed_first;
         }
 
         let label = |(index, error): (usize, _)| (self.stacks.chosen[index].label(), error);

@@ -169,6 +169,7 @@ impl Draft {
             .unwrap_or(bare);
         (request.apply_options)(&mut deploy);
 
+        // First place the finding in the real text, which has the ignore comments.
         let mut sources = Sources::default();
         let id = sources.add(name, text);
         let source = sources.get(id);
@@ -178,7 +179,7 @@ impl Draft {
         let mut finding = finding_in_file(self.diagnostic, &sources, &deploy.levels)?;
         finding.doubt = self.doubt;
 
-        // The secrets of such a file are not located, so a report gets only the words of the deploy command.
+        // Then reduce the text to the deploy command. We cannot mask the secrets in the rest of such a file.
         let (before, command) = split_command(&source.text[range]);
         // Padding keeps the command at its line and column.
         let padding = "\n".repeat(line) + &" ".repeat(before.chars().count());

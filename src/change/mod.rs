@@ -145,6 +145,7 @@ impl Change {
         let revisions = request.open_revisions(today, &project.root)?;
         debug_log::bases(&revisions);
         let mut change = Self::of_paths(request, revisions.first().cloned(), today, project);
+        // The following steps load each stack several times, so keep the parsed stacks in the cache.
         today.workspace.memory = Arc::new(Memory::of_whole_stacks());
         change.relate_by_paths(today);
 
@@ -156,10 +157,10 @@ impl Change {
             change.relate_to_first_base(today);
         }
 
-        // Update the list of what was not checked. A file that discovery now skips is not on it if its stack was
-        // added from the base, but the missing file of a broken deploy command is.
+        // The files of the added stacks will be checked after all, so they do not belong under "Not checked".
         let checked_files = || today.chosen.iter().flat_map(|it| &it.files);
         change.gaps.remove_files(|file| checked_files().any(|it| it == file));
+        // A stack file that a script deploys, but that no longer exists, does belong there.
         change.gaps.add_commands(&change.broken);
 
         // Findings that belong to no current stack, such as those about a broken script or a removed stack, are only
@@ -173,7 +174,7 @@ impl Change {
         Ok(change)
     }
 
-    /// Finds the paths that differ from `base`. Those whose effect on the deploys is unknown become gaps.
+    /// Starts the analysis by finding the paths that differ from `base`. The stacks are paired later.
     fn of_paths(
         request: &Request,
         base: Option<Arc<Revision>>,
@@ -184,13 +185,18 @@ impl Change {
             .clone()
             .map(|it| Arc::new(BaseBranch::new(&project.root, it, request.settings.clone())));
         let mut paths = ChangedPaths::new(request, &project.root, base);
-        let mut unread = paths.trace(project, &mut today.chosen);
-        unread.retain(|file| request.directory.as_ref().is_some_and(|it| file.starts_with(it)));
+        let mut with_unknown_effect = paths.record_changed_files(project, &mut today.chosen);
+
+        // These files belong to no stack. They are listed under "Not checked" if they are in the compared directory, and
+        // are irrelevant if the user has named specific stacks instead.
+        with_unknown_effect.retain(|file| {
+            request.directory.as_ref().is_some_and(|directory| file.starts_with(directory))
+        });
 
         let mut gaps = NotChecked::default();
         gaps.add(
             Kind::ChangedFiles,
-            unread.into_iter().map(|it| relative(it).display().to_string()),
+            with_unknown_effect.into_iter().map(|it| relative(it).display().to_string()),
         );
 
         Self {

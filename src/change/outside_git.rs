@@ -25,10 +25,10 @@ impl Inputs {
     /// the caller overrides it. Returns the first use of each such variable.
     pub(crate) fn overridden_edits(&self, stack: &Stack, old: &Self) -> Vec<VariableUse> {
         let shell = variables::of_process();
-        // A variable can only be overridden if its effective value is the same in both versions.
+        // The caller overrides a variable in the shell or with `--env-file`, which gives both versions the same value.
         let may_be_overridden = |used: &&VariableUse| {
-            let caller_may_set =
-                shell.contains_key(&used.name) || !self.deploy.env_files.is_empty();
+            let has_named_env_files = !self.deploy.env_files.is_empty();
+            let caller_may_set = shell.contains_key(&used.name) || has_named_env_files;
             let value = self.environment.get(&used.name);
             caller_may_set && value.is_some() && value == old.environment.get(&used.name)
         };
@@ -39,8 +39,9 @@ impl Inputs {
             return uses;
         }
 
-        let before = old.committed_variables();
-        let after = self.committed_variables();
+        let old_committed = old.committed_variables();
+        let new_committed = self.committed_variables();
+        // The old stack is only parsed if there are defaults to compare.
         let old_uses = if uses.iter().any(|it| it.has_default) {
             old.clone().load().variables
         } else {
@@ -49,9 +50,10 @@ impl Inputs {
 
         let mut seen = BTreeSet::new();
         uses.retain(|used| {
-            let is_edited = match (before.get(&used.name), after.get(&used.name)) {
+            let is_edited = match (old_committed.get(&used.name), new_committed.get(&used.name)) {
+                // The repository has at most a default, which can change from `${TAG:-1}` to `${TAG:-2}`.
                 (None, None) => used.has_default && self.has_new_default(used, &old_uses, old),
-                // The repository now writes down what the caller passes.
+                // Adding `TAG=2` to the repository does not count if the caller passes `TAG=2` too.
                 (None, after) => after != self.environment.get(&used.name),
                 (before, after) => before != after,
             };
@@ -76,40 +78,47 @@ impl Inputs {
     /// `new` edits the content, the object is renamed to `config-${old VERSION}` in `running`, which `self` deployed.
     pub(super) fn rename_earlier_versions(&self, running: &mut Running, new: &Self) {
         let has_objects = !running.configs.is_empty() || !running.secrets.is_empty();
-        let is_committed = |it: &PathBuf| !self.tree().committed(&full_path(it)).is_empty();
-        if !has_objects
-            || !self.may_have_variable_names()
-            || !self.deploy.files.iter().any(is_committed)
-        {
+        // `diff old.yml new.yml` compares two files with the same variables, and has no earlier deploy.
+        let is_from_commit = || {
+            self.deploy.files.iter().any(|file| !self.tree().committed(&full_path(file)).is_empty())
+        };
+        if !has_objects || !self.may_have_variable_names() || !is_from_commit() {
             return;
         }
 
-        let before = self.clone().load();
-        let after = LazyCell::new(|| new.clone().load());
+        let old_stack = self.clone().load();
+        let new_stack = LazyCell::new(|| new.clone().load());
+        // We do not know the earlier value of a variable if Git has another one, or has it only in encrypted form.
         let committed = LazyCell::new(|| self.committed_variables());
-        // A value is from outside Git if the committed files set another, or if an encrypted env file has changed.
-        let is_hidden = self.deploy.has_hidden_values(self.tree());
-        let is_outside =
-            |variable: &str, value: &String| is_hidden || committed.get(variable) != Some(value);
+        let is_encrypted = self.deploy.has_changed_encrypted_values(self.tree());
+        let is_outside_git =
+            |variable: &str, value: &String| is_encrypted || committed.get(variable) != Some(value);
 
-        for (is_secret, objects, olds) in [
-            (false, &mut running.configs, &before.configs),
-            (true, &mut running.secrets, &before.secrets),
+        for (is_secret, objects, old_declarations) in [
+            (false, &mut running.configs, &old_stack.configs),
+            (true, &mut running.secrets, &old_stack.secrets),
         ] {
-            for old in olds {
-                let Some(earlier) = self.earlier_name(old, &before, is_outside) else { continue };
-                let name = text(old.value.name.as_ref());
-                let news = if is_secret { &after.secrets } else { &after.configs };
+            for declaration in old_declarations {
+                let Some(replacement) = self.earlier_name(declaration, &old_stack, is_outside_git)
+                else {
+                    continue;
+                };
+                let name = text(declaration.value.name.as_ref());
+                let new_declarations =
+                    if is_secret { &new_stack.secrets } else { &new_stack.configs };
                 let is_edited = objects.get(name).is_some_and(|object| {
-                    matches!(object.content, Content::Hash(..))
-                        && new.content_of(news, name).is_some_and(|it| it != object.content)
+                    let is_old_content_known = matches!(object.content, Content::Hash(..));
+                    is_old_content_known
+                        && new
+                            .content_of(new_declarations, name)
+                            .is_some_and(|content| content != object.content)
                 });
 
                 if is_edited && let Some(object) = objects.remove(name) {
                     for service in running.services.values_mut() {
-                        rename_references(&mut service.spec, is_secret, name, &earlier);
+                        rename_references(&mut service.spec, is_secret, name, &replacement);
                     }
-                    objects.insert(earlier, object);
+                    objects.insert(replacement, object);
                 }
             }
         }
@@ -175,18 +184,21 @@ impl StackReport {
         revision: &dyn Files,
     ) -> BTreeSet<String> {
         let text_of = |path: &PathBuf, files: &dyn Files| read::text(files, &full_path(path));
-        let is_outside = |file: &&PathBuf| {
+        let is_outside_git = |file: &&PathBuf| {
             let path = full_path(file);
-            revision.is_ignored(&path) || revision.size(&path).is_err() && !is_in_index(&path)
+            let is_untracked = || revision.size(&path).is_err() && !is_in_index(&path);
+            revision.is_ignored(&path) || is_untracked()
         };
 
         let mut names = self.outside_values.clone();
-        for text in deploy.all_env_files().filter(is_outside).filter_map(|it| text_of(it, &Disk)) {
+        for text in
+            deploy.all_env_files().filter(is_outside_git).filter_map(|it| text_of(it, &Disk))
+        {
             let assigned = shell_file::as_meant(&text).assignments.into_iter().map(|it| it.name);
             names.extend(assigned.filter(|it| self.variables.contains_key(it)));
         }
 
-        // A variable that is new in the stack had no value.
+        // If the change adds `${TAG}` to the stack, the earlier value of `TAG` does not matter.
         if !names.is_empty() {
             let old_text: String =
                 old.files.iter().filter_map(|it| text_of(it, revision)).collect();

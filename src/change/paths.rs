@@ -25,12 +25,12 @@ pub(super) struct ChangedPaths {
     pub is_commit: bool,
     /// The files through which today's stacks were found.
     pub searched: Arc<ReadAhead>,
-    /// Set by [`Self::trace`], if a changed file can reach a deploy.
+    /// Set by [`Self::record_changed_files`], if a changed file can reach a deploy.
     pub reach: Option<Arc<Reach>>,
     given: Option<BTreeSet<PathBuf>>,
     counts_scripts: bool,
     is_merge: bool,
-    /// Set by [`Self::trace`].
+    /// Set by [`Self::record_changed_files`].
     has_several_stacks: bool,
     /// The given documents whose commands are those of the base.
     prose: BTreeSet<PathBuf>,
@@ -82,6 +82,7 @@ impl ChangedPaths {
             root: root.to_owned(),
             is_commit: request.is_commit,
             searched: Arc::clone(&request.searched),
+            // Without a base, we cannot tell what was edited in a deploy script, so any edit affects its stacks.
             counts_scripts: request.counts_scripts || base.is_none(),
             base,
             given,
@@ -119,7 +120,7 @@ impl ChangedPaths {
     /// Returns the absolute paths of the changed files that might affect a deploy for which discovery has found no stack,
     /// such as a template from which a script generates the stack file.
     #[expect(clippy::disallowed_methods, reason = "the hook is given paths of the work tree")]
-    pub(super) fn trace(
+    pub(super) fn record_changed_files(
         &mut self,
         project: &Project,
         deploys: &mut [StackDeploy],
@@ -138,7 +139,10 @@ impl ChangedPaths {
             ),
             _ => changed.extend(base.unstaged(&project.overview.files)),
         }
-        changed.retain(|it| self.given.is_none() || self.has(&project.path(it)));
+        // Git lists the changes of the whole repository. If paths such as `shop/` are given, only those count.
+        if self.given.is_some() {
+            changed.retain(|it| self.has(&project.path(it)));
+        }
 
         self.has_several_stacks = project.stacks.len() > 1;
         let changed_files = Arc::new(changed.iter().map(|it| project.path(it)).collect());

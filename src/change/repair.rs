@@ -31,6 +31,7 @@ pub(super) fn add_harms(inputs: &Inputs, old: &OldState, findings: &mut Vec<Find
     };
     let warnings = trial.run(|_, outcome, sources| {
         let mut warnings = outcome.report.findings;
+        // A setting that the old files already had only seems new, as when the fix corrects the indentation of `volumes`.
         warnings.retain(|warning| {
             warning.origin == Origin::Change
                 && warning.severity >= Severity::Warning

@@ -123,16 +123,16 @@ impl Base {
         out: &mut Changes,
     ) {
         let Some((files, neighbors)) = load(stack.deploy, &today.workspace) else { return };
-        let earlier =
+        let old_version =
             self.version(stack.report.index).and_then(|it| load(it, &self.stacks.workspace));
         let new = Side::of_files(&files, &stack.name, &neighbors);
-        let old = match &earlier {
+        let old = match &old_version {
             Some((files, neighbors)) => Side::of_files(files, &stack.name, neighbors),
             None => new.without_stack(),
         };
 
         // A new stack has no neighbors in the base, so its old side says nothing about them.
-        let covered = if earlier.is_some() {
+        let covered = if old_version.is_some() {
             take_covered(pending, &stack.name, &new, &neighbors)
         } else {
             Vec::new()
@@ -146,24 +146,25 @@ impl Base {
         for mut change in route_change::between(&old, new, &is_pruned) {
             let cause = change.cause.as_ref().map_or(&stack.name, |it| &it.stack);
             let owner = change.route.owner.as_ref().and_then(|it| stacks.get(it.stack.as_str()));
-            // If the cause is in another chosen stack, the comparison of its swarm reports it.
-            let is_elsewhere = || {
-                pending.iter().any(|it| it.name == *cause)
-                    || out.values().flatten().any(|it| it.cause == change.cause)
+            // A cause outside this table is left to the comparison of its own swarm, whether that is pending or done.
+            let is_reported_elsewhere = || {
+                let will_be_compared = pending.iter().any(|it| it.name == *cause);
+                will_be_compared
+                    || out.values().flatten().any(|reported| reported.cause == change.cause)
             };
-            let holder = match (stacks.get(cause.as_str()), owner) {
+            let reporter = match (stacks.get(cause.as_str()), owner) {
                 (Some(causing), _) => causing,
-                (None, Some(owner)) if !is_elsewhere() => owner,
+                (None, Some(owner)) if !is_reported_elsewhere() => owner,
                 (None, _) => continue,
             };
 
             // A lost route comes from the earlier files, so it can contain their secrets.
             if change.is_loss() {
-                for earlier in owner.into_iter().chain([holder]).filter_map(|it| it.earlier) {
-                    change.hide(earlier.hidden());
+                for old_report in owner.into_iter().chain([reporter]).filter_map(|it| it.earlier) {
+                    change.hide(old_report.hidden());
                 }
             }
-            out.entry(holder.report.index).or_default().push(change);
+            out.entry(reporter.report.index).or_default().push(change);
         }
     }
 }

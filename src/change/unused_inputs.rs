@@ -85,17 +85,22 @@ pub(super) fn edits_only_unused_variables(
                 .next()
         })
         .collect();
-    let matters = |line: &&str| match line.trim_start_matches("export ").split_once('=') {
+    let may_affect_stack = |line: &&str| {
+        let Some((name, value)) = line.trim_start_matches("export ").split_once('=') else {
+            // The line can be a command, such as `source other.env`.
+            return true;
+        };
         // Quotes, spaces and operators can change how a shell reads the rest of the file.
-        Some((name, value)) => {
-            !is_name(name)
-                || stack.may_use(name)
-                || referenced.contains(name)
-                || !value.chars().all(|it| it.is_alphanumeric() || "-_.:/@".contains(it))
-        }
-        None => true,
+        let is_plain_assignment =
+            is_name(name) && value.chars().all(|it| it.is_alphanumeric() || "-_.:/@".contains(it));
+        !is_plain_assignment || stack.may_use(name) || referenced.contains(name)
     };
-    before != after && before.split('\n').filter(matters).eq(after.split('\n').filter(matters))
+
+    // `pre-commit run --all-files` also passes unedited files, and their stacks must still be checked.
+    let is_edited = before != after;
+    let old_relevant_lines = before.split('\n').filter(may_affect_stack);
+    let new_relevant_lines = after.split('\n').filter(may_affect_stack);
+    is_edited && old_relevant_lines.eq(new_relevant_lines)
 }
 
 fn text_of(file: &Path, tree: &dyn Files) -> Option<String> {

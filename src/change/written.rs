@@ -59,7 +59,8 @@ fn have_same_tree(old: YamlText, new: YamlText) -> bool {
 }
 
 impl YamlText<'_> {
-    /// Returns the lines that the `other` version lacks, each after its keys.
+    /// Returns the lines that the `other` version lacks, with their secrets masked. Each comes with its path of keys, such
+    /// as `services`, `web`, `image`.
     fn lines_missing_from(self, other: YamlText) -> Vec<(Vec<String>, WrittenLine)> {
         let mut unmatched: FxHashMap<String, usize> = FxHashMap::default();
         for line in other.lines() {
@@ -110,7 +111,10 @@ impl YamlText<'_> {
                 open_keys.retain(|(outer, _)| *outer < depth);
             }
             // The previous line is only a heading, such as `environment:`, if it has no value and this line is below it.
-            lines.pop_if(|last| last.value.is_empty() && last.keys.len() == open_keys.len());
+            lines.pop_if(|previous| {
+                let are_its_keys_still_open = previous.keys.len() == open_keys.len();
+                previous.value.is_empty() && are_its_keys_still_open
+            });
             if !key.is_empty() && open_keys.len() < MAX_DEPTH {
                 open_keys.push((depth, start..start + key.len()));
             }

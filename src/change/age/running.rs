@@ -100,6 +100,7 @@ struct ExportComparison {
 }
 
 impl ExportComparison {
+    /// Exports and checks the swarm before and after the deploy, and records which warnings and errors are new.
     fn of(diff: &Diff, inputs: &Inputs) -> Self {
         // A snapshot stores hashes of values. Unchanged values are restored, so that they give the same findings.
         let mut before = diff.running.clone();
@@ -113,10 +114,12 @@ impl ExportComparison {
         let mut new = analyze_export(running(diff.name, diff.specs), inputs).report.findings;
         compare_with(&Tally::of(&old), &mut new);
 
+        // An export has other lines than the real files, so its findings are recorded by rule, service and subject.
+        // Info-level findings are left to the caller, which tests whether they point at a changed setting.
         let mut comparison = Self::default();
         for finding in new.iter().filter(|it| it.highest_level() >= Severity::Warning) {
-            let key = (finding.rule, finding.service.clone());
-            *comparison.has_new_finding.entry(key).or_default() |= finding.is_new();
+            let rule_and_service = (finding.rule, finding.service.clone());
+            *comparison.has_new_finding.entry(rule_and_service).or_default() |= finding.is_new();
             if !finding.is_new() {
                 comparison
                     .in_both

@@ -47,12 +47,13 @@ impl EarlierFindings {
 impl Base {
     /// Checks the stacks of the base, so that today's `report` can be compared with them. To save time, an unedited stack
     /// runs only the rules that found something today. Also returns the indexes of the stacks on which all rules ran.
-    pub(in crate::change) fn report(
+    pub(in crate::change) fn check(
         &mut self,
         today: &Stacks,
         report: &Report,
         relations: &[Relation],
     ) -> (Report, BTreeSet<usize>) {
+        // If all findings of a stack are reported anyway, as with `pre-commit run --all-files`, it needs no comparison.
         let compared: Vec<_> = report
             .stacks
             .iter()

@@ -21,12 +21,14 @@ impl Change {
             let Some(old) = earlier.stack(index).filter(|it| it.is_malformed) else {
                 continue;
             };
+            // Only an edit to the stack can have fixed the mistake.
             let has_new_finding = stack.findings.iter().any(Finding::is_new);
             if self.relations[stack.index] != Relation::Touched || !has_new_finding {
                 continue;
             }
 
-            // The best evidence is the last commit without the mistake. Without one, we compare the text of the lines.
+            // Decide for each finding whether it was really added. The best evidence is the last commit without the mistake.
+            // If there is none, we compare the text of the lines.
             let (are_added, reason) =
                 if let Some(are_added) = self.added_since_deployable(stack, today) {
                     (are_added, WhyExisting::PresentInDeployableVersion)

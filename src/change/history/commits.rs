@@ -64,7 +64,9 @@ impl OpenCommits {
         });
         let found = project.as_ref().and_then(|project| {
             let mut project = project.lock().unwrap_or_else(PoisonError::into_inner);
-            let index = project.pair_again(std::slice::from_ref(&later.deploy)).pop()??;
+            // Other stacks share this project, so their matches are forgotten first.
+            let matches = project.pair_again(std::slice::from_ref(&later.deploy));
+            let index = matches[0]?;
             project
                 .deploy(index)
                 .or_log("an earlier commit is assumed to have the settings of the next one")
@@ -78,6 +80,8 @@ impl OpenCommits {
                 deploy.env_files.push(path);
             }
         }
+        // Give it the name and the neighbors of the later version, and what `swarm-plan.toml` has said about it since, so
+        // that only real edits make the two differ.
         comparable(deploy.described_like(&later.deploy), later)
     }
 }

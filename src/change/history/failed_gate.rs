@@ -20,8 +20,8 @@ use crate::rules::framework::finding::Finding;
 const MAX_AGE: usize = MAX_LOOK_BACK - MAX_VERSIONS;
 
 impl Effect {
-    /// Adds the findings of earlier commits that fail at the level `fail_on`, and were neither reverted nor accepted.
-    /// Returns the highest level among them.
+    /// Makes this change responsible for the problems of earlier commits that failed CI at the severity `fail_on`, unless
+    /// they were reverted or accepted since. Returns the highest severity among them.
     pub(crate) fn add_undeployed_findings(
         &mut self,
         new: &StackDeploy,
@@ -33,6 +33,7 @@ impl Effect {
             .clone()
             .read_from(workspace)
             .or_log("earlier commits that failed CI are not searched")?;
+        // Even with `--fail-on info`, an info-level finding is not worth repeating.
         let filter = FailureFilter::from_level(fail_on.max(Severity::Warning));
         let mut timeline = VersionTimeline::new(&new, &history, filter)?;
 
@@ -43,15 +44,20 @@ impl Effect {
             return None;
         }
 
-        // Such findings are either about the files of a rejected base, or about an earlier update.
-        let marked = timeline
-            .added_since_deployable(&new, &self.findings)
-            .and_then(|are_added| age::mark_never_deployed(&mut self.findings, are_added, fail_on));
-        let repeated = repeated_warnings(&mut timeline);
-        let highest = repeated.iter().map(|it| it.severity).max().max(marked);
+        // A problem in the files, such as a password, is already among the findings. It counts as new if it came with a
+        // base that Docker rejects.
+        let mut highest = None;
+        if let Some(are_added) = timeline.added_since_deployable(&new, &self.findings) {
+            highest = age::mark_never_deployed(&mut self.findings, are_added, fail_on);
+        }
+
+        // A problem with an earlier update, such as a PostgreSQL upgrade, has to be added.
+        for warning in repeated_warnings(&mut timeline) {
+            highest = highest.max(Some(warning.severity));
+            self.findings.push(warning);
+        }
 
         self.is_touched |= highest.is_some();
-        self.findings.extend(repeated);
         highest
     }
 }
@@ -60,7 +66,7 @@ impl Effect {
 fn repeated_warnings(timeline: &mut VersionTimeline) -> Vec<Finding> {
     let mut warnings = Vec::new();
     for (failure, (old, failed)) in unresolved_failures(timeline) {
-        let commit = &timeline.step_after(failed + 1).commit;
+        let commit = &timeline.commit_replacing(failed + 1).commit;
         let condition = format!("commit {commit:.8} fails this check; if it is not deployed yet");
 
         let findings = timeline.reportable_transition(old).failures;

@@ -82,9 +82,11 @@ pub(super) struct RecentVersions {
 }
 
 impl RecentVersions {
-    /// Returns `None` if the stack cannot be read from a Git repository.
+    /// Starts at today's version of a stack. Returns `None` if its files have no history in Git.
     pub(super) fn of(deploy: &StackDeploy) -> Option<Self> {
-        if !deploy.is_repeatable() || deploy.exported.is_some() {
+        let is_from_pipe = !deploy.is_repeatable();
+        let is_from_running_swarm = deploy.exported.is_some();
+        if is_from_pipe || is_from_running_swarm {
             return None;
         }
 
@@ -98,6 +100,7 @@ impl RecentVersions {
 
         let mut today = Loaded::read(deploy.without_nodes(), &Workspace::disk())
             .or_log("the history is not searched for the running version")?;
+        // If `${MODE:-slow}` is overridden today, earlier deploys probably did not use the default either.
         distrust_defaults(&mut today);
         Some(Self {
             repository,
@@ -203,8 +206,7 @@ impl Iterator for RecentVersions {
     }
 }
 
-/// Makes variables unknown in commits that do not set them, if today's deploy does or might. With `${MODE:-slow}` and
-/// `MODE` in the shell, an earlier deploy probably did not use the default either.
+/// Makes variables unknown in commits that do not set them, if today's deploy does or might.
 fn distrust_defaults(today: &mut Loaded) {
     let deploy = &mut today.inputs.deploy;
     let has_unread_env_file = !deploy.method.absent_env_files.is_empty()

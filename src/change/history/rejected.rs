@@ -117,13 +117,14 @@ impl OldState {
         }
 
         let Some(mut timeline) = history.timeline_of_errors(new) else { return };
-        if timeline.versions[NEW].acceptance == Acceptance::Rejected {
+        let is_still_rejected = timeline.versions[NEW].acceptance == Acceptance::Rejected;
+        if is_still_rejected {
             return;
         }
 
-        let index =
+        let last_deployable =
             if is_rejected { timeline.previous(BASE) } else { timeline.before_rejected_update() };
-        if let Some(index) = index
+        if let Some(index) = last_deployable
             && let Some(mut state) = timeline.reportable_state(index, new)
         {
             // Keep what we know about the change, but let further searches start at the new base.
@@ -234,7 +235,7 @@ impl VersionTimeline<'_> {
         deploy.lookups = new.deploy.lookups.clone();
 
         let workspace = Workspace::of(Arc::clone(&new.disk.0)).with_files(Arc::clone(&old.disk.0));
-        let name = format!("{:.8}", self.step_after(index).parent);
+        let name = format!("{:.8}", self.last_commit_with(index));
         let loaded = Loaded::read(deploy, &workspace)
             .or_log("the last deployable version cannot be the base")?;
         Some(OldState::revision(loaded, &name, Depth::Secrets))

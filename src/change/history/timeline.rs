@@ -274,9 +274,14 @@ impl<'a> VersionTimeline<'a> {
         transition
     }
 
-    /// Returns the commit that replaced a version before the base. Its parent is the last commit with that version.
-    pub(super) fn step_after(&self, index: usize) -> &'a Step {
+    /// Returns the commit that replaced a version before the base.
+    pub(super) fn commit_replacing(&self, index: usize) -> &'a Step {
         &self.branch.steps()[self.versions[index].age - 1]
+    }
+
+    /// Returns the hash of the last commit that has a version before the base.
+    pub(super) fn last_commit_with(&self, index: usize) -> &'a str {
+        &self.commit_replacing(index).parent
     }
 
     /// Returns the history that starts at a version.

@@ -68,10 +68,13 @@ impl UncertainBase {
             };
             let condition = format!(
                 "this reverts {:.8}, which fails this check and probably never ran; if it did",
-                timeline.step_after(restored).commit
+                timeline.commit_replacing(restored).commit
             );
             self.add_warning(finding, &condition);
-            self.restore(changed_object(finding, diff), timeline.versions[restored].state.specs());
+            self.assume_not_updated(
+                changed_object(finding, diff),
+                timeline.versions[restored].state.specs(),
+            );
         }
     }
 
@@ -86,13 +89,14 @@ impl UncertainBase {
     ) {
         let filter = FailureFilter::from_level(Severity::Warning);
         let Some(mut timeline) = VersionTimeline::new(new, history, filter) else { return };
-        if timeline.versions[NEW].acceptance != Acceptance::Accepted {
+        let change_fixes_deploy = timeline.versions[NEW].acceptance == Acceptance::Accepted;
+        if !change_fixes_deploy {
             return;
         }
         let Some(complete) = timeline.deployable_before(BASE, Acceptance::Accepted) else { return };
         let after_complete = timeline.reportable_transition(complete);
 
-        // These findings apply only after the base.
+        // These findings apply only after the base. The rest of the analysis assumes that the base did not get that far.
         for finding in findings.iter().filter(|it| would_fail(it)) {
             let key = FailureKey::of(finding, diff);
             if timeline.transition(BASE, NEW).has(&key) && !after_complete.has(&key) {
@@ -100,7 +104,7 @@ impl UncertainBase {
                     finding,
                     "Docker stops partway through the previous version; if it got this far",
                 );
-                self.restore(
+                self.assume_not_updated(
                     changed_object(finding, diff),
                     timeline.versions[complete].state.specs(),
                 );
@@ -110,7 +114,7 @@ impl UncertainBase {
         // These apply only after the complete version.
         let condition = format!(
             "Docker stops partway through the previous version; if commit {:.8} still runs",
-            timeline.step_after(complete).parent
+            timeline.last_commit_with(complete)
         );
         for (_, finding) in &after_complete.failures {
             if !findings.iter().any(|it| it.is_at_place_of(finding)) {
@@ -128,7 +132,7 @@ impl UncertainBase {
     }
 
     /// If Docker would reject a `change`, gives its object the spec that it had in the `earlier` version.
-    fn restore(&mut self, change: Option<&Change>, earlier: &Specs) {
+    fn assume_not_updated(&mut self, change: Option<&Change>, earlier: &Specs) {
         let Some(change) = change.filter(|it| it.outcome == Outcome::Fails) else { return };
         let specs = &mut self.specs;
         let name = &change.name;

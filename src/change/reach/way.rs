@@ -109,8 +109,9 @@ impl Reach {
                 .insert((script.clone(), job.map(|it| it.name.to_string()).unwrap_or_default()));
 
             // With GitLab's `include:`, the job of a run can be defined in `script` instead of `.gitlab-ci.yml`.
-            let jobs = unknowns.runs.iter().filter(|it| it.contains("gitlab"));
-            entry_points.extend(jobs.map(|it| (script.clone(), it.clone())));
+            // An entry point's text is searched for job names, so a run such as `.gitlab-ci.yml release` can stay whole.
+            let gitlab_runs = unknowns.runs.iter().filter(|run| run.contains("gitlab"));
+            entry_points.extend(gitlab_runs.map(|run| (script.clone(), run.clone())));
 
             // A changed script might call the deploy script with other arguments or variables.
             entry_points
@@ -118,7 +119,7 @@ impl Reach {
         } else if let Some(file) = unknowns.stack_files.last() {
             // An unknown tool might deploy the file, as in `ship stack.yml`.
             let scripts =
-                self.overview.scripts.iter().filter(|(_, it)| it.contains(path::name(file)));
+                self.overview.scripts.iter().filter(|(_, text)| text.contains(path::name(file)));
             let callers = self.changed_scripts.iter().chain(scripts.map(|(script, _)| script));
             entry_points.extend(callers.flat_map(|it| self.calls_of(it, file)));
         }
@@ -129,8 +130,9 @@ impl Reach {
     fn calls_of(&self, script: &str, callee: &str) -> Vec<Call> {
         let versions = self.versions(script);
         let name = path::name(callee);
+        let is_known_to_deploy = self.runs.contains(script);
         if !versions.is_script
-            || self.runs.contains(script)
+            || is_known_to_deploy
             || !versions.text().contains(name)
             || self.is_sample_or_unused(script)
         {
@@ -296,14 +298,14 @@ impl Reach {
         }
 
         // A bare name is ambiguous if several files have it, or if it could be an ordinary word (`build`, unlike
-        // `web.conf` or `VERSION`). Then require a dot in the file's path, and evidence for its directory, as in
-        // `cd sizes; cat web.conf`.
+        // `web.conf` or `VERSION`). It then matches only in a directory that the script enters: `cd sizes; cat web.conf`.
         let is_bare_name = !wanted.contains(['/', '*']);
         let looks_like_file = word.contains('.') || !word.contains(char::is_lowercase);
         let is_ambiguous = candidates.len() > 1 || !looks_like_file;
         if is_bare_name && is_ambiguous {
             let versions = self.versions(script);
             candidates.retain(|file| {
+                // Without a dot, the file `tools/build` would match the word in `cd tools; npm run build`.
                 file.contains('.') && may_enter_directory(versions.outline(), path::folder(file))
             });
             return candidates;

@@ -120,9 +120,10 @@ fn finish_stack_report(
     mut analysis: Analyzed,
     options: Options,
 ) -> StackReport {
-    // The report does not quote a stack without findings, so there is nothing to mask.
-    let is_clean = analysis.report.findings.is_empty() && analysis.report.silenced.is_empty();
-    let clues = if options.show_secrets || is_clean && !options.is_compared {
+    // Clues locate the secrets to mask. A comparison can quote even a stack without findings, as for a lost route.
+    let has_findings = !analysis.report.findings.is_empty() || !analysis.report.silenced.is_empty();
+    let may_be_quoted = has_findings || options.is_compared;
+    let clues = if options.show_secrets || !may_be_quoted {
         Clues::default()
     } else {
         Clues::of(&analysis.stack, &stack.inputs.environment)
@@ -134,8 +135,9 @@ fn finish_stack_report(
         checked.drop_unproven(&stack.inputs.deploy, stack.inputs.tree());
     }
 
-    if stack.can_stay_in_memory && options.is_last {
-        // Exiting also frees a tree faster than dropping it node by node.
+    // Keep the analysis, because fixes are compared with it, and exiting frees it faster than dropping it would.
+    let process_exits_soon = options.is_last;
+    if stack.can_stay_in_memory && process_exits_soon {
         checked.analyzed = Some(analysis.into());
     }
     checked

@@ -12,7 +12,7 @@ use crate::deploy::{StackDeploy, full_path};
 
 impl StackDeploy {
     /// Whether a file that gives values to this deploy has changed since `revision`, behind a filter.
-    pub(crate) fn has_hidden_values(&self, revision: &dyn Files) -> bool {
+    pub(crate) fn has_changed_encrypted_values(&self, revision: &dyn Files) -> bool {
         let loaded = self.method.loaded.files.iter().map(|it| it.path.as_str());
         let scripts = loaded.chain(self.script()).map(|it| self.root.join(it));
         scripts
@@ -32,8 +32,8 @@ impl StackReport {
         let hidden_files: Vec<_> =
             self.files.iter().filter(|path| revision.hides_change(path)).collect();
         // Whether an env file or a script that sets variables for the deploy is hidden.
-        let has_hidden_values = deploy.has_hidden_values(revision);
-        if hidden_files.is_empty() && !has_hidden_values {
+        let has_changed_encrypted_values = deploy.has_changed_encrypted_values(revision);
+        if hidden_files.is_empty() && !has_changed_encrypted_values {
             return;
         }
 
@@ -44,7 +44,7 @@ impl StackReport {
             let line = source.text.lines().nth(source.line_of(span.start())).unwrap_or_default();
             let is_in_hidden_file = hidden_files.contains(&&full_path(Path::new(&source.name)));
             // For example, `image: app:${TAG}` with an encrypted `.env`.
-            let may_use_hidden_value = has_hidden_values && line.contains('$');
+            let may_use_hidden_value = has_changed_encrypted_values && line.contains('$');
             // The line can also refer to a hidden file by name, as in `env_file: secrets.env`.
             let mut hidden_names =
                 hidden_files.iter().filter_map(|path| path.file_name()?.to_str());
