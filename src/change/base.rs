@@ -226,7 +226,7 @@ fn stacks_of_commit(
     }
 
     // The commit can lack the inventory, because the change adds it. It is then checked without one. Deploys that
-    // read their nodes from a pipe or use lookups cannot be loaded ahead, and are left as they are.
+    // get their nodes from a pipe, or that query a swarm or a registry, are used exactly as the user specified them.
     for deploy in chosen.iter_mut().chain(&mut others).filter(|it| it.can_load_ahead()) {
         deploy.nodes.take_if(|path| files.size(&full_path(path)).is_err());
     }
@@ -302,6 +302,7 @@ fn name_reuse(
         }
 
         // The old name might also be used by `docker stack deploy "$NAME"`, or for a stack file that was just added.
+        // Only the chosen stacks, which come first, have an entry among the predecessors.
         let is_added = predecessors.get(index).is_some_and(|it| !matches!(it, Past::SameStack(_)));
         let could_have_any_name = has_inferred_name(new) && (is_added || new.script().is_some());
         is_possible |= has_same_name || could_have_any_name;

@@ -212,7 +212,7 @@ fn observe(inputs: &Inputs, old: &OldState, prepared: &Prepared, diff: &Diff) ->
     facts.is_inventory_half_read = prepared.context.is_inventory_half_read;
     facts.base_note = old.fixed_rejection.as_ref().and_then(FixedRejection::note);
 
-    // If Docker rejects that commit and an older one replaces it, the routes have to be compared again.
+    // If Docker rejects the base and an older commit replaces it, the routes have to be compared again.
     let has_other_base = matches!(old.fixed_rejection, Some(FixedRejection::ComparedWith(_)));
     if of_repository.is_none() || has_other_base {
         facts.routes = changed_routes(old, stack, diff);

@@ -179,7 +179,9 @@ impl Base {
         }
     }
 
-    /// Returns the consequences for today's stack `new` with this index, or `None` if a version cannot be read.
+    /// Checks the update from this base to today's stack `new` with this index, for problems such as a removed route or a
+    /// renamed volume. `effect` is what comparing the two repositories has already found out about the stack.
+    /// Returns `None` if a version cannot be read.
     fn consequences(
         &self,
         index: usize,
@@ -202,8 +204,12 @@ impl Base {
 
         let Loaded { inputs, sources, stack } =
             Loaded::read(new.clone(), today).or_log("the update from the base is not checked")?;
+        // A base that Docker rejects never ran, so the update starts from an older commit.
         old.skip_rejected_versions(&inputs, today);
-        let is_simulated = !old.skip_simulation(&inputs);
+
+        // Placing tasks is slow, and can show nothing new if the specs are unchanged.
+        let has_same_specs = old.skip_simulation(&inputs);
+        let is_simulated = !has_same_specs;
         Some(consequences(&inputs, Some((sources, stack)), &old, is_simulated))
     }
 }

@@ -280,7 +280,7 @@ fn lost_files(
         files.insert(file.clone());
     }
 
-    // Files that the stack refers to, such as that of a config, and that have moved to "Not checked".
+    // Files that the old stack needed, such as that of a config, and that are now listed under "Not checked".
     let newly_unchecked = &new.unchecked_files() - &old.unchecked_files();
     files.extend(newly_unchecked.intersection(&old.report.files).cloned());
 

@@ -162,6 +162,7 @@ impl OldState {
     ) -> (Self, Option<Box<Refused>>) {
         let (mut sources, stack) = inputs.to_prepare(loaded);
         let contents = Contents::Earlier(unversioned);
+        // Today's swarm says nothing about what existed at the time, so the specs are built without it.
         let empty = Cluster::default();
         let context =
             Context { contents, depth, loaded: Some(&stack), ..inputs.context_on(&empty) };
@@ -169,6 +170,7 @@ impl OldState {
 
         let hidden = secrets(inputs, &sources, &prepared.stack, depth);
         let routing = prepared.stack.surroundings.routing.clone();
+        // A network with an invalid subnet never existed, so fixing the subnet must not look like an update.
         remove_uncreatable_objects(&mut prepared.specs, &prepared.stack);
         let specs = std::mem::take(&mut prepared.specs);
         let facts = std::mem::take(&mut prepared.facts);
@@ -178,10 +180,11 @@ impl OldState {
         let object_names = inputs.object_names(&prepared.stack);
         let is_missing =
             |it: &PathBuf| !unversioned.contains(it) && inputs.tree().size(it).is_err();
-        let may_be_rejected = prepared.verdict.is_some() || object_names.keys().any(is_missing);
-        let refused = Refused::unless(prepared, &sources).err();
+        let has_docker_error = prepared.verdict.is_some();
+        let may_be_rejected = has_docker_error || object_names.keys().any(is_missing);
 
-        let is_refused = refused.is_some();
+        let load_error = Refused::unless(prepared, &sources).err();
+        let is_refused = load_error.is_some();
         let inputs = Some(inputs.clone());
         let findings = OnceLock::new();
         let stack = OldStack {
@@ -196,7 +199,7 @@ impl OldState {
             inputs,
             findings,
         };
-        (Self::of_files(name, stack), refused)
+        (Self::of_files(name, stack), load_error)
     }
 
     /// The stack files of the revision `name`. If Docker refuses them, they were never deployed. Unless the `depth`

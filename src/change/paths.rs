@@ -65,16 +65,20 @@ fn is_prose_edit(path: &Path, root: &Path, base: &Revision) -> bool {
 }
 
 impl ChangedPaths {
-    /// Takes the paths of the request, adds the staged ones that pre-commit leaves out, and notes which only edit prose.
+    /// Starts with the list of changed files that the hook was given, if any. Without a list, each file is compared with
+    /// the `base` when it is needed.
     pub(super) fn new(request: &Request, root: &Path, base: Option<Arc<Revision>>) -> Self {
         let mut given = request.given.clone();
         let is_merge = request.bases.len() > 1;
         if let Some((given, base)) = given.as_mut().zip(base.as_ref()) {
-            // In a merge, pre-commit passes only the files that both sides have edited.
-            let unpassed = if is_merge { &base.staged().changed } else { &base.staged().unpassed };
-            given.extend(unpassed.iter().map(|it| root.join(it)));
+            // pre-commit leaves deleted files, links and submodules out of its list. In a merge, it also leaves out the
+            // files that only one side has edited.
+            let staged = base.staged();
+            let left_out = if is_merge { &staged.changed } else { &staged.unpassed };
+            given.extend(left_out.iter().map(|it| root.join(it)));
         }
 
+        // An edit to a README cannot affect any stack unless it changes a command there.
         let is_prose =
             |path: &&PathBuf| base.as_ref().is_some_and(|it| is_prose_edit(path, root, it));
         Self {

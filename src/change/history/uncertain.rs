@@ -49,7 +49,8 @@ impl UncertainBase {
         (!base.warnings.is_empty()).then_some(base)
     }
 
-    /// Adds a warning for each failure that only undoes commits which failed the same check.
+    /// Handles errors that only come from reverting a commit which failed the same check, such as going back to PostgreSQL
+    /// 16 after CI blocked 17. Each becomes a warning, and the rest of the analysis assumes that the commit never ran.
     fn add_reverts(
         &mut self,
         new: &Inputs,
@@ -63,7 +64,9 @@ impl UncertainBase {
         let Some(mut timeline) = VersionTimeline::new(new, history, filter) else { return };
 
         for finding in failing {
-            let Some(restored) = timeline.restored_by(NEW, &FailureKey::of(finding, diff)) else {
+            // Find the index of the older version that the new one returns to. Without one, this is not a revert.
+            let failure = FailureKey::of(finding, diff);
+            let Some(restored) = timeline.restored_by(NEW, &failure) else {
                 continue;
             };
             let condition = format!(

@@ -131,11 +131,12 @@ fn finish_stack_report(
 
     let sources = std::mem::take(&mut stack.sources);
     let mut checked = StackReport::new(stack.index, &stack.inputs, sources, &mut analysis, clues);
+    // In an earlier commit, we cannot read the old content of an encrypted file, so findings that depend on it are dropped.
     if options.is_compared {
         checked.drop_unproven(&stack.inputs.deploy, stack.inputs.tree());
     }
 
-    // Keep the analysis, because fixes are compared with it, and exiting frees it faster than dropping it would.
+    // Freeing a large parsed stack is slow, so leave that to the exit of the process if possible.
     let process_exits_soon = options.is_last;
     if stack.can_stay_in_memory && process_exits_soon {
         checked.analyzed = Some(analysis.into());

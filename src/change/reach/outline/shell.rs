@@ -155,8 +155,10 @@ impl Outline {
         // as an ordinary assignment.
         let exports_to_github = text.contains("GITHUB_ENV") && !text.contains('=');
         let exports_output = scope.exports_output || exports_to_github;
+        let has_substitution = text.contains("$(");
 
-        // File uses are ordered by how much they can influence a deploy. The pipeline gets the highest of its stages.
+        // File uses are ordered by how much they can influence a deploy, starting with the harmless `Reads`. The pipeline
+        // gets the highest of its stages.
         let mut file_use = Effect::Reads;
         let mut outer_stages = Vec::new();
         for stage in stages {
@@ -166,7 +168,7 @@ impl Outline {
             let env_wrapper =
                 unwrapped.wrappers.iter().find(|it| Action::of(it.name) == Action::Exports);
             let program_index = match env_wrapper {
-                Some(env) if text.contains("$(") => env.words.start,
+                Some(env) if has_substitution => env.words.start,
                 _ => unwrapped.start,
             };
             let words = &stage.words[program_index..];
