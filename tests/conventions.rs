@@ -271,3 +271,24 @@ fn addresses_and_versions_agree() {
         assert!(read(&root().join(file)).contains(&expected), "{file} lacks:\n{expected}");
     }
 }
+
+/// Contributors choose the folder for a new case from the README, so it must describe all of them.
+#[test]
+fn every_folder_of_cases_is_described() {
+    let cases = root().join("tests/cases");
+    let readme = read(&cases.join("README.md"));
+    let is_case = |path: &Path| path.join("case.json").exists() || path.join("try.sh").exists();
+
+    for file in files("tests/cases").iter().filter(|it| !it.starts_with(cases.join("support"))) {
+        let case = file.ancestors().find(|it| is_case(it)).unwrap_or(file);
+        let folder = case.parent().unwrap().strip_prefix(&cases).unwrap();
+        let folder = folder.to_string_lossy().replace('\\', "/");
+        if folder.is_empty() {
+            let is_harness = case.ends_with("main.rs") || case.ends_with("README.md");
+            assert!(is_harness, "{}: move it to the folder of its feature", case.display());
+        } else {
+            let is_described = readme.contains(&format!("`{folder}/`"));
+            assert!(is_described, "describe `{folder}/` in tests/cases/README.md");
+        }
+    }
+}

@@ -1,4 +1,4 @@
-//! Runs each case in the directories next to this file as a test. `README.md` describes their forms.
+//! Runs each case below this directory as a test. `README.md` describes the folders and the forms of a case.
 
 #![expect(clippy::disallowed_methods, clippy::unwrap_used, reason = "tests read files, and panic")]
 
@@ -18,8 +18,13 @@ static PYTHON: LazyLock<String> = LazyLock::new(|| {
     String::from_utf8(Command::new("python3").args(ask).output().unwrap().stdout).unwrap()
 });
 
-fn library() -> PathBuf {
+fn root() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/cases")
+}
+
+/// Returns the directory of the scripts that the cases share.
+fn support() -> PathBuf {
+    root().join("support")
 }
 
 fn entries(directory: &Path) -> Vec<PathBuf> {
@@ -29,6 +34,26 @@ fn entries(directory: &Path) -> Vec<PathBuf> {
     paths
 }
 
+/// Returns the cases in a folder and in its subfolders.
+fn cases_in(folder: &Path) -> Vec<PathBuf> {
+    let mut cases = Vec::new();
+    for path in entries(folder) {
+        if path.is_file() || path.join("case.json").exists() || path.join("try.sh").exists() {
+            cases.push(path);
+        } else {
+            cases.extend(cases_in(&path));
+        }
+    }
+    cases
+}
+
+/// Returns the name of a case's test, such as `diff::data::KIND--variant`.
+fn test_name(case: &Path) -> String {
+    let path = case.strip_prefix(root()).unwrap().with_extension("");
+    let parts: Vec<_> = path.iter().map(|it| it.to_str().unwrap()).collect();
+    parts.join("::")
+}
+
 /// Returns the script that judges a case.
 fn script(case: &Path) -> PathBuf {
     if case.is_file() {
@@ -36,7 +61,7 @@ fn script(case: &Path) -> PathBuf {
     }
     let Ok(text) = fs::read(case.join("case.json")) else { return case.join("try.sh") };
     let fields: serde_json::Value = serde_json::from_slice(&text).unwrap();
-    library().join(if fields.get("command").is_some() { "findings.py" } else { "repository.py" })
+    support().join(if fields.get("command").is_some() { "findings.py" } else { "repository.py" })
 }
 
 fn run(case: &Path) -> Result<(), Failed> {
@@ -46,16 +71,16 @@ fn run(case: &Path) -> Result<(), Failed> {
     let is_python = script.extension().is_some_and(|it| it == "py");
     let output = Command::new(if is_python { PYTHON.as_str() } else { "bash" })
         .args([&script, Path::new(PROGRAM)])
-        .args((script.parent() == Some(&library())).then_some(case))
+        .args((script.parent() == Some(&support())).then_some(case))
         .current_dir(work)
         .stdin(Stdio::null())
         .env_clear()
         .env("PATH", env::var_os("PATH").unwrap_or_default())
         .env("HOME", home.path())
         .env("NO_COLOR", "1")
-        .env("LIB", library())
+        .env("LIB", support())
         .env("PYTHON", &*PYTHON)
-        .env("PYTHONPATH", library())
+        .env("PYTHONPATH", support())
         .env("PYTHONDONTWRITEBYTECODE", "1")
         .env("SWARM_PLAN", PROGRAM)
         .env("DOCKER_HOST", format!("unix://{}/none.sock", home.path().display()))
@@ -139,8 +164,8 @@ fn main() -> ExitCode {
         return ExitCode::FAILURE;
     }
     let unmet = unmet_needs();
-    let features = entries(&library()).into_iter().filter(|it| it.is_dir());
-    let cases: Vec<_> = features.flat_map(|it| entries(&it)).collect();
+    let features = entries(&root()).into_iter().filter(|it| it.is_dir() && *it != support());
+    let cases: Vec<_> = features.flat_map(|it| cases_in(&it)).collect();
 
     let arguments = Arguments::from_args();
     let sample = (!runs_all(&arguments)).then(|| sample(&cases));
@@ -152,8 +177,7 @@ fn main() -> ExitCode {
 
     let trials = cases.iter().cloned().map(|case| {
         let is_skipped = sample.as_ref().is_some_and(|it| *it[kind_and_variant(&case).0] != case);
-        let feature = case.parent().and_then(Path::file_name).unwrap().display();
-        let name = format!("{feature}::{}", case.file_stem().unwrap().display());
+        let name = test_name(&case);
         let text = fs::read(script(&case)).unwrap();
         let text = String::from_utf8_lossy(&text);
         let need = unmet.iter().find(|it| it.1.iter().any(|it| text.contains(it))).map(|it| it.0);

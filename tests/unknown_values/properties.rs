@@ -100,7 +100,7 @@ fn making_an_input_unknown_adds_no_error_and_no_safe_fix() {
 /// Returns the stack files among all other fixtures, without the copies of a text.
 fn other_stack_files() -> Vec<PathBuf> {
     let mut texts = BTreeSet::new();
-    let mut paths = [files("fixtures"), files("tests/cases/repositories")].concat();
+    let mut paths = [files("fixtures"), files("tests/cases/finding_stacks/repositories")].concat();
     paths.retain(|path| {
         let is_yaml = path.extension().is_some_and(|it| it == "yml" || it == "yaml");
         let is_new_stack = |text: String| text.contains("services:") && texts.insert(text);

@@ -8,7 +8,7 @@ import threading
 from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
 
-SCRIPT = Path(os.environ["LIB"]).resolve().parents[1] / ".github/checkout.py"
+SCRIPT = Path(os.environ["LIB"]).resolve().parents[2] / ".github/checkout.py"
 LOGIN = base64.b64encode(b"x-access-token:made-up").decode()
 HERE = Path.cwd()
 

@@ -1,4 +1,4 @@
-"""Helpers for the cases that use the editor of the laws."""
+"""Helpers for the cases that use the editor in `editor.py`."""
 import atexit
 import os
 import subprocess
@@ -8,8 +8,7 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
-sys.path.append(str(Path(__file__).resolve().parents[1] / "laws"))
-from editor import Editor, Json  # noqa: E402
+from editor import Editor, Json
 
 DEPLOY = "docker stack deploy -c stack.yml shop\n"
 WEB = "services:\n  web:\n    image: example/web:1.4\n"

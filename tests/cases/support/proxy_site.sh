@@ -1,4 +1,4 @@
-# A working site behind Traefik, for the cases in `proxy/`.
+# A working site behind Traefik, for the cases about routes.
 . "$LIB/lib.sh"
 
 # Writes shop.yml, whose proxy is elsewhere.

@@ -27,7 +27,7 @@ suggested = set()
 for command in ("check --live", "diff --live", "diff --live shop", "plan --live", "ports --live", "unused", "watch shop"):
     report = run(f"{command} --host {engine.host}").exits(0, 1).output
     quoted = re.findall(r"`swarm-plan ([^`]+)`", report)
-    plain = re.findall(r"(?<!`)swarm-plan (.+?)(?:\)|  |$)", report, re.M)
+    plain = re.findall(r"(?<!`)swarm-plan (.+?)(?:\)|  |$)", report, re.MULTILINE)
     suggested |= {" ".join(it.split()) for it in quoted + plain}
 
 expect(f"watch --host {engine.host} shop" in suggested, f"no report suggests `watch`: {suggested}")

@@ -12,7 +12,7 @@ PLACEHOLDERS = {"FILE": "stack.yml", "ID": "unknown-key", "main": "HEAD", "OLD":
 DESCRIPTIONS = re.compile(r"`swarm-plan watch` waits|(by|as) `swarm-plan (export|convert)`")
 
 commands = set()
-for path in (Path(os.environ["LIB"]).parents[1] / "src").rglob("*"):
+for path in (Path(os.environ["LIB"]).parents[2] / "src").rglob("*"):
     if path.suffix in (".rs", ".toml") and path.name != "help.rs":
         for line in path.read_text(encoding="utf-8").splitlines():
             if not line.lstrip().startswith("//"):
