@@ -1,10 +1,10 @@
-"""Edits of the site of `harms` that do no harm: company for a harmful one, and values that become unknown."""
+"""Edits of the site in `traefik_site` that do no harm: company for a harmful one, and values that become unknown."""
 from __future__ import annotations
 
 from collections.abc import Callable
 
-from harms import ROUTER, labels, service
-from world import Tree, World
+from support.traefik_site import ROUTER, labels, service
+from support.world import Tree, World
 
 Edit = Callable[[World], object]
 

@@ -1,4 +1,4 @@
-"""Edits of the site of `harms` that do one harm, and later another of the same rule."""
+"""Edits of the site in `traefik_site` that do one harm, and later another of the same rule."""
 from __future__ import annotations
 
 Replacement = tuple[str, str]

@@ -1,0 +1,78 @@
+"""Laws that apply to all commands: secrets are masked, and names and display options do not affect the result."""
+from __future__ import annotations
+
+import string
+
+from support.faults import EXTRA
+from support.scenes import fault_added, file_moved, site_edited, stage_scene, tight_released
+from support.trial import HOOK, Broken, Trial, rules_in
+from support.variations import DISPLAYS, EVERYWHERE, FIXABLE, NAMES, other_names
+from support.world import Files
+
+
+def secret_stays_hidden(trial: Trial) -> None:
+    world, rng = trial.start(), trial.rng
+    pieces = [rng.choice(string.ascii_letters) + "".join(rng.choices(string.ascii_letters + string.digits, k=11))
+              for _ in range(2)]
+    password = "k7" + "".join(rng.choice(["$", "$$", *"-!%()*+<>|~^"]) + it for it in pieces)
+    path = trial.add_service(world, {})
+    if rng.random() < 0.7:
+        trial.commit_files()  # `diff` prints the values of an edited service, but not those of a new one.
+    trial.add_service(world, rng.choice([
+        {"environment": {"DB_PASSWORD": password}},
+        {"environment": [f"DATABASE_URL=postgres://shop:{password}@db.example.org/shop"]},
+        {"command": ["serve", f"--password={password}"]},
+        {"deploy": {"labels": [f"traefik.http.middlewares.login.basicauth.users=admin:$apr1${pieces[0][:8]}${pieces[1]}"]}},
+    ]), path)
+    for line in ("check", "check --format markdown", "check --format sarif", "diff --git HEAD",
+                 "diff --git HEAD --format markdown", "diff --git HEAD --format json"):
+        done = trial.run(trial.program, *line.split(), variables={"SWARM_PLAN_LOG": "debug"})
+        if any(it in done.stdout + done.stderr for it in pieces):
+            raise Broken(f"`{line}` prints a part of the password in {path}")
+
+
+def names_do_not_matter(trial: Trial) -> None:
+    """Other neutral names, and another order of the nodes, give the same exit codes, rules and severities."""
+    before, after = stage_scene(trial, site_edited, fault_added, file_moved, tight_released, tight_released)
+    before.traits.append(names := trial.rng.choice(sorted(NAMES)))
+    renamed = other_names(after, NAMES[names], trial.rng)
+
+    def answer(line: str) -> tuple[int, list[str]]:
+        code, report = trial.report(line)
+        return code, rules_in(report)
+
+    answers = {line: answer(line) for line in ("check", HOOK, "plan", "diff HEAD")}
+    trial.start_again(renamed(before.files()), renamed(after.files()))
+    for line, expected in answers.items():
+        if (found := answer(line)) != expected:
+            raise Broken(f"with other names, `{line}` gives {found}, not {expected}")
+
+
+def display_options_do_not_matter(trial: Trial) -> None:
+    """They change neither the exit code nor what is written."""
+    before, after = stage_scene(trial, site_edited, fault_added, tight_released)
+    rng, command = trial.rng, trial.rng.choice(sorted(DISPLAYS))
+    if "fix" in command:
+        before.traits += (names := rng.sample(sorted(FIXABLE), 2))
+        services = after.documents[rng.choice(sorted(after.documents))]["services"]
+        services |= {"helper": EXTRA, "extra": EXTRA | FIXABLE[names[0]] | FIXABLE[names[1]]}
+
+    def outcome(line: str) -> tuple[int, Files]:
+        trial.write(after.files())
+        code = trial.run(trial.program, *line.split()).returncode
+        return code, {path: (trial.root / path).read_text() for path in after.files()}
+
+    plain_code, plain_files = outcome(command)
+    for option in (rng.choice(DISPLAYS[command]), *EVERYWHERE):
+        code, files = outcome(f"{command} {option}")
+        if code != plain_code:
+            raise Broken(f"`{command}` exits with {plain_code}, but with {code} for `{option}`")
+        if files != plain_files:
+            raise Broken(f"`{command}` writes other files with `{option}`")
+
+
+LAWS = [
+    secret_stays_hidden,
+    names_do_not_matter,
+    display_options_do_not_matter,
+]

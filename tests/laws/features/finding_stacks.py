@@ -1,0 +1,48 @@
+"""Laws about finding stacks and following their deploy."""
+from __future__ import annotations
+
+from support.faults import FAULTS
+from support.trial import Broken, Redraw, Trial
+from support.unknown_steps import draw_unread
+from support.world import LOOKALIKES, NODES, World
+
+
+def lookalike_adds_nothing(trial: Trial) -> None:
+    world, name = trial.start(unknown=1), trial.rng.choice(sorted(LOOKALIKES))
+    if not world.has_script or trial.findings("error"):
+        raise Redraw
+    world.traits.append(name)
+    world.others |= LOOKALIKES[name](world, world.stacks[0]) | {"nodes.yml": NODES}
+    trial.commit(world)
+    for line in ("check", "plan", "ports", "diff --git HEAD --exit-code"):
+        trial.expect(0, line)
+    trial.add_service(world, FAULTS["undeclared-volume"], world.stacks[0].files[-1])
+    trial.expect(1, "check")
+
+
+def unread_step_is_unknown(trial: Trial) -> None:
+    """What an unknown program may change gets no error, and an edit of what it reads is shown or named. The rest is judged."""
+    traits, files = draw_unread(trial.rng)
+    trial.commit(World(others=files, traits=traits))
+    for line in ("check", "diff HEAD --exit-code"):
+        trial.expect(0, line)
+    trial.write({path: text.replace("spring", "autumn") for path, text in files.items()})
+    if not (report := trial.expect(0, "diff HEAD --changed")).startswith("✓"):
+        raise Broken(f"after an unrelated edit, `diff` says: {report.splitlines()[0]}")
+    source = next(path for path, text in files.items() if "1.4.2" in text)
+    trial.write({source: files[source].replace("1.4.2", "1.5.0")})
+    report = trial.expect(0, "diff HEAD")
+    if "1.5.0" not in report and (report.startswith("✓") or source not in report):
+        raise Broken(f"after an edit of {source}, `diff` says: {report.splitlines()[0]}")
+    if "stack.yml" in files:
+        trial.write(files | {"stack.yml": files["stack.yml"].replace("replicas", "replcas")})
+        if "replcas" not in trial.expect(1, "check --new --fail-on warning"):
+            raise Broken("`check --new` does not show a new typo")
+    trial.write(files | {"wiki/stack.yml": files["wiki/stack.yml"].replace("replicas", "replcas")})
+    trial.expect(1, "check")
+
+
+LAWS = [
+    lookalike_adds_nothing,
+    unread_step_is_unknown,
+]

@@ -1,0 +1,92 @@
+"""Laws about placement, on which `plan` and the other commands must agree."""
+from __future__ import annotations
+
+from support.full_swarms import release, tight
+from support.scenes import bare
+from support.trial import Broken, Redraw, Trial, rules_in
+from support.world import MIXED, NODES, Tree, commands, draw
+
+
+def check_knows_what_plan_knows(trial: Trial) -> None:
+    """Each stack fits alone, but all together do not. The failure is certain if one script deploys them."""
+    world = trial.start(trial.rng.choice(["separate", "environments"]), unknown=0)
+    if len(world.stacks) < 2 or not world.has_script:
+        raise Redraw
+    world.others["nodes.yml"] = NODES
+    resources = {"limits": {"memory": "10G"}, "reservations": {"memory": "10G"}}
+    pinned: Tree = {"deploy": {"placement": {"constraints": ["node.hostname == w1"]}, "resources": resources}}
+    keys = trial.rng.choice([{"ports": ["7000:80"]}, pinned])
+    for stack in world.stacks:
+        trial.add_service(world, keys, stack.files[-1])
+    trial.expect(1, "plan")
+    trial.expect(1, "check")
+
+
+def commands_agree(trial: Trial) -> None:
+    """The stacks fill their swarm exactly, or leave room for one more task on each node. Then the last one changes."""
+    world, rng = bare(trial, "separate"), trial.rng
+    if len(world.stacks) < 2:
+        raise Redraw
+    nodes, has_room = rng.randint(1, 4), rng.random() < 0.3
+    edit, way = rng.choice(["start-first", "more-replicas", "larger-reservation"]), rng.choice(sorted(MIXED))
+    world.traits += [way, edit, "room" if has_room else "full"]
+    cpus = 2 * (len(world.stacks) + has_room) + 1
+    world.others["nodes.yml"] = "nodes:\n" + "".join(
+        f"  m{it + 1}: {{role: {'worker' if it else 'manager'}, cpus: {cpus}, memory: 64GiB}}\n" for it in range(nodes))
+    for stack in world.stacks:
+        deploy: Tree = {"replicas": nodes, "resources": {"limits": {"memory": "1G"}, "reservations": {"cpus": "2"}}}
+        service = {"image": f"registry.example.org/{stack.name}/web:1.4.2", "deploy": deploy}
+        world.documents[stack.files[0]] = {"services": {"web": service}}
+    first, *rest = commands(world)
+    world.others |= MIXED[way](first, rest)
+    trial.commit(world)
+    service["image"] = f"registry.example.org/{stack.name}/web:1.5.0"
+    if edit == "start-first":
+        deploy["update_config"] = {"order": "start-first"}
+    elif edit == "more-replicas":
+        deploy["replicas"] += 1
+    else:
+        deploy["resources"]["reservations"]["cpus"] = "4"
+    trial.show(world)
+    for line in ("plan", "plan --format json", f"plan {stack.name}", "check", f"check --changed {stack.files[0]}", "diff --git HEAD"):
+        trial.expect(0 if has_room else 1, line)
+
+
+def first_run_answers(trial: Trial) -> None:
+    """Without an inventory, `plan` and `ports` answer for an assumed swarm, and `init` writes one that they accept."""
+    world = draw(trial.rng)
+    if world.others.pop("nodes.yml", None):
+        world.traits.remove("inventory")
+    trial.commit(world)
+    if "assum" not in trial.expect(0, "plan").lower():
+        raise Broken("`plan` does not say that its nodes are assumed")
+    ports = trial.expect(0, "ports")
+    if missing := [it for it in ("2377", "7946", "4789", "9001") if it not in ports]:
+        raise Broken(f"`ports` does not list {missing[0]}")
+    for line in ("check", "init", "check", "plan", "ports"):
+        trial.expect(0, line)
+
+
+def errors_are_certain(trial: Trial) -> None:
+    """Placement fails only if no order of the services has room for all tasks. If only some have, that is a warning."""
+    world, chance = tight(trial.rng)
+    trial.commit(world)
+    code, report = trial.report("check")
+    rules = rules_in(report)
+    is_warned = "warning placement-order-dependent" in rules
+    if code != int(chance == 0) or chance > 0 and is_warned != (chance < 1):
+        raise Broken(f"all tasks run in {chance:.0%} of the deploys, but `check` exits with {code} and has {rules}")
+    trial.expect(code, "plan")
+
+    if chance > 0:
+        release(world, trial.rng)
+        trial.show(world)
+        trial.expect(0, "diff HEAD")
+
+
+LAWS = [
+    check_knows_what_plan_knows,
+    commands_agree,
+    first_run_answers,
+    errors_are_certain,
+]
