@@ -23,8 +23,8 @@
 //! preference `tree`, and assigns them to nodes in `leaf`. `state` tracks the reservations.
 //! `search` tries other orders and ties to find out whether all tasks can run.
 //!
-//! `filter_cache`, `rejection_cache`, `node_kind`, `load_index` and `single_task` exist only for
-//! speed.
+//! `filter_cache`, `rejection_cache`, `node_kind`, `load_index`, `round_robin` and `single_task`
+//! exist only for speed.
 
 mod choice;
 mod demand;
@@ -45,6 +45,7 @@ mod node_state;
 mod orchestrate;
 mod preference;
 mod rejection_cache;
+mod round_robin;
 mod run;
 mod schedule;
 mod search;
@@ -78,7 +79,7 @@ pub use run::schedule;
 pub use schedule::{Deploy, Failure, Fate, Options, Schedule, Scheduled, Task, network_drivers};
 pub(crate) use search::{DeployPosition, SearchSpace, Trial};
 #[doc(hidden)]
-pub use search::{OrderCoverage, PlacementSearch};
+pub use search::{OrderCoverage, PlacementSearch, UnluckyDeploy};
 pub use search::{OrderMatters, order_matters};
 pub use sensitivity::{by_lot, varies};
 pub use state::{Held, Live, Own, State};

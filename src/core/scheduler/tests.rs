@@ -7,6 +7,8 @@ use crate::scheduler::empty_cluster::EmptyCluster;
 use crate::scheduler::filter::Candidate;
 use crate::scheduler::group::{self, Group};
 use crate::scheduler::rejection_cache::RejectionCache;
+use crate::scheduler::round_robin::RoundRobin;
+use crate::scheduler::run::Run;
 use crate::scheduler::{
     Choice, Deploy, DeployPosition, FILTERS, Fate, Live, Options, OrderCoverage, Schedule,
     Scheduled, SearchSpace, by_lot, order_matters, schedule, varies,
@@ -242,6 +244,31 @@ proptest! {
                 (nodes, refused, left, live)
             };
             prop_assert_eq!(place(false), place(true));
+        }
+    }
+
+    #[test]
+    fn round_robin_matches_the_general_algorithm(
+        nodes in fewer_nodes_than(40), old in old_tasks(), stack in stack(), seed in 0..1_000_u64,
+    ) {
+        let cluster = cluster(nodes, old);
+        let options = Options::default();
+        let specs: Vec<_> = stack.iter().collect();
+        for ties in [Choice::ByName, Choice::random(seed)] {
+            let Run { mut state, services, .. } =
+                Run::new(&specs, EmptyCluster::new(&cluster), &options, Choice::ByName).queue_tasks();
+            for mut service in services {
+                let mut fast_state = state.clone();
+                let fast_path = RoundRobin::new(&service, &state);
+                let pending = fast_path.map(|it| it.place(&mut fast_state, &mut ties.clone()));
+                service.place_queued_tasks(&mut state, &mut ties.clone(), true);
+
+                let Some(pending) = pending else { continue };
+                prop_assert_eq!(pending, service.blocked());
+                for (fast, general) in fast_state.nodes.iter().zip(&state.nodes) {
+                    prop_assert_eq!((fast.tasks, fast.nano_cpus), (general.tasks, general.nano_cpus));
+                }
+            }
         }
     }
 

@@ -84,7 +84,7 @@ pub(crate) const TRAITS: Traits = Traits::BREAKS;
 fn check(deployment: &Deployment, found: &mut Findings) {
     let Some(simulation) = found.simulation else { return };
     let Some(schedule) = simulation.certain_schedule().or(deployment.schedule) else { return };
-    if !simulation.search().has_worse_trial() {
+    if simulation.search().services_at_risk().is_empty() {
         return;
     }
 
@@ -95,21 +95,15 @@ fn check(deployment: &Deployment, found: &mut Findings) {
     let name_of = |index: usize| schedule.services.get(index).map_or("", |it| it.name);
     let key_of = |index: usize| keys.get(name_of(index)).copied();
 
-    // Other rules report the services that have pending tasks even in the best order.
-    let unplaceable = simulation.search().best_pending();
-    let can_run = |index: usize| {
-        key_of(index).is_some() && unplaceable.iter().all(|(other, _)| *other != index)
-    };
-    let Some(order) = simulation.search().order_matters(&can_run) else { return };
-    let Some(&(affected, tasks)) = order.waiting.iter().find(|(it, _)| can_run(*it)) else {
-        return;
-    };
-    let Some(service) = key_of(affected).and_then(|key| deployment.stack.service(key)) else {
+    let is_own = |index: usize| key_of(index).is_some();
+    let Some(unlucky) = simulation.search().unlucky_deploy(&is_own) else { return };
+    let Some(service) = key_of(unlucky.service).and_then(|key| deployment.stack.service(key))
+    else {
         return;
     };
 
     let name = code(&service.name.value);
-    let reason = if order.is_luck {
+    let reason = if unlucky.depends_on_ties {
         "the nodes that Swarm chooses for other tasks"
     } else {
         "the order in which Docker deploys the services"
@@ -119,13 +113,13 @@ fn check(deployment: &Deployment, found: &mut Findings) {
         format!("tasks of {name} might stay pending, depending on {reason}"),
     );
 
-    let earlier = order.worse.iter().copied().take_while(|&index| index != affected);
+    let earlier = unlucky.earlier.iter().copied();
     let earlier: Vec<&str> = earlier.map(|index| key_of(index).unwrap_or(name_of(index))).collect();
     if !earlier.is_empty() {
         finding.note(format!(
             "If {name} is deployed after {}, there might be no room for {}.",
             together(earlier),
-            count(tasks as u64, "task")
+            count(unlucky.tasks as u64, "task")
         ));
     }
     finding.help(format!(

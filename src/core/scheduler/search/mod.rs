@@ -14,11 +14,12 @@ mod orders;
 mod results;
 
 pub(crate) use results::Trial;
-pub use results::{OrderCoverage, OrderMatters, PlacementSearch};
+pub use results::{OrderCoverage, OrderMatters, PlacementSearch, UnluckyDeploy};
 
 use crate::cluster::Cluster;
 use crate::scheduler::choice::Choice;
 use crate::scheduler::empty_cluster::EmptyCluster;
+use crate::scheduler::round_robin::RoundRobin;
 use crate::scheduler::run::{Run, Service};
 use crate::scheduler::schedule::{Deploy, Options};
 use crate::scheduler::search::contention::TaskScope;
@@ -32,7 +33,7 @@ const SAMPLE_BUDGET: usize = 12_000;
 const ROLLOUT_COST_FACTOR: usize = 8;
 /// The number of nodes that the scheduler examines in the time that it takes to place one task.
 const NODES_PER_TASK: usize = 8;
-/// Even the largest swarm gets the default order, and the most constrained services first and last.
+/// The most useful orders: the default one, and the most constrained services first and last.
 const MIN_ORDERS: usize = 3;
 /// The maximum number of orders with ties broken by name. It covers all orders of four services.
 const MAX_ORDERS: usize = 26;
@@ -115,11 +116,14 @@ impl<'a> SearchSpace<'a> {
         }
 
         let affordable = SAMPLE_BUDGET / self.trial_cost();
-        let run = |trial: Trial| TrialResult { pending: self.pending_after(&trial), trial };
+        let fast_paths: Vec<_> =
+            self.services.iter().map(|service| RoundRobin::new(service, &self.state)).collect();
+        let run =
+            |trial: Trial| TrialResult { pending: self.pending_after(&trial, &fast_paths), trial };
         let mut search = PlacementSearch::new(self.positions);
         search.extend(self.trials_by_name(affordable.clamp(MIN_ORDERS, MAX_ORDERS)).map(run));
 
-        let has_both_outcomes = self.is_optimal(&search) && search.has_worse_trial();
+        let has_both_outcomes = self.is_optimal(&search) && self.has_enough_failures(&search);
         if !has_both_outcomes {
             match self.all_outcomes() {
                 Some(outcomes) => search.complete_with(outcomes),
@@ -167,9 +171,19 @@ impl<'a> SearchSpace<'a> {
         let running: usize = self.state.nodes.iter().map(|node| node.tasks as usize).sum();
         let cost = (self.trial_cost() + running) * ROLLOUT_COST_FACTOR;
         let count = (SAMPLE_BUDGET / cost).min(MAX_ROLLOUTS);
-        let trials = self.trials_by_name(count.max(MIN_ORDERS)).chain(self.random_trials(count));
 
         let mut search = PlacementSearch::new(self.positions);
+        let trials: Vec<Trial> = if count >= MIN_ORDERS {
+            self.trials_by_name(count).chain(self.random_trials(count)).collect()
+        } else {
+            // On a large swarm, add only the order that is most likely to end differently.
+            let pending = default_pending.clone();
+            search.extend([TrialResult { trial: Trial::default(), pending }]);
+            let should_fit = !default_pending.is_empty();
+            std::iter::once(self.extreme_trial(should_fit))
+                .chain(self.random_trials(count))
+                .collect()
+        };
         for trial in trials {
             search.extend([TrialResult { pending: simulate(&trial), trial }]);
             if search.best_pending().is_empty() && search.has_worse_trial() {
@@ -180,6 +194,27 @@ impl<'a> SearchSpace<'a> {
         // A trial delays each service a little, which would show in the times of the plan.
         search.is_default_best = default_pending == search.best_pending();
         search
+    }
+
+    /// Whether to stop looking for failures. Each stack gets its own warning, so a small swarm needs a
+    /// failure for every stack that might have one.
+    fn has_enough_failures(&self, search: &PlacementSearch) -> bool {
+        if !self.is_small() {
+            return search.has_worse_trial();
+        }
+
+        self.active.iter().map(|&index| self.positions[index]).all(|position| {
+            search.services_at_risk().iter().any(|&index| self.positions[index] == position)
+                || self.stack_has_room(position)
+        })
+    }
+
+    /// Whether a stack provably fits, together with all stacks that can be deployed before it.
+    fn stack_has_room(&self, own: DeployPosition) -> bool {
+        let is_later =
+            |other: DeployPosition| other.sequence == own.sequence && other.stack > own.stack;
+        let rivals = self.active.iter().filter(|&&index| !is_later(self.positions[index]));
+        contention::has_room(&self.state, rivals.map(|&it| &self.services[it]), TaskScope::Missing)
     }
 
     fn active_services(&self) -> impl Iterator<Item = &Service<'a>> {
@@ -193,12 +228,19 @@ impl<'a> SearchSpace<'a> {
         (nodes + tasks + self.active.len() * nodes / NODES_PER_TASK).max(1)
     }
 
-    /// Runs a trial, and returns the tasks that get no node.
-    fn pending_after(&self, trial: &Trial) -> PendingCounts {
+    /// Runs a trial, and returns the tasks that get no node. `fast_paths` has an entry for each service.
+    fn pending_after(
+        &self,
+        trial: &Trial,
+        fast_paths: &[Option<RoundRobin<'_, 'a>>],
+    ) -> PendingCounts {
         let mut state = self.state.clone();
         let mut pending = PendingCounts::new();
         for (index, ties) in &trial.steps {
-            let blocked = self.place(*index, &mut state, &mut ties.clone()).blocked();
+            let blocked = match &fast_paths[*index] {
+                Some(fast_path) => fast_path.place(&mut state, &mut ties.clone()),
+                None => self.place(*index, &mut state, &mut ties.clone()).blocked(),
+            };
             if blocked > 0 {
                 pending.push((*index, blocked));
             }

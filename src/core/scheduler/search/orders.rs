@@ -25,9 +25,16 @@ impl SearchSpace<'_> {
 
         let mut seen = BTreeSet::new();
         let orders = orders.into_iter().map(|order| self.grouped_by_stack(order));
-        orders.filter(move |order| seen.insert(order.clone())).map(|order| Trial {
-            steps: order.into_iter().map(|index| (index, Choice::ByName)).collect(),
-        })
+        orders.filter(move |order| seen.insert(order.clone())).map(with_ties_by_name)
+    }
+
+    /// Returns the order that is most likely to fit if `should_fit`, and otherwise the least likely.
+    pub(super) fn extreme_trial(&self, should_fit: bool) -> Trial {
+        let mut order = self.most_constrained_first();
+        if !should_fit {
+            order.reverse();
+        }
+        with_ties_by_name(self.grouped_by_stack(order))
     }
 
     /// Returns `count` trials with random ties. They shuffle the most promising order instead of the
@@ -62,6 +69,12 @@ impl SearchSpace<'_> {
     /// Turns any order into a possible one: the services of a stack are adjacent, and the stacks of
     /// a sequence keep their order.
     fn grouped_by_stack(&self, mut order: Vec<usize>) -> Vec<usize> {
+        // If one script deploys all stacks, their order is fixed.
+        if self.positions.windows(2).all(|pair| pair[0].sequence == pair[1].sequence) {
+            order.sort_by_key(|&index| self.positions[index].stack);
+            return order;
+        }
+
         let mut sequences: BTreeMap<usize, BTreeSet<usize>> = BTreeMap::new();
         // Each stack earns its sequence one turn, at the position of its first service.
         let mut turns = Vec::new();
@@ -92,6 +105,10 @@ impl SearchSpace<'_> {
         let is_next = |&own: &usize| !remaining.iter().any(|&other| must_wait(own, other));
         remaining.iter().copied().filter(is_next).collect()
     }
+}
+
+fn with_ties_by_name(order: Vec<usize>) -> Trial {
+    Trial { steps: order.into_iter().map(|index| (index, Choice::ByName)).collect() }
 }
 
 fn shuffled(order: &[usize], seed: u64) -> Vec<usize> {

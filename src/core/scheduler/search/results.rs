@@ -1,5 +1,8 @@
 //! The trials of a placement search, and the conclusions from them.
 
+use std::collections::BTreeSet;
+use std::sync::OnceLock;
+
 use crate::scheduler::choice::Choice;
 use crate::scheduler::search::DeployPosition;
 
@@ -51,11 +54,28 @@ impl TrialResult {
         found.map_or(0, |at| self.pending[at].1)
     }
 
-    /// Whether more tasks are pending than in `other`, and no service is better off in exchange.
-    fn is_worse_than(&self, other: &Self) -> bool {
-        self.pending != other.pending
-            && other.pending.iter().all(|&(index, tasks)| self.pending_of(index) >= tasks)
+    /// Whether no service has more pending tasks than in `other`.
+    fn is_as_good_as(&self, other: &Self) -> bool {
+        self.pending.iter().all(|&(index, tasks)| tasks <= other.pending_of(index))
     }
+
+    fn pending_services(&self) -> impl Iterator<Item = usize> {
+        self.pending.iter().map(|&(index, _)| index)
+    }
+}
+
+/// A trial that leaves tasks of a service pending, although the swarm has room for them.
+#[doc(hidden)]
+#[derive(Clone, Debug)]
+pub struct UnluckyDeploy {
+    /// The index of the service.
+    pub service: usize,
+    /// The number of its pending tasks.
+    pub tasks: usize,
+    /// The indexes of the services that are deployed before it.
+    pub earlier: Vec<usize>,
+    /// Whether the result also depends on the choice between equally good nodes.
+    pub depends_on_ties: bool,
 }
 
 /// Two deploy orders that leave different numbers of tasks pending.
@@ -97,6 +117,7 @@ pub struct PlacementSearch {
     results: Vec<TrialResult>,
     /// The index of the best result.
     best: usize,
+    services_at_risk: OnceLock<BTreeSet<usize>>,
     /// Whether [`Trial::DEFAULT`] is known to be as good as the best result.
     pub(super) is_default_best: bool,
     pub(super) coverage: Option<OrderCoverage>,
@@ -115,6 +136,7 @@ impl PlacementSearch {
     /// Adds a sample of trials.
     pub(super) fn extend(&mut self, results: impl IntoIterator<Item = TrialResult>) {
         self.results.extend(results);
+        self.services_at_risk.take();
         let best =
             (0..self.results.len()).min_by_key(|&it| self.pending_by_stack(&self.results[it]));
         self.best = best.unwrap_or_default();
@@ -163,18 +185,78 @@ impl PlacementSearch {
     }
 
     fn worse_results(&self) -> impl DoubleEndedIterator<Item = &TrialResult> {
-        self.results.iter().filter(|result| result.is_worse_than(&self.results[self.best]))
+        let best_total = self.results.get(self.best).map_or(0, TrialResult::total);
+        self.results.iter().filter(move |result| result.total() > best_total)
+    }
+
+    /// Returns the different results that no other result improves on without harming a service.
+    ///
+    /// If only one of `api` and `web` fits, there are two. Which of them counts as the best depends on
+    /// the names, so a warning must not be based on that one alone.
+    fn unbeaten_results(&self) -> Vec<&TrialResult> {
+        let mut results: Vec<&TrialResult> = self.results.iter().collect();
+        results.sort_by_cached_key(|result| result.total());
+
+        let mut unbeaten: Vec<&TrialResult> = Vec::new();
+        for result in results {
+            if !unbeaten.iter().any(|other| other.is_as_good_as(result)) {
+                unbeaten.push(result);
+            }
+        }
+        unbeaten
+    }
+
+    /// Returns the indexes of the services whose tasks stay pending only by chance.
+    pub fn services_at_risk(&self) -> &BTreeSet<usize> {
+        self.services_at_risk.get_or_init(|| {
+            let unbeaten = self.unbeaten_results();
+            let without_room: BTreeSet<usize> =
+                unbeaten.iter().flat_map(|result| result.pending_services()).collect();
+
+            // If services compete for too little room, the rest of their stack has the same problem.
+            let competing = without_room.iter().filter(|&&index| {
+                unbeaten.iter().any(|it| it.pending_of(index) != unbeaten[0].pending_of(index))
+            });
+            let overfull_stacks: BTreeSet<usize> = competing.map(|&it| self.stacks[it]).collect();
+
+            (self.results.iter().flat_map(TrialResult::pending_services))
+                .filter(|index| !without_room.contains(index))
+                .filter(|&index| !overfull_stacks.contains(&self.stacks[index]))
+                .collect()
+        })
+    }
+
+    /// Returns an example for one of the [`Self::services_at_risk`] whose index `is_relevant`.
+    pub fn unlucky_deploy(&self, is_relevant: &dyn Fn(usize) -> bool) -> Option<UnluckyDeploy> {
+        let mut at_risk = self.services_at_risk().clone();
+        at_risk.retain(|&index| is_relevant(index));
+        let affected_in =
+            |result: &TrialResult| at_risk.iter().copied().find(|&it| result.pending_of(it) > 0);
+
+        let failure = clearest_failure(self.results.iter().filter(|it| affected_in(it).is_some()))?;
+        let service = affected_in(failure)?;
+        let order = failure.trial.order(self.stacks.len());
+        Some(UnluckyDeploy {
+            service,
+            tasks: failure.pending_of(service),
+            earlier: order.into_iter().take_while(|&index| index != service).collect(),
+            depends_on_ties: self.depends_on_ties(failure),
+        })
+    }
+
+    /// Whether more than the order of the services distinguishes `failure` from the best trial.
+    fn depends_on_ties(&self, failure: &TrialResult) -> bool {
+        !self.results[self.best].trial.breaks_ties_by_name() || !failure.trial.breaks_ties_by_name()
     }
 
     /// Compares the best trial with the worst one that harms a service whose index `is_relevant`.
     pub fn order_matters(&self, is_relevant: &dyn Fn(usize) -> bool) -> Option<OrderMatters> {
         let best = self.results.get(self.best)?;
-        let is_harmed =
-            |&(index, tasks): &(usize, usize)| tasks > best.pending_of(index) && is_relevant(index);
+        let is_harmed = |&(index, tasks): &(usize, usize)| {
+            is_relevant(index) && self.results.iter().any(|other| other.pending_of(index) < tasks)
+        };
         let failures = || self.worse_results().filter(|it| it.pending.iter().any(is_harmed));
-        // Prefer an example that does not also depend on ties, because it is easier to explain.
-        let worst =
-            failures().rev().max_by_key(|it| (it.trial.breaks_ties_by_name(), it.total()))?;
+        let worst = clearest_failure(failures())?;
 
         Some(OrderMatters {
             better: best.trial.order(self.stacks.len()),
@@ -184,7 +266,15 @@ impl PlacementSearch {
             waiting: worst.pending.clone(),
             tried: self.results.len(),
             failing: failures().count(),
-            is_luck: !best.trial.breaks_ties_by_name() || !worst.trial.breaks_ties_by_name(),
+            is_luck: self.depends_on_ties(worst),
         })
     }
+}
+
+/// Returns the first failure with the most pending tasks. Prefers one that does not also depend on
+/// ties, because it is easier to explain.
+fn clearest_failure<'r>(
+    failures: impl DoubleEndedIterator<Item = &'r TrialResult>,
+) -> Option<&'r TrialResult> {
+    failures.rev().max_by_key(|it| (it.trial.breaks_ties_by_name(), it.total()))
 }

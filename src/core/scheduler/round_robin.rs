@@ -1,0 +1,73 @@
+//! Fast path for the trials of `search`, which only need the number of tasks that stay pending.
+//!
+//! Swarm gives the tasks of a new service without placement preferences to the nodes in turn,
+//! starting with the least loaded. This must select the same nodes as `group`, also with random
+//! ties, because `group` replays the best trial.
+
+use crate::scheduler::choice::Choice;
+use crate::scheduler::filter::{ADMITTED, DynamicFilters};
+use crate::scheduler::group::MAX_SHUFFLED_WITH_MANY_SERVICES;
+use crate::scheduler::run::Service;
+use crate::scheduler::state::State;
+use std::sync::Arc;
+
+/// A service whose tasks go to the nodes in turn, with the data that all trials share.
+pub(super) struct RoundRobin<'s, 'a> {
+    service: &'s Service<'a>,
+    /// The result of the static filters for each node.
+    first_failure: Arc<[u8]>,
+    filters: DynamicFilters,
+}
+
+impl<'s, 'a> RoundRobin<'s, 'a> {
+    /// Returns `None` if the service needs the general algorithm.
+    pub(super) fn new(service: &'s Service<'a>, state: &State<'a>) -> Option<Self> {
+        let demand = &service.demand;
+        let is_one_group =
+            service.nodes.is_empty() && !service.one_by_one && !service.spec.mode.is_job();
+        let ranks_by_load = service.old.is_empty()
+            && service.failures.is_empty()
+            && demand.preferences.is_empty()
+            && demand.volumes.is_empty();
+        // On a larger swarm, `group` uses a shortlist, and draws other random numbers.
+        let visits_all_nodes = state.nodes.len() <= MAX_SHUFFLED_WITH_MANY_SERVICES;
+
+        (is_one_group && ranks_by_load && visits_all_nodes).then(|| Self {
+            service,
+            first_failure: Arc::clone(&state.peek_filter_results(demand).first_failure),
+            filters: DynamicFilters::of(demand),
+        })
+    }
+
+    /// Places the queued tasks in `state`, and returns how many stay pending.
+    pub(super) fn place(&self, state: &mut State<'a>, ties: &mut Choice) -> usize {
+        let mut nodes = state.in_order(ties);
+        nodes.retain(|&node| self.first_failure[node as usize] == ADMITTED);
+        // The result of a shuffle depends on the number of nodes, so the full ones must go first.
+        if !matches!(ties, Choice::ByName) {
+            nodes.retain(|&node| self.has_room(state, node, 0));
+            ties.arrange(&mut nodes);
+        }
+        nodes.sort_by_key(|&node| state.nodes[node as usize].tasks);
+
+        let mut pending = self.service.pending();
+        let mut round = 0;
+        while pending > 0 && !nodes.is_empty() {
+            nodes.retain(|&node| {
+                let takes_task = pending > 0 && self.has_room(state, node, round);
+                if takes_task {
+                    state.nodes[node as usize].tasks += 1;
+                    state.take(node, &self.service.demand);
+                    pending -= 1;
+                }
+                takes_task
+            });
+            round += 1;
+        }
+        pending
+    }
+
+    fn has_room(&self, state: &State<'a>, node: u32, own_tasks: u32) -> bool {
+        self.filters.admit(&self.service.demand, &state.candidate(node, own_tasks))
+    }
+}
