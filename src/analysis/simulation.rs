@@ -154,8 +154,9 @@ impl Simulation {
 
         let stacks = input.stacks();
         let options = input.options.get_or_init(|| stacks.options(&input.networks, &input.cluster));
-        if !is_stuck {
-            return stacks.schedule(input.search(), &input.cluster, options);
+        let one_pass = stacks.schedule(input.search(), &input.cluster, options);
+        if !is_stuck || self.only_other_stacks_wait(&one_pass) {
+            return one_pass;
         }
 
         let end = input.end.get_or_init(|| self.result(&[]));
@@ -169,6 +170,17 @@ impl Simulation {
             }
         }
         schedule
+    }
+
+    /// Whether the deploys end with the same pending tasks as `one_pass`, all in stacks that are not
+    /// shown. No finding describes those tasks, so the slow computation of the final swarm can be skipped.
+    fn only_other_stacks_wait(&self, one_pass: &Schedule) -> bool {
+        let shown = self.input.shown_services();
+        one_pass.services.iter().zip(self.brief_plan().services).all(|(scheduled, planned)| {
+            scheduled.name == planned.name
+                && scheduled.pending() == planned.waiting()
+                && (planned.waiting() == 0 || !shown.contains(planned.name))
+        })
     }
 
     /// How the deploys of all stacks end.
@@ -282,6 +294,11 @@ impl Input {
         Stacks { services, sequences: self.parts.iter().map(|it| it.sequence).collect() }
     }
 
+    /// Returns the full names of the services whose rows are read.
+    fn shown_services(&self) -> FxHashSet<&str> {
+        self.parts.iter().filter(|it| it.is_shown).flat_map(|it| it.member.names()).collect()
+    }
+
     fn request<'a>(&'a self, what_if: &'a WhatIf, assumptions: Assumptions) -> plan::Request<'a> {
         let Self { title, networks, cluster, policy, .. } = self;
         plan::Request { stack: title, specs: networks, cluster, policy, what_if, assumptions }
@@ -293,8 +310,7 @@ impl Input {
         assumptions: Assumptions,
         watch: &dyn Fn(Progress),
     ) -> Plan<'a> {
-        let shown = self.parts.iter().filter(|it| it.is_shown);
-        let shown: FxHashSet<&str> = shown.flat_map(|it| it.member.names()).collect();
+        let shown = self.shown_services();
         let request = self.request(what_if, assumptions);
         let stacks = self.stacks();
         plan::full(
