@@ -25,7 +25,12 @@ use swarm_plan::swarm::convert::Existing;
 use swarm_plan::{stack, yaml};
 
 fn main() {
-    placement::compare();
+    // The comparison takes most of a minute, so a run of selected benchmarks skips it.
+    // `cargo bench --bench speed -- swarmkit` runs only the comparison.
+    let filters: Vec<String> = std::env::args().skip(1).filter(|it| !it.starts_with('-')).collect();
+    if filters.is_empty() || filters.iter().any(|it| it == "swarmkit") {
+        placement::compare();
+    }
     divan::main();
 }
 
